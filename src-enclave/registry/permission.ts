@@ -6,6 +6,7 @@ import { Failure } from '../base/failure.ts';
 import { coversVersion, isSignedOff, type DatasetCard } from '../protocol/datasets/dataset.ts';
 import { matchUse } from '../protocol/datasets/duo.ts';
 import { isForTerms, type Consent, type Permission, type PermissionRefusal } from '../protocol/datasets/records.ts';
+import { responds } from '../protocol/tasks/index.ts';
 import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
 import { dayOf } from '../protocol/datasets/days.ts';
 import type { Records } from './records.ts';
@@ -18,7 +19,7 @@ type PermissionQuestion = {
   readonly atMs: number;
   /** The hash of a federated study's terms. If it is given, only consents for these terms count. */
   readonly termsHash?: string | undefined;
-  /** True for a test run in the app, which may use locally assigned labels or forms before any governance record exists. */
+  /** True for a test run in the app, which may use locally assigned labels, forms or responses before any governance record exists. */
   readonly isTrial?: boolean;
 };
 
@@ -35,7 +36,10 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
   if (version === null) return refuse('dataset-unknown', question.dataset);
   const unusable = unusableVersion(version);
   if (unusable !== null) return unusable;
-  if (question.isTrial === true && (version.card.labelled ?? version.card.form) !== undefined) {
+  if (
+    question.isTrial === true &&
+    ((version.card.labelled ?? version.card.form) !== undefined || responds(version.card.task))
+  ) {
     const { study } = question;
     const permitted = {
       kind: 'permitted',

@@ -4,6 +4,7 @@
 // (imports.findings), and redacted texts of a sample (imports.sample), of the model's mistakes (models.mistakes) or for labelling.
 
 import { z } from 'zod';
+import { chatCalls, tuningCalls } from '../../src-enclave/protocol/contracts/generation-calls.ts';
 import {
   checkLineSchema,
   datasetSchema,
@@ -251,6 +252,7 @@ export const appContract = {
     cancelJob: invoke(z.object({ jobId: z.string() }), z.void()),
     dismissJob: invoke(z.object({ jobId: z.string() }), z.void()),
     remove: invoke(z.object({ name: z.string().max(200) }), z.void()),
+    ...chatCalls,
     ...tryingCalls,
     ...formReviewCalls,
     ...predictionCalls,
@@ -298,6 +300,8 @@ export const appContract = {
   papers: paperCalls,
   /** Test runs on the user's own file, which need no governance records. */
   trials: {
+    ...tuningCalls,
+    sample: invoke(z.object({ name: z.enum(['letters', 'answers']) }), chosenFileSchema),
     look: invoke(z.object({ ticket, reading: trialReadingSchema }), trialViewSchema),
     lengths: invoke(trialTextsSchema.extend({ ticket }), textLengthsSchema),
     check: invoke(fileToCheckSchema.extend({ ticket }), checkedReadingSchema),

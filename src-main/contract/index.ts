@@ -42,12 +42,15 @@ export { parseUnit } from '../../src-enclave/protocol/tasks/fields/units.ts';
 export { entryOf, typedValue } from '../../src-enclave/protocol/tasks/fields/typed-value.ts';
 export { formWords, typeSentence } from '../../src-enclave/protocol/words/form-words.ts';
 export * from '../../src-enclave/protocol/results/trial.ts';
+export * from '../../src-enclave/protocol/contracts/generation-calls.ts';
+export * from '../../src-enclave/protocol/results/unfit-model.ts';
 export {
   hasFields,
   hasLabelSets,
   hasOffsets,
   hasPair,
   hasTarget,
+  responds,
   specOf,
   supports,
   writes,

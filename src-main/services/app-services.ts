@@ -229,6 +229,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
       'imports.changed': (view) => emit('imports.changed', view),
       'labelling.progress': (progress) => emit('labelling.progress', progress),
       'imports.removed': (id) => emit('imports.removed', id),
+      'models.writing': (written) => emit('models.writing', written),
       'models.job': (job) => jobs.onEnclaveJob(job),
       'models.predicting': (progress) => predictions.onProgress(progress),
     },
@@ -251,6 +252,7 @@ export async function openAppServices({ shell: given, dataRoot }: AppServicesOpt
   settings.listen(() => updates?.placeChanged());
 
   const handlers = createHandlers({
+    dataRoot,
     shell,
     supervisor,
     settings,

@@ -17,6 +17,7 @@ import type { EnclaveSupervisor } from './enclave-supervisor.ts';
 import type { ModelJobs } from './model-jobs.ts';
 import { paperHandlers } from './papers.ts';
 import type { Predictions } from './predictions.ts';
+import { copySample } from './sample-file.ts';
 import type { SettingsStore } from './settings-store.ts';
 import type { Shell } from './shell.ts';
 import type { AppUpdates } from './updates/app-updates.ts';
@@ -25,6 +26,7 @@ import type { StudyRuns } from './studies/study-runs.ts';
 import type { Tickets } from './tickets.ts';
 
 export type Parts = {
+  readonly dataRoot: string;
   readonly shell: Shell;
   readonly supervisor: EnclaveSupervisor;
   readonly settings: SettingsStore;
@@ -334,6 +336,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     }),
     trials: {
       ...enclave.trials,
+      sample: async ({ name }) => await tickets.issue(await copySample(name, parts.dataRoot), true),
       look: ({ ticket, reading }) => enclave.trials.look({ path: tickets.peek(ticket).path, reading }),
       check: ({ ticket, ...chosen }) => enclave.trials.check({ path: tickets.peek(ticket).path, ...chosen }),
       lengths: ({ ticket, ...chosen }) => enclave.trials.lengths({ path: tickets.peek(ticket).path, ...chosen }),

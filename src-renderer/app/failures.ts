@@ -7,6 +7,7 @@ import {
   isErrorCode,
   publicCode,
   RemoteFailure,
+  unfitModelOf,
   type ErrorCode,
   type FailureRecord,
 } from '../../src-main/contract/index.ts';
@@ -27,10 +28,11 @@ export function knownCode(code: string): ErrorCode {
 
 export function describeFailure(t: TFunction, failure: FailureRecord): FailureWords {
   const cause = causeOf(failure);
-  const code = knownCode(cause);
+  const unfit = unfitModelOf(failure);
+  const words = unfit === null ? (`errors.${knownCode(cause)}` as const) : (`generate.unfit.${unfit}` as const);
   return {
-    title: t(`errors.${code}.title`),
-    todo: t(`errors.${code}.todo`),
+    title: t(`${words}.title`),
+    todo: t(`${words}.todo`),
     code: publicCode(cause),
     detail: failure.detail,
   };

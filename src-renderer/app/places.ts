@@ -32,8 +32,8 @@ export type Place =
   | { readonly kind: 'compare'; readonly ids: readonly string[] }
   /** `dataset` preselects a dataset. */
   | { readonly kind: 'new-simulation'; readonly dataset?: string }
-  /** The setup of a test run on the user's own file, which may not have been chosen yet. */
-  | { readonly kind: 'trial' }
+  /** The setup of a test run on the user's own file, which may not have been chosen yet, or on a `dataset` of responses. */
+  | { readonly kind: 'trial'; readonly dataset?: string }
   | { readonly kind: 'import-trial'; readonly run: string }
   | { readonly kind: 'models' }
   | { readonly kind: 'add-model' }
@@ -69,8 +69,8 @@ export function parsePlace(hash: string): Place {
     case 'activity':
     case 'settings':
     case 'add-model':
-    case 'trial':
       return { kind: first };
+    case 'trial':
     case 'new-simulation':
       return second === '' ? { kind: first } : { kind: first, dataset: second };
     case 'import-trial':
@@ -117,8 +117,9 @@ export function formatPlace(place: Place): string {
         return ['import', ...(place.id === null ? [] : [place.id]), ...(place.page === null ? [] : [place.page])];
       case 'import-trial':
         return ['import-trial', place.run];
+      case 'trial':
       case 'new-simulation':
-        return ['new-simulation', ...(place.dataset === undefined ? [] : [place.dataset])];
+        return [place.kind, ...(place.dataset === undefined ? [] : [place.dataset])];
       case 'new-study':
         return ['new-study', ...Object.entries(place.from ?? {}).flat()];
       case 'run':

@@ -21,7 +21,7 @@ import type {
   VaultState,
   WithdrawalEffect,
 } from '../../src-main/contract/index.ts';
-import { checkedReadingOf } from './trial-sample.ts';
+import { checkedReadingOf, tuningDouble } from './trial-sample.ts';
 import { labellingView } from './labelling-sample.ts';
 import { labelsDouble } from './labels-double.ts';
 import { trialView } from './trial-sample.ts';
@@ -43,6 +43,7 @@ export type DataState = {
   verdict: AuditVerdict;
   labelling: LabellingView;
   chosenFile: TrialView;
+  generativeModels?: string[];
 };
 
 export function emptyData(): DataState {
@@ -131,6 +132,7 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
       export: () => ({ folderName: 'exports', fileName: 'audit-log.ndjson', checkedAccuracy: null }),
     },
     trials: {
+      ...tuningDouble(data),
       look: () => data.chosenFile,
       check: () => checkedReadingOf(data.chosenFile),
       lengths: () => ({ model: 'minilm-med', tokens: [60, 90, 120, 180, 300], canFitHead: true, rarerShare: null }),

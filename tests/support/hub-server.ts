@@ -26,6 +26,7 @@ export type HubServerRequest = {
 };
 
 export type HubBehaviour = {
+  repo: string;
   files: HubFiles;
   commit: string;
   /** Only with this token. */
@@ -49,11 +50,10 @@ export type HubBehaviour = {
   holds: string | null;
 };
 
-const repo = 'org/name';
-
 /** Starts a hub with the model org/name. `close` is called for you when a test is running. */
 export async function startHub(files: HubFiles, overrides: Partial<HubBehaviour> = {}): Promise<HubServer> {
   const behaviour: HubBehaviour = {
+    repo: 'org/name',
     files,
     commit: 'c'.repeat(40),
     gatedBy: null,
@@ -123,6 +123,7 @@ function answer(
   request: IncomingMessage,
   response: ServerResponse,
 ): void {
+  const { repo } = behaviour;
   const url = new URL(request.url ?? '/', hubUrl);
   const refuse = (status: number, code: string): void => {
     response.writeHead(status, { 'x-error-code': code }).end('{"error":"no"}');

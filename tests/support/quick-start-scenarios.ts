@@ -42,6 +42,17 @@ const afterChoosing = (name: string, data: Partial<DataState>): Scenario => ({
   },
 });
 
+const responsesFile: TrialView = {
+  ...trialView,
+  task: 'generation',
+  columns: { question: 'text', answer: 'answer' },
+  rows: { columns: ['question', 'answer'], rows: [['When may I shower?', 'Two days after the operation.']] },
+};
+export const tooLittleMemory = afterChoosing('generate-memory', {
+  chosenFile: responsesFile,
+  generativeModels: ['phi-4'],
+});
+
 const toLabel = { question: '', description: 'pleural effusion', labels: ['yes', 'no'], proposes: true };
 const quick: ImportAnswers = {
   ...answered,
@@ -62,6 +73,9 @@ export const quickStartScenarios: readonly Scenario[] = [
     vault: { state: 'absent', protection: null, isKeystoreAvailable: false },
   }),
   afterChoosing('test-run-setup', {}),
+  afterChoosing('generate-download', { chosenFile: responsesFile }),
+  afterChoosing('generate-setup', { chosenFile: responsesFile, generativeModels: ['SmolLM2-135M-Instruct'] }),
+  tooLittleMemory,
   afterChoosing('test-run-doubt', { chosenFile: numberedFile }),
   preparing('import-doubt', importView(answered, doubted)),
   preparing('quick-start-doubt', importView(quick, { reading: { ...doubted.reading, labels: [] } })),

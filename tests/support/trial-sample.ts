@@ -1,7 +1,7 @@
 // The file of a made-up trial, as it is seen before it starts.
 
 import { noteOf } from '../../src-enclave/protocol/words/note-words.ts';
-import type { CheckedReading, TrialView } from '../../src-main/contract/index.ts';
+import { writes, type CheckedReading, type TrialView } from '../../src-main/contract/index.ts';
 
 const column = { type: 'text' as const, filled: 800, distinct: 798, averageCharacters: 640, identifier: null };
 
@@ -36,11 +36,26 @@ export const trialView: TrialView = {
   },
 };
 
+/** The calls that set up a generative test run. The model `phi-4` does not fit into memory. */
+export const tuningDouble = (data: { readonly generativeModels?: string[] }) => ({
+  sample: () => ({ ticket: 'ticket', fileName: 'letters.csv', kind: 'file' as const, sizeBytes: 4000 }),
+  generativeModels: () => data.generativeModels ?? [],
+  estimate: ({ model }: { readonly model: string }) => ({
+    epochs: 3,
+    learningRate: 0.001,
+    epochSeconds: 180,
+    otherSeconds: 60,
+    memoryBytes: model === 'phi-4' ? 30e9 : 1.6e9,
+    availableBytes: 8e9,
+    maxTokens: 2048,
+  }),
+});
+
 export const numbersDoubt = noteOf('texts-numbers', { count: 800, rows: 800, evidence: 'strong' });
 
 /** The result of checking a made-up file. It has a doubt if its first column holds numbers. */
-export function checkedReadingOf({ source, rows }: TrialView): CheckedReading {
-  const labels = ['cardiology', 'surgery', 'neurology', 'oncology'];
+export function checkedReadingOf({ source, rows, task }: TrialView): CheckedReading {
+  const labels = writes(task) ? [] : ['cardiology', 'surgery', 'neurology', 'oncology'];
   return {
     rows: 800,
     labels: labels.map((label, place) => ({ label, rows: 320 - 80 * place })),

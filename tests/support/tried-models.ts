@@ -13,6 +13,7 @@ export const labelledRun = '2026-11-27-0931-7c1e';
 
 export const triedModels: Pick<
   Handlers<AppContract>['models'],
+  | 'chat'
   | 'decidingWords'
   | 'mistakes'
   | 'moveThreshold'
@@ -53,6 +54,7 @@ export const triedModels: Pick<
       },
     ],
   }),
+  chat: () => ({ response: 'Rest.', isCut: false, read: 'What now?' }),
   stopTrying: () => {},
   fileColumns: () => ({
     names: ['Patient ID', 'Ward', 'Letter', 'Known question'],

@@ -21,6 +21,7 @@ import { importAnswerSchemas, type ImportAnswer, type ImportAnswers } from '../.
 import type { ImportView } from '../../protocol/datasets/import-view.ts';
 import type { TextLengths } from '../../protocol/datasets/text-lengths.ts';
 import {
+  minGenerativeRows,
   trialRows,
   trialStudy,
   type KeptTrial,
@@ -30,6 +31,8 @@ import {
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { sourceFacts } from '../../registry/source-facts.ts';
 import type { MeasureLengths } from '../../runs/plan/text-lengths.ts';
+import { writes } from '../../protocol/tasks/index.ts';
+import { estimateTuning, expectGenerative, generativeModels } from '../runs/estimate-tuning.ts';
 import { trialSource } from '../runs/run-files.ts';
 import type { RunManager } from '../runs/run-manager.ts';
 import { defaultModel } from '../../protocol/options/built-in-models.ts';
@@ -59,9 +62,11 @@ const readAs = (reading: TrialReading): ImportAnswer<'source'> => importAnswerSc
 export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>['trials'] {
   const { dataRoot, nowMs, runs, runFolder, measureLengths, beginImport } = options;
   const log = openAuditLog(dataFolders(dataRoot).ledger, nowMs);
+  const storeRoot = dataFolders(dataRoot).models;
   const lengthsOf = async (
     path: string,
     { reading, task, text, pair, answer }: Omit<TrialChoice, 'mayUse'>,
+    model = defaultModel(task),
   ): Promise<TextLengths> => {
     const records = await readFirst(path, readOptionsOf(readAs(reading)), maxMeasuredRows);
     const answers = records.map(({ fields }) => (fields.get(answer) ?? '').trim().toLowerCase());
@@ -72,10 +77,9 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
         first,
         second: pair === null ? null : (fields.get(pair) ?? ''),
         label: answers[row] === '' ? null : answers.indexOf(answers[row] ?? ''),
-        answer: null,
+        answer: writes(task) ? (fields.get(answer) ?? '') : null,
       };
     });
-    const model = defaultModel(task);
     return await measureLengths(
       { task, examples: examples.filter(({ first, label }) => first.trim() !== '' && label !== null) },
       model,
@@ -96,12 +100,21 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
       });
       return { source, task: task?.task ?? 'classification', columns: fields?.columns ?? {}, rows };
     },
-    lengths: async ({ path, ...chosen }) => await lengthsOf(path, chosen),
+    generativeModels: async () => await generativeModels(storeRoot),
+    estimate: async (request) => await estimateTuning(storeRoot, request),
+    lengths: async ({ path, model, ...chosen }) => {
+      if (model !== undefined) await expectGenerative(storeRoot, model);
+      return await lengthsOf(path, chosen, model);
+    },
     check: async ({ path, ...chosen }) => await checkFile(path, chosen),
     start: async ({ path, isOwned, choice, confirmsReading, ...asked }) => {
       expectFilesAllowed();
       const { rowsEstimate, sizeBytes } = await sourceFacts(path, readAs(choice.reading));
-      const { notes } = await checkFile(path, choice);
+      const { notes, rows } = await checkFile(path, choice);
+      if (writes(choice.task) || asked.tuning) {
+        expectTunable(asked, rows);
+        await expectGenerative(storeRoot, asked.tuning?.model);
+      }
       expectPlausible({ name: basename(path), notes }, confirmsReading, 'confirm this and start again');
       const trial: KeptTrial = {
         path: isOwned ? null : path,
@@ -117,8 +130,9 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
       });
       return { id: await runs().start({ ...trialRun(asked, choice.task), trial }, isOwned ? path : null) };
     },
-    onLabels: async (asked) => {
+    onLabels: async ({ tuning, ...asked }) => {
       const { name: dataset, card } = await options.openDataset({ ...asked, study: trialStudy, kind: 'train' });
+      if (writes(card.task) || tuning) await expectGenerative(storeRoot, tuning?.model);
       await log.append({
         action: 'trial.allowed',
         role: 'steward',
@@ -131,6 +145,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
         dataset,
         study: trialStudy,
         model: defaultModel(card.task),
+        ...tuning,
       });
       return { id: await runs().start({ ...choice, trial: { dataset } }) };
     },
@@ -154,6 +169,20 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
       }
     },
   };
+}
+
+/** @throws Failure option-invalid, data-empty. */
+function expectTunable({ kind, epsilon, crossValidates }: Parameters<typeof trialRun>[0], rows: number): void {
+  if (kind !== 'train' || epsilon !== null || crossValidates)
+    throw new Failure(
+      'option-invalid',
+      'A generative test run has no virtual hospitals, differential privacy or cross-validation. For the first two, import the file and train on the dataset.',
+    );
+  if (rows < minGenerativeRows)
+    throw new Failure(
+      'data-empty',
+      `A generative test run needs at least ${minGenerativeRows} examples, but the file has ${rows}. Add more examples.`,
+    );
 }
 
 /** Builds import answers from the choices that the user confirmed for the test run, with suggestions for the rest. */

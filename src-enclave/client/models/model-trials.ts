@@ -22,6 +22,7 @@ import { predictTable } from '../../runs/table/predict-table.ts';
 import { rowPredictor } from '../../runs/table/row-predictor.ts';
 import { keepTestRun, permittedStudy } from '../../runs/provenance/keep-test-run.ts';
 import { underFreeName } from '../../host/save-place.ts';
+import { chat } from './chat.ts';
 import { fileColumns } from './file-columns.ts';
 import { formHandlers } from './form-handlers.ts';
 import { mistakesOf, testRowsOfRun } from './mistakes.ts';
@@ -32,7 +33,7 @@ import type { TestRows } from '../studies/study-rows.ts';
 type TrialCalls = keyof typeof tryingCalls | keyof typeof formReviewCalls | 'fileColumns' | 'predict' | 'predictRest';
 
 export type ModelTrials = {
-  readonly handlers: Pick<Handlers<EnclaveContract>['models'], TrialCalls>;
+  readonly handlers: Pick<Handlers<EnclaveContract>['models'], TrialCalls | 'chat'>;
   readonly release: () => Promise<void>;
 };
 
@@ -87,6 +88,7 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
   return {
     release: async () => await models.release(),
     handlers: {
+      chat: async (asked) => await use(asked, async (model, signal) => await chat(model, asked, emit, signal)),
       tryIt: async ({ text, pair, ...tried }) =>
         await use(tried, async (model) => await tryCase(model, { text, pair })),
       decidingWords: async ({ text, pair, ...tried }) =>

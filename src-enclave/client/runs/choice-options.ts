@@ -6,7 +6,7 @@ import { trialSource, type RunChoice } from './run-files.ts';
 import type { FoldedOptions } from '../../runs/evaluation/cross-validation.ts';
 import { defaultFolds } from '../../runs/plan/expected-work.ts';
 import type { Task } from '../../protocol/results/run-events.ts';
-import { maxTrialRows, type KeptTrial } from '../../protocol/results/trial.ts';
+import { generativeHeldOut, maxTrialRows, type KeptTrial } from '../../protocol/results/trial.ts';
 import {
   resolveRunOptions,
   simulateSchema,
@@ -14,7 +14,7 @@ import {
   type SimulateOptions,
 } from '../../protocol/options/run-options.ts';
 import { isShieldedInRounds, simulatesSecurely } from '../../protocol/combinations/choices.ts';
-import { hasFields } from '../../protocol/tasks/index.ts';
+import { hasFields, writes } from '../../protocol/tasks/index.ts';
 
 export type ChoiceSurroundings = {
   readonly cores: number;
@@ -44,11 +44,11 @@ function rowsOf(trial: KeptTrial, folder: string, crossValidates: boolean) {
     text,
     pair,
     data: trialSource(folder, trial),
-    label: answer,
-    split: `${100 - test}/0/${test}`,
+    ...(writes(task)
+      ? { answer, split: `${100 - 2 * generativeHeldOut}/${generativeHeldOut}/${generativeHeldOut}` }
+      : { label: answer, split: `${100 - test}/0/${test}`, ignoreCase: true }),
     maskIdentifiers: true,
     mostRows: maxTrialRows,
-    ignoreCase: true,
     // The file was checked when the test run was started, while the user could still answer.
     confirmReading: true,
   };

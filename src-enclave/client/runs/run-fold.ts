@@ -7,6 +7,7 @@ import type { RunEvent, RunPlan } from '../../protocol/results/run-events.ts';
 import type { RoundRow, RunNow, RunPatch, RunRecord, RunSummary } from '../../protocol/results/run-record.ts';
 import { RunHistory } from '../../report/run-history.ts';
 import { sanitiseMessage } from '../sanitise-errors.ts';
+import { LossCurve } from './loss-curve.ts';
 import type { RunFacts } from './run-files.ts';
 import { RunPlace } from './run-phase.ts';
 
@@ -35,6 +36,7 @@ function majorityShareOf(plan: RunPlan): number | null {
 export class RunFold {
   readonly #expected: ExpectedRun;
   readonly #history = new RunHistory();
+  readonly #losses = new LossCurve();
   readonly #place: RunPlace;
   /** The state of the record when the last patch was taken. */
   #patched: RecordSnapshot;
@@ -43,6 +45,7 @@ export class RunFold {
   constructor(expected: ExpectedRun, nowMs: number, events: readonly RunEvent[] = []) {
     for (const event of events) this.#history.apply(event);
     this.#expected = expected;
+    for (const event of events) this.#losses.apply(event);
     this.#place = new RunPlace(this.#history, expected.isLocal, nowMs);
     this.#patched = this.#snapshot();
   }
@@ -127,6 +130,7 @@ export class RunFold {
   apply(event: RunEvent, nowMs: number): void {
     this.#history.apply(event);
     this.#place.apply(event, nowMs);
+    this.#losses.apply(event);
   }
 
   #snapshot(): RecordSnapshot {
@@ -141,12 +145,13 @@ export class RunFold {
     };
   }
 
-  #listsFrom(from: Counts): Pick<RunRecord, 'points' | 'roundRows' | 'warnings'> {
+  #listsFrom(from: Counts): Pick<RunRecord, 'points' | 'roundRows' | 'warnings' | 'losses'> {
     const { evaluations, warnings } = this.#history;
     return {
       points: [...evaluations.values()]
         .slice(from.points)
         .map(({ setting, hospital, round, split, metrics }) => ({ setting, hospital, round, split, metrics })),
+      ...this.#losses.record,
       roundRows: this.#rowsFrom(from.roundRows),
       warnings: [...warnings.values()]
         .slice(from.warnings)

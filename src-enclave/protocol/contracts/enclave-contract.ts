@@ -19,6 +19,7 @@ import {
 import { auditIdSchema } from '../datasets/audit-event.ts';
 import { invoke, notify } from './contract.ts';
 import { formReviewCalls } from './form-review-calls.ts';
+import { chatCalls, tuningCalls } from './generation-calls.ts';
 import { sealedBytesSchema } from '../study/hospital-events.ts';
 import {
   auditCalls,
@@ -43,6 +44,7 @@ import {
   trialReadingSchema,
   trialTextsSchema,
   trialViewSchema,
+  tuningNumbers,
 } from '../results/trial.ts';
 import { checkedReadingSchema } from '../datasets/plausibility.ts';
 import { certificateIdSchema, recordIdSchema } from '../datasets/records.ts';
@@ -144,6 +146,7 @@ export const trainingChoiceSchema = simulationChoiceSchema
   .omit({ method: true, hospitals: true, rounds: true, data: true, local: true, compare: true, budgetSeconds: true })
   .extend({
     kind: z.literal('train'),
+    ...tuningNumbers,
     /**
      * True to always cross-validate. If false, the run cross-validates only if the test set would have too few positives of a rare label.
      */
@@ -162,7 +165,7 @@ export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({
 
 /** Returns the run settings for a test run on the user's own file, from the few choices that the user makes. */
 export function trialRun(
-  { crossValidates, ...asked }: Omit<z.infer<typeof startTrialSchema>, 'choice'>,
+  { crossValidates, tuning, ...asked }: Omit<z.infer<typeof startTrialSchema>, 'choice'>,
   task: Task,
 ): ChosenRun {
   const federation = { hospitals: trialHospitals, rounds: 3, data: 'alike' };
@@ -172,7 +175,7 @@ export function trialRun(
     ...asked,
     ...trained,
     model: defaultModel(task),
-    ...(asked.kind === 'simulate' ? federation : { crossValidates }),
+    ...(asked.kind === 'simulate' ? federation : { crossValidates, ...tuning }),
   });
 }
 
@@ -244,6 +247,7 @@ export const enclaveContract = {
     /** Checks a model before its weights are present, and fails if its configuration or tokenizer cannot be used. */
     expectUsable: invoke(file, z.void()),
     remove: invoke(z.object({ name: z.string() }), z.void()),
+    ...chatCalls,
     ...tryingCalls,
     ...formReviewCalls,
     fileColumns: invoke(triedModelSchema.extend({ path, reading: trialReadingSchema }), fileColumnsSchema),
@@ -354,6 +358,7 @@ export const enclaveContract = {
   papers: enclavePaperCalls,
   /** Test runs on the user's own file, which need no governance records. See results/trial.ts. */
   trials: {
+    ...tuningCalls,
     /** Returns three rows of a file, with the suggested text and label columns. */
     look: invoke(z.object({ path, reading: trialReadingSchema }), trialViewSchema),
     /** Measures the token lengths of the file's texts for the built-in model. */

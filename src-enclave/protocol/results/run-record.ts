@@ -121,6 +121,12 @@ const runPointSchema = z.object({
 });
 export type RunPoint = z.infer<typeof runPointSchema>;
 
+/** The loss curves of a generative `train` run with `steps` planned steps. `training` is the mean since the previous point. */
+const lossesSchema = z.object({
+  steps: count,
+  points: z.array(z.object({ step: count, training: z.number(), validation: z.number().nullable() })),
+});
+
 const roundRowSchema = z.object({
   round: count,
   hospitals: count,
@@ -195,6 +201,7 @@ export const runRecordSchema = z.object({
   now: runNowSchema.nullable(),
   points: z.array(runPointSchema),
   roundRows: z.array(roundRowSchema),
+  losses: lossesSchema.optional(),
   /** The main model's confusion matrix on the test set. Null until it is tested, and for tasks without labels. */
   confusion: confusionSchema.nullable().default(null),
   warnings: z.array(warningSchema),
@@ -217,6 +224,7 @@ export const runPatchSchema = z.object({
   now: runNowSchema.nullable(),
   plan: planSchema.optional(),
   confusion: confusionSchema.optional(),
+  losses: lossesSchema.optional(),
   points: z.array(runPointSchema),
   roundRows: z.array(roundRowSchema),
   warnings: z.array(warningSchema),
@@ -235,6 +243,7 @@ export function applyPatch(record: RunRecord, patch: RunPatch): RunRecord | null
     now: patch.now,
     plan: patch.plan ?? record.plan,
     confusion: patch.confusion ?? record.confusion,
+    ...(patch.losses && { losses: patch.losses }),
     version: patch.version,
   };
 }

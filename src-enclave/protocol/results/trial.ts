@@ -32,6 +32,22 @@ export function trialRows(rowsEstimate: number): { readonly rows: number; readon
   return { rows, testShare: Math.min(maxTestShare, Math.max(0.1, wantedTestRows / rows)) };
 }
 
+/** The percentage of a generative test run's rows in its validation set, and in its test set. */
+export const generativeHeldOut = 10;
+/** With fewer rows, one of those sets would be empty. */
+export const minGenerativeRows = 100 / generativeHeldOut;
+
+export const tuningRanges = { epochs: { min: 1, max: 1000 }, learningRate: { min: 1e-6, max: 1 } } as const;
+
+export const tuningNumbers = {
+  epochs: z.int().min(tuningRanges.epochs.min).max(tuningRanges.epochs.max).optional(),
+  learningRate: z.number().min(tuningRanges.learningRate.min).max(tuningRanges.learningRate.max).optional(),
+};
+
+/** The settings of a generative test run. It must name a model, because no generative model is built in. */
+const tuningSchema = z.strictObject({ model: z.string().min(1).max(200), ...tuningNumbers });
+export type Tuning = z.infer<typeof tuningSchema>;
+
 /** The number of virtual hospitals in a test run that is a simulation. */
 export const trialHospitals = 2;
 
@@ -54,7 +70,8 @@ const trialChoiceSchema = z.strictObject({
   /** The user's confirmation that they may use this file on this computer. */
   mayUse: z.literal(true),
 });
-export const trialTextsSchema = trialChoiceSchema.omit({ mayUse: true });
+/** `model` names the generative model whose tokens are counted. */
+export const trialTextsSchema = trialChoiceSchema.omit({ mayUse: true }).extend({ model: z.string().optional() });
 export type TrialChoice = z.infer<typeof trialChoiceSchema>;
 
 /** The columns of a file to check before a test run or a study. `labels` are those of the study. */
@@ -63,6 +80,7 @@ export type FileToCheck = z.infer<typeof fileToCheckSchema>;
 
 export const startTrialSchema = z.object({
   choice: trialChoiceSchema,
+  tuning: tuningSchema.optional(),
   /** True if the user has confirmed the reading despite the plausibility check's doubts. */
   confirmsReading: z.boolean().optional(),
   /** `simulate` distributes the rows among virtual hospitals. */
@@ -98,8 +116,8 @@ export const keptTrialSchema = z.strictObject({
 });
 export type KeptTrial = z.infer<typeof keptTrialSchema>;
 
-/** Requests a test run on a dataset version that was labelled in Cloister. */
-export const labelledTrialSchema = z.strictObject({ dataset: datasetNameSchema });
+/** Requests a test run on a dataset version that was labelled in Cloister, or that holds responses. */
+export const labelledTrialSchema = z.strictObject({ dataset: datasetNameSchema, tuning: tuningSchema.optional() });
 
 /** The study id that a dataset's list of uses records for a test run, which has no study. */
 export const trialStudy = 'trial-on-this-computer';

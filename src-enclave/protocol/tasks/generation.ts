@@ -15,8 +15,8 @@ export const generation: TaskSpec = {
   window: null,
   // Every token of a long completion provides a training signal, so small batches and few steps are enough.
   defaults: { batch: 8, learningRate: 1e-3, enoughSteps: 60, maxEpochs: 8 },
-  // Test runs are not supported because no generative model ships with Cloister. The other features need labels.
-  lacks: ['trial', 'labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier'],
+  // These features need labels.
+  lacks: ['labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier'],
   summary: 'text generation: free text for a prompt (a reply to a question)',
   words: {
     en: {

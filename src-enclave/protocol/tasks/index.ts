@@ -51,6 +51,9 @@ export const hasTarget = (task: Task): boolean =>
 /** True if the task is generative, so that its target is text. The targets of all other tasks consist of labels. */
 export const writes = (task: Task): boolean => specs[task].target.kind === 'text';
 
+/** True if the model learns to respond to a question or in a conversation. */
+export const responds = (task: Task): boolean => writes(task) && hasTarget(task);
+
 /** True if the target holds character offsets into the text, so file readers must not alter the text. */
 export const hasOffsets = (task: Task): boolean => specs[task].target.offsets !== undefined;
 

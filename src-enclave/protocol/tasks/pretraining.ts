@@ -13,7 +13,7 @@ export const pretraining: TaskSpec = {
   window: 1024,
   defaults: { ...generation.defaults, maxEpochs: 3 },
   // Split training is not supported, because the server would receive every token as a target.
-  lacks: [...generation.lacks, 'split', 'system-prompt'],
+  lacks: [...generation.lacks, 'trial', 'split', 'system-prompt'],
   summary: 'continued pre-training: texts without labels (ward notes)',
   words: {
     en: {

@@ -3,6 +3,7 @@
 
 import { Failure } from '../../base/failure.ts';
 import { isEncoder } from '../../model/config.ts';
+import { encoderRefusal } from '../../protocol/results/unfit-model.ts';
 import { unreadOf } from '../../training/evaluation/evaluation.ts';
 import { writeAnswers } from '../../training/generation/answers.ts';
 import type { TaskKind } from '../task-kind.ts';
@@ -11,10 +12,7 @@ import { encodeAnswer, encodeConversation, encodePlainText, defaultResponseToken
 const writing = (encode: TaskKind['encode']): TaskKind => ({
   encode: (example, tokenizer, config, options) => {
     if (!isEncoder(config)) return encode(example, tokenizer, config, options);
-    throw new Failure(
-      'model-unsupported',
-      'This task needs a generative model, but the selected model is an encoder. Choose a generative model, such as SmolLM2-135M-Instruct.',
-    );
+    throw new Failure('model-unsupported', encoderRefusal);
   },
   anyTarget: (tokens) => ({ kind: 'completion', start: Math.floor(tokens / 2) }),
   head: () => ({ kind: 'languageModel' }),

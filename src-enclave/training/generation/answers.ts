@@ -51,7 +51,7 @@ function promptOf(writer: Writer, text: EncodedText): readonly number[] {
 }
 
 /**
- * Streams one response as it is generated. The pieces concatenate to the whole text.
+ * Streams one response as it is generated. The pieces concatenate to the whole text. Returns false if a token limit cut it off.
  * @param asked The prompt, encoded without truncation.
  * @throws Failure data-invalid if the prompt leaves no room for a response in the model's positions or in memory; cancelled.
  */
@@ -60,7 +60,7 @@ export async function* streamAnswer(
   asked: EncodedText,
   how: { readonly maxNewTokens: number; readonly sampling: Sampling; readonly seed: number },
   signal?: AbortSignal,
-): AsyncGenerator<string, void, void> {
+): AsyncGenerator<string, boolean, void> {
   const { definition } = writer.session;
   const positions = definition.config.maxPositions - definition.virtualTokens;
   const room = Math.min(positions - Math.min(how.maxNewTokens, Math.floor(positions / 4)), maxPromptTokens(definition));
@@ -74,7 +74,7 @@ export async function* streamAnswer(
   let shown = '';
   const options = { ...how, stopIds: stopIdsOf(writer) };
   for await (const [next] of writer.session.generator.generate([prompt], writer.parameters, options, signal)) {
-    if (next === undefined || next === null) return;
+    if (next === undefined || next === null) return true;
     written.push(next);
     const text = writer.tokenizer.decode(written).trimStart();
     // A character can span several tokens, and decodes as a replacement character until the last one arrives.
@@ -82,6 +82,7 @@ export async function* streamAnswer(
     if (text.length > shown.length) yield text.slice(shown.length);
     shown = text;
   }
+  return written.length < Math.min(how.maxNewTokens, positions - prompt.length);
 }
 
 /**

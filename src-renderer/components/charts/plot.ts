@@ -74,7 +74,7 @@ export function createPlot(
             stroke: () => (style === undefined ? model.theme.grey : hueColour(model.theme, style.hue)),
             cap: 'round',
             alpha: style?.hue === 'grey' ? 0.45 : 1,
-            spanGaps: false,
+            spanGaps: model.series[seriesIndex]?.spansGaps === true,
             points: { show: false },
           };
         }),

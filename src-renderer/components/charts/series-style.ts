@@ -6,6 +6,8 @@ export type ChartSeries = {
   readonly label: string;
   /** One value per x, or null where there is none. */
   readonly values: readonly (number | null)[];
+  /** True if the line continues across missing values, for a quantity that is measured less often. */
+  readonly spansGaps?: boolean;
   /** True for the series of all hospitals together, which is drawn thick, in the neutral ink colour and on top. */
   readonly isGlobal?: boolean;
   /** A style from 0 to 5 that keeps a hospital's appearance the same on every chart. The default is its position among the hospitals. */

@@ -28,6 +28,7 @@ import { NextStep } from './next-step.tsx';
 import { PermissionLine, usePermissionWords } from './permission-verdict.tsx';
 import { PrivacyCard } from './privacy-card.tsx';
 import { VaultUnlock } from './vault-forms.tsx';
+import { TestRunButton } from '../generate/test-run-button.tsx';
 import './data.css';
 
 export function DatasetScreen({ name }: { readonly name: string }): ReactElement {
@@ -89,6 +90,7 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
               onAction={(id) => (id === 'verify' ? void verify() : go({ kind: 'import', id: null, page: null }))}
             />
             <Button onPress={() => go({ kind: 'withdraw', dataset: card.dataset })}>{t('data.card.remove')}</Button>
+            <TestRunButton dataset={card.dataset} />
             <NextStep entry={entry} />
           </>
         }

@@ -7,6 +7,7 @@ import { EmptyState } from '../../components/empty-state.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { formatPlace, go } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { TestRunButton } from '../generate/test-run-button.tsx';
 
 export function SignedPage({ view }: { readonly view: ImportView }): ReactElement {
   const { t, format } = useTexts();
@@ -49,6 +50,7 @@ export function SignedPage({ view }: { readonly view: ImportView }): ReactElemen
                 {t('common.givePermission')}
               </Button>
             )}
+            <TestRunButton dataset={dataset?.id ?? ''} />
             <Button onPress={() => go({ kind: 'import', id: null, page: null })}>
               {t('importing.signed.another')}
             </Button>

@@ -16,6 +16,8 @@ import { FewCasesNote } from '../runs/few-cases-note.tsx';
 import { NotLearningNote } from '../runs/not-learning-note.tsx';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { resumeRun } from '../frame/run-commands.ts';
+import { anotherModel } from '../generate/another-model.ts';
+import { LossCurves } from '../generate/loss-curves.tsx';
 import { StatesLine } from '../studies/states-line.tsx';
 import { TrialNote } from '../trial/trial-note.tsx';
 import { HospitalsCard } from './hospitals-card.tsx';
@@ -84,7 +86,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
           failure={failure}
           atMs={now?.lastReportAtMs}
           actions={[
-            {
+            anotherModel(t, summary) ?? {
               who: t('app.failure.anyone'),
               // After a withdrawal the run's rows have changed, so it cannot resume and a new run is offered instead.
               ...(failure.withdrawal !== undefined
@@ -128,6 +130,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
       {shortened.map(({ message }) => (
         <Note key={message}>{shorterWords(message)}</Note>
       ))}
+      <LossCurves record={drawn} />
       <TrialNote run={summary} />
       {plan === null || plan.federation === null ? null : (
         <div className="split">

@@ -1,6 +1,6 @@
 // A pure function that lists everything that is waiting for this user, for the top of the home page.
 
-import type { RunSummary } from '../../../src-main/contract/index.ts';
+import { unfitModelOf, type RunSummary } from '../../../src-main/contract/index.ts';
 import type { AppState } from '../../app/app-state.ts';
 import { canResume, liveRun } from '../../app/run-facts.ts';
 import { allStudies } from '../../app/study-roles.ts';
@@ -22,6 +22,8 @@ export type WaitingState = Pick<AppState, 'studies' | 'offices' | 'runs' | 'impo
 const resultListedMs = 7 * 86_400_000;
 const maxRuns = 3;
 
+const canContinue = ({ state, failure }: RunSummary): boolean => canResume(state) && unfitModelOf(failure) === null;
+
 /**
  * Returns the items in order of urgency: first those that other hospitals may be waiting for, then new results, then the user's own work.
  * @param seen The IDs of the finished studies that the user has opened.
@@ -39,7 +41,7 @@ export function waitingItems(state: WaitingState, seen: readonly string[], nowMs
   });
   const runs = state.runs ?? [];
   // Only one run can be active at a time.
-  const resumable = liveRun(runs) === null ? runs.filter((run) => canResume(run.state)).slice(0, maxRuns) : [];
+  const resumable = liveRun(runs) === null ? runs.filter(canContinue).slice(0, maxRuns) : [];
   // A locked vault hides its imports and datasets. One request to unlock it is enough.
   const isLocked = state.vault?.state === 'locked';
   const unlock = steps.some(({ kind }) => kind === 'unlock') ? [] : [{ kind: 'vault', id: 'vault' } as const];

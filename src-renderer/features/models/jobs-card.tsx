@@ -35,7 +35,7 @@ export function JobsCard(): ReactElement | null {
   );
 }
 
-function JobUnderWay({ job }: { readonly job: Job }): ReactElement {
+export function JobUnderWay({ job }: { readonly job: Job }): ReactElement {
   const { t, format } = useTexts();
   const { state, doneBytes, totalBytes, title, file } = job;
   const rate = useRate(job);

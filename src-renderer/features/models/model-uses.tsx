@@ -1,7 +1,7 @@
 // Everything that can be done with one model: predicting the rest of its dataset, a file or a typed text, moving its threshold and exporting it.
 
 import { useState, type ReactElement } from 'react';
-import { hasFields, withLabelWords, type RunSummary } from '../../../src-main/contract/index.ts';
+import { hasFields, responds, withLabelWords, type RunSummary } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
@@ -16,6 +16,7 @@ import { VaultUnlock } from '../data/vault-forms.tsx';
 import { FormReview } from '../forms/form-review.tsx';
 import { ReviewOffer } from '../forms/review-offer.tsx';
 import { askHowToExport } from '../frame/run-dialogs.tsx';
+import { ChatCard } from '../generate/chat-card.tsx';
 import { StudyOffer } from '../runs/study-offer.tsx';
 import { TrialNote } from '../trial/trial-note.tsx';
 import { FailureNote } from './failure-text.tsx';
@@ -42,6 +43,7 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
     vaultState,
   );
   const isForm = choice.task !== null && hasFields(choice.task);
+  const isChat = choice.task !== null && responds(choice.task);
   const test = withLabelWords(choice.test, useLabelNames(choice));
   const [draft, setDraft] = useState<number | null>(null);
   /** The dataset whose forms are being reviewed. */
@@ -87,6 +89,7 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
         </Card>
       )}
       {isForm ? <ReviewOffer blockedReason={busy} onReview={setReviewed} /> : null}
+      {isChat ? <ChatCard tried={tried} blockedReason={busy} /> : null}
       <PredictFile
         choice={choice}
         prediction={isWorking || (isOwn && latest.fileName !== null) ? latest : null}
@@ -103,7 +106,7 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
           blockedReason={busy}
         />
       )}
-      <TryForm choice={choice} blockedReason={blockedReason} />
+      {isChat ? null : <TryForm choice={choice} blockedReason={blockedReason} />}
       <Card title={t('results.use.export')}>
         {run?.trial ? (
           <TestRunExport run={run} />

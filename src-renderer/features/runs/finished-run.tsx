@@ -18,6 +18,7 @@ import { Tag } from '../../components/tag.tsx';
 import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { LossCurves } from '../generate/loss-curves.tsx';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
 import { useLabelNames } from '../models/use-answer-words.ts';
 import { TrialNote } from '../trial/trial-note.tsx';
@@ -93,6 +94,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
       <TrialNote run={summary} />
       <StudyOffer run={summary} />
       <ModelsCard metrics={metrics} />
+      <LossCurves record={record} />
       <ResultTabs record={record} plan={plan} metrics={metrics} />
     </div>
   );

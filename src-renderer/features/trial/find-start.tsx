@@ -3,7 +3,7 @@
 
 import { useState, type ReactElement } from 'react';
 import {
-  hasPair,
+  samples,
   trialHospitals,
   trialRows,
   trialRun,
@@ -14,7 +14,6 @@ import {
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
-import { Select } from '../../components/select.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
@@ -29,6 +28,7 @@ import { LengthField } from '../new-simulation/length-field.tsx';
 import { TimeAhead } from '../new-simulation/duration-estimate.tsx';
 import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
 import { LabelDescriptionFields, useLabelDescriptions } from '../privacy/label-descriptions.tsx';
+import { ColumnPreview } from './column-preview.tsx';
 import { FileReading, useFileReading } from './file-reading.tsx';
 import {
   labelColumnProblem,
@@ -44,12 +44,17 @@ import './trial.css';
 
 export function FindStart({ source }: { readonly source: OwnSource }): ReactElement {
   const { t } = useTexts();
-  const { view } = source;
-  const [path, setPath] = useState<Path>(hasLabelColumn(view) ? { kind: 'trial', answer: null } : { kind: 'label' });
+  const { view, isSample } = source;
+  const known = isSample ? samples.letters.columns.label : null;
+  const [path, setPath] = useState<Path>(
+    isSample || hasLabelColumn(view) ? { kind: 'trial', answer: known } : { kind: 'label' },
+  );
   if (path.kind === 'label')
     return (
       <>
-        <QuickStartForm {...source} />
+        <div className="quick-start">
+          <QuickStartForm {...source} />
+        </div>
         <LabelColumnOffer view={view} onChoose={(answer) => setPath({ kind: 'trial', answer })} />
       </>
     );
@@ -94,10 +99,10 @@ type TrialFormProps = OwnSource & {
   readonly answer: string | null;
 };
 
-function TrialForm({ view, answer: chosen, ticket, reading, readingChoice }: TrialFormProps): ReactElement {
+function TrialForm({ view, answer: chosen, ticket, reading, readingChoice, isSample }: TrialFormProps): ReactElement {
   const { t } = useTexts();
   const [columns, setColumns] = useState(() => columnsOf(view, chosen));
-  const [mayUse, setMayUse] = useState(false);
+  const [mayUse, setMayUse] = useState(isSample);
   const [epsilon, setEpsilon] = useState<number | null>(null);
   const [kind, setKind] = useState<RunKind>('train');
   const [maxTokens, setMaxTokens] = useState<number | null>(null);
@@ -146,7 +151,7 @@ function TrialForm({ view, answer: chosen, ticket, reading, readingChoice }: Tri
     <>
       <Card title={t('trial.rows')} end={readingChoice}>
         <div className="stack loose">
-          <Rows view={view} columns={columns} onChange={setColumns} />
+          <ColumnPreview view={view} columns={columns} onChange={(next) => setColumns(withFittingTask(view, next))} />
           <FileReading {...understood} />
         </div>
       </Card>
@@ -197,39 +202,6 @@ function TrialForm({ view, answer: chosen, ticket, reading, readingChoice }: Tri
         </div>
       </Card>
     </>
-  );
-}
-
-type RowsProps = {
-  readonly view: TrialView;
-  readonly columns: TrialColumns;
-  readonly onChange: (columns: TrialColumns) => void;
-};
-
-function Rows({ view, columns, onChange }: RowsProps): ReactElement {
-  const { t } = useTexts();
-  const { rows } = view;
-  const options = rows.columns.map((id) => ({ id, label: id }));
-  const uses = hasPair(columns.task) ? (['text', 'pair', 'answer'] as const) : (['text', 'answer'] as const);
-  return (
-    <div className={uses.length === 3 ? 'trial-rows pair' : 'trial-rows'}>
-      {uses.map((use) => (
-        <Select
-          key={use}
-          label={t(`trial.columns.${use}`)}
-          value={columns[use]}
-          onChange={(name) => onChange(withFittingTask(view, { ...columns, [use]: name }))}
-          options={options}
-        />
-      ))}
-      {rows.rows.flatMap((cells, row) =>
-        uses.map((use) => (
-          <p key={`${row} ${use}`} className="sm">
-            {cells[rows.columns.indexOf(columns[use] ?? '')] ?? ''}
-          </p>
-        )),
-      )}
-    </div>
   );
 }
 

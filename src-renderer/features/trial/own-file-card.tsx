@@ -7,19 +7,26 @@ import { go } from '../../app/places.ts';
 import { useSourceChoice } from '../../app/use-source-choice.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { SourceProgress, SourceRefused, SourceTrigger } from '../dataset-import/source-choosing.tsx';
-import { chooseForTrial } from './trial-store.ts';
+import { chooseForTrial, useTrial } from './trial-store.ts';
 import './trial.css';
 
-export function OwnFileCard(): ReactElement {
+function showSamples(): void {
+  useTrial.setState({ file: null });
+  go({ kind: 'trial' });
+}
+
+type OwnFileProps = { readonly headingLevel: 2 | 3; readonly offersSample?: boolean };
+
+export function OwnFileCard(props: Pick<OwnFileProps, 'offersSample'>): ReactElement {
   const { t } = useTexts();
   return (
     <Card label={t('trial.own.title')}>
-      <OwnFile headingLevel={2} />
+      <OwnFile headingLevel={2} {...props} />
     </Card>
   );
 }
 
-export function OwnFile({ headingLevel }: { readonly headingLevel: 2 | 3 }): ReactElement {
+export function OwnFile({ headingLevel, offersSample = true }: OwnFileProps): ReactElement {
   const { t } = useTexts();
   const choice = useSourceChoice(async (file) => {
     chooseForTrial(file);
@@ -49,6 +56,11 @@ export function OwnFile({ headingLevel }: { readonly headingLevel: 2 | 3 }): Rea
               </Button>
             )}
           </SourceTrigger>
+          {offersSample ? (
+            <Button variant="quiet" onPress={showSamples}>
+              {t('trial.own.sample')}
+            </Button>
+          ) : null}
         </div>
       </div>
       <SourceProgress choice={choice} />

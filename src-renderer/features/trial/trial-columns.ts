@@ -3,6 +3,8 @@
 import {
   hasOffsets,
   hasPair,
+  hasFields,
+  responds,
   writes,
   supports,
   hasLabelSets,
@@ -14,8 +16,8 @@ export const goals = ['find', 'form', 'generate'] as const;
 export type Goal = (typeof goals)[number];
 
 export function suggestedGoal(view: TrialView): Goal {
-  if (view.task === 'fields') return 'form';
-  return view.task === 'chat' || (writes(view.task) && hasLabelColumn(view)) ? 'generate' : 'find';
+  if (hasFields(view.task)) return 'form';
+  return responds(view.task) ? 'generate' : 'find';
 }
 
 export type TrialColumns = {
@@ -27,19 +29,30 @@ export type TrialColumns = {
 
 export const hasLabelColumn = ({ columns }: TrialView): boolean => Object.values(columns).includes('answer');
 
+const named = ({ columns }: TrialView, use: string): string | null =>
+  Object.entries(columns).find(([, value]) => value === use)?.[0] ?? null;
+
+/** Returns the suggested columns for generating text. A label column is not taken for responses. */
+export function responseColumnsOf(view: TrialView): TrialColumns {
+  const texts = { text: named(view, 'text'), pair: null };
+  return responds(view.task)
+    ? { ...texts, task: view.task, answer: named(view, 'answer') }
+    : { ...texts, task: 'generation', answer: null };
+}
+
 /**
- * Returns the suggested columns. If test runs do not support the suggested task, such as text generation, it falls back to classification
+ * Returns the suggested columns. If the suggested task does not find anything, as in text generation, it falls back to classification
  * with no label column selected.
  * @param chosen The label column that the user chose, which replaces the suggestion if the file has it.
  */
 export function columnsOf(view: TrialView, chosen: string | null = null): TrialColumns {
-  const { task, columns, source } = view;
-  const named = (use: string): string | null => Object.entries(columns).find(([, value]) => value === use)?.[0] ?? null;
+  const { task, source } = view;
+  const isFinding = supports(task, 'trial') && suggestedGoal(view) === 'find';
   const suggested: TrialColumns = {
-    task: supports(task, 'trial') ? task : 'classification',
-    text: named('text'),
-    pair: hasPair(task) ? named('pair') : null,
-    answer: supports(task, 'trial') ? named('answer') : null,
+    task: isFinding ? task : 'classification',
+    text: named(view, 'text'),
+    pair: hasPair(task) ? named(view, 'pair') : null,
+    answer: isFinding ? named(view, 'answer') : null,
   };
   const isKnown = source.columns.some(({ name }) => name === chosen);
   return isKnown ? withFittingTask(view, { ...suggested, answer: chosen }) : suggested;

@@ -1,7 +1,7 @@
 // A note that marks a run as a test run and offers the next step, such as keeping its model or importing its file in full.
 
 import type { ReactElement } from 'react';
-import type { RunSummary } from '../../../src-main/contract/index.ts';
+import { responds, sampleOfFile, type RunSummary } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
 import { go } from '../../app/places.ts';
@@ -14,17 +14,20 @@ export function TrialNote({ run }: { readonly run: RunSummary }): ReactElement |
   if (run.trial === null) return null;
   const until = format.dateOf(run.trial.endsAtMs);
   const [dataset = ''] = run.trial.dataset?.split('@') ?? [];
+  const isLabelled = run.task !== null && !responds(run.task);
   if (run.trial.dataset !== undefined)
     return (
       <Note
         tone="info"
-        title={t('labelling.trial.title')}
+        title={t(isLabelled ? 'labelling.trial.title' : 'trial.note.dataset')}
         action={
           <div className="row wrap">
             {run.state === 'finished' ? <KeepModelButton id={run.id} dataset={run.trial.dataset} /> : null}
-            <Button size="sm" onPress={() => go({ kind: 'labelling', dataset })}>
-              {t('labelling.more')}
-            </Button>
+            {isLabelled ? (
+              <Button size="sm" onPress={() => go({ kind: 'labelling', dataset })}>
+                {t('labelling.more')}
+              </Button>
+            ) : null}
             <Button size="sm" onPress={() => go({ kind: 'new-study', from: { dataset } })}>
               {t('labelling.study')}
             </Button>
@@ -37,7 +40,7 @@ export function TrialNote({ run }: { readonly run: RunSummary }): ReactElement |
   return (
     <Note
       tone="info"
-      title={t('trial.note.title')}
+      title={t(sampleOfFile(run.dataset) === null ? 'trial.note.title' : 'trial.note.sample')}
       action={
         isLive(run.state) ? undefined : (
           <Button size="sm" onPress={() => go({ kind: 'import-trial', run: run.id })}>

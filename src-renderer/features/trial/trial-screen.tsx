@@ -1,19 +1,23 @@
 // The one entry for every task. It asks what the user wants to do with the chosen file, suggests an answer from the file's columns, and
 // shows the start of that path. Without a file, each path offers its sample.
 
-import { Fragment, useState, type ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { encodingOptions, encodings, type ChosenFile, type TrialReading } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
+import { Card } from '../../components/card.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
 import { Select } from '../../components/select.tsx';
 import { api } from '../../app/api.ts';
+import { attempt } from '../../app/attempt.ts';
+import { usePlace } from '../../app/places.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { SheetSelect } from '../dataset-import/sheet-select.tsx';
 import { SourceRefused } from '../dataset-import/source-choosing.tsx';
 import { FormStart } from '../forms/form-start.tsx';
 import { Loading } from '../frame/loading.tsx';
+import { GenerateOnDataset, GenerateStart } from '../generate/generate-start.tsx';
 import { FindStart } from './find-start.tsx';
 import { OwnFileCard } from './own-file-card.tsx';
 import { goals, suggestedGoal, type Goal } from './trial-columns.ts';
@@ -22,14 +26,39 @@ import './trial.css';
 
 export function TrialScreen(): ReactElement {
   const { t } = useTexts();
-  const { file, goal } = useTrial();
-  if (file !== null) return <ChosenTrial key={file.ticket} file={file} />;
+  const file = useTrial((state) => state.file);
+  const goal = useTrial((state) => state.goal ?? 'find');
+  const dataset = usePlace(({ place }) => (place.kind === 'trial' ? place.dataset : undefined));
+  if (dataset !== undefined) return <GenerateOnDataset key={dataset} dataset={dataset} />;
+  if (file !== null) return <ChosenTrial key={file.ticket} file={file} isSample={file.isSample === true} />;
   return (
     <div className="page">
-      <PageHeader title={t('app.places.trial')} />
-      <GoalChoice value={goal ?? 'find'} />
-      <OwnFileCard />
+      <PageHeader title={t('trial.tag')} />
+      <GoalChoice value={goal} />
+      {goal === 'form' ? <FormStart source={null} /> : <SampleOffer name={goal === 'find' ? 'letters' : 'answers'} />}
+      <OwnFileCard offersSample={false} />
     </div>
+  );
+}
+
+function SampleOffer({ name }: { readonly name: 'letters' | 'answers' }): ReactElement {
+  const { t } = useTexts();
+  const open = async (): Promise<void> => {
+    const file = await attempt(api.trials.sample({ name }));
+    if (file !== undefined) useTrial.setState({ file: { ...file, isSample: true } });
+  };
+  return (
+    <Card label={t('trial.sample.title')}>
+      <div className="own-file">
+        <div className="grow">
+          <h2>{t('trial.sample.title')}</h2>
+          <p className="sm t2">{t(`trial.sample.${name}`)}</p>
+        </div>
+        <Button variant="primary" onPress={() => void open()}>
+          {t('trial.sample.use')}
+        </Button>
+      </div>
+    </Card>
   );
 }
 
@@ -39,15 +68,18 @@ function GoalChoice({ value }: { readonly value: Goal }): ReactElement {
     <RadioGroup
       label={t('trial.goal.question')}
       value={value}
-      onChange={(goal) => useTrial.setState({ goal })}
+      // A sample suits only its own goal.
+      onChange={(goal) => useTrial.setState(({ file }) => ({ goal, file: file?.isSample ? null : file }))}
       options={goals.map((id) => ({ id, title: t(`trial.goal.${id}`), help: t(`trial.goal.${id}Help`) }))}
     />
   );
 }
 
+const starts = { find: FindStart, form: FormStart, generate: GenerateStart };
+
 const asFound: TrialReading = { encoding: null, sheet: null };
 
-function ChosenTrial({ file }: { readonly file: ChosenFile }): ReactElement {
+function ChosenTrial({ file, isSample }: { readonly file: ChosenFile; readonly isSample: boolean }): ReactElement {
   const { t } = useTexts();
   const [reading, setReading] = useState(asFound);
   const chosenGoal = useTrial((state) => state.goal);
@@ -66,8 +98,9 @@ function ChosenTrial({ file }: { readonly file: ChosenFile }): ReactElement {
       </div>
     );
   const readingChoice = <ReadOtherwise view={view} reading={reading} onReading={setReading} />;
-  const source: OwnSource = { ticket, fileName, view, reading, readingChoice };
+  const source: OwnSource = { ticket, fileName, isSample, view, reading, readingChoice };
   const goal = chosenGoal ?? suggestedGoal(view);
+  const Start = starts[goal];
   return (
     <div className="page">
       <PageHeader
@@ -76,9 +109,7 @@ function ChosenTrial({ file }: { readonly file: ChosenFile }): ReactElement {
       />
       <SourceRefused failure={failure} />
       <GoalChoice value={goal} />
-      <Fragment key={view.source.columns.map(({ name }) => name).join('\n')}>
-        {goal === 'form' ? <FormStart source={source} /> : <FindStart source={source} />}
-      </Fragment>
+      <Start key={view.source.columns.map(({ name }) => name).join('\n')} source={source} />
     </div>
   );
 }

@@ -13,12 +13,13 @@ export type ToBeImported = { readonly ticket: string; readonly reading: TrialRea
 /** A chosen file as each path receives it: with its redacted preview, and the control that selects another sheet or encoding. */
 export type OwnSource = ToBeImported & {
   readonly fileName: string;
+  readonly isSample: boolean;
   readonly view: TrialView;
   readonly readingChoice: ReactElement;
 };
 
 type TrialStore = {
-  readonly file: ChosenFile | null;
+  readonly file: (ChosenFile & { readonly isSample?: true }) | null;
   /** Null until the user chooses. The file's columns then decide. */
   readonly goal: Goal | null;
   readonly toBeImported: ToBeImported | null;

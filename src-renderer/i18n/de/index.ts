@@ -8,6 +8,7 @@ import { joining } from './joining.ts';
 import { app } from './app.ts';
 import { exporting } from './exporting.ts';
 import { forms } from './forms.ts';
+import { generate } from './generate.ts';
 import { governance } from './governance.ts';
 import { help } from './help.ts';
 import { importing } from './importing.ts';
@@ -43,6 +44,7 @@ export const de = {
   app,
   exporting,
   forms,
+  generate,
   governance,
   help,
   importProblems: catalogues.de.importProblems,

@@ -9,6 +9,13 @@ export const trial: Texts<typeof english> = {
     text: 'Finden Sie etwas, füllen Sie ein Formular aus oder generieren Sie Text. Für den Anfang brauchen Sie weder Studie noch Genehmigung.',
     file: 'Eigene Datei wählen …',
     folder: 'Ordner wählen …',
+    sample: 'Beispiel testen …',
+  },
+  sample: {
+    title: 'Mitgeliefertes Beispiel',
+    letters: 'Erfundene Entlassbriefe mit Thrombose-Labels von einem Modell.',
+    answers: 'Erfundene Patientenfragen mit kurzen Antworten, von einem Modell geschrieben.',
+    use: 'Beispiel verwenden',
   },
   goal: {
     question: 'Was möchten Sie tun?',
@@ -34,7 +41,7 @@ export const trial: Texts<typeof english> = {
     'no-text': 'Wählen Sie die Textspalte.',
     'no-answer': 'Wählen Sie die Label-Spalte, oder vergeben Sie Labels in Cloister.',
     words:
-      'Wählen Sie eine Spalte mit wenigen verschiedenen Labels. Freitextantworten brauchen ein generatives Modell.',
+      'Wählen Sie eine Spalte mit wenigen verschiedenen Labels. Für Freitextantworten wählen Sie „Text generieren“.',
     'same-column': 'Wählen Sie für Text und Label verschiedene Spalten.',
     'one-answer': 'Jede Zeile hat dasselbe Label. Wählen Sie eine andere Spalte.',
     'too-many': 'Fast jede Zeile hat ein anderes Label. Wählen Sie eine Spalte mit wenigen verschiedenen Labels.',
@@ -98,6 +105,8 @@ export const trial: Texts<typeof english> = {
   tag: 'Testlauf',
   note: {
     title: 'Testlauf mit eigener Datei.',
+    sample: 'Testlauf mit einem Beispiel.',
+    dataset: 'Testlauf mit Ihrem Datensatz.',
     text: 'Der Lauf bleibt auf diesem Computer und gehört zu keiner Studie. Er wird am {{until}} oder beim Import der Datei gelöscht.',
     import: 'Als Datensatz importieren …',
   },

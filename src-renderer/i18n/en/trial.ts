@@ -8,6 +8,13 @@ export const trial = defineTexts({
     text: 'Find something, fill a form or generate text. You need no study or approval to start.',
     file: 'Use my own file…',
     folder: 'Use a folder…',
+    sample: 'Try a sample…',
+  },
+  sample: {
+    title: 'Built-in sample',
+    letters: 'Made-up discharge letters, model-labelled for thrombosis.',
+    answers: 'Made-up patient questions with short responses, written by a model.',
+    use: 'Use the sample',
   },
   goal: {
     question: 'What do you want to do?',
@@ -32,7 +39,7 @@ export const trial = defineTexts({
   problems: {
     'no-text': 'Choose the text column.',
     'no-answer': 'Choose the label column, or label the texts in Cloister.',
-    words: 'Choose a column with a few distinct labels. Free-text responses need a generative model.',
+    words: 'Choose a column with a few distinct labels. For free-text responses, choose “Generate text”.',
     'same-column': 'Choose different columns for the text and the label.',
     'one-answer': 'Every row has the same label. Choose another column.',
     'too-many': 'Nearly every row has a different label. Choose a column with a few distinct labels.',
@@ -92,6 +99,8 @@ export const trial = defineTexts({
   tag: 'Test run',
   note: {
     title: 'Test run on your own file.',
+    sample: 'Test run on a sample.',
+    dataset: 'Test run on your dataset.',
     text: 'The run stays on this computer and is not part of a study. It is deleted on {{until}}, or when you import the file.',
     import: 'Import as dataset…',
   },

@@ -111,6 +111,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       cancelJob: nothing,
       dismissJob: nothing,
       remove: nothing,
+      chat: () => other('models.chat'),
       tryIt: () => other('models.tryIt'),
       decidingWords: () => null,
       ...formReviewDouble,

@@ -1,0 +1,99 @@
+// Finds the generative models on this computer, and estimates the time and memory that fine-tuning one of them takes.
+
+import { availableParallelism } from 'node:os';
+import { Failure } from '../../base/failure.ts';
+import { bufferBytes } from '../../base/memory.ts';
+import { sumOf } from '../../base/sums.ts';
+import { isEncoder, type ModelConfig } from '../../model/config.ts';
+import { createModelStore } from '../../model/store/model-store.ts';
+import { weightBytes } from '../../model/weights/weight-bytes.ts';
+import type { TuningEstimate, TuningRequest } from '../../protocol/contracts/generation-calls.ts';
+import { defaultHyperparameters } from '../../protocol/options/default-hyperparameters.ts';
+import { trainSchema, usualThreads } from '../../protocol/options/run-options.ts';
+import { encoderRefusal } from '../../protocol/results/unfit-model.ts';
+import { measurePace, tokenProducts } from '../../runs/compute/measure-pace.ts';
+import { computingFor } from '../../runs/compute/model-computing.ts';
+import { stepCost } from '../../runs/plan/expected-work.ts';
+import { openNamedModel } from '../../runs/run-model.ts';
+import { programBytes, stepBytes, stepMemoryBudget, tokensWithin } from '../../training/batching/step-memory.ts';
+import { trainingRecipe } from '../../training/recipe.ts';
+
+async function isGenerative(storeRoot: string, name: string): Promise<boolean> {
+  const checkpoint = await openNamedModel(storeRoot, name);
+  checkpoint.close();
+  return !isEncoder(checkpoint.config);
+}
+
+/** Lists the smallest model first. A damaged model is left out, so that it does not hide the others. */
+export async function generativeModels(storeRoot: string): Promise<string[]> {
+  const stored = (await createModelStore(storeRoot).list()).toSorted((a, b) => a.parameters - b.parameters);
+  const names: string[] = [];
+  for (const { name } of stored) if (await isGenerative(storeRoot, name).catch(() => false)) names.push(name);
+  return names;
+}
+
+/** @throws Failure model-missing or model-unsupported unless `name` is an added generative model. Paths are not accepted. */
+export async function expectGenerative(storeRoot: string, name = ''): Promise<void> {
+  const isAdded = (await createModelStore(storeRoot).list()).some((model) => model.name === name);
+  if (!isAdded)
+    throw new Failure('model-missing', 'This task needs a generative model. Add one, such as SmolLM2-135M-Instruct.');
+  if (!(await isGenerative(storeRoot, name))) throw new Failure('model-unsupported', encoderRefusal);
+}
+
+const loadingSeconds = 10;
+/** The cost of generating one test response token by token, in forward passes over its row. */
+const responseCost = 4;
+
+type Resources = {
+  readonly config: ModelConfig;
+  readonly heldBytes: number;
+  /** The computer's speed, as returned by `measurePace`. */
+  readonly pace: number;
+  readonly availableBytes: number;
+};
+
+/** `memoryBytes` exceeds `availableBytes` only if not even one row at a time fits. */
+export function tuningEstimate({ task, rows, tokens }: TuningRequest, resources: Resources): TuningEstimate {
+  const { config, heldBytes, pace, availableBytes } = resources;
+  const usual = defaultHyperparameters({ adapter: 'lora', task });
+  const recipe = trainingRecipe(usual, { rows: rows.train, task, open: ['batch', 'epochs', 'learningRate'] });
+  const budget = stepMemoryBudget(config, availableBytes);
+  const maxTokens = Math.min(config.maxPositions, tokensWithin(config, budget));
+  const lengths = tokens.map((length) => Math.min(length, maxTokens));
+  // About half of a row's tokens belong to responses, which need logits.
+  const logits = (config.vocabSize * config.hiddenSize) / 2;
+  const products = lengths.map((length) => length * (tokenProducts(config, length) + logits));
+  const rowSeconds = (pace * sumOf(products)) / products.length;
+  // The trained model and the base model both respond.
+  const responses = 2 * Math.min(rows.test, trainSchema.parse({}).answers);
+  const rowBytes = stepBytes(config, Math.max(...lengths));
+  const leastBytes = programBytes + heldBytes + rowBytes;
+  const peakBytes = programBytes + heldBytes + Math.min(budget, usual.batch * rowBytes);
+  return {
+    epochs: recipe.epochs,
+    learningRate: Number(recipe.learningRate.toPrecision(1)),
+    epochSeconds: rowSeconds * (stepCost * rows.train + rows.validation),
+    otherSeconds: loadingSeconds + rowSeconds * (rows.test + responseCost * responses),
+    memoryBytes: Math.max(leastBytes, Math.min(peakBytes, availableBytes)),
+    availableBytes,
+    maxTokens,
+  };
+}
+
+/** @throws Failure model-missing, model-unsupported, engine-failed. */
+export async function estimateTuning(storeRoot: string, request: TuningRequest): Promise<TuningEstimate> {
+  await expectGenerative(storeRoot, request.model);
+  const computer = { storeRoot, threads: usualThreads(availableParallelism()) };
+  const checkpoint = await openNamedModel(storeRoot, request.model);
+  try {
+    const computing = await computingFor(checkpoint, { ...computer, engine: 'auto', arithmetic: 'auto' });
+    return tuningEstimate(request, {
+      config: checkpoint.config,
+      heldBytes: weightBytes(checkpoint.weights, computing.arithmetic),
+      pace: await measurePace({ ...computer, ...computing }),
+      availableBytes: bufferBytes(),
+    });
+  } finally {
+    checkpoint.close();
+  }
+}

@@ -1,0 +1,104 @@
+// The start of "Generate text", on a chosen file or on an imported dataset.
+
+import { useState, type ReactElement } from 'react';
+import { generativeHeldOut, maxTrialRows, minGenerativeRows, responds } from '../../../src-main/contract/index.ts';
+import { Card } from '../../components/card.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
+import { Note } from '../../components/note.tsx';
+import { PageHeader } from '../../components/page-header.tsx';
+import { api } from '../../app/api.ts';
+import { useApp } from '../../app/use-app.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { formatPlace } from '../../app/places.ts';
+import { VaultUnlock } from '../data/vault-forms.tsx';
+import { ColumnPreview } from '../trial/column-preview.tsx';
+import { FileReading, useFileReading } from '../trial/file-reading.tsx';
+import { OwnFileCard } from '../trial/own-file-card.tsx';
+import { responseColumnsOf } from '../trial/trial-columns.ts';
+import { TrialKept } from '../trial/trial-kept.tsx';
+import { chooseForTrial, type OwnSource } from '../trial/trial-store.ts';
+import { TuningCard } from './tuning-card.tsx';
+
+const alone = { kind: 'train', maxTokens: null, epsilon: null, crossValidates: false } as const;
+
+export function GenerateStart({ source }: { readonly source: OwnSource }): ReactElement {
+  const { t, format } = useTexts();
+  const { view, ticket, reading, isSample } = source;
+  const [columns, setColumns] = useState(() => responseColumnsOf(view));
+  const [mayUse, setMayUse] = useState(isSample);
+  const { task, text, answer } = columns;
+  const texts =
+    text === null || answer === null || text === answer ? null : { reading, task, text, pair: null, answer };
+  const understood = useFileReading(texts && { ticket, ...texts });
+  const rows = understood.checked?.rows ?? null;
+  const problem =
+    texts === null
+      ? t('generate.noResponses')
+      : rows !== null && rows < minGenerativeRows
+        ? t('generate.tooFew', { rows: format.count(rows), least: format.count(minGenerativeRows) })
+        : null;
+  const heldOut = Math.round(((rows ?? 0) * generativeHeldOut) / 100);
+  return (
+    <>
+      <Card title={t('trial.rows')} end={source.readingChoice}>
+        <div className="stack loose">
+          <ColumnPreview view={view} columns={columns} onChange={setColumns} />
+          <FileReading {...understood} checked={understood.checked && { ...understood.checked, examples: [] }} />
+          {problem === null ? null : <Note tone="caution">{problem}</Note>}
+          {rows === maxTrialRows ? <Note>{t('generate.mostRows', { rows: format.count(rows) })}</Note> : null}
+        </div>
+      </Card>
+      {problem !== null || understood.failure !== null ? (
+        <OwnFileCard />
+      ) : texts === null || rows === null ? null : (
+        <>
+          <TuningCard
+            task={task}
+            rows={{ train: rows - 2 * heldOut, validation: heldOut, test: heldOut }}
+            measure={async (model) => await api.trials.lengths({ ticket, ...texts, model })}
+            blockedReason={mayUse ? understood.problem : t('trial.untold')}
+            onStart={async (tuning) => {
+              const choice = { ...texts, mayUse: true } as const;
+              await api.trials.start({ ...alone, ticket, choice, tuning, confirmsReading: understood.isConfirmed });
+              chooseForTrial(null);
+            }}
+          >
+            {isSample ? null : (
+              <Checkbox isSelected={mayUse} onChange={setMayUse}>
+                {t('trial.mayUse')}
+              </Checkbox>
+            )}
+          </TuningCard>
+          <p className="t2 sm">
+            <TrialKept /> {t('generate.toExport')}
+          </p>
+        </>
+      )}
+    </>
+  );
+}
+
+export function GenerateOnDataset({ dataset }: { readonly dataset: string }): ReactElement {
+  const { t } = useTexts();
+  const isLocked = useApp(({ vault }) => vault?.state === 'locked');
+  const registered = useApp((state) => state.registered);
+  const entry = registered?.find(({ card }) => card.dataset === dataset && responds(card.task));
+  const crumb = { label: entry?.card.title ?? dataset, href: formatPlace({ kind: 'dataset', name: dataset }) };
+  return (
+    <div className="page">
+      <PageHeader title={t('trial.tag')} help={t('generate.onDataset')} breadcrumb={[crumb]} />
+      {isLocked ? (
+        <VaultUnlock />
+      ) : entry === undefined ? (
+        registered && <Note>{t('data.card.missing')}</Note>
+      ) : (
+        <TuningCard
+          task={entry.card.task}
+          rows={entry.rowsLeft}
+          measure={async (model) => await api.datasets.lengths({ dataset, model })}
+          onStart={async (tuning) => await api.trials.onLabels({ dataset, tuning })}
+        />
+      )}
+    </div>
+  );
+}
