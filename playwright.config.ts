@@ -25,7 +25,7 @@ const browser = [
   },
   {
     name: 'app',
-    testMatch: ['app/*.spec.ts', 'browser/large-run.spec.ts'],
+    testMatch: ['app/*.spec.ts', 'browser/generate.spec.ts', 'browser/large-run.spec.ts'],
     workers: 1,
   },
 ];

@@ -6,7 +6,6 @@ import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { ProgressLine } from '../../components/progress-line.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import type { FailureRecord } from '../../../src-main/contract/index.ts';
@@ -20,7 +19,8 @@ import { HubFactsCard, HubFields, type HubChoice } from './hub-fields.tsx';
 import { FailureText } from './failure-text.tsx';
 import { hubRequests } from './hub-requests.ts';
 import { isWhole, orNull, problemsOf, type ModelSource } from './model-form.ts';
-import { useAdding, type UploadUnderWay } from './use-adding.ts';
+import { UploadLine } from './upload-line.tsx';
+import { useAdding } from './use-adding.ts';
 import '../new-simulation/new-simulation.css';
 import './models.css';
 
@@ -102,7 +102,7 @@ function AddModelForm({ hasDialog }: { readonly hasDialog: boolean }): ReactElem
           </Button>
         }
       />
-      {adding.upload === null ? null : <UploadLine upload={adding.upload} onCancel={adding.cancel} />}
+      <UploadLine />
       {adding.failure === null ? null : <AddingFailed failure={adding.failure} isHub={way === 'hub'} />}
       <Card label={t('models.adding.way')}>
         <RadioGroup
@@ -145,26 +145,6 @@ function AddModelForm({ hasDialog }: { readonly hasDialog: boolean }): ReactElem
         {way === 'hub' ? <HubFactsCard /> : null}
       </div>
     </form>
-  );
-}
-
-type UploadLineProps = {
-  readonly upload: UploadUnderWay;
-  readonly onCancel: () => void;
-};
-
-function UploadLine({ upload: { name, doneBytes, totalBytes }, onCancel }: UploadLineProps): ReactElement {
-  const { t, format } = useTexts();
-  return (
-    <Card label={t('models.adding.uploading', { name })}>
-      <ProgressLine
-        label={t('models.adding.uploading', { name })}
-        value={totalBytes === 0 ? undefined : doneBytes / totalBytes}
-        count={t('models.jobs.bytes', { done: format.bytes(doneBytes), total: format.bytes(totalBytes) })}
-        onCancel={onCancel}
-        cancelLabel={t('common.cancel')}
-      />
-    </Card>
   );
 }
 

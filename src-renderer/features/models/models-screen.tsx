@@ -15,6 +15,7 @@ import { JobsCard } from './jobs-card.tsx';
 import { runsWithAdapter } from './model-facts.ts';
 import { ModelsTable } from './models-table.tsx';
 import { StudyAdapters } from './study-adapters.tsx';
+import { UploadLine } from './upload-line.tsx';
 import './models.css';
 
 export function ModelsScreen(): ReactElement {
@@ -33,6 +34,7 @@ export function ModelsScreen(): ReactElement {
           </Button>
         }
       />
+      <UploadLine />
       <JobsCard />
       {models === null ? (
         <Unread failure={failure} shapes={['table']} />

@@ -1,67 +1,73 @@
 // A hook that starts the job for adding a model and then navigates to the Models page. An immediate error is kept for the form to show.
-// Leaving the form cancels any upload and the navigation.
+// An upload continues if the user leaves the form, and a failure is then shown as a toast.
 
 import { useEffect, useRef, useState } from 'react';
+import { create } from 'zustand';
 import type { FailureRecord } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
+import { attempt } from '../../app/attempt.ts';
 import { failureOf } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
 import { uploadFiles, type UploadProgress } from '../../app/upload.ts';
-import { nameOfChosen, type Chosen } from './choose-files.tsx';
+import type { Chosen } from './choose-files.tsx';
 import type { HubRequest } from './hub-request-store.ts';
 import { addFromHub } from './hub-requests.ts';
 
 /** The progress of an upload from the browser, with the name of the chosen file or folder. */
-export type UploadUnderWay = UploadProgress & { readonly name: string };
+type UploadUnderWay = UploadProgress & { readonly name: string; readonly cancel: () => void };
+
+export const useModelUpload = create<{ readonly upload: UploadUnderWay | null }>(() => ({ upload: null }));
 
 export type Adding = {
   readonly isBusy: boolean;
-  readonly upload: UploadUnderWay | null;
   readonly failure: FailureRecord | null;
   readonly fromHub: (request: HubRequest) => Promise<void>;
   readonly fromFiles: (kind: 'folder' | 'gguf', chosen: Chosen, name: string | null) => Promise<void>;
-  readonly cancel: () => void;
 };
+
+async function ticketOf(kind: 'folder' | 'gguf', chosen: Chosen): Promise<string> {
+  if (chosen.from === 'dialog') return chosen.ticket.ticket;
+  const controller = new AbortController();
+  const show = (progress: UploadProgress): void =>
+    useModelUpload.setState({ upload: { ...progress, name: chosen.name, cancel: () => controller.abort() } });
+  try {
+    show({ doneBytes: 0, totalBytes: 0 });
+    return (await uploadFiles(chosen.files, kind, show, controller.signal)).ticket;
+  } finally {
+    useModelUpload.setState({ upload: null });
+  }
+}
 
 export function useAdding(): Adding {
   const [isBusy, setBusy] = useState(false);
-  const [upload, setUpload] = useState<UploadUnderWay | null>(null);
+  const isUploading = useModelUpload(({ upload }) => upload !== null);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
-  const abort = useRef<AbortController | null>(null);
-  useEffect(() => () => abort.current?.abort(), []);
+  const isShown = useRef(true);
+  useEffect(() => {
+    isShown.current = true;
+    return () => void (isShown.current = false);
+  }, []);
 
-  /** @param work Receives a signal that aborts if the user cancels or leaves the form. */
-  const start = async (work: (signal: AbortSignal) => Promise<unknown>): Promise<void> => {
-    const controller = new AbortController();
-    abort.current = controller;
+  const start = async (work: Promise<unknown>): Promise<void> => {
     setBusy(true);
     setFailure(null);
     try {
-      await work(controller.signal);
-      if (!controller.signal.aborted) go({ kind: 'models' });
+      await work;
+      if (isShown.current) go({ kind: 'models' });
     } catch (error) {
       const reason = failureOf(error);
-      setFailure(reason.code === 'cancelled' ? null : reason);
+      if (reason.code === 'cancelled') return;
+      if (isShown.current) setFailure(reason);
+      else await attempt(work);
+    } finally {
+      setBusy(false);
     }
-    setBusy(false);
-    setUpload(null);
-  };
-  const ticketOf = async (kind: 'folder' | 'gguf', chosen: Chosen, signal: AbortSignal): Promise<string> => {
-    if (chosen.from === 'dialog') return chosen.ticket.ticket;
-    const name = nameOfChosen(chosen) ?? '';
-    const { ticket } = await uploadFiles(chosen.files, kind, (now) => setUpload({ ...now, name }), signal);
-    return ticket;
   };
   return {
-    isBusy,
-    upload,
+    isBusy: isBusy || isUploading,
     failure,
-    fromHub: async (request) => await start(async () => await addFromHub(request)),
+    fromHub: async (request) => await start(addFromHub(request)),
     fromFiles: async (kind, chosen, name) =>
-      await start(async (signal) => {
-        const ticket = await ticketOf(kind, chosen, signal);
-        await api.models.add({ ticket, name });
-      }),
-    cancel: () => abort.current?.abort(),
+      await start(ticketOf(kind, chosen).then(async (ticket) => await api.models.add({ ticket, name }))),
   };
 }
