@@ -16,6 +16,7 @@ import { loadChosenData } from '../../src-enclave/runs/run-data.ts';
 import { noKeystore } from '../../src-enclave/storage/keystore.ts';
 import { modelsInTest, passphrase } from '../support/steward.ts';
 import { syntheticRun } from '../support/synthetic-run.ts';
+import { writeChats } from '../support/tiny-chats.ts';
 import { emptyRecords } from '../support/local-records.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { patientOf, writeWordLetters } from '../support/word-letters.ts';
@@ -225,4 +226,15 @@ it('shows the labels as read, and starts on texts that are numbers only after a 
   const { id } = await trials.start({ ...asked, confirmsReading: true });
   await until(id, 'finished');
   expect(optionsOf(runs.expectIdle(id), files.folder(id), surroundings).confirmReading).toBe(true);
+});
+
+it('refuses a generative test run without its model, or with a protection that it would not apply', async () => {
+  const home = temporaryFolder();
+  await writeChats(home);
+  const { trials } = await open(home);
+  const chats = { ...choice, task: 'chat', text: 'conversation', answer: 'completion' } as const;
+  const asked = { ...plain, path: join(home, 'rows.jsonl'), isOwned: false, choice: chats };
+  await expect(trials.start(asked)).rejects.toThrow('needs a generative model');
+  await expect(trials.start({ ...asked, epsilon: 3 })).rejects.toThrow('import the file');
+  await expect(trials.start({ ...asked, kind: 'simulate' })).rejects.toThrow('import the file');
 });

@@ -14,6 +14,7 @@ import { encoderRefusal } from '../../protocol/results/unfit-model.ts';
 import { measurePace, tokenProducts } from '../../runs/compute/measure-pace.ts';
 import { computingFor } from '../../runs/compute/model-computing.ts';
 import { stepCost } from '../../runs/plan/expected-work.ts';
+import { askedText } from '../../runs/predict/encode-prompt.ts';
 import { openNamedModel } from '../../runs/run-model.ts';
 import { programBytes, stepBytes, stepMemoryBudget, tokensWithin } from '../../training/batching/step-memory.ts';
 import { trainingRecipe } from '../../training/recipe.ts';
@@ -41,7 +42,7 @@ export async function expectGenerative(storeRoot: string, name = ''): Promise<vo
 }
 
 const loadingSeconds = 10;
-/** The cost of generating one test response token by token, in forward passes over its row. */
+/** The assumed cost of generating one test response token by token, in forward passes over its row. */
 const responseCost = 4;
 
 type Resources = {
@@ -87,7 +88,10 @@ export async function estimateTuning(storeRoot: string, request: TuningRequest):
   const checkpoint = await openNamedModel(storeRoot, request.model);
   try {
     const computing = await computingFor(checkpoint, { ...computer, engine: 'auto', arithmetic: 'auto' });
-    return tuningEstimate(request, {
+    // The chat template adds tokens to every row, often a whole system prompt.
+    const template = askedText('?', checkpoint, { task: request.task }).ids.length;
+    const templated = { ...request, tokens: request.tokens.map((length) => length + template) };
+    return tuningEstimate(templated, {
       config: checkpoint.config,
       heldBytes: weightBytes(checkpoint.weights, computing.arithmetic),
       pace: await measurePace({ ...computer, ...computing }),

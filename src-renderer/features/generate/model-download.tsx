@@ -23,14 +23,14 @@ export function ModelDownload(): ReactElement | null {
   const [isAsking, setAsking] = useState(false);
   if (suggested === undefined || mirror === undefined) return null;
   if (job !== undefined && !isEnded(job)) return <JobUnderWay job={job} />;
-  const { repo, downloadBytes, memoryBytes } = suggested;
+  const { repo, downloadBytes } = suggested;
   const download = async (): Promise<void> => {
     setAsking(true);
     await attempt(addFromHub({ repo, revision: 'main', file: null, name: null }));
     if (job !== undefined) await attempt(api.models.dismissJob({ jobId: job.id }).then(readAll));
     setAsking(false);
   };
-  const facts = { size: format.bytes(downloadBytes), memory: format.bytes(memoryBytes), host: hostOf(mirror) };
+  const facts = { size: format.bytes(downloadBytes), host: hostOf(mirror) };
   return (
     <div className="stack">
       {job?.failure ? <FailureNote failure={job.failure} /> : null}

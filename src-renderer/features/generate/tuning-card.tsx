@@ -74,7 +74,7 @@ function TuningForm(props: TuningCardProps & { readonly models: readonly string[
   const seconds = estimate === null ? 0 : estimate.otherSeconds + (epochs ?? 0) * estimate.epochSeconds;
   const needs = estimate && {
     time: format.duration(1000 * roughRange(seconds, seconds).most),
-    memory: format.bytes(estimate.memoryBytes),
+    memory: format.bytes(1e8 * Math.ceil(estimate.memoryBytes / 1e8)),
     available: format.bytes(estimate.availableBytes),
   };
   const start = async (): Promise<void> => {

@@ -5,8 +5,7 @@ import type { Texts } from '../texts.ts';
 
 export const generate: Texts<typeof english> = {
   needsModel: 'Sie brauchen ein generatives Modell',
-  suggested:
-    'Ein kleines englisches Modell: {{size}} von {{host}}. Das Training braucht etwa {{memory}} Arbeitsspeicher. Ihre Daten werden nicht gesendet.',
+  suggested: 'Ein kleines englisches Modell: {{size}} von {{host}}. Ihre Daten werden nicht gesendet.',
   download: 'Modell herunterladen',
   otherModel: 'Anderes Modell hinzufügen …',
   epochs: 'Epochen',

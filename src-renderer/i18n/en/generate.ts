@@ -4,8 +4,7 @@ import { defineTexts } from '../texts.ts';
 
 export const generate = defineTexts({
   needsModel: 'You need a generative model',
-  suggested:
-    'A small English model: {{size}} from {{host}}. Training takes about {{memory}} of memory. None of your data is sent.',
+  suggested: 'A small English model: {{size}} from {{host}}. None of your data is sent.',
   download: 'Download model',
   otherModel: 'Add another model…',
   epochs: 'Epochs',

@@ -7,12 +7,12 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { conversationText } from '../../../src-enclave/data/conversation.ts';
 import { trainingChoiceSchema } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
-import { startHub } from '../../support/hub-server.ts';
+import { startHub, type HubFiles } from '../../support/hub-server.ts';
 import { inFloat32 } from '../../support/in-float32.ts';
-import { passphrase } from '../../support/steward.ts';
+import { lettersConsent } from '../../support/partly-labelled.ts';
+import { passphrase, pilotApproval, pilotStudy } from '../../support/steward.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
 import { expect, openDialog, test, withApp, type RunningApp } from './app-fixture.ts';
-import { fillPermission } from './permission-form.ts';
 import { untilState } from './tiny-runs.ts';
 
 const repo = 'HuggingFaceTB/SmolLM2-135M-Instruct';
@@ -37,13 +37,18 @@ const press = async ({ page }: RunningApp, name: string | RegExp): Promise<void>
 const chooseFile = async (app: RunningApp, name: string): Promise<void> =>
   await app.pick(join(folder, name), async () => await press(app, 'Use my own file…'));
 
+async function suggestingHub(files: HubFiles) {
+  const hub = await startHub(files, { repo });
+  return { ...hub, [Symbol.asyncDispose]: async () => await hub.close() };
+}
+
 /** Serves the tiny model under the suggested model's name. */
 async function tinyHub() {
   const names = await readdir(join(folder, 'tiny'));
   const files = await Promise.all(
     names.map(async (name) => [name, await readFile(join(folder, 'tiny', name))] as const),
   );
-  return await startHub(Object.fromEntries(files), { repo });
+  return await suggestingHub(Object.fromEntries(files));
 }
 
 async function startRun(app: RunningApp): Promise<string> {
@@ -82,12 +87,12 @@ async function say({ page }: RunningApp, text: string): Promise<readonly string[
 test('four clicks lead from a chat file to training SmolLM2', { tag: '@release' }, async () => {
   test.skip(smollm2 === undefined, 'needs SmolLM2 (CLOISTER_SMOLLM2)');
   test.setTimeout(300_000);
-  const hub = await startHub({ 'smollm2.gguf': await readFile(smollm2 ?? '') }, { repo });
+  await using hub = await suggestingHub({ 'smollm2.gguf': await readFile(smollm2 ?? '') });
   await withApp(async (app) => {
     const id = await trainInFourClicks(app, hub.url);
     expect((await app.api.runs.get({ id })).plan?.model.parameters).toBeGreaterThan(134e6);
     await app.api.runs.stop({ id });
-  }).finally(async () => await hub.close());
+  });
 });
 
 async function importRun(app: RunningApp): Promise<void> {
@@ -96,7 +101,7 @@ async function importRun(app: RunningApp): Promise<void> {
   await press(app, 'Import as dataset…');
   await press(app, 'Check for identifiers');
   await press(app, 'Continue to approval');
-  await fillPermission(page, 'Ward chat');
+  await page.getByText('Later', { exact: true }).click();
   await press(app, 'Continue to preview');
   await press(app, 'Continue to sign-off');
   await page.getByText('I know of no other information').click();
@@ -107,7 +112,7 @@ async function importRun(app: RunningApp): Promise<void> {
 
 test('a chat file leads to an exported model that gives the app’s responses', async () => {
   test.setTimeout(400_000);
-  const hub = await tinyHub();
+  await using hub = await tinyHub();
   const journey = async (app: RunningApp): Promise<void> => {
     const { page, api, home } = app;
     page.setDefaultTimeout(60_000);
@@ -128,6 +133,8 @@ test('a chat file leads to an exported model that gives the app’s responses', 
     const [second] = await say(app, 'And then?');
     expect(new Set(['', first, second, ofBase]).size).toBe(4);
 
+    for (const record of [pilotStudy, pilotApproval, { ...lettersConsent, dataset: 'rows', version: 1 }])
+      await api.records.add({ record });
     await press(app, 'Keep this model…');
     await press(app, 'Export adapter…');
     await openDialog(page).getByText('transformers or vLLM').click();
@@ -158,12 +165,12 @@ test('a chat file leads to an exported model that gives the app’s responses', 
     await press(app, 'Choose another model');
     await expect(page).toHaveURL(/new-simulation\/rows$/);
   };
-  await withApp(journey, { prepare: inFloat32 }).finally(async () => await hub.close());
+  await withApp(journey, { prepare: inFloat32 });
 });
 
 test('a wrong file and a failed download give the cause and a next step, and both samples start', async () => {
   test.setTimeout(300_000);
-  const hub = await tinyHub();
+  await using hub = await tinyHub();
   hub.behaviour.corrupts = new Set(['model.safetensors']);
   const [line = ''] = (await readFile(join(folder, 'rows.jsonl'), 'utf8')).split('\n');
   await writeFile(join(folder, 'few.jsonl'), `${line}\n${line}\n`);
@@ -199,5 +206,5 @@ test('a wrong file and a failed download give the cause and a next step, and bot
       .toMatchObject({ task: 'classification', model: 'minilm-clinical' });
     await api.runs.stop({ id: (await api.runs.list())[0]?.id ?? '' });
   };
-  await withApp(journey, { prepare: inFloat32 }).finally(async () => await hub.close());
+  await withApp(journey, { prepare: inFloat32 });
 });
