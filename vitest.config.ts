@@ -72,7 +72,7 @@ const slowUnits = [
   'tests/attestation/robustness.test.ts',
   'tests/base/journal.test.ts',
   'tests/cli/{interrupts,privacy-budget,study-choices,threshold,unattested}.test.ts',
-  'tests/client/{data-service,dataset-table,form-import,form-review,pads,study-service}.test.ts',
+  'tests/client/{blank-forms,data-service,dataset-table,form-import,form-review,pads,study-service}.test.ts',
   'tests/data/identifiers/laws.test.ts',
   'tests/data/readers/{annotation-forms,encodings,fhir-servers,hostile-documents,letters}.test.ts',
   'tests/data/readers/{malformed,parquet,tables,tables-as-saved}.test.ts',

@@ -1,4 +1,4 @@
-// Composes the made-up clinic letters of the app's "Fill a form" sample. The first half have their forms filled in.
+// Composes the made-up clinic letters of the app's "Fill a form" sample. The second half have their forms filled in.
 
 import type { Random } from '../../src-enclave/base/random.ts';
 import type { Row } from './rows.ts';
@@ -51,9 +51,9 @@ export function heartLetters(random: Random): readonly Pick<Row, 'cells'>[] {
     ]);
     const letter = `${history.join(' ')}\n\n${findings.join(' ')}\n\nWe will review in ${between(2, 12)} weeks.`;
     const form = { age, ejection_fraction: hasEcho ? fraction : '', rhythm, smoker };
-    const values = Object.entries(form).map(([name, value]) => [name, row < count / 2 ? String(value) : ''] as const);
+    const values = Object.entries(form).map(([name, value]) => [name, row >= count / 2 ? String(value) : ''] as const);
     return {
-      cells: { record_id: `L${101 + row}`, patient_id: `P${501 + row}`, letter, ...Object.fromEntries(values) },
+      cells: { patient_id: `P${501 + row}`, record_id: `L${101 + row}`, letter, ...Object.fromEntries(values) },
     };
   });
 }

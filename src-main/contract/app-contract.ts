@@ -301,7 +301,7 @@ export const appContract = {
   /** Test runs on the user's own file, which need no governance records. */
   trials: {
     ...tuningCalls,
-    sample: invoke(z.object({ name: z.enum(['letters', 'answers']) }), chosenFileSchema),
+    sample: invoke(z.object({ name: z.enum(['letters', 'forms', 'answers']) }), chosenFileSchema),
     look: invoke(z.object({ ticket, reading: trialReadingSchema }), trialViewSchema),
     lengths: invoke(trialTextsSchema.extend({ ticket }), textLengthsSchema),
     check: invoke(fileToCheckSchema.extend({ ticket }), checkedReadingSchema),

@@ -8,8 +8,8 @@ import { dataFolders } from '../../src-enclave/base/data-root.ts';
 import { samples, type SampleName } from '../../src-enclave/protocol/datasets/samples.ts';
 
 /** Returns the path of a copy for the run to own, so that it can resume after the installation has moved or been updated. */
-export async function copySample(name: SampleName, dataRoot: string): Promise<string> {
-  const { file } = samples[name];
+export async function copySample(name: SampleName | 'forms', dataRoot: string): Promise<string> {
+  const file = name === 'forms' ? 'sample-heart-letters.csv' : samples[name].file;
   const folder = join(dataFolders(dataRoot).downloads, 'samples');
   await mkdir(folder, { recursive: true, mode: 0o700 });
   await writeFileAtomically(join(folder, file), await readFile(assetPath('samples', file)));

@@ -174,10 +174,11 @@ export class FormReview {
     const { suggest, batchSize } = await this.#suggestions(card, extractor, ({ isFull }) => start === 0 || !isFull);
     const store = new GivenLabels(data.vault, card);
     const [given, earlier, drafts] = [store.all(), store.reviewers(), new FormDrafts(data.vault, card).all()];
-    const batch: PooledRow[] = [];
+    const [batch, drafted] = [new Array<PooledRow>(), new Array<number>()];
     let later = 0;
     for await (const stored of currentRows(data, card)) {
       const { row, outcome } = stored;
+      if (start === 0 && drafts.has(row)) drafted.push(row);
       if (row < start || given.has(row) || earlier.has(row) || drafts.has(row)) continue;
       if (extractor === null && outcome !== unfilled && !card.isModelLabelled) continue;
       if (batch.length < batchSize) batch.push(stored);
@@ -192,7 +193,7 @@ export class FormReview {
       .toSorted((a, b) => a.certainty - b.certainty);
     return {
       version: card.version,
-      rows: [...(start === 0 ? drafts.keys() : []), ...sorted.map(({ row }) => row)],
+      rows: [...drafted, ...sorted.map(({ row }) => row)],
       later,
       next: (batch.at(-1)?.row ?? start) + 1,
       by: [...given.values()].at(-1)?.by ?? importerOf(card),

@@ -24,7 +24,7 @@ import {
 } from '../dataset-import/quick-start-form.tsx';
 import { SourceRefused } from '../dataset-import/source-choosing.tsx';
 import type { OwnSource } from '../trial/trial-store.ts';
-import { fieldProblems, newField, schemaOf, type FieldDraft } from './field-drafts.ts';
+import { fieldProblems, newField, sampleFields, schemaOf, type FieldDraft } from './field-drafts.ts';
 import { FieldEditor } from './field-editor.tsx';
 import { FormFields } from './form-fields.tsx';
 import { SchemaButton } from './schema-pick.tsx';
@@ -32,10 +32,10 @@ import { SchemaButton } from './schema-pick.tsx';
 type Definition = { readonly schema: SchemaFile; readonly valueColumns: readonly string[] };
 
 /** Returns the card in which the form is defined, and `define`, which returns the definition unless a field has a problem. */
-function useDefinition({ view }: OwnSource, others: string[], isAsked: boolean) {
+function useDefinition({ view, isSample }: OwnSource, others: string[], isAsked: boolean) {
   const { t, format } = useTexts();
   const noteWords = useNoteWords();
-  const [drafts, setDrafts] = useState<readonly FieldDraft[]>([newField]);
+  const [drafts, setDrafts] = useState<readonly FieldDraft[]>(isSample ? sampleFields : [newField]);
   const [file, setFile] = useState<SchemaFile | null>(null);
   const [refusal, setRefusal] = useState<string>();
   const [wantsValues, setWantsValues] = useState<boolean | null>(null);
@@ -116,7 +116,7 @@ function useDefinition({ view }: OwnSource, others: string[], isAsked: boolean) 
 }
 
 /** Returns the quick start's answers, with a form in place of the labels. */
-function formAnswers({ schema, valueColumns }: Definition): typeof quickStartAnswers {
+function formAnswers({ schema, valueColumns }: Definition, { isSample }: OwnSource): typeof quickStartAnswers {
   return (...given) => {
     const { task, fields, ...rest } = quickStartAnswers(...given);
     const { toLabel: _labels, ...kept } = { ...fields };
@@ -124,7 +124,7 @@ function formAnswers({ schema, valueColumns }: Definition): typeof quickStartAns
     return {
       ...rest,
       task: importAnswerSchemas.task.parse({ ...task, task: 'fields' }),
-      fields: { ...kept, columns, schema },
+      fields: { ...kept, columns, schema, isModelLabelled: isSample && valueColumns.length > 0 },
     };
   };
 }
@@ -165,7 +165,7 @@ export function FormStart({ source }: { readonly source: OwnSource }): ReactElem
         await beginImport(
           ticket,
           { ...columns, reading, text, name, description: '', labels: [] },
-          formAnswers(definition),
+          formAnswers(definition, source),
         );
     } catch (error) {
       setFailure(failureOf(error));

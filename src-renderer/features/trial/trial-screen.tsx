@@ -35,13 +35,15 @@ export function TrialScreen(): ReactElement {
     <div className="page">
       <PageHeader title={t('trial.tag')} />
       <GoalChoice value={goal} />
-      {goal === 'form' ? <FormStart source={null} /> : <SampleOffer name={goal === 'find' ? 'letters' : 'answers'} />}
+      <SampleOffer name={sampleFor[goal]} />
       <OwnFileCard offersSample={false} />
     </div>
   );
 }
 
-function SampleOffer({ name }: { readonly name: 'letters' | 'answers' }): ReactElement {
+const sampleFor = { find: 'letters', form: 'forms', generate: 'answers' } as const;
+
+function SampleOffer({ name }: { readonly name: (typeof sampleFor)[Goal] }): ReactElement {
   const { t } = useTexts();
   const open = async (): Promise<void> => {
     const file = await attempt(api.trials.sample({ name }));

@@ -5,7 +5,8 @@ import type { Texts } from '../texts.ts';
 
 export const forms: Texts<typeof english> = {
   fields: 'Felder des Formulars',
-  columnsHelp: 'Wählen Sie „{{use}}“ für jedes Feld des Formulars. Eine leere Zelle bedeutet „nicht angegeben“.',
+  columnsHelp:
+    'Enthält eine Spalte die Werte eines Felds, wählen Sie „{{use}}“. Eine leere Zelle bedeutet „nicht angegeben“.',
   linearExtractor: 'Linearer Extraktor',
   extractor: 'Das eingebaute Modell trainiert einen linearen Extraktor, der keine Trainingseinstellungen hat.',
   datesRead: 'Das Formular hat ein Datumsfeld. Datumsangaben in Ihren Texten werden daher vor der Schwärzung gelesen.',

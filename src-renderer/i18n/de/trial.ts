@@ -14,6 +14,7 @@ export const trial: Texts<typeof english> = {
   sample: {
     title: 'Mitgeliefertes Beispiel',
     letters: 'Erfundene Entlassbriefe mit Thrombose-Labels von einem Modell.',
+    forms: 'Erfundene Briefe einer Herzambulanz. Die Hälfte der Formulare ist leer, der Rest stammt von einem Modell.',
     answers: 'Erfundene Patientenfragen mit kurzen Antworten, von einem Modell geschrieben.',
     use: 'Beispiel verwenden',
   },

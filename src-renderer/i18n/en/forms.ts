@@ -4,7 +4,7 @@ import { defineTexts } from '../texts.ts';
 
 export const forms = defineTexts({
   fields: 'Fields of the form',
-  columnsHelp: 'Choose “{{use}}” for each field of the form. An empty cell means “not stated”.',
+  columnsHelp: 'If a column holds a field’s values, choose “{{use}}”. An empty cell means “not stated”.',
   linearExtractor: 'Linear extractor',
   extractor: 'The built-in model fits a linear extractor, which has no training settings.',
   datesRead: 'The form has a date field, so the dates in your texts are read before redaction.',

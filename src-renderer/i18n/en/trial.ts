@@ -13,6 +13,7 @@ export const trial = defineTexts({
   sample: {
     title: 'Built-in sample',
     letters: 'Made-up discharge letters, model-labelled for thrombosis.',
+    forms: 'Made-up letters from a heart clinic. Half of the forms are blank, and half are model-labelled.',
     answers: 'Made-up patient questions with short responses, written by a model.',
     use: 'Use the sample',
   },

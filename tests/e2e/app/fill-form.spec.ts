@@ -9,12 +9,13 @@ import { passphrase } from '../../support/steward.ts';
 import { enclavePid, expect, test, withApp, type RunningApp } from './app-fixture.ts';
 import { choose } from './permission-form.ts';
 import { annotator } from './quick-start.ts';
+import { exportedTable } from './table.ts';
 import { untilState } from './tiny-runs.ts';
 
 type SampleRow = Record<'record_id' | 'patient_id' | 'letter' | 'age' | 'ejection_fraction', string>;
 const letters = parse<SampleRow>(readFileSync(assetPath('samples', 'sample-heart-letters.csv')), {
   columns: true,
-}).slice(0, 40);
+}).slice(40);
 
 const press = async ({ page }: RunningApp, name: string): Promise<void> =>
   await page.getByRole('button', { name, exact: true }).click();
@@ -71,12 +72,11 @@ async function fillForm(app: RunningApp, next: number): Promise<void> {
   await see(app, `Letter ${next} of`);
 }
 
-async function testRun(app: RunningApp): Promise<string> {
+async function testRun(app: RunningApp): Promise<void> {
   await press(app, 'Start test run');
   await expect.poll(async () => await app.api.runs.list()).toHaveLength(1);
   const id = (await app.api.runs.list())[0]?.id ?? '';
   await untilState(app, id, 'finished');
-  return id;
 }
 
 test('unlabelled letters lead to blank forms, which survive a crash and train a model', async () => {
@@ -111,8 +111,31 @@ test('unlabelled letters lead to blank forms, which survive a crash and train a 
     for (let next = 2; next <= 17; next++) await fillForm(app, next);
     await see(app, /\d+ of \d+ were right on filled forms/);
     await expect(app.page.getByLabel(/^Age/)).toHaveValue(/^\d\d$/);
+    const text = await app.page.getByRole('document', { name: 'Redacted text' }).textContent();
+    await app.page.getByLabel(/^Age/).fill('11');
+    await press(app, 'Save and next');
+    await see(app, 'Letter 18 of');
     await testRun(app);
-    expect(await app.api.datasets.list()).toMatchObject([{ card: { reviewed: { forms: 17 } }, permissions: [] }]);
+    expect(await app.api.datasets.list()).toMatchObject([{ card: { reviewed: { forms: 18 } }, permissions: [] }]);
+    await app.page.evaluate(() => (window.location.hash = '#/data/letters'));
+    await press(app, 'Open table');
+    const corrected = (await exportedTable(app)).filter(({ age }) => age === '11');
+    expect(corrected).toMatchObject([{ record_id: letters.find(({ letter }) => letter === text)?.record_id ?? '?' }]);
+  });
+});
+
+test('the sample opens a blank form, and has enough filled ones for a test run', async () => {
+  await withApp(async (app) => {
+    await app.page.getByRole('button', { name: /sample…$/ }).click();
+    await app.page.getByText('Fill a form', { exact: true }).click();
+    await press(app, 'Use the sample');
+    await start(app);
+    await see(app, 'Letter 1 of 80');
+    await expect(app.page.getByLabel(/^Age/)).toHaveValue('');
+    await testRun(app);
+    expect(await app.api.datasets.list()).toMatchObject([
+      { card: { isModelLabelled: true }, filled: { unfilled: 40 } },
+    ]);
   });
 });
 
