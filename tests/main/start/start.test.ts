@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { findElectron, missingElectron } from '../../../src-main/start/electron-runtime.ts';
+import { findElectron, installerEnvironment, whyNotDownloaded } from '../../../src-main/start/electron-runtime.ts';
 import { buildStamp, isBuildFresh } from '../../../src-main/start/freshness.ts';
 
 let folder = '';
@@ -38,11 +38,20 @@ describe('the Electron runtime', () => {
     expect(findElectron({}, 'darwin', folder)?.program).toMatch(/MacOS.Electron$/);
   });
 
-  test('where there is none, two lines say how to get it and what works without', () => {
+  test('is null where there is none', () => {
     expect(findElectron({ ELECTRON_OVERRIDE_DIST_PATH: '' }, 'linux', folder)).toBeNull();
-    expect(missingElectron).toHaveLength(2);
-    expect(missingElectron[0]).toMatch(/npx install-electron.*ELECTRON_MIRROR/);
-    expect(missingElectron[1]).toContain('npm run start:browser');
+  });
+
+  test('is downloaded through the environment’s proxy before npm’s', () => {
+    const npm = { npm_config_https_proxy: 'http://npm.test' };
+    expect(installerEnvironment(npm)['https_proxy']).toBe('http://npm.test');
+    expect(installerEnvironment({ ...npm, HTTPS_PROXY: 'own.test:3128' })['https_proxy']).toBe('http://own.test:3128');
+  });
+
+  test('is reported missing without a mirror’s password or a stack', () => {
+    const said = whyNotDownloaded('TypeError: Bad URL: https://anna:secret@mirror.test/a.zip\n    at fetch');
+    expect(said).toContain('Bad URL: https://mirror.test/a.zip.');
+    expect(said).not.toMatch(/secret|at fetch/);
   });
 });
 
