@@ -279,7 +279,8 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     ...(extractor && { model: terms.model.name }),
     ...(labels.length > 0 ? { labels: labels.join(',') } : {}),
   };
-  const options = parseTrainOptions({ ...ownFlags, ...(hasData ? described : {}) }, context);
+  const ofTerms = terms.shielded && !validates && !isComparing && { shielded: true };
+  const options = parseTrainOptions({ ...ofTerms, ...ownFlags, ...(hasData ? described : {}) }, context);
   expectRegistered(terms, dataset);
   const { shielding: masks, threads } = options;
   expectCombination(choicesOfHospital(terms, { shielded: masks !== null, weights: options.weights }));

@@ -6,12 +6,13 @@ import { rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { Failure } from '../base/failure.ts';
+import { asFailure, Failure } from '../base/failure.ts';
 import { openParentPort } from '../base/enclave-port.ts';
 import { guardRows } from '../confinement/row-guard.ts';
 import { usualThreads } from '../protocol/options/run-options.ts';
 import { officeFolders, officeWorkSchema, type OfficeReply, type OfficeWork } from '../protocol/study/office-work.ts';
 import { flagsOfForm, labelsOfForm, problemsOfForm, type StudyDraft } from '../protocol/study/study-form.ts';
+import { defaultCut, openNamedModel } from '../runs/run-model.ts';
 import { openServerLayers } from '../runs/split/server-layers-training.ts';
 import { defaultTsmFolder } from '../server/evidence/provider.ts';
 import { expectUsable, impliedPolicy, readOfficeFolder, writeFilesToSend } from '../server/office-folder.ts';
@@ -19,6 +20,7 @@ import { listeningAddress, serveStudy, type Serving } from '../server/serve-stud
 import { logLevels } from '../server/server-log.ts';
 import { readStudyFiles } from '../server/study-files.ts';
 import { createStudy } from '../studies/create-study.ts';
+import { issuePadBook, moveServerPads } from '../studies/office-pads.ts';
 import { planStudy } from './study-choices.ts';
 import { differencesFrom } from '../studies/like-run.ts';
 
@@ -37,6 +39,12 @@ async function canListen(server: string): Promise<boolean> {
   });
 }
 
+async function defaultCutOf(storeRoot: string, model: string): Promise<number> {
+  const checkpoint = await openNamedModel(storeRoot, model);
+  checkpoint.close();
+  return defaultCut(checkpoint.config.layers);
+}
+
 async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promise<StudyDraft> {
   const [problem] = problemsOfForm(form);
   if (problem !== undefined) return { problem };
@@ -46,9 +54,14 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
     return { problem: { field: 'server', code: 'portTaken', what: '' } };
   const labels = labelsOfForm(form);
   // A field that the form leaves empty must not be inherited from the simulation on which the study is based.
-  const cleared = { maxTokens: undefined, epsilon: undefined, secureAggregation: undefined, meanings: undefined };
+  const shown = ['maxTokens', 'epsilon', 'secureAggregation', 'meanings', 'channel', 'cut', 'spf'];
+  const isSplit = form.method.kind === 'split';
+  const cleared = Object.fromEntries(
+    [...shown, ...(isSplit ? [] : ['states', 'noise'])].map((name) => [name, undefined]),
+  );
+  const split = isSplit && { cut: String(await defaultCutOf(storeRoot, form.model)) };
   const { choices, like } = await planStudy(
-    { ...(form.like !== null && { ...cleared, like: join(runsRoot, form.like) }), ...flagsOfForm(form) },
+    { ...(form.like !== null && { ...cleared, like: join(runsRoot, form.like) }), ...split, ...flagsOfForm(form) },
     { cores, storeRoot },
     labels.map(({ name }) => name),
     form.extracted,
@@ -58,6 +71,7 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
   const meanings = labels.flatMap(({ name, meaning }) => (meaning === '' ? [] : [[name, meaning] as const]));
   const terms = await createStudy(folder, {
     ...choices,
+    ...(form.method.kind === 'shielded' && { shielded: true }),
     ...(meanings.length > 0 && { meanings: Object.fromEntries(meanings) }),
   });
   if (folder !== null)
@@ -85,7 +99,7 @@ async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
     address,
     metricsAddress: null,
     tls: null,
-    pads: null,
+    pads: join(folder, officeFolders.pads),
     log: (event) => {
       if (logLevels[event] === 'error') process.stderr.write(`${event}\n`);
     },
@@ -107,6 +121,12 @@ async function stop(): Promise<void> {
 async function work(asked: OfficeWork): Promise<void> {
   if (asked.kind === 'stop') return await stop();
   if (asked.kind === 'make') return tell({ kind: 'made', draft: await make(asked) });
+  if (asked.kind !== 'serve') {
+    await (asked.kind === 'make-pad' ? issuePadBook(asked) : moveServerPads(asked)).catch((error: unknown) => {
+      throw asFailure(error, 'saving the pad book', 'try again');
+    });
+    return tell({ kind: 'saved' });
+  }
   await (serving = serve(asked));
   tell({ kind: 'listening' });
 }

@@ -1,11 +1,11 @@
 // Implements `cloister pad`, which manages the one-time pad books that are carried between machines by hand. It is loaded only when one of
 // its commands runs.
 
-import { cp, mkdir, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { sha256OfFile } from '../base/digest.ts';
-import { asFailure, Failure, hasCode } from '../base/failure.ts';
+import { Failure } from '../base/failure.ts';
 import { makeNewFolder } from '../base/new-folder.ts';
+import { movePadBook } from '../channel/move-pad-book.ts';
 import { burnPadBook, createPadBook, inspectPadBook, readPadBookStatus } from '../channel/pad-book.ts';
 import { formatBytes } from '../report/format.ts';
 import type { Invocation } from './invocation.ts';
@@ -43,29 +43,16 @@ async function split(folder: string, to: string): Promise<string> {
       'run-invalid',
       'Sides a and b in this folder belong to different pad books. Keep each pad book in its own folder.',
     );
-  try {
-    const isFolder = await stat(to).then(
-      (found) => found.isDirectory(),
-      () => false,
+  const isFolder = await stat(to).then(
+    (found) => found.isDirectory(),
+    () => false,
+  );
+  if (!isFolder)
+    throw new Failure(
+      'option-invalid',
+      `The folder ${to} does not exist. Connect the drive, or choose another folder.`,
     );
-    if (!isFolder)
-      throw new Failure(
-        'option-invalid',
-        `The folder ${to} does not exist. Connect the drive, or choose another folder.`,
-      );
-    await mkdir(target, { mode: 0o700 });
-    await cp(from, target, { recursive: true });
-    const [original, copy] = await Promise.all(
-      [from, target].map(async (side) => await sha256OfFile(join(side, 'pad.bin'))),
-    );
-    if (original !== copy)
-      throw new Failure('run-invalid', 'The copy of the pad book does not match the original. Use another drive.');
-  } catch (error) {
-    if (hasCode(error, 'EEXIST'))
-      throw new Failure('run-exists', `${target} already exists. Choose another folder.`, { cause: error });
-    throw asFailure(error, 'copying the pad book', 'try again');
-  }
-  await burnPadBook(from);
+  await movePadBook(from, target);
   return target;
 }
 

@@ -41,7 +41,7 @@ import { inWords } from '../protocol/words/sentence.ts';
 import { localDate } from '../report/local-time.ts';
 import { hospitalNameIn } from '../protocol/words/hospital-names.ts';
 import { describeNameProblem, identifierOf, nameProblem, tidyName } from '../protocol/study/real-names.ts';
-import { padBytesNeeded } from '../recipe/pad-need.ts';
+import { padBytesNeeded, statedRows } from '../recipe/pad-need.ts';
 import { formatCount } from '../report/format.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
@@ -123,8 +123,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   );
 }
 
-/** The numbers of training rows at each hospital for which the size of a pad book is stated. */
-const [usualRows, manyRows] = [1000, 10_000];
+const [usualRows, manyRows] = statedRows;
 
 function padBookAdvice(terms: StudyTerms): readonly string[] {
   const [usual, large] = [usualRows, manyRows].map((rows) => `${padBytesNeeded(terms, rows) / 1e6}MB`);

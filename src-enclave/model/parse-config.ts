@@ -20,29 +20,16 @@ import { qwen2 } from './families/qwen2.ts';
 import { qwen3 } from './families/qwen3.ts';
 import { camembert, roberta, xlmRoberta } from './families/roberta.ts';
 
+const encoders = [bert, camembert, debertaV2, distilbert, modernbert, mpnet, roberta, xlmRoberta];
+const decoders = [gemma3, gemma3Text, glm, gpt2, llama, mistral, phi3, qwen2, qwen3];
+
 const families: ReadonlyMap<string, Family> = new Map(
-  [
-    bert,
-    camembert,
-    debertaV2,
-    distilbert,
-    gemma3,
-    gemma3Text,
-    glm,
-    gpt2,
-    llama,
-    mistral,
-    modernbert,
-    mpnet,
-    phi3,
-    qwen2,
-    qwen3,
-    roberta,
-    xlmRoberta,
-  ].map((family) => [family.modelType, family]),
+  [...encoders, ...decoders].map((family) => [family.modelType, family]),
 );
 
-export const supportedModelTypes: readonly string[] = [...families.keys()];
+export const isGenerativeType = (type: string): boolean => decoders.some(({ modelType }) => modelType === type);
+
+export const supportedModelTypes: readonly string[] = [...families.keys()].toSorted();
 
 /**
  * @param json The parsed contents of config.json.

@@ -12,6 +12,9 @@ import { maxTerms } from '../training/linear/fit-vocabulary.ts';
 import { binCount, bucketCount, folds, termsInBucket } from '../training/linear/sums.ts';
 import { maxSteps } from './response-limits.ts';
 
+/** The numbers of training rows at each hospital for which the size of a pad book is stated. */
+export const statedRows = [1000, 10_000] as const;
+
 const valueBytes = 4;
 /** An allowance for the counts of a study's results, and for three connections, each of which discards up to 4 MiB. */
 const reserveBytes = 15e6;

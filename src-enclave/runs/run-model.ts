@@ -90,8 +90,10 @@ export function splitOf(
   { method, cut, states, noise }: Pick<SimulateOptions, 'method' | 'cut' | 'states' | 'noise'>,
   { layers }: ModelConfig,
 ): Split | null {
-  return method === 'split' ? { cut: cut ?? Math.max(1, Math.floor(layers / 2)), format: states, noise } : null;
+  return method === 'split' ? { cut: cut ?? defaultCut(layers), format: states, noise } : null;
 }
+
+export const defaultCut = (layers: number): number => Math.max(1, Math.floor(layers / 2));
 
 function adapterConfig(options: AdapterChoices, config: ModelConfig, cut: number): AdapterConfig {
   switch (options.adapter) {

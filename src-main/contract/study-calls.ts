@@ -114,6 +114,15 @@ export const officeCalls = {
     }),
     savedSchema.nullable(),
   ),
+  /** Lists the invited hospitals, and where the server's side of each one's pad book is. */
+  pads: invoke(office, z.array(z.object({ hospital: z.string(), state: z.enum(['none', 'here', 'moved']) }))),
+  /** Creates or replaces a hospital's pad book, for this computer or in a folder that the user chooses. Returns null if the user cancels. */
+  makePad: invoke(
+    office.extend({ hospital: z.string().max(128), megabytes: z.int().min(1).max(1e6), isOwn: z.boolean() }),
+    savedSchema.nullable(),
+  ),
+  /** Moves the server's sides of the pad books to a folder that the user chooses. Returns null if the user cancels. */
+  movePads: invoke(office, savedSchema.nullable()),
   /** Opens a hospital's invitation on this computer, for a study office that is also that hospital. */
   takePart: invoke(office.extend({ hospital: z.string().max(128) }), studyViewSchema),
   /** Sends a command to the study's server, and resolves when the server has carried it out. */

@@ -284,6 +284,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         ),
     },
     office: {
+      ...offices.padCalls,
       list: () => offices.list(),
       choose: () => picked(shell.chooseStudyFolder()),
       open: async ({ ticket }) => {

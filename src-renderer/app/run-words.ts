@@ -13,7 +13,11 @@ export type RunWords = {
   readonly title: (run: Pick<RunSummary, 'name' | 'dataset' | 'createdAtMs'>) => string;
   readonly data: (dataset: string) => string;
   readonly hospital: (id: string) => string;
-  readonly adapter: (run: Pick<RunSummary, 'adapter' | 'rank' | 'task'>, plan: RunPlan | null) => string;
+  /** The adapter, after the method if the run is a simulation, such as "Split (method 2) · LoRA rank 8". */
+  readonly adapter: (
+    run: Pick<RunSummary, 'adapter' | 'rank' | 'task' | 'kind' | 'method'>,
+    plan: RunPlan | null,
+  ) => string;
   /** The translated state, such as "Finished" or "Paused". */
   readonly state: (state: RunSummary['state']) => string;
 };
@@ -28,6 +32,24 @@ export function useRunWords(): RunWords {
     const [name] = dataset.split(' version ');
     return registered?.find(({ card }) => card.dataset === name)?.card.title ?? dataset;
   };
+  const adapterName: RunWords['adapter'] = ({ adapter, rank, task }, plan) => {
+    switch (adapter) {
+      case 'lora':
+        return rank === null ? t('runs.adapter.loraPlain') : t('runs.adapter.lora', { rank: format.count(rank) });
+      case 'prefix': {
+        const tokens = plan?.adapter.virtualTokens ?? null;
+        return tokens === null
+          ? t('runs.adapter.prefixPlain')
+          : t('runs.adapter.prefix', { tokens: format.count(tokens) });
+      }
+      case 'prompt':
+        return t('runs.adapter.prompt');
+      case 'head':
+        return t(task !== null && hasFields(task) ? 'forms.linearExtractor' : 'runs.adapter.head');
+      case null:
+        return '';
+    }
+  };
   return {
     data,
     name: (run) =>
@@ -39,24 +61,8 @@ export function useRunWords(): RunWords {
       run.name ??
       (run.dataset === null ? t('runs.name', { time: format.dateTime(run.createdAtMs) }) : data(run.dataset)),
     hospital: (id) => hospitalName(id, (number) => t('app.hospital', { number: format.count(number) })),
-    adapter: ({ adapter, rank, task }, plan) => {
-      switch (adapter) {
-        case 'lora':
-          return rank === null ? t('runs.adapter.loraPlain') : t('runs.adapter.lora', { rank: format.count(rank) });
-        case 'prefix': {
-          const tokens = plan?.adapter.virtualTokens ?? null;
-          return tokens === null
-            ? t('runs.adapter.prefixPlain')
-            : t('runs.adapter.prefix', { tokens: format.count(tokens) });
-        }
-        case 'prompt':
-          return t('runs.adapter.prompt');
-        case 'head':
-          return t(task !== null && hasFields(task) ? 'forms.linearExtractor' : 'runs.adapter.head');
-        case null:
-          return '';
-      }
-    },
+    adapter: (run, plan) =>
+      [run.kind === 'simulate' && t(`method.${run.method}`), adapterName(run, plan)].filter(Boolean).join(' · '),
     state: (state) => t(`runs.state.${state}`),
   };
 }

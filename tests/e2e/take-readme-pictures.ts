@@ -14,6 +14,7 @@ try {
   await page.goto(shell.url);
   await expect(page.getByRole('button', { name: 'Start simulation' })).toBeVisible();
   await page.evaluate(() => (window.location.hash = '#/new-simulation'));
+  await page.getByText('More options').click();
   await page.getByLabel('Rounds', { exact: true }).fill('4');
   await page.getByLabel('Rounds', { exact: true }).blur();
   await page.getByRole('button', { name: 'Start simulation' }).click();

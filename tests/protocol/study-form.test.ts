@@ -11,6 +11,7 @@ import { surgeryDictionary, surgeryForm } from '../support/filled-forms.ts';
 import { studyForm } from '../support/study-form.ts';
 
 const named = (...names: string[]) => names.map((name) => ({ name, meaning: '' }));
+const split = { kind: 'split', cut: 2, spf: 0.5 } as const;
 
 it.each<[Partial<StudyForm>, string]>([
   [{ title: ' ' }, 'title missing '],
@@ -19,6 +20,10 @@ it.each<[Partial<StudyForm>, string]>([
   [{ labels: [...named('yes', 'no'), { name: '', meaning: 'unsure' }] }, 'labels meaningAlone unsure'],
   [{ task: 'spans', labels: [] }, 'labels noLabel '],
   [{ task: 'generation' }, 'adapter combination noHead'],
+  [{ method: split, serving: 'unattested' }, 'method combination unattestedStates'],
+  [{ method: split, task: 'chat', adapter: 'lora' }, 'method combination splitTask'],
+  [{ method: split, epsilon: 3 }, 'epsilon combination dpGradients'],
+  [{ channel: 'pad', task: 'fields', extracted: { form: surgeryForm } }, 'channel combination linearNeedsSums'],
   [{ licence: '' }, 'licence missing '],
   [{ hospitals: 'ash, birch, ???' }, 'hospitals badName ???'],
   [{ hospitals: 'ash, birch, a\u202Eb' }, 'hospitals hiddenCharacter a<U+202E>b'],
@@ -55,6 +60,13 @@ it('stands for the command', async () => {
   expect(await planStudy(flagsOfForm(form), fakeContext(), ['a', 'b'])).toEqual(
     await planStudy({ ...flags, ...more, labels: 'a,b' }, fakeContext()),
   );
+});
+
+it('leaves the hidden settings of federated training out of a split study', async () => {
+  const form = studyForm({ method: split, adapter: 'lora', channel: 'pad', hospitals: 'ash, birch' });
+  expect(problemsOfForm(form)).toEqual([]);
+  const { choices } = await planStudy(flagsOfForm(form), fakeContext(), ['a', 'b']);
+  expect(choices).toMatchObject({ channel: 'pad', recipe: { split: { cut: 2 }, sparse: { ratio: 0.5 } } });
 });
 
 it('lists JSON fields only if the study pools results on generated text', () => {

@@ -31,6 +31,7 @@ import { dataDouble, emptyData, type DataState } from './data-double.ts';
 import type { AppServices } from '../../src-main/services/app-services.ts';
 import { paperDouble } from './paper-double.ts';
 import { sampleDatasets } from './sample-datasets.ts';
+import { officePadsDouble } from './pad-samples.ts';
 
 /** What the double answers with. Calls that change something change this. */
 export type AppState = {
@@ -329,6 +330,7 @@ export function appDouble(state: AppState): AppDouble & {
       make: () => officeOf(state.offices[0]?.id ?? ''),
       serve: () => {},
       save: () => ({ folderName: 'exports', fileName: 'pilot-send', checkedAccuracy: null }),
+      ...officePadsDouble,
       takePart: () => study(state.studies[0]?.id ?? ''),
       order: () => {},
       renewPolicy: () => {},

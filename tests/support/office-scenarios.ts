@@ -170,6 +170,14 @@ export const officeScenarios: readonly Scenario[] = [
     },
   },
   {
+    name: 'office-pads',
+    place,
+    state: () => {
+      const { study } = officeRecord();
+      return withOffice({ study: study && { ...study, padSizes: [{ rows: 1000, bytes: 133e6 }] }, view: null });
+    },
+  },
+  {
     name: 'office-too-few',
     place,
     state: () => {

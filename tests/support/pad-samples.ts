@@ -21,3 +21,14 @@ export function padBooks(): readonly PadBookRecord[] {
     };
   });
 }
+
+/** The study office's pad books in the contract's double, one in each state. The user cancels every dialog. */
+export const officePadsDouble = {
+  pads: () => [
+    { hospital: 'ash', state: 'here' } as const,
+    { hospital: 'birch', state: 'moved' } as const,
+    { hospital: 'cedar', state: 'none' } as const,
+  ],
+  makePad: () => null,
+  movePads: () => null,
+};

@@ -16,6 +16,8 @@ export const studyForm = (change: Partial<StudyForm> = {}): StudyForm => ({
   model: 'minilm-med',
   licence: null,
   adapter: 'head',
+  method: { kind: 'federated' },
+  channel: 'keystream',
   maxTokens: null,
   hospitals: 'St. Anna\nWeißensee, Köln',
   validators: '',

@@ -169,9 +169,9 @@ export function createDataService(options: DataServiceOptions): DataService {
       },
       datasets: {
         list: async () => (vault.data === null ? [] : await datasetEntries(vault.data, nowMs())),
-        lengths: async ({ dataset, model }) => {
+        lengths: async ({ dataset, model, sample = 'letters' }) => {
           if (dataset === null) {
-            const { task, examples } = await loadSample('letters');
+            const { task, examples } = await loadSample(sample);
             return await measureLengths({ task, examples: examples.test.slice(0, maxMeasuredTexts) }, model);
           }
           const data = vault.expectOpen();

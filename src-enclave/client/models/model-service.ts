@@ -10,6 +10,7 @@ import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
 import { sanitiseFailure } from '../sanitise-errors.ts';
 import { expectNoPickle } from './pickled.ts';
+import { isGenerativeType } from '../../model/parse-config.ts';
 
 type AddModelInput = Parameters<Handlers<EnclaveContract>['models']['add']>[0];
 
@@ -122,5 +123,6 @@ export function createModelService(options: ModelServiceOptions): ModelService {
 
 function recordOf(model: ModelSummary): ModelRecord {
   const { name, modelType, parameters, layers, weights, sizeBytes, sha256, isEmbedded, origin } = model;
-  return { name, modelType, parameters, layers, weights, sizeBytes, sha256, isEmbedded, origin };
+  const kind = isGenerativeType(modelType) && { isGenerative: true as const };
+  return { name, modelType, ...kind, parameters, layers, weights, sizeBytes, sha256, isEmbedded, origin };
 }

@@ -25,6 +25,7 @@ import { openOfficeLink, type OfficeLink } from './office-link.ts';
 import { OfficeResults } from './office-results.ts';
 import { isCalledOff, pendingCount, type CountView } from '../../protocol/study/counts.ts';
 import { sayCountStatus } from '../../protocol/words/count-words.ts';
+import { padBytesNeeded, statedRows } from '../../recipe/pad-need.ts';
 
 /**
  * The polling interval is `ofAnswer` times the server's last response time, within these limits. A large study takes longer to describe,
@@ -123,8 +124,11 @@ const isOver = ({ state, counts }: OfficeView): boolean => state === 'finished' 
 
 function studyOf({ terms, officeKey }: OfficeFolder, server: string): OfficeStudy {
   const { id: study, title, office, isSimulated, hospitals, mayAddHospitals = false } = terms;
-  const canServe = isSimulated && terms.channel !== 'pad' && server.startsWith('ws:');
-  return { study, title, office, isSimulated, hospitals, mayAddHospitals, terms, server, canServe, officeKey };
+  const canServe = isSimulated && server.startsWith('ws:');
+  const pads = terms.channel === 'pad' && {
+    padSizes: statedRows.map((rows) => ({ rows, bytes: padBytesNeeded(terms, rows) })),
+  };
+  return { study, title, office, isSimulated, hospitals, mayAddHospitals, terms, server, canServe, officeKey, ...pads };
 }
 
 async function invite(

@@ -70,7 +70,7 @@ export function optionsOf(
   const named = isForm ? extractorChoices(choice) : ['adapter'];
   const surroundings = { cores, storeRoot: modelsFolder, datasetTask, given: named };
   const place = {
-    sample: 'letters',
+    sample: choice.sample ?? 'letters',
     ...(trial === undefined || 'dataset' in trial
       ? {}
       : rowsOf(trial, folder, choice.kind === 'train' && choice.crossValidates)),

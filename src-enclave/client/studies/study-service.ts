@@ -212,7 +212,8 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
             ? { data: await keepOwn(folder.path, tableOf(data)) }
             : {}),
           pad,
-          accelerator: null,
+          accelerator:
+            terms.shielded && !invitation.validates ? (before ?? { accelerator: { address: null } }).accelerator : null,
           ...(epsilon === undefined ? {} : { epsilon }),
           ...((showsOwn ?? before?.showsOwn) && { showsOwn: true }),
           membersCode: before?.membersCode,

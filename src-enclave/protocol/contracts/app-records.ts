@@ -10,6 +10,8 @@ const count = z.int().nonnegative();
 export const modelSummarySchema = z.object({
   name: z.string(),
   modelType: z.string(),
+  /** Absent for an encoder. */
+  isGenerative: z.literal(true).optional(),
   parameters: count,
   /** The number of layers. Null if an older version of Cloister added the model. */
   layers: z.int().positive().nullable(),

@@ -37,6 +37,7 @@ import { privacyAccountSchema } from '../dp/dp-plan.ts';
 import { recordIdSchema, recordSchema, signedCertificateSchema } from '../datasets/records.ts';
 import { textLengthsSchema } from '../datasets/text-lengths.ts';
 import { signOffCalls } from './sign-off-calls.ts';
+import { sampleNames } from '../datasets/samples.ts';
 
 const anImport = z.object({ id: importIdSchema });
 const dataset = z.object({ dataset: datasetIdSchema });
@@ -63,7 +64,11 @@ export const datasetCalls = {
   limitPrivacy: invoke(dataset.extend({ epsilon: z.number().min(0.01).max(1000) }), privacyAccountSchema),
   /** Measures the token lengths of some of the dataset's texts for a model. A null dataset selects the built-in sample. */
   lengths: invoke(
-    z.strictObject({ dataset: datasetNameSchema.nullable(), model: z.string().min(1).max(200) }),
+    z.strictObject({
+      dataset: datasetNameSchema.nullable(),
+      model: z.string().min(1).max(200),
+      sample: z.enum(sampleNames).optional(),
+    }),
     textLengthsSchema,
   ),
   /** Signals that datasets, records or withdrawals have changed and should be fetched again. */

@@ -33,6 +33,7 @@ import {
 import { enclaveLabelCalls } from './label-calls.ts';
 import { enclavePaperCalls } from './paper-calls.ts';
 import { datasetNameSchema } from '../datasets/dataset.ts';
+import { sampleNames } from '../datasets/samples.ts';
 import { timedEventSchema } from '../study/hospital-events.ts';
 import { importViewSchema } from '../datasets/import-view.ts';
 import { lengthLimitSchema, textLengthsSchema } from '../datasets/text-lengths.ts';
@@ -132,6 +133,8 @@ export const simulationChoiceSchema = z.strictObject({
   /** A registered dataset, and the study whose records permit its use. Null selects the sample letters. */
   dataset: datasetNameSchema.nullable().default(null),
   study: recordIdSchema.nullable().default(null),
+  /** The sample to use instead of the letters, if there is no dataset. */
+  sample: z.enum(sampleNames).optional(),
   /** With `epsilon`: the descriptions of the labels, written as for `--meanings`. */
   meanings: z.string().min(1).optional(),
   maxTokens: lengthLimitSchema,

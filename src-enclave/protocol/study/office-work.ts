@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import { failureSchema } from '../results/run-record.ts';
+import { nameInStudySchema } from './count-terms.ts';
 import { studyDraftSchema, studyFormSchema } from './study-form.ts';
 
 export const officeWorkSchema = z.discriminatedUnion('kind', [
@@ -15,16 +16,34 @@ export const officeWorkSchema = z.discriminatedUnion('kind', [
   }),
   /** Runs the study's server until a `stop` request arrives. */
   z.object({ kind: z.literal('serve'), folder: z.string(), storeRoot: z.string() }),
+  /** Creates a hospital's pad book, with the hospital's side in the new folder `target`. */
+  z.object({
+    kind: z.literal('make-pad'),
+    folder: z.string(),
+    hospital: nameInStudySchema,
+    halfBytes: z.int().positive(),
+    target: z.string(),
+  }),
+  /** Moves the server's sides of these hospitals' pad books into the new folder `target`. */
+  z.object({
+    kind: z.literal('move-pads'),
+    folder: z.string(),
+    hospitals: z.array(nameInStudySchema),
+    target: z.string(),
+  }),
   z.object({ kind: z.literal('stop') }),
 ]);
 export type OfficeWork = z.infer<typeof officeWorkSchema>;
 
 export const officeReplySchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('made'), draft: studyDraftSchema }),
-  z.object({ kind: z.literal('listening') }),
+  z.object({ kind: z.enum(['listening', 'saved']) }),
   z.object({ kind: z.literal('failed'), failure: failureSchema }),
 ]);
 export type OfficeReply = z.infer<typeof officeReplySchema>;
 
 /** The names of the subfolders in a study's folder. */
-export const officeFolders = { send: 'send', results: 'results', server: 'server' } as const;
+export const officeFolders = { send: 'send', results: 'results', server: 'server', pads: 'pads' } as const;
+
+/** An empty file with this ending replaces the server's side of a pad book that was moved to the operator. */
+export const movedPadSuffix = '.moved';

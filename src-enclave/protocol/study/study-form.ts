@@ -10,6 +10,7 @@ import { epsilonSchema } from '../dp/dp-plan.ts';
 import { defaultModel } from '../options/built-in-models.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { schemaFileSchema, formSchema } from '../tasks/fields/form.ts';
+import { isLinearExtractor } from '../tasks/fields/options.ts';
 import { hasFields, specOf, writes } from '../tasks/index.ts';
 import { defaultAggregation } from '../wire/aggregation-rule.ts';
 import { isServerAddress, termsSchema } from './study.ts';
@@ -35,6 +36,16 @@ export const studyFormSchema = z.strictObject({
   /** The model's licence. Null for a model that ships with Cloister. */
   licence: line.nullable(),
   adapter: adapterKindSchema,
+  /** A null `cut` means half of the model's layers, and a null `spf` that only the adapter is trained. */
+  method: z.discriminatedUnion('kind', [
+    z.strictObject({ kind: z.enum(['federated', 'shielded']) }),
+    z.strictObject({
+      kind: z.literal('split'),
+      cut: z.int().min(1).max(1000).nullable(),
+      spf: z.number().min(0.01).max(1).nullable(),
+    }),
+  ]),
+  channel: termsSchema.shape.channel,
   /** The token limit for texts. Null reads them in full. */
   maxTokens: z.int().min(8).nullable(),
   /** The hospital names as typed, separated by commas, semicolons or line breaks. */
@@ -104,16 +115,28 @@ export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =
     .map(({ name, meaning }) => ({ name: name.trim(), meaning: meaning.trim() }))
     .filter(({ name, meaning }) => name !== '' || meaning !== '');
 
+/** Returns those of the training settings that apply to the chosen task, model and method. The form hides the others. */
+function trainingOf({ task, model, adapter, together, method }: StudyForm) {
+  return {
+    ...(!isLinearExtractor({ task, model }) && { adapter }),
+    ...(!hasFields(task) && method.kind !== 'split' && { together }),
+  };
+}
+
 /** States the form as choices that the table of combinations can check. It corresponds to `flagsOfForm`. */
 export function choicesOfForm(form: StudyForm): Choices {
-  const { task, model, adapter, together, epsilon, results, compareAlone, feasibility } = form;
+  const { task, model, method, channel, epsilon, results, compareAlone, feasibility } = form;
   const unattested = form.serving === 'unattested';
   return {
     command: 'study',
     task,
     model,
-    ...(!hasFields(task) && { adapter, together }),
-    aggregate: form.hasMasks || unattested ? secureAggregation : defaultAggregation,
+    ...trainingOf(form),
+    method: method.kind,
+    ...(method.kind === 'split'
+      ? { spf: method.spf }
+      : { aggregate: form.hasMasks || unattested ? secureAggregation : defaultAggregation }),
+    channel,
     epsilon,
     unattested,
     hospitals: typedNames(form.hospitals).length,
@@ -141,6 +164,9 @@ export function chooseServing(form: StudyForm, serving: StudyForm['serving']): P
 /** The field that shows a refusal which involves the setting. */
 const fieldOf: Partial<Record<Setting, FormProblem['field']>> = {
   head: 'adapter',
+  split: 'method',
+  shielded: 'method',
+  pad: 'channel',
   linearExtractor: 'model',
   fewHospitals: 'hospitals',
   fewValidators: 'validators',
@@ -189,9 +215,12 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
   return found.filter(({ field }, at) => found.findIndex((other) => other.field === field) === at);
 }
 
-/** Converts the form to flags. Labels and their meanings are left out, because they may contain the flags' separators. */
+/**
+ * Converts the form to flags. Labels and their meanings are left out, because they may contain the flags' separators. The caller also adds
+ * the default cut, which depends on the model, and shielding.
+ */
 export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | true>> {
-  const { task, model, licence, adapter, maxTokens, together, epsilon, results } = form;
+  const { task, model, licence, method, channel, maxTokens, epsilon, results } = form;
   const validators = typedNames(form.validators).join(',');
   const jsonFields = form.jsonFields?.trim() ?? '';
   return {
@@ -201,7 +230,10 @@ export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | t
     hospitals: typedNames(form.hospitals).join(','),
     task,
     model,
-    ...(!hasFields(task) && { adapter, together }),
+    ...trainingOf(form),
+    ...(method.kind === 'split' && method.cut !== null && { cut: String(method.cut) }),
+    ...(method.kind === 'split' && method.spf !== null && { spf: String(method.spf) }),
+    ...(channel === 'pad' && { channel }),
     ...(licence !== null && { licence: licence.trim() }),
     ...(maxTokens !== null && { maxTokens: String(maxTokens) }),
     ...(validators !== '' && { validators }),
@@ -209,7 +241,7 @@ export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | t
     ...(results !== 'none' && { results }),
     ...(form.compareAlone && { compareAlone: true }),
     ...(writes(task) && results !== 'none' && jsonFields !== '' && { jsonFields }),
-    ...(form.hasMasks && { secureAggregation: true }),
+    ...(form.hasMasks && method.kind !== 'split' && { secureAggregation: true }),
     ...(epsilon !== null && { epsilon: String(epsilon) }),
     ...((form.serving === 'here' || form.serving === 'simulated') && { simulated: true }),
     ...(form.serving === 'unattested' && { unattested: true }),

@@ -128,6 +128,8 @@ const termFieldsSchema = z.strictObject({
   ownKeys: z.literal(true).optional(),
   /** True if the server admits only hospitals that pass attestation against the policy's `hospitals` section. */
   attestsHospitals: z.literal(true).optional(),
+  /** True if hospitals start with shielded training. It changes no message, so the server cannot enforce it. */
+  shielded: z.literal(true).optional(),
   /** Present for synchronous training (FedSGD). If absent, the hospitals train in rounds (FedAvg). */
   steps: stepsSchema.optional(),
   /** The linear stage of training in rounds, which is fitted before round 1 is trained. */

@@ -86,6 +86,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
     ],
     ['texts', hasDates(recipe.form) && sentence(recipe.extractor ? 'forms.terms.datesLearned' : 'forms.terms.dates')],
     ...training(terms),
+    ['training', terms.shielded && sentence('terms.shielded')],
     ...disclosed,
     ...linearCautions(terms),
     ...countRows(terms, reader),

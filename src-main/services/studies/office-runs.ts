@@ -20,10 +20,11 @@ import type { Saved } from '../../contract/index.ts';
 import { freeName } from '../../../src-enclave/host/save-place.ts';
 import type { Shell } from '../shell.ts';
 import { invitedHospital, readNames, writeNames } from './added-hospitals.ts';
+import { padCalls, type PadCalls } from './office-pads.ts';
 import { OfficeServer } from './office-server.ts';
 
 type OfficeRunsOptions = {
-  readonly shell: Pick<Shell, 'fork' | 'hospitalModule' | 'proxyOf'>;
+  readonly shell: Pick<Shell, 'fork' | 'hospitalModule' | 'proxyOf' | 'chooseSaveFolder'>;
   readonly dataRoot: string;
   readonly onChanged: (record: OfficeRecord) => void;
   readonly onRemoved: (id: string) => void;
@@ -47,6 +48,7 @@ const maxPolicyBytes = 1_000_000;
 const invitedDays = 14;
 
 export class OfficeRuns {
+  readonly padCalls: PadCalls;
   readonly #options: OfficeRunsOptions;
   readonly #offices = new Map<string, Office>();
   readonly #unwatch: () => void;
@@ -55,6 +57,7 @@ export class OfficeRuns {
 
   constructor(options: OfficeRunsOptions) {
     this.#options = options;
+    this.padCalls = padCalls(options, async (id) => await this.#find(id));
     this.#loaded = this.#load();
     // `cloister study` also adds studies to this list, so it is watched for changes.
     this.#unwatch = watchOffices(options.dataRoot, () => {

@@ -6,6 +6,7 @@ import type { z } from 'zod';
 import {
   defaultModel,
   formRanges,
+  secureAggregation,
   simulationChoiceSchema,
   whyRefused,
   type Choices,
@@ -16,16 +17,13 @@ import { Checkbox } from '../../components/checkbox.tsx';
 import { Note } from '../../components/note.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
-import { Select } from '../../components/select.tsx';
-import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { chosenFirst } from './method-card.tsx';
 
 type NumberName = keyof typeof formRanges;
 
 export const initial: SimulationChoice = simulationChoiceSchema.parse({
   model: defaultModel('classification'),
-  method: chosenFirst.federated,
+  method: { kind: 'federated', isMasked: true },
 });
 
 export type Fields = z.input<typeof simulationChoiceSchema>;
@@ -36,32 +34,19 @@ export function BasicFields({
   control,
   isSimulation,
   hasRounds,
-}: PartProps & { readonly isSimulation: boolean; readonly hasRounds: boolean }): ReactElement {
+  children,
+}: PartProps & {
+  readonly children: ReactNode;
+  readonly isSimulation: boolean;
+  readonly hasRounds: boolean;
+}): ReactElement {
   const { t } = useTexts();
-  const known = useApp((state) => state.models) ?? [];
   return (
     <Card title={t('runs.tabs.training')}>
       <div className="field-pair">
-        <Controller
-          control={control}
-          name="model"
-          render={({ field, fieldState }) => (
-            <Select
-              label={t('common.baseModel')}
-              help={t('runs.newSimulation.modelHelp')}
-              value={field.value ?? initial[field.name]}
-              onChange={(value) => field.onChange(value)}
-              error={fieldState.error === undefined ? undefined : t('errors.model-missing.title')}
-              options={known.map(({ name, isEmbedded }) => ({
-                id: name,
-                label: isEmbedded ? t('runs.newSimulation.modelBuiltIn', { model: name }) : name,
-              }))}
-            />
-          )}
-        />
+        {children}
         {isSimulation ? (
           <>
-            {' '}
             <NumberChoice
               control={control}
               name="hospitals"
@@ -83,35 +68,56 @@ export function BasicFields({
   );
 }
 
-export function PartitionField({ control }: PartProps): ReactElement {
-  const { t } = useTexts();
+export function HospitalFields({ control, choices }: PartProps & { readonly choices: Choices }): ReactElement {
+  const { t, language } = useTexts();
+  const whyNotSecure = whyRefused(
+    { ...choices, aggregate: secureAggregation },
+    language,
+    choices.method === 'split' ? 'aggregate' : 'secure',
+  );
   return (
     <Card title={t('common.hospitals')}>
-      <Controller
-        control={control}
-        name="data"
-        render={({ field }) => (
-          <RadioGroup
-            label={t('runs.newSimulation.data')}
-            layout="list"
-            value={field.value ?? initial[field.name]}
-            onChange={(value) => field.onChange(value)}
-            options={[
-              { id: 'alike', title: t('runs.newSimulation.alike'), help: t('runs.newSimulation.alikeHelp') },
-              {
-                id: 'different',
-                title: t('runs.newSimulation.different'),
-                help: t('runs.newSimulation.differentHelp'),
-              },
-              {
-                id: 'very-different',
-                title: t('runs.newSimulation.veryDifferent'),
-                help: t('runs.newSimulation.veryDifferentHelp'),
-              },
-            ]}
-          />
-        )}
-      />
+      <div className="stack loose">
+        <Controller
+          control={control}
+          name="data"
+          render={({ field }) => (
+            <RadioGroup
+              label={t('runs.newSimulation.data')}
+              layout="list"
+              value={field.value ?? initial[field.name]}
+              onChange={(value) => field.onChange(value)}
+              options={[
+                { id: 'alike', title: t('runs.newSimulation.alike'), help: t('runs.newSimulation.alikeHelp') },
+                {
+                  id: 'different',
+                  title: t('runs.newSimulation.different'),
+                  help: t('runs.newSimulation.differentHelp'),
+                },
+                {
+                  id: 'very-different',
+                  title: t('runs.newSimulation.veryDifferent'),
+                  help: t('runs.newSimulation.veryDifferentHelp'),
+                },
+              ]}
+            />
+          )}
+        />
+        <Controller
+          control={control}
+          name="method"
+          render={({ field: { value = initial.method, onChange } }) => (
+            <Checkbox
+              isSelected={value.kind !== 'split' && value.isMasked === true && whyNotSecure === undefined}
+              isDisabled={whyNotSecure !== undefined}
+              onChange={(isMasked) => onChange({ ...value, isMasked })}
+              help={whyNotSecure ?? t('method.masksHelp')}
+            >
+              {t('method.masks')}
+            </Checkbox>
+          )}
+        />
+      </div>
     </Card>
   );
 }
@@ -119,58 +125,29 @@ export function PartitionField({ control }: PartProps): ReactElement {
 export function AdapterFields({
   control,
   adapter,
-  task,
   children,
-}: PartProps &
-  Pick<Choices, 'task'> & {
-    readonly adapter: SimulationChoice['adapter'];
-    readonly children: ReactNode;
-  }): ReactElement {
-  const { t, language } = useTexts();
+}: PartProps & { readonly adapter: SimulationChoice['adapter']; readonly children: ReactNode }): ReactElement {
+  const { t } = useTexts();
   return (
     <Card title={t('common.adapter')}>
-      <div className="stack loose">
-        <Controller
-          control={control}
-          name="adapter"
-          render={({ field }) => (
-            <RadioGroup
-              label={t('runs.newSimulation.adapter')}
-              layout="list"
-              value={field.value ?? initial[field.name]}
-              onChange={(value) => field.onChange(value)}
-              options={[
-                { id: 'lora', title: t('runs.adapter.loraPlain'), help: t('runs.newSimulation.loraHelp') },
-                { id: 'prefix', title: t('runs.adapter.prefixPlain'), help: t('runs.newSimulation.prefixHelp') },
-                {
-                  id: 'head',
-                  title: t('runs.adapter.head'),
-                  help: t('runs.newSimulation.headHelp'),
-                  blockedReason: whyRefused({ command: 'train', task, adapter: 'head' }, language),
-                },
-              ]}
-            />
-          )}
-        />
-        <div className="field-pair">
-          {adapter === 'lora' ? (
-            <NumberChoice
-              control={control}
-              name="rank"
-              label={t('runs.newSimulation.rank')}
-              help={t('runs.newSimulation.rankHelp')}
-            />
-          ) : null}
-          {adapter === 'prefix' ? (
-            <NumberChoice
-              control={control}
-              name="virtualTokens"
-              label={t('runs.newSimulation.tokens')}
-              help={t('runs.newSimulation.tokensHelp')}
-            />
-          ) : null}
-          {children}
-        </div>
+      <div className="field-pair">
+        {adapter === 'lora' ? (
+          <NumberChoice
+            control={control}
+            name="rank"
+            label={t('runs.newSimulation.rank')}
+            help={t('runs.newSimulation.rankHelp')}
+          />
+        ) : null}
+        {adapter === 'prefix' ? (
+          <NumberChoice
+            control={control}
+            name="virtualTokens"
+            label={t('runs.newSimulation.tokens')}
+            help={t('runs.newSimulation.tokensHelp')}
+          />
+        ) : null}
+        {children}
       </div>
     </Card>
   );

@@ -1,12 +1,14 @@
-// The fields for choosing a run's data: the sample, or one of this hospital's datasets with a study that may use it. If the use is not
+// The fields for choosing a run's data: a sample, or one of this hospital's datasets with a study that may use it. If the use is not
 // permitted, the reason is shown before the run starts.
 
 import type { ReactElement } from 'react';
-import type {
-  DatasetEntry,
-  Permission,
-  RunEstimateRequest,
-  SimulationChoice,
+import {
+  sampleOfFile,
+  type Dataset,
+  type DatasetEntry,
+  type Permission,
+  type RunEstimateRequest,
+  type SimulationChoice,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Link } from '../../components/link.tsx';
@@ -16,9 +18,15 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { PermissionLine, usePermissionWords } from '../data/permission-verdict.tsx';
 
-export type DataChoice = Pick<SimulationChoice, 'dataset' | 'study'>;
+export type DataChoice = Pick<SimulationChoice, 'dataset' | 'study' | 'sample'>;
 
-const sample = 'sample';
+/** The prefix keeps a sample apart from a dataset of the same name. */
+const sampleId = (name = 'letters'): string => `sample:${name}`;
+
+/** Returns the chosen sample, or undefined if a dataset is chosen or the samples are not loaded yet. */
+export function useSample({ dataset, sample = 'letters' }: DataChoice): Dataset | undefined {
+  return useApp(({ datasets }) => datasets?.find(({ id }) => dataset === null && sampleOfFile(id) === sample));
+}
 
 /** Returns why the chosen data may not be used, or undefined if it may. */
 export function useDataRefusal({ dataset, study }: DataChoice): string | undefined {
@@ -50,16 +58,13 @@ function choiceOf({ card, permissions }: DatasetEntry): DataChoice {
   return { dataset: card.dataset, study: first?.study ?? null };
 }
 
-/**
- * Returns the task and the numbers of training and held-out rows, or null until they are known.
- * @param dataset Null means the sample.
- */
-export function useRows(dataset: string | null): Pick<RunEstimateRequest, 'task' | 'train' | 'heldOut'> | null {
-  const card = useApp(({ registered }) => registered?.find((one) => one.card.dataset === dataset)?.card);
-  const ofSample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample));
+/** Returns the task and the numbers of training and held-out rows, or null until they are known. */
+export function useRows(data: DataChoice): Pick<RunEstimateRequest, 'task' | 'train' | 'heldOut'> | null {
+  const card = useApp(({ registered }) => registered?.find((one) => one.card.dataset === data.dataset)?.card);
+  const ofSample = useSample(data);
   if (card !== undefined)
     return { task: card.task, train: card.rows.train, heldOut: card.rows.validation + card.rows.test };
-  if (dataset !== null || ofSample === undefined) return null;
+  if (ofSample === undefined) return null;
   return { task: ofSample.task, train: ofSample.train, heldOut: ofSample.rows - ofSample.train };
 }
 
@@ -69,23 +74,25 @@ export function DataFields({ value, onChange }: DataFieldsProps): ReactElement {
   const { t } = useTexts();
   const words = usePermissionWords();
   const registered = (useApp((state) => state.registered) ?? []).filter(({ state }) => state !== 'removed');
+  const offered = useApp((state) => state.datasets)?.flatMap(({ id }) => sampleOfFile(id) ?? []) ?? [];
   const isLocked = useApp(({ vault }) => vault?.state === 'locked');
   const entry = registered.find(({ card }) => card.dataset === value.dataset) ?? null;
   const permission = permissionOf(registered, value);
   const choose = (dataset: string): void => {
     const found = registered.find(({ card }) => card.dataset === dataset);
-    onChange(found === undefined ? { dataset: null, study: null } : choiceOf(found));
+    const sample = offered.find((name) => sampleId(name) === dataset);
+    onChange(found === undefined ? { dataset: null, study: null, sample } : choiceOf(found));
   };
   return (
-    <Card title={t('common.data')}>
+    <Card label={t('common.data')}>
       <div className="stack">
         <div className="field-pair">
           <Select
             label={t('common.dataset')}
-            value={value.dataset ?? sample}
+            value={value.dataset ?? sampleId(value.sample)}
             onChange={choose}
             options={[
-              { id: sample, label: t('data.samples.letters') },
+              ...offered.map((name) => ({ id: sampleId(name), label: t(`data.samples.${name}`) })),
               ...registered.map(({ card }) => ({ id: card.dataset, label: card.title })),
             ]}
           />

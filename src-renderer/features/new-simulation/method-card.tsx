@@ -1,29 +1,21 @@
-// Lets the user choose the training method of a simulation (federated, split or shielded) and that method's options.
+// The paper's choices, for the forms of a new run and a new study: the training method and the adapter. The table of combinations decides
+// which options are blocked, and gives the reason.
 
-import type { ReactElement } from 'react';
-import {
-  secureAggregation,
-  whyRefused,
-  type Choices,
-  type ModelRecord,
-  type SimulationChoice,
-} from '../../../src-main/contract/index.ts';
+import type { ReactElement, ReactNode } from 'react';
+import { whyRefused, type Choices, type ModelRecord, type StudyForm } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
-import { Checkbox } from '../../components/checkbox.tsx';
 import { Note } from '../../components/note.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { ShieldingCostNote } from './shielding-cost.tsx';
+import './new-simulation.css';
 
-type Method = SimulationChoice['method'];
+type Method = StudyForm['method'];
 type SplitMethod = Extract<Method, { kind: 'split' }>;
 
-export const chosenFirst: Readonly<Record<Method['kind'], Method>> = {
-  federated: { kind: 'federated', isMasked: true },
-  split: { kind: 'split', cut: null, spf: null },
-  shielded: { kind: 'shielded', isMasked: true },
-};
+const methods = ['federated', 'shielded', 'split'] as const;
+const adapters = ['lora', 'prefix', 'head'] as const;
+const adapterNames = { lora: 'loraPlain', prefix: 'prefixPlain', head: 'head' } as const;
 
 type CutModel = Pick<ModelRecord, 'name' | 'layers'> | null;
 
@@ -42,51 +34,62 @@ export function useCutProblem(method: Method, model: CutModel): string | undefin
 }
 
 type MethodCardProps = {
-  readonly value: Method;
-  readonly onChange: (value: Method) => void;
+  /** Null for training on this computer alone. */
+  readonly method: Method | null;
+  readonly onMethod: (method: Method) => void;
+  readonly adapter: StudyForm['adapter'];
+  readonly onAdapter: (adapter: (typeof adapters)[number]) => void;
   /** The model to be trained, or null while the models are loading. */
   readonly model: CutModel;
-  /** The rest of the form, which can rule out a method or secure aggregation. */
+  /** The whole form, which can rule out options. */
   readonly choices: Choices;
+  /** Is shown while shielding is chosen. */
+  readonly shieldingNote: ReactNode;
 };
 
-export function MethodCard({ value, onChange, model, choices }: MethodCardProps): ReactElement {
+export function MethodCard(props: MethodCardProps): ReactElement {
+  const { method, onMethod, adapter, onAdapter, model, choices } = props;
   const { t, language } = useTexts();
-  const whyNotSecure = whyRefused({ ...choices, aggregate: secureAggregation }, language, 'secure');
+  const whyNot = (kind: Method['kind']): string | undefined => {
+    if (kind === 'federated') return undefined;
+    if (kind === 'split' && deepestCut(model) === 0) return t('method.oneLayer');
+    // The settings of the current method are replaced together with it.
+    return whyRefused(
+      { ...choices, method: kind, together: null, aggregate: null, cut: null, spf: null },
+      language,
+      kind,
+    );
+  };
   return (
-    <Card title={t('method.title')}>
-      <div className="stack">
+    <Card label={t('method.andAdapter')}>
+      <div className="stack loose">
+        {method !== null && (
+          <RadioGroup
+            label={t('method.title')}
+            help={method.kind === 'federated' ? undefined : t('method.paper')}
+            value={method.kind}
+            onChange={(kind) => onMethod(kind === 'split' ? { kind, cut: null, spf: null } : { kind })}
+            options={methods.map((id) => ({
+              id,
+              title: t(`method.${id}`),
+              help: t(id === 'shielded' ? 'shielding.methodHelp' : `method.${id}Help`),
+              blockedReason: whyNot(id),
+            }))}
+          />
+        )}
+        {method?.kind === 'split' && <SplitFields value={method} onChange={onMethod} model={model} />}
+        {method?.kind === 'shielded' && props.shieldingNote}
         <RadioGroup
-          label={t('method.title')}
-          isLabelHidden
-          value={value.kind}
-          onChange={(kind) => onChange(chosenFirst[kind])}
-          options={[
-            { id: 'federated', title: t('method.federated'), help: t('method.federatedHelp') },
-            {
-              id: 'split',
-              title: t('method.split'),
-              help: t('method.splitHelp'),
-              blockedReason:
-                deepestCut(model) === 0
-                  ? t('method.oneLayer')
-                  : whyRefused({ ...choices, method: 'split' }, language, 'split'),
-            },
-            { id: 'shielded', title: t('shielding.method'), help: t('shielding.methodHelp') },
-          ]}
+          label={t('common.adapter')}
+          value={adapter === 'prompt' ? null : adapter}
+          onChange={onAdapter}
+          options={adapters.map((id) => ({
+            id,
+            title: t(`runs.adapter.${adapterNames[id]}`),
+            help: t(`method.${id}Help`),
+            blockedReason: id === 'lora' ? undefined : whyRefused({ ...choices, adapter: id }, language, id),
+          }))}
         />
-        {value.kind !== 'split' ? (
-          <Checkbox
-            isSelected={value.isMasked === true && whyNotSecure === undefined}
-            isDisabled={whyNotSecure !== undefined}
-            onChange={(isMasked) => onChange({ ...value, isMasked })}
-            help={whyNotSecure ?? t('method.masksHelp')}
-          >
-            {t('method.masks')}
-          </Checkbox>
-        ) : null}
-        {value.kind === 'split' ? <SplitFields value={value} onChange={onChange} model={model} /> : null}
-        {value.kind === 'shielded' ? <ShieldingCostNote /> : null}
       </div>
     </Card>
   );
@@ -113,6 +116,7 @@ function SplitFields({ value, onChange, model }: SplitFieldsProps): ReactElement
           value={value.cut}
           min={1}
           max={Math.max(1, deepestCut(model))}
+          step={1}
           error={problem}
           onChange={(cut) => onChange({ ...value, cut })}
         />

@@ -3,13 +3,13 @@
 
 import { useEffect, useState, type ReactElement } from 'react';
 import { zodResolver } from '@hookform/resolvers/zod';
-import { Controller, useForm } from 'react-hook-form';
+import { useForm } from 'react-hook-form';
 import {
   choicesOfRun,
-  modelForTask,
   isActivelySampled,
   isLinearExtractor,
   reasonText,
+  samples,
   simulationChoiceSchema,
   trainingChoiceSchema,
   whyRefused,
@@ -32,8 +32,8 @@ import {
   BasicFields,
   CompareFields,
   FormErrors,
+  HospitalFields,
   initial,
-  PartitionField,
   type Fields,
 } from './choice-fields.tsx';
 import { DataFields, useDataChoice, useDataRefusal, useRows } from './data-fields.tsx';
@@ -41,6 +41,9 @@ import { FoldsChoice, useFolds } from './folds-choice.tsx';
 import { KindChoice, type RunKind } from './kind-choice.tsx';
 import { LengthField } from './length-field.tsx';
 import { MethodCard, useCutProblem } from './method-card.tsx';
+import { fittingModel } from './model-fit.ts';
+import { ModelSelect, useModelProblem } from './model-select.tsx';
+import { ShieldingCostNote } from './shielding-cost.tsx';
 import { DifferentialPrivacyCard } from './people-card.tsx';
 import { TimeAhead } from './duration-estimate.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
@@ -48,7 +51,9 @@ import { useLabelDescriptions } from '../privacy/label-descriptions.tsx';
 import './new-simulation.css';
 
 /** The settings that are hidden for structured extraction. */
-const withoutTuning = { method: initial.method, data: 'alike', maxTokens: null, adapter: 'lora' } as const;
+const ofForms = { data: 'alike', maxTokens: null } as const;
+/** The linear extractor hides these too. */
+const withoutTuning = { method: initial.method, adapter: 'lora', epsilon: null } as const;
 
 /** @param chosen The dataset to preselect, if the user came from its page. */
 export function NewSimulationScreen({ chosen }: { readonly chosen: string | null }): ReactElement {
@@ -63,12 +68,18 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const runs = useApp((state) => state.runs);
   const isBusy = liveRun(runs ?? []) !== null && liveRun(runs ?? [])?.state !== 'paused';
   const fields = watch();
+  const {
+    hospitals = initial.hospitals,
+    adapter = initial.adapter,
+    method = initial.method,
+    model = initial.model,
+  } = fields;
   const [ownKind, setOwnKind] = useState<RunKind>('train');
   // The sample dataset is always used for a simulation, because its purpose is to demonstrate training across hospitals.
   const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
   const runOf = (typed: SimulationChoice): ChosenRun => {
     const asked = isForm
-      ? { ...typed, ...withoutTuning, ...(isLinear && { epsilon: null }) }
+      ? { ...typed, ...ofForms, ...(isLinear && withoutTuning) }
       : { ...typed, ...descriptions.choice };
     return isSimulation
       ? asked
@@ -80,8 +91,8 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     if (started === undefined) setStarting(false);
     else go({ kind: 'home' });
   };
-  const data = { dataset: fields.dataset ?? null, study: fields.study ?? null };
-  const rows = useRows(data.dataset);
+  const data = { dataset: fields.dataset ?? null, study: fields.study ?? null, sample: fields.sample };
+  const rows = useRows(data);
   const parsed = simulationChoiceSchema.safeParse(fields);
   const refusal = useDataRefusal(data);
   const comesWith = useDataChoice(chosen);
@@ -90,31 +101,42 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     setValue('dataset', comesWith.dataset);
     setValue('study', comesWith.study);
   }, [comesWith?.dataset, comesWith?.study, setValue]);
-  const lengths = useTextLengths(data.dataset, fields.model ?? initial.model);
+  const lengths = useTextLengths(data.dataset, model, data.sample);
   const own = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === data.dataset)?.card);
-  const task = own?.task ?? 'classification';
+  const task = own?.task ?? samples[data.sample ?? 'letters'].task;
+  const models = useApp((state) => state.models);
   useEffect(
-    () => setValue('model', modelForTask(task, getValues('model') ?? initial.model)),
-    [task, getValues, setValue],
+    () => setValue('model', fittingModel(task, getValues('model') ?? initial.model, models ?? [])),
+    [task, models?.length, getValues, setValue],
   );
   const descriptions = useLabelDescriptions(data.dataset, own?.labels ?? [], {
     task,
-    adapter: fields.adapter ?? initial.adapter,
+    adapter,
     epsilon: fields.epsilon ?? null,
   });
   const isForm = own?.form !== undefined;
-  const isLinear = isLinearExtractor({ task: own?.task ?? null, model: fields.model ?? initial.model });
+  const isLinear = isLinearExtractor({ task, model });
   const needsSchema = isForm && !isLinear && (fields.epsilon ?? null) !== null && own.declaredForm === undefined;
   const testRows = own?.rows.test ?? 0;
   const isPlain = !isSimulation && !isForm && (fields.epsilon ?? null) === null && !(own && isActivelySampled(own));
   const folds = useFolds(isPlain, lengths, testRows);
-  const models = useApp((state) => state.models);
-  const model = models?.find(({ name }) => name === (fields.model ?? initial.model)) ?? null;
-  const cutProblem = useCutProblem(fields.method ?? initial.method, model);
+  const record = models?.find(({ name }) => name === model) ?? null;
+  const cutProblem = useCutProblem(method, record);
+  const choices = {
+    command: isSimulation ? 'simulate' : 'train',
+    task,
+    model,
+    adapter,
+    hospitals,
+    epsilon: fields.epsilon,
+    method: isSimulation ? method.kind : null,
+  } as const;
+  const modelProblem = useModelProblem(choices);
   const conflict = parsed.success ? whyRefused(choicesOfRun(runOf(parsed.data), task), language) : undefined;
   const blockedReason = isBusy
     ? t('runs.newSimulation.busy')
     : (refusal ??
+      modelProblem ??
       conflict ??
       (needsSchema ? t('forms.needsSchema') : isSimulation && !isForm ? cutProblem : undefined));
   const submit = handleSubmit(start);
@@ -126,14 +148,18 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       setValue('adapter', hasNoise ? 'head' : 'lora');
     setValue('epsilon', epsilon);
   };
-  const { hospitals = initial.hospitals, adapter = initial.adapter } = fields;
-  // For the hospital's own data, the differential privacy choice is shown prominently rather than under "More choices".
+  // For the hospital's own data, these two cards are shown prominently rather than under "More options".
+  const basics = (
+    <BasicFields control={control} isSimulation={isSimulation} hasRounds={!isLinear}>
+      <ModelSelect choices={choices} onChange={(name) => setValue('model', name)} />
+    </BasicFields>
+  );
   const people = (
     <DifferentialPrivacyCard
-      dataset={data.dataset}
+      data={data}
       hospitals={isSimulation ? hospitals : 1}
-      adapter={isForm ? withoutTuning.adapter : adapter}
-      method={isSimulation ? (fields.method ?? initial.method) : null}
+      adapter={adapter}
+      method={isSimulation ? method : null}
       value={fields.epsilon ?? null}
       onChange={setEpsilon}
       descriptions={descriptions}
@@ -144,7 +170,6 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       {isSimulation ? <SimulationBanner /> : null}
       <PageHeader
         title={t(isSimulation ? 'runs.newSimulation.title' : 'runs.newTraining.title')}
-        help={t('runs.formHelp')}
         breadcrumb={[{ label: t('runs.title'), href: formatPlace({ kind: 'runs' }) }]}
         actions={
           <Button variant="primary" type="submit" icon="play" isPending={isStarting} blockedReason={blockedReason}>
@@ -159,44 +184,46 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       />
       <DataFields
         value={data}
-        onChange={({ dataset, study }) => {
+        onChange={({ dataset, study, sample }) => {
+          setValue('sample', sample);
           setValue('dataset', dataset);
           setValue('study', study);
         }}
       />
       {data.dataset === null ? null : <KindChoice value={ownKind} onChange={setOwnKind} />}
       <FoldsChoice {...folds} />
-      <BasicFields control={control} isSimulation={isSimulation} hasRounds={!isLinear} />
+      {data.dataset !== null && basics}
       {isLinear ? (
         <p className="t2">
           {t('forms.extractor')} {reasonText('linearIsExact', language)}
         </p>
-      ) : data.dataset === null ? null : (
-        people
+      ) : (
+        <MethodCard
+          method={isSimulation ? method : null}
+          onMethod={(next) =>
+            setValue(
+              'method',
+              next.kind === 'split' ? next : { ...next, isMasked: method.kind === 'split' || method.isMasked },
+            )
+          }
+          adapter={adapter}
+          onAdapter={(next) => setValue('adapter', next)}
+          model={record}
+          choices={choices}
+          shieldingNote={<ShieldingCostNote />}
+        />
       )}
+      {data.dataset !== null && !isLinear && people}
       {conflict !== undefined && <Note tone="caution">{conflict}</Note>}
       {needsSchema && <Note tone="caution">{t('forms.needsSchema')}</Note>}
       {isForm ? (
         isSimulation && <CompareFields control={control} />
       ) : (
         <Disclosure title={t('runs.newSimulation.more')}>
-          {isSimulation ? (
-            <Controller
-              control={control}
-              name="method"
-              render={({ field }) => (
-                <MethodCard
-                  value={field.value ?? initial.method}
-                  onChange={field.onChange}
-                  model={model}
-                  choices={{ command: 'simulate', task, adapter, hospitals }}
-                />
-              )}
-            />
-          ) : null}
+          {data.dataset === null && basics}
           <div className={isSimulation ? 'split even' : undefined}>
-            {isSimulation ? <PartitionField control={control} /> : null}
-            <AdapterFields control={control} adapter={adapter} task={task}>
+            {isSimulation ? <HospitalFields control={control} choices={choices} /> : null}
+            <AdapterFields control={control} adapter={adapter}>
               <LengthField
                 value={fields.maxTokens ?? null}
                 onChange={(limit) => setValue('maxTokens', limit)}

@@ -1,7 +1,7 @@
 // Lets the user choose whether a run uses differential privacy, and shows the dataset's privacy budget if it has one.
 
 import type { ReactElement } from 'react';
-import { minHospitalsInSum } from '../../../src-main/contract/index.ts';
+import { minHospitalsInSum, samples } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { useApp } from '../../app/use-app.ts';
@@ -9,10 +9,10 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
 import { LabelDescriptionFields, type LabelDescriptions } from '../privacy/label-descriptions.tsx';
 import { usePrivacyAccount } from '../privacy/use-account.ts';
+import { useSample, type DataChoice } from './data-fields.tsx';
 
 type DifferentialPrivacyCardProps = {
-  /** The dataset's name, or null for the sample. */
-  readonly dataset: string | null;
+  readonly data: DataChoice;
   readonly hospitals: number;
   readonly adapter: string;
   /** The simulation's training method, or null for centralised training. */
@@ -24,7 +24,7 @@ type DifferentialPrivacyCardProps = {
 };
 
 export function DifferentialPrivacyCard({
-  dataset,
+  data,
   hospitals,
   adapter,
   method,
@@ -33,9 +33,10 @@ export function DifferentialPrivacyCard({
   descriptions,
 }: DifferentialPrivacyCardProps): ReactElement {
   const { t, format } = useTexts();
+  const { dataset } = data;
   const entry = useApp(({ registered: all }) => all?.find(({ card }) => card.dataset === dataset));
   const registered = entry?.card ?? null;
-  const sample = useApp(({ datasets }) => datasets?.find(({ isSample }) => isSample) ?? null);
+  const sample = useSample(data);
   const { account } = usePrivacyAccount(dataset, 0);
   const { task, labels } = registered ?? sample ?? { task: 'classification', labels: [] };
   const rows = registered === null ? sample?.train : registered.rows.train;
@@ -50,7 +51,10 @@ export function DifferentialPrivacyCard({
           onChange={onChange}
           people={entry?.filled?.trainingPeople ?? people}
           trained={{ task, labels: labels.length, adapter, noise, hospitals }}
-          isDescribed={dataset === null || descriptions.choice.meanings !== undefined}
+          isDescribed={
+            (dataset === null && 'meanings' in samples[data.sample ?? 'letters']) ||
+            descriptions.choice.meanings !== undefined
+          }
         >
           <LabelDescriptionFields {...descriptions} />
         </EpsilonChoice>

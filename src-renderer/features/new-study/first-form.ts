@@ -4,6 +4,7 @@ import {
   defaultModel,
   isBuiltInModel,
   isReadWhole,
+  sampleOfFile,
   type DatasetCard,
   type GovernanceRecord,
   type ModelRecord,
@@ -11,11 +12,13 @@ import {
   type RunRecord,
   type StudyForm,
 } from '../../../src-main/contract/index.ts';
+import { fittingModel } from '../new-simulation/model-fit.ts';
 
 export type Known = {
   /** The ID of the run that the form is based on, or null. `plan` is that run's plan. */
   readonly run: string | null;
   readonly plan: RunRecord['plan'];
+  readonly isShielded?: boolean;
   readonly card: DatasetCard | null;
   /** What the user looked for when labelling the dataset, such as “pleural effusion”, and a purpose that is worded from it. */
   readonly finding: { readonly description: string; readonly purpose: string } | null;
@@ -36,12 +39,13 @@ export function addressHere(offices: Known['offices']): string {
 
 export const licenceOf = (model: string): string | null => (isBuiltInModel(model) ? null : '');
 
-export function firstForm({ run, plan, card, finding, records, offices, models }: Known): StudyForm {
+export function firstForm({ run, plan, isShielded, card, finding, records, offices, models }: Known): StudyForm {
   const consents = records.filter((record) => record.kind === 'consent');
   const consent = consents.findLast(({ dataset }) => dataset === card?.dataset);
   const study = records.filter((record) => record.kind === 'study').find(({ id }) => id === consent?.study);
   const task = plan?.data.task ?? card?.task ?? 'classification';
-  const model = models.find(({ sha256 }) => sha256 === plan?.model.sha256)?.name ?? defaultModel(task);
+  const model =
+    models.find(({ sha256 }) => sha256 === plan?.model.sha256)?.name ?? fittingModel(task, defaultModel(task), models);
   const labels = plan?.data.labels ?? (card?.toLabel ?? card)?.labels ?? [];
   const hospital = (consent ?? consents.at(-1))?.hospital;
   const sought = finding?.description ?? '';
@@ -50,6 +54,8 @@ export function firstForm({ run, plan, card, finding, records, offices, models }
   const used = plan?.data.form ?? card?.form;
   // Differential privacy does not cover a form, so the schema's version of the dataset's form replaces the one that depends on its rows.
   const form = JSON.stringify(used) === JSON.stringify(card?.form) ? (card?.declaredForm ?? used) : used;
+  // A simulated server is only for public or made-up data, so it is not proposed for the user's own.
+  const isOwnData = card !== null || (plan !== null && sampleOfFile(plan.data.name) === null);
   return {
     // An extractor has no training settings to take over.
     like: federation === null || form !== undefined ? null : run,
@@ -64,19 +70,23 @@ export function firstForm({ run, plan, card, finding, records, offices, models }
     })),
     model,
     licence: licenceOf(model),
-    adapter: plan?.adapter.kind ?? 'lora',
+    // The linear extractor is recorded as a head, which a generative extractor does not have.
+    adapter: plan === null || (form !== undefined && plan.adapter.kind === 'head') ? 'lora' : plan.adapter.kind,
+    method: federation?.split
+      ? { kind: 'split', cut: federation.split.cut, spf: plan?.adapter.sparse?.ratio ?? null }
+      : { kind: isShielded ? 'shielded' : 'federated' },
+    channel: 'keystream',
     maxTokens: plan === null || form !== undefined || isReadWhole(plan.data) ? null : plan.data.maxTokens,
     hospitals: hospital === undefined ? '' : `${hospital.replaceAll(/[,;]/g, '')}\n`,
     validators: '',
     feasibility: true,
     results: 'pooled',
     compareAlone: false,
-    together: federation === null ? 'steps' : (federation.together ?? 'rounds'),
-    // Secure aggregation is off for split learning, which has no model updates to aggregate.
-    hasMasks: federation?.split === undefined,
+    together: federation === null || federation.split ? 'steps' : (federation.together ?? 'rounds'),
+    hasMasks: true,
     epsilon: federation === null ? null : (plan?.privacy?.epsilon ?? null),
-    serving: 'here',
-    server: addressHere(offices),
+    serving: isOwnData ? 'attested' : 'here',
+    server: isOwnData ? '' : addressHere(offices),
     policy: null,
   };
 }

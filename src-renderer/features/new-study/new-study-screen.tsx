@@ -3,6 +3,8 @@
 
 import { useState, type ReactElement } from 'react';
 import {
+  choicesOfForm,
+  isLinearExtractor,
   problemsOfForm,
   wordsFor,
   type FailureRecord,
@@ -24,6 +26,8 @@ import { formatPlace, go, type Place } from '../../app/places.ts';
 import { useApp, useRunRecord } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Loading } from '../frame/loading.tsx';
+import { MethodCard, useCutProblem } from '../new-simulation/method-card.tsx';
+import { useModelProblem } from '../new-simulation/model-select.tsx';
 import { AllTerms } from '../studies/all-terms.tsx';
 import { changeDraft, datasetSource } from '../studies/joining-draft.ts';
 import { PlainTerms } from '../studies/plain-terms.tsx';
@@ -48,9 +52,17 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
   const finding = description === undefined ? null : { description, purpose: t('newStudy.purposeOf', { description }) };
   return (
     <NewStudy
-      first={firstForm({ run, plan, card, finding, records, offices, models })}
+      first={firstForm({
+        run,
+        plan,
+        isShielded: record?.summary.method === 'shielded',
+        card,
+        finding,
+        records,
+        offices,
+        models,
+      })}
       dataset={card?.dataset}
-      isSplit={plan?.federation?.split !== undefined}
     />
   );
 }
@@ -58,11 +70,9 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
 function NewStudy({
   first,
   dataset,
-  isSplit,
 }: {
   readonly first: StudyForm;
   readonly dataset: string | undefined;
-  readonly isSplit: boolean;
 }): ReactElement {
   const { t, language } = useTexts();
   const [changed, setChanged] = useState<Partial<StudyForm>>({});
@@ -73,6 +83,9 @@ function NewStudy({
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const [isPending, setPending] = useState(false);
   const form = { ...first, ...changed };
+  const model = useApp(({ models }) => models?.find(({ name }) => name === form.model)) ?? null;
+  const cutProblem = useCutProblem(form.method, model);
+  const blockedReason = useModelProblem(form) ?? cutProblem;
   const problems = found === null ? [] : [...problemsOfForm(form), ...found];
   const words = ({ code, what }: FormProblem): string =>
     code === 'combination'
@@ -86,7 +99,7 @@ function NewStudy({
   };
   const showTerms = async (): Promise<void> => {
     setFound([]);
-    if (problemsOfForm(form).length > 0) return;
+    if (problemsOfForm(form).length > 0 || blockedReason !== undefined) return;
     const draft = await api.office.draft(form);
     if ('problem' in draft) return setFound([draft.problem]);
     setTerms(draft.terms);
@@ -145,7 +158,18 @@ function NewStudy({
       )}
       <AboutCard {...fields} />
       <LearnedCard {...fields} />
-      <ServerCard {...fields} isSplit={isSplit && form.like !== null} />
+      {!isLinearExtractor(form) && (
+        <MethodCard
+          method={form.method}
+          onMethod={(method) => fields.onChange({ method })}
+          adapter={form.adapter}
+          onAdapter={(adapter) => fields.onChange({ adapter })}
+          model={model}
+          choices={choicesOfForm(form)}
+          shieldingNote={<Note>{t('shielding.inStudy')}</Note>}
+        />
+      )}
+      <ServerCard {...fields} />
       <HospitalsCard {...fields} />
       <ProtectionCard {...fields} />
       {problems.length === 0 ? null : (
@@ -161,7 +185,7 @@ function NewStudy({
       )}
       {failed}
       <div>
-        <Button variant="primary" type="submit" isPending={isPending}>
+        <Button variant="primary" type="submit" isPending={isPending} blockedReason={blockedReason}>
           {t('newStudy.showTerms')}
         </Button>
       </div>

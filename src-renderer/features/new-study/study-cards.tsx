@@ -5,7 +5,6 @@ import {
   choicesOfForm,
   chooseEpsilon,
   chooseServing,
-  modelForTask,
   hasFields,
   isLinearExtractor,
   labelsOfForm,
@@ -36,6 +35,8 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
 import { FormSource } from '../forms/form-source.tsx';
+import { fittingModel } from '../new-simulation/model-fit.ts';
+import { ModelSelect } from '../new-simulation/model-select.tsx';
 import { addressHere, licenceOf } from './first-form.ts';
 
 type FieldsProps = {
@@ -74,7 +75,7 @@ export function AboutCard(props: FieldsProps): ReactElement {
 }
 
 /** Resets the settings that are hidden for structured extraction. */
-const withoutTuning = { like: null, maxTokens: null, epsilon: null } as const;
+const withoutTuning = { like: null, maxTokens: null, epsilon: null, method: { kind: 'federated' } } as const;
 
 export function LearnedCard(props: FieldsProps): ReactElement {
   const { form, onChange, errorOf } = props;
@@ -82,6 +83,7 @@ export function LearnedCard(props: FieldsProps): ReactElement {
   const field = useField(props);
   const models = useApp((state) => state.models) ?? [];
   const isForm = hasFields(form.task);
+  const withModel = (model: string) => ({ model, licence: model === form.model ? form.licence : licenceOf(model) });
   return (
     <Card title={t('newStudy.learned')}>
       <div className="stack loose">
@@ -89,7 +91,11 @@ export function LearnedCard(props: FieldsProps): ReactElement {
           label={t('newStudy.fields.task')}
           value={form.task}
           onChange={(task) =>
-            onChange({ task, model: modelForTask(task, form.model), ...(hasFields(task) && withoutTuning) })
+            onChange({
+              task,
+              ...withModel(fittingModel(task, form.model, models)),
+              ...(hasFields(task) && withoutTuning),
+            })
           }
           options={taskSchema.options.map((id) => ({
             id,
@@ -107,61 +113,31 @@ export function LearnedCard(props: FieldsProps): ReactElement {
           <Labels {...props} />
         )}
         <div className="study-fields">
-          <Select
-            label={t('newStudy.fields.model')}
-            value={form.model}
+          <ModelSelect
+            choices={{ ...choicesOfForm(form), task: form.task, model: form.model }}
             onChange={(model) =>
-              onChange({
-                model,
-                licence: licenceOf(model),
-                ...(isLinearExtractor({ task: form.task, model }) && withoutTuning),
-              })
+              onChange({ ...withModel(model), ...(isLinearExtractor({ task: form.task, model }) && withoutTuning) })
             }
-            options={models.map(({ name }) => ({
-              id: name,
-              label: name,
-              blockedReason: whyRefused(
-                choicesOfForm({ ...form, model: name }),
-                language,
-                'linearExtractor',
-                'unattested',
-              ),
-            }))}
             help={form.licence === null ? undefined : t('newStudy.modelHelp')}
             error={errorOf('model')}
           />
           {form.licence === null ? null : <TextField {...field('licence')} />}
-          {isForm ? null : (
-            <Select
-              label={t('newStudy.fields.adapter')}
-              value={form.adapter}
-              onChange={(adapter) => onChange({ adapter })}
-              error={errorOf('adapter')}
-              options={[
-                { id: 'lora', label: t('runs.adapter.loraPlain') },
-                { id: 'prefix', label: t('runs.adapter.prefixPlain') },
-                {
-                  id: 'head',
-                  label: t('runs.adapter.head'),
-                  blockedReason: whyRefused(choicesOfForm({ ...form, adapter: 'head' }), language, 'head'),
-                },
-              ]}
-            />
-          )}
         </div>
         {isForm ? null : (
           <Disclosure title={t('newStudy.more')}>
-            <RadioGroup
-              label={t('newStudy.fields.together')}
-              layout="list"
-              value={form.together}
-              onChange={(together) => onChange({ together })}
-              options={(['steps', 'rounds'] as const).map((id) => ({
-                id,
-                title: t(`newStudy.${id}`),
-                help: t(`newStudy.${id}Help`),
-              }))}
-            />
+            {form.method.kind !== 'split' && (
+              <RadioGroup
+                label={t('newStudy.fields.together')}
+                layout="list"
+                value={form.together}
+                onChange={(together) => onChange({ together })}
+                options={(['steps', 'rounds'] as const).map((id) => ({
+                  id,
+                  title: t(`newStudy.${id}`),
+                  help: t(`newStudy.${id}Help`),
+                }))}
+              />
+            )}
             <NumberField
               label={t('newStudy.fields.maxTokens')}
               help={t('newStudy.maxTokensHelp')}
@@ -270,30 +246,45 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
 export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactElement {
   const { t, language } = useTexts();
   const { task, adapter, together } = form;
+  const isSplit = form.method.kind === 'split';
   const isUnattested = form.serving === 'unattested';
   const error = errorOf('epsilon');
   const hospitals = Math.max(2, typedNames(form.hospitals).length);
   return (
     <Card title={t('newStudy.protection')}>
       <div className="stack loose">
+        {!isSplit && (
+          <RadioGroup
+            label={t('newStudy.fields.hasMasks')}
+            layout="cards"
+            value={form.hasMasks || isUnattested ? 'masks' : 'sealed'}
+            onChange={(id) => onChange({ hasMasks: id === 'masks' })}
+            options={(['masks', 'sealed'] as const).map((id) => ({
+              id,
+              title: t(`newStudy.${id}`),
+              help: t(`newStudy.${id}Help`),
+              blockedReason:
+                id === 'sealed'
+                  ? whyRefused(
+                      { ...choicesOfForm(form), aggregate: { rule: 'mean' } },
+                      language,
+                      'notSecure',
+                      'unattested',
+                    )
+                  : undefined,
+            }))}
+          />
+        )}
         <RadioGroup
-          label={t('newStudy.fields.hasMasks')}
-          layout="cards"
-          value={form.hasMasks || isUnattested ? 'masks' : 'sealed'}
-          onChange={(id) => onChange({ hasMasks: id === 'masks' })}
-          options={(['masks', 'sealed'] as const).map((id) => ({
+          label={t('newStudy.fields.channel')}
+          value={form.channel}
+          onChange={(channel) => onChange({ channel })}
+          help={form.channel === 'pad' && form.serving === 'attested' ? t('newStudy.padNotInImage') : undefined}
+          options={(['keystream', 'pad'] as const).map((id) => ({
             id,
             title: t(`newStudy.${id}`),
             help: t(`newStudy.${id}Help`),
-            blockedReason:
-              id === 'sealed'
-                ? whyRefused(
-                    { ...choicesOfForm(form), aggregate: { rule: 'mean' } },
-                    language,
-                    'notSecure',
-                    'unattested',
-                  )
-                : undefined,
+            blockedReason: whyRefused(choicesOfForm({ ...form, channel: id }), language, 'pad'),
           }))}
         />
         {isLinearExtractor(form) ? (
@@ -308,7 +299,7 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
               task,
               labels: labelsOfForm(form).length,
               adapter,
-              noise: together === 'steps' ? 'shares' : 'each',
+              noise: isSplit ? 'once' : together === 'steps' ? 'shares' : 'each',
               hospitals,
             }}
           />
@@ -321,8 +312,7 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
 
 const maxPolicyBytes = 1_000_000;
 
-/** @param props `isSplit` is true if the study takes over split training from a simulation. */
-export function ServerCard(props: FieldsProps & { readonly isSplit: boolean }): ReactElement {
+export function ServerCard(props: FieldsProps): ReactElement {
   const { form, onChange, errorOf } = props;
   const { t, language } = useTexts();
   const field = useField(props);
@@ -352,9 +342,7 @@ export function ServerCard(props: FieldsProps & { readonly isSplit: boolean }): 
           onChange={choose}
           options={(['attested', 'unattested', 'here', 'simulated'] as const).map((id) => ({
             tag: id === 'attested' ? <Tag tone="accent">{t('newStudy.recommended')}</Tag> : undefined,
-            blockedReason: props.isSplit
-              ? whyRefused({ command: 'study', method: 'split', unattested: id === 'unattested' }, language)
-              : undefined,
+            blockedReason: whyRefused(choicesOfForm({ ...form, serving: id }), language, 'split', 'unattested'),
             id,
             title: t(`newStudy.${id}`),
             help: t(`newStudy.${id}Help`),

@@ -10,6 +10,7 @@ import { Verdict } from '../../components/verdict.tsx';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { save, serve, takePart } from './office-commands.ts';
+import { OfficePads } from './office-pads.tsx';
 
 const invitationSuffix = '.cloister-study';
 /** Returns the hospital that an invitation file is for, or null for the server operator's file. */
@@ -17,8 +18,18 @@ const hospitalOf = (file: string): string | null =>
   file.endsWith(invitationSuffix) ? file.slice(0, -invitationSuffix.length) : null;
 const keyOf = (file: string): string => file;
 
+/** Shows everything that the study office hands out. */
+export function OfficeFiles({ record }: { readonly record: OfficeRecord }): ReactElement {
+  return (
+    <>
+      <UnusedFiles record={record} />
+      {record.study?.padSizes && record.state !== 'over' && <OfficePads record={record} key={record.id} />}
+    </>
+  );
+}
+
 /** Lists the invitation and server files that have not been used yet. */
-export function OfficeFiles({ record }: { readonly record: OfficeRecord }): ReactElement | null {
+function UnusedFiles({ record }: { readonly record: OfficeRecord }): ReactElement | null {
   const { t } = useTexts();
   const { id, study, view, serving } = record;
   const own = useApp(({ studies }) => studies?.find(({ officeKey }) => officeKey === study?.officeKey)?.hospital);

@@ -106,11 +106,14 @@ export function RunsTable({ runs, chosen, onChoose }: RunsTableProps): ReactElem
           isRowHeader: true,
           sortBy: ({ createdAtMs }) => createdAtMs,
           cell: (run) => (
-            <span className="name-with-tag">
-              <span className="med">{words.name(run)}</span>
-              {run.kind === 'simulate' ? <SimulatedTag /> : null}
-              {run.trial === null ? null : <Tag>{t('trial.tag')}</Tag>}
-            </span>
+            <div>
+              <div className="med">{words.name(run)}</div>
+              <div className="name-with-tag">
+                <div className="t2 sm">{words.adapter(run, null)}</div>
+                {run.kind === 'simulate' ? <SimulatedTag /> : null}
+                {run.trial === null ? null : <Tag>{t('trial.tag')}</Tag>}
+              </div>
+            </div>
           ),
         },
         {
@@ -118,13 +121,6 @@ export function RunsTable({ runs, chosen, onChoose }: RunsTableProps): ReactElem
           header: t('common.state'),
           sortBy: ({ state }) => words.state(state),
           cell: (run) => <RunStateTag run={run} />,
-        },
-        {
-          id: 'adapter',
-          header: t('common.adapter'),
-          priority: 3,
-          sortBy: (run) => words.adapter(run, null),
-          cell: (run) => words.adapter(run, null),
         },
         {
           id: 'accuracy',

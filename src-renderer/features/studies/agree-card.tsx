@@ -142,7 +142,7 @@ function useHasModel({ name, sha256 }: StudyView['terms']['model']): boolean {
   return models === null || /[\\/]/.test(name) || models.some((one) => one.name === name && one.sha256 === sha256);
 }
 
-function PadPick({
+export function PadPick({
   value,
   onChange,
 }: {
@@ -154,7 +154,7 @@ function PadPick({
   useEffect(() => {
     void pads.check();
   }, []);
-  const usable = (books ?? []).filter(({ state }) => state === 'ready' || state === 'low');
+  const usable = (books ?? []).filter(({ id, state }) => id === value || state === 'ready' || state === 'low');
   if (books !== null && usable.length === 0)
     return (
       <div className="stack">

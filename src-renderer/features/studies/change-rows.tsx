@@ -1,4 +1,4 @@
-// Lets the user choose different rows for a study that was already agreed to, with the same fields as when agreeing. What the model learned
+// Lets the user choose other rows or a pad book for a study that was already agreed to, with the same fields as when agreeing. What the model learned
 // from the old rows remains.
 
 import { useState, type ReactElement } from 'react';
@@ -8,6 +8,7 @@ import { Checkbox } from '../../components/checkbox.tsx';
 import { toasts } from '../../components/toast.tsx';
 import { attempt } from '../../app/attempt.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { PadPick } from './agree-card.tsx';
 import { RowsFields, useRows } from './rows-fields.tsx';
 
 export function ChangeRows({ study }: { readonly study: StudyView }): ReactElement | null {
@@ -17,7 +18,9 @@ export function ChangeRows({ study }: { readonly study: StudyView }): ReactEleme
   if (!isOpen)
     return (
       <div className="row wrap">
-        <Button onPress={() => setOpen(true)}>{t('studies.change.open')}</Button>
+        <Button onPress={() => setOpen(true)}>
+          {t(study.terms.channel === 'pad' ? 'joining.changePad' : 'studies.change.open')}
+        </Button>
       </div>
     );
   return <Fields study={study} onClose={() => setOpen(false)} />;
@@ -32,13 +35,14 @@ function Fields({ study, onClose }: { readonly study: StudyView; readonly onClos
     rows.problem ??
     (rows.signing === null || mayAgree ? undefined : t('importing.signOff.blockedStatements', { count: 1 }));
   const { id, termsHash, agreement } = study;
+  const [padBook, setPadBook] = useState(agreement?.padBook ?? null);
   const change = async (): Promise<void> => {
     setPending(true);
     const changed = await attempt(
       rows.agree({
         id,
         termsHash,
-        padBook: agreement?.padBook ?? null,
+        padBook,
         ...(agreement?.epsilon == null ? {} : { epsilon: agreement.epsilon }),
       }),
     );
@@ -51,6 +55,7 @@ function Fields({ study, onClose }: { readonly study: StudyView; readonly onClos
   return (
     <div className="stack loose">
       <RowsFields study={study} rows={rows} />
+      {study.terms.channel === 'pad' && <PadPick value={padBook} onChange={setPadBook} />}
       {rows.signing === null ? null : (
         <Checkbox isSelected={mayAgree} onChange={setMayAgree}>
           {t('studies.agree.mayAgree')}

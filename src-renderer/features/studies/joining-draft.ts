@@ -9,6 +9,8 @@ import type { Table } from './table-pick.tsx';
 type JoiningDraft = {
   /** `sample`, `file` or the value of `datasetSource`. Null until the user chooses. */
   readonly source: string | null;
+  /** The source that the user has confirmed to be public or made up, as a simulated study requires. */
+  readonly publicSource: string | null;
   readonly table: Table | null;
   readonly columns: ColumnChoice;
   readonly labelMap: LabelMap;
@@ -21,6 +23,7 @@ type JoiningDraft = {
 
 const emptyDraft: JoiningDraft = {
   source: null,
+  publicSource: null,
   table: null,
   columns: { text: null, pair: null, label: null, answer: null },
   labelMap: {},

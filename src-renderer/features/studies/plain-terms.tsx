@@ -51,6 +51,7 @@ export function PlainTerms({
       ? t('studies.plain.learnsSplit')
       : t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
     leaves,
+    ...(terms.shielded ? [`${t('method.shielded')}: ${t('shielding.methodHelp')}`] : []),
     ...((steps ?? terms).linear?.words ? [t('studies.plain.wordCounts', { people: format.count(minTermPeople) })] : []),
     ...(recipe.split?.linear?.words ? [t('studies.plain.splitWords', { people: format.count(minTermPeople) })] : []),
     epsilon === null

@@ -13,6 +13,7 @@ import {
   type StudyView,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
 import { Note } from '../../components/note.tsx';
 import { RadioGroup, type RadioOption } from '../../components/radio-group.tsx';
 import { Tag } from '../../components/tag.tsx';
@@ -68,7 +69,7 @@ type RowsSelection = { readonly data: Agreed['data']; readonly records?: readonl
 export function useRows(study: StudyView): Rows {
   const { t } = useTexts();
   const { id: studyId, terms, termsHash } = study;
-  const { source: picked, signing: typed, table, columns } = useDraft(studyId);
+  const { source: picked, publicSource, signing: typed, table, columns } = useDraft(studyId);
   const office = useApp(({ offices }) => offices?.find((one) => one.study?.officeKey === study.officeKey)?.id);
   const createdFrom = useDraft(office ?? '').source;
   const registered = useApp((state) => state.registered) ?? [];
@@ -86,7 +87,9 @@ export function useRows(study: StudyView): Rows {
   const signedFor = fitting.filter(({ isOfStudy }) => isOfStudy);
   const likely = signedFor.length > 0 ? signedFor : fitting;
   // The sample is never preselected: matching labels such as “yes” and “no” do not show that the study is about the same subject.
-  const source = picked ?? createdFrom ?? (likely.length === 1 ? likely[0]?.id : undefined) ?? null;
+  // Nor is a dataset in a simulated study, whose server is not for patient data.
+  const proposed = terms.isSimulated ? null : (createdFrom ?? (likely.length === 1 ? likely[0]?.id : null));
+  const source = picked ?? proposed ?? null;
   const chosen = fitting.find(({ id }) => id === source);
   const isPermitted = chosen?.fit.kind === 'fits' && chosen.fit.permission?.kind === 'permitted';
   // The permission is asked for after the sign-off, so that the steward's name is already known.
@@ -107,6 +110,7 @@ export function useRows(study: StudyView): Rows {
     if (source === 'file')
       return isTableReady ? { data: { ticket: table.file.ticket, columns } } : t('studies.agree.blockedData');
     if (chosen === undefined) return t('studies.agree.blockedRows');
+    if (terms.isSimulated && publicSource !== source) return t('joining.blockedPublic');
     if (hasNoLabels(chosen)) return t('studies.agree.blockedUnlabelled');
     if (isUnsigned) return t('studies.agree.blockedUnsigned');
     const records = signing === null ? [] : signed(signing.joining, signing.form);
@@ -175,6 +179,7 @@ export function RowsFields({ study, rows }: FieldsProps): ReactElement {
   const { t } = useTexts();
   const { isSimulated } = study.terms;
   const { source, table, columns, offered, chosen } = rows;
+  const { publicSource } = useDraft(study.id);
   const fitsSample = useFitsSample(study);
   const options = useDatasetOptions(offered);
   // A form's columns are chosen in the import wizard, and there is no sample with forms.
@@ -196,6 +201,15 @@ export function RowsFields({ study, rows }: FieldsProps): ReactElement {
           options={isSimulated ? [...options, ...trials] : options}
         />
       ) : null}
+      {isSimulated && chosen !== undefined && (
+        <Checkbox
+          isSelected={publicSource === source}
+          onChange={(isPublic) => changeDraft(study.id, { publicSource: isPublic ? source : null })}
+          help={t('joining.isPublicHelp')}
+        >
+          {t('joining.isPublic')}
+        </Checkbox>
+      )}
       {chosen !== undefined && hasNoLabels(chosen) ? (
         <div>
           <Button onPress={() => go({ kind: 'labelling', dataset: chosen.card.dataset })}>

@@ -4,6 +4,10 @@ import type { joining as english } from '../en/joining.ts';
 import type { Texts } from '../texts.ts';
 
 export const joining: Texts<typeof english> = {
+  changePad: 'Daten oder Schlüsselbuch ändern …',
+  isPublic: 'Dieser Datensatz enthält nur öffentliche oder erfundene Daten.',
+  isPublicHelp: 'Bitten Sie die Studienleitung für Patientendaten um eine echte Studie.',
+  blockedPublic: 'Bestätigen Sie, dass die Daten öffentlich oder erfunden sind.',
   title: 'Nutzen der Studienteilnahme',
   help: 'alle Krankenhäuser im Vergleich zu nur diesem, am selben Testdatensatz',
   what: 'Sehen Sie, was dieses Krankenhaus ohne die Studie erreichen würde. Dieser Computer trainiert dasselbe Modell nur mit Ihren {{rows}} Zeilen und wertet beide Modelle an denselben {{test}} Testzeilen aus.',

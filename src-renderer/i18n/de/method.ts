@@ -4,16 +4,22 @@ import type { method as english } from '../en/method.ts';
 import type { Texts } from '../texts.ts';
 
 export const method: Texts<typeof english> = {
-  title: 'Trainingsverfahren',
-  federated: 'Föderiert',
-  federatedHelp:
-    'Die Krankenhäuser trainieren synchron, jedes mit seinen eigenen Daten. Sie tauschen einen kleinen Adapter und seine Updates aus, keine Akten.',
+  title: 'Verfahren',
+  andAdapter: 'Verfahren und Adapter',
+  federated: 'Einfach föderiert',
+  federatedHelp: 'Die Akten bleiben im Krankenhaus, das alles selbst berechnet.',
+  shielded: 'Abgeschirmt (Methode 1)',
+  split: 'Split (Methode 2)',
+  splitHelp: 'Die Krankenhäuser rechnen am wenigsten, aber der Server könnte ihre Texte rekonstruieren.',
+  loraHelp: 'Trainiert kleine Zusatzmatrizen; meist am genauesten.',
+  prefixHelp: 'Trainiert virtuelle Token; gleicher Schutz, manchmal ungenauer.',
+  headHelp: 'Am schnellsten; ungenauer, außer mit Differential Privacy.',
+  needsGenerative: 'Diese Aufgabe braucht ein generatives Modell.',
+  needsEncoder: 'Diese Aufgabe braucht einen Encoder.',
+  paper: 'Die Methoden 1 und 2 stammen aus der Arbeit von Huang et al. (arXiv 2401.09796).',
   masks: 'Sichere Aggregation verwenden',
   masksHelp:
     'Der Server sieht nur die Summe der Updates aller Krankenhäuser. Erfordert mindestens drei Krankenhäuser. Differential Privacy, falls gewählt, kostet dann weniger Genauigkeit.',
-  split: 'Split Learning',
-  splitHelp:
-    'Jedes Krankenhaus berechnet einmal die ersten Schichten des Modells. Der Server trainiert die übrigen mit deren Ausgabe. Geeignet für Krankenhäuser mit langsamen Computern.',
   splitLeaves:
     'Bei Split Learning senden Krankenhäuser Hidden States, aus denen sich der Text rekonstruieren lässt. Sie werden verschlüsselt und in einer echten Studie nur an einen Server gesendet, der die Hardware-Attestierung besteht.',
   combinedSplit:

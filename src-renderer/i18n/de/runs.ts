@@ -81,7 +81,6 @@ export const runs: Texts<typeof english> = {
     timeResumed_one: '{{rounds}} Runde, Summe aller Sitzungen',
     timeResumed_other: '{{rounds}} Runden, Summe aller Sitzungen',
   },
-  formHelp: 'Das Training läuft auf diesem Computer und nutzt kein Netzwerk.',
   tabs: {
     hospitals: 'Krankenhäuser',
     mistakes: 'Fehler',
@@ -234,12 +233,11 @@ export const runs: Texts<typeof english> = {
   },
   time: {
     about: 'Das Training dauert auf diesem Computer etwa {{time}}.',
-    between:
-      'Das Training dauert auf diesem Computer etwa {{least}}, und bis zu {{most}}, wenn sich das Modell weiter verbessert.',
+    between: 'Das Training dauert hier etwa {{least}} bis {{most}}.',
   },
   folds: {
     label: 'Mit allen Zeilen testen (Kreuzvalidierung)',
-    help: 'Fünf weitere Modelle werden trainiert. Jedes wird an einem anderen Fünftel der Zeilen getestet, mit dem es nicht trainiert wurde.',
+    help: 'Trainiert fünf weitere Modelle und testet jedes an einem anderen zurückgehaltenen Fünftel.',
     taken_one:
       'Der Testdatensatz enthielte nur etwa {{cases}} Fall des selteneren Labels. Deshalb wird das Modell per Kreuzvalidierung mit allen Zeilen getestet.',
     taken_other:
@@ -265,12 +263,7 @@ export const runs: Texts<typeof english> = {
     veryDifferent: 'Sehr verschieden',
     veryDifferentHelp: 'Manche Krankenhäuser haben fast nur ein Label. Das erschwert föderiertes Training.',
     roundsHelp: '1 bis 100. Nach jeder Runde werden die Adapter zusammengeführt.',
-    modelHelp: 'Weitere Modelle können Sie unter „Modelle“ hinzufügen.',
     modelBuiltIn: '{{model}} (mitgeliefert)',
-    adapter: 'Trainingsmethode',
-    loraHelp: 'Trainiert kleine Zusatzmatrizen zum eingefrorenen Modell. Die übliche Wahl.',
-    prefixHelp: 'Trainiert virtuelle Token, die der Eingabe jeder Schicht vorangestellt werden.',
-    headHelp: 'Trainiert nur die letzte Schicht. Schnell, aber am wenigsten genau.',
     rank: 'Rang',
     rankHelp: '1 bis 256. Ein höherer Rang kann mehr lernen, vergrößert aber die Updates.',
     tokens: 'Virtuelle Token',

@@ -4,9 +4,10 @@ import type { shielding as english } from '../en/shielding.ts';
 import type { Texts } from '../texts.ts';
 
 export const shielding: Texts<typeof english> = {
-  method: 'Abgeschirmt',
   methodHelp:
-    'Föderiertes Training, bei dem ein nicht vertrauenswürdiger Beschleuniger die eingefrorenen Schichten berechnet. Er sieht nur Werte, die durch One-Time-Pads (einmal verwendete Zufallszahlen) verborgen sind. Langsamer.',
+    'One-Time-Pads verbergen die Daten vor einem nicht vertrauenswürdigen Beschleuniger; um ein Mehrfaches langsamer.',
+  inStudy:
+    'Jedes Krankenhaus beginnt mit einem Beschleuniger auf dem eigenen Computer und kann einen anderen wählen. Der Server kann das nicht prüfen.',
   slower: 'Langsamer als Training ohne Beschleuniger',
   unknown:
     'Auf diesem Computer nutzt der Beschleuniger denselben Prozessor, und die Berechnung erfolgt doppelt. Auf anderen Computern dauerte ein Trainingsschritt 3- bis 8-mal so lang. Sie können die Verlangsamung auf diesem Computer messen.',

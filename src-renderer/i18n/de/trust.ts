@@ -145,7 +145,8 @@ export const trust: Texts<typeof english> = {
     again: 'Erneut prüfen',
     checkedAt: 'Geprüft {{time}}.',
     noneTitle: 'Es gibt kein Schlüsselbuch; Nachrichten werden daher mit dem Einmal-Schlüsselstrom verschlüsselt.',
-    noneText: 'Sie brauchen ein Schlüsselbuch nur für eine Studie, die ein vorab geteiltes One-Time-Pad verlangt.',
+    noneText:
+      'Sie brauchen ein Schlüsselbuch nur für eine Studie, die ein vorab geteiltes One-Time-Pad verlangt. Die Studienleitung erstellt es auf der Seite der Studie.',
     browser:
       'Ein Browser kann keine Ordner des Computers öffnen, auf dem Cloister läuft. Verschieben Sie dort den Ordner des Schlüsselbuchs (mit book.json und pad.bin) in den Ordner „pads“ im Datenordner. Wählen Sie dann „Erneut prüfen“.',
     refusedTitle: '„{{folder}}“ wurde nicht hinzugefügt.',

@@ -3,6 +3,10 @@
 import { defineTexts } from '../texts.ts';
 
 export const joining = defineTexts({
+  changePad: 'Change data or pad book…',
+  isPublic: 'This dataset contains only public or made-up data.',
+  isPublicHelp: 'For patient data, ask the study office for a real study.',
+  blockedPublic: 'Confirm that the data is public or made up.',
   title: 'Benefit of joining the study',
   help: 'all hospitals versus this hospital only, on the same test set',
   what: 'See what this hospital would achieve without the study. This computer trains the same model on only your {{rows}} rows, then evaluates both models on the same {{test}} test rows.',

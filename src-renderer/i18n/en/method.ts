@@ -1,18 +1,24 @@
-// The English texts about training methods (federated and split), for the new-simulation form and the pages that show a method.
+// The English texts about training methods and adapters, for the forms that choose them and the pages that show a method.
 
 import { defineTexts } from '../texts.ts';
 
 export const method = defineTexts({
-  title: 'Training method',
-  federated: 'Federated',
-  federatedHelp:
-    'Hospitals train synchronously, each on its own data. They exchange a small adapter and its updates, not records.',
+  title: 'Method',
+  andAdapter: 'Method and adapter',
+  federated: 'Plain federated',
+  federatedHelp: 'Hospitals keep their records and do all computing.',
+  shielded: 'Shielded (method 1)',
+  split: 'Split (method 2)',
+  splitHelp: 'Hospitals compute least, but the server could reconstruct their texts.',
+  loraHelp: 'Trains small added matrices; usually most accurate.',
+  prefixHelp: 'Trains virtual tokens; same protection, sometimes less accurate.',
+  headHelp: 'Fastest; less accurate, except with differential privacy.',
+  needsGenerative: 'This task needs a generative model.',
+  needsEncoder: 'This task needs an encoder.',
+  paper: 'Methods 1 and 2 are from the paper by Huang et al. (arXiv 2401.09796).',
   masks: 'Use secure aggregation',
   masksHelp:
     'The server sees only the total of all hospitals’ updates. Requires at least three hospitals. Differential privacy, if used, then costs less accuracy.',
-  split: 'Split learning',
-  splitHelp:
-    'Each hospital computes the model’s first layers once. The server trains the remaining layers on their output. Suits hospitals with slow computers.',
   splitLeaves:
     'In split learning, hospitals send hidden states, from which the text can be reconstructed. They are encrypted and, in a real study, sent only to a server that passes hardware attestation.',
   // Shown in a run's record, in place of the aggregation rule.

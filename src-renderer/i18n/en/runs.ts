@@ -80,7 +80,6 @@ export const runs = defineTexts({
     timeResumed_one: '{{rounds}} round, total of all sessions',
     timeResumed_other: '{{rounds}} rounds, total of all sessions',
   },
-  formHelp: 'Training runs on this computer and does not use the network.',
   tabs: {
     hospitals: 'Hospitals',
     mistakes: 'Errors',
@@ -234,11 +233,11 @@ export const runs = defineTexts({
   },
   time: {
     about: 'Training takes about {{time}} on this computer.',
-    between: 'Training takes about {{least}} on this computer, and up to {{most}} if the model keeps improving.',
+    between: 'Training takes about {{least}} to {{most}} here.',
   },
   folds: {
     label: 'Test on all rows (cross-validation)',
-    help: 'Five more models are trained. Each is tested on a different fifth of the rows, which it was not trained on.',
+    help: 'Trains five more models, each tested on a different held-out fifth.',
     taken_one:
       'The test set would contain only about {{cases}} case of the rarer label, so the model is tested on all rows by cross-validation.',
     taken_other:
@@ -264,12 +263,7 @@ export const runs = defineTexts({
     veryDifferent: 'Very different',
     veryDifferentHelp: 'Some hospitals have almost only one label, which makes federated training hard.',
     roundsHelp: '1 to 100. The adapters are combined after each round.',
-    modelHelp: 'You can add more models under Models.',
     modelBuiltIn: '{{model}} (built in)',
-    adapter: 'Training method',
-    loraHelp: 'Trains small matrices added to the frozen model. The usual choice.',
-    prefixHelp: 'Trains virtual tokens that are added to every layer’s input.',
-    headHelp: 'Trains only the last layer. Fast, but the least accurate.',
     rank: 'Rank',
     rankHelp: '1 to 256. A higher rank can learn more, but makes updates larger.',
     tokens: 'Virtual tokens',

@@ -3,9 +3,9 @@
 import { defineTexts } from '../texts.ts';
 
 export const shielding = defineTexts({
-  method: 'Shielded',
-  methodHelp:
-    'Federated training in which an untrusted accelerator computes the frozen layers. It sees only values hidden by one-time pads (random numbers used once). Slower.',
+  methodHelp: 'One-time pads hide data from an untrusted accelerator; several times slower.',
+  inStudy:
+    'Each hospital starts with an accelerator on its own computer, and can choose another one. The server cannot check this.',
   slower: 'Slower than training without an accelerator',
   unknown:
     'On this computer the accelerator shares the processor, and the computation is done twice. On other computers a training step took 3 to 8 times as long. You can measure the slowdown on this computer.',

@@ -134,7 +134,8 @@ export const trust = defineTexts({
     again: 'Check again',
     checkedAt: 'Checked {{time}}.',
     noneTitle: 'There is no pad book, so messages are encrypted with the one-time keystream.',
-    noneText: 'You need a pad book only for a study that requires a one-time pad (pre-shared).',
+    noneText:
+      'You need a pad book only for a study that requires a one-time pad (pre-shared). The study office creates it on the study’s page.',
     browser:
       'A browser cannot open folders on the computer that runs Cloister. On that computer, move the pad book’s folder (with book.json and pad.bin) into the “pads” folder inside the data folder. Then press “Check again”.',
     refusedTitle: '“{{folder}}” was not added.',

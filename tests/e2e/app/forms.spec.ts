@@ -118,6 +118,7 @@ async function createAndJoin(app: RunningApp): Promise<void> {
   await press(app, 'Create study…');
   await see(app, 'number in kg');
   await page.getByLabel('Training hospitals').fill('Northfield\nSt. Anna\nRiverside');
+  await page.getByText('Simulated, on this computer').click();
   await page.getByLabel('Server address').fill(`ws://127.0.0.1:${await freePort()}`);
   await press(app, 'Review terms');
   await press(app, 'Create study');
@@ -125,6 +126,8 @@ async function createAndJoin(app: RunningApp): Promise<void> {
     .getByRole('row', { name: /^northfield\.cloister-study/ })
     .getByRole('button', { name: 'Join as this hospital' })
     .click();
+  await page.getByRole('radiogroup', { name: 'Data for this study' }).locator('label').first().click();
+  await page.getByText('This dataset contains only public or made-up data.').click();
   await page.getByText('I am authorised to give this permission').click();
   await press(app, 'Agree and join');
   await see(app, /aiting for Riverside and St\. Anna/);

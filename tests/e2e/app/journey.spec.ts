@@ -137,9 +137,10 @@ async function makeStudy(app: RunningApp): Promise<void> {
   await type(page, 'Study office', 'Northfield University');
   await type(page, 'Purpose', 'To find patients who had a delirium.');
   await type(page, 'Definition of label 2', 'Confused or disoriented during the stay');
-  await choose(page, /Training method/, /head/i);
+  await page.getByText('Classification head only', { exact: true }).click();
   await type(page, 'Training hospitals', 'Northfield\nSt. Anna');
   await type(page, 'Validation-only hospitals', 'Lakeside');
+  await page.getByText('Simulated, on this computer').click();
   await type(page, 'Server address', `ws://127.0.0.1:${await freePort()}`);
   await press(page, 'Review terms');
   await see(page, 'Secure aggregation needs three hospitals. With two');
@@ -172,6 +173,9 @@ async function takePartToo(app: RunningApp): Promise<void> {
     .getByRole('row', { name: /^northfield\.cloister-study/ })
     .getByRole('button', { name: 'Join as this hospital' })
     .click();
+  await expect(page.getByText('Choose the data first.')).toBeVisible();
+  await page.getByRole('radiogroup', { name: 'Data for this study' }).locator('label').first().click();
+  await page.getByText('This dataset contains only public or made-up data.').click();
   await press(page, 'Review and sign…');
   await signOff(app);
   await type(page, 'Committee', 'Northfield Research Ethics Committee');

@@ -102,7 +102,7 @@ test(
         const { page } = app;
         await page.evaluate(() => (window.location.hash = '#/new-simulation'));
         await page.getByText('More options').click();
-        await page.getByText('Shielded', { exact: true }).click();
+        await page.getByText('Shielded (method 1)', { exact: true }).click();
         await expect(page.getByText('Slower than training without an accelerator')).toBeVisible();
         // A list closes when the page moves under it, as it does while what shielding costs is being told: it is opened again then.
         await expect(async () => {

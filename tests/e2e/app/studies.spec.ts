@@ -176,6 +176,8 @@ test('joining leads through an import, and returns with the dataset and all inpu
       await page.getByLabel('Expiry date').fill('2099-09-30');
       await choose(page, /Legal basis/, /public interest/);
       await page.getByText('I am authorised to give this permission').click();
+      await expect(page.getByText('Confirm that the data is public or made up.')).toBeVisible();
+      await page.getByText('This dataset contains only public or made-up data.').click();
       await press('Agree and join');
       await expect(page.getByText(/^Agreed\./).first()).toBeVisible();
       expect((await app.api.studies.list())[0]?.agreement?.registered?.dataset).toBe('data@1');

@@ -95,7 +95,7 @@ async function createStudy({ page }: RunningApp, server: string): Promise<void> 
     'Server address': server,
   };
   for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
-  await choose(page, /Training method/, /head/i);
+  await page.getByText('Classification head only', { exact: true }).click();
   await page.getByText('Count rows and labels first').click();
   await press(page, 'Review terms');
   await expect(page.getByText('An unattested server needs at least three training hospitals.').first()).toBeVisible();

@@ -43,9 +43,7 @@ test('a shielded simulation is chosen and its cost measured by keyboard', async 
   const scenario = scenarios.find(({ name }) => name === 'new-simulation');
   if (scenario === undefined) throw new Error('no such scenario');
   await using opened = await openScenario(page, scenario);
-  await page.locator('summary').press('Enter');
-  await page.getByRole('radio', { name: /^Federated/ }).focus();
-  await page.keyboard.press('ArrowDown');
+  await page.getByRole('radio', { name: /^Plain federated/ }).focus();
   await page.keyboard.press('ArrowDown');
   await expect(page.getByRole('radio', { name: /^Shielded/ })).toBeChecked();
   await expect(page.getByText('Slower than training without an accelerator')).toBeVisible();
@@ -63,8 +61,8 @@ test('a split simulation is chosen by keyboard, with what leaves a hospital besi
   const scenario = scenarios.find(({ name }) => name === 'new-simulation');
   if (scenario === undefined) throw new Error('no such scenario');
   await using opened = await openScenario(page, scenario);
-  await page.locator('summary').press('Enter');
-  await page.getByRole('radio', { name: /^Federated/ }).focus();
+  await page.getByRole('radio', { name: /^Plain federated/ }).focus();
+  await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
   await expect(page.getByRole('radio', { name: /^Split/ })).toBeChecked();
   await expect(page.getByText('from which the text can be reconstructed')).toBeVisible();
@@ -77,7 +75,7 @@ test('a split simulation is chosen by keyboard, with what leaves a hospital besi
   await expect(page.getByLabel('Share of base model weights to train')).toHaveValue('50%');
   expect((await axe(page)).violations).toEqual([]);
   await opened.change({ language: 'de' });
-  await expect(page.getByRole('radio', { name: /^Split Learning/ })).toBeChecked();
+  await expect(page.getByRole('radio', { name: /^Split \(Methode 2\)/ })).toBeChecked();
   expect(opened.complaints).toEqual([]);
 });
 

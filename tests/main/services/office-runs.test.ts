@@ -136,3 +136,17 @@ it('passes the recipe of a simulation on to a study, except for what the form ch
     differences: ['reading', 'wordCounts'],
   });
 });
+
+it('lets the form replace the method of a split simulation', async () => {
+  const home = temporaryFolder();
+  const flags = { method: 'split', cut: '5', spf: '0.5', maxTokens: '16', out: join(home, 'runs', 'earlier') };
+  await planRun('simulate', flags, join(home, 'models'));
+  const { api } = await openApp(home);
+  const form = studyForm({ like: 'earlier', task: 'pair', adapter: 'lora', serving: 'simulated', feasibility: true });
+  expect(await api.office.draft({ ...form, method: { kind: 'split', cut: null, spf: 0.25 } })).toMatchObject({
+    terms: { recipe: { split: { cut: 3 }, sparse: { ratio: 0.25 } } },
+  });
+  const shielded = await api.office.draft({ ...form, method: { kind: 'shielded' } });
+  expect(shielded).toMatchObject({ terms: { shielded: true }, differences: expect.arrayContaining(['mode']) });
+  for (const key of ['split', 'sparse']) expect(shielded).not.toHaveProperty(['terms', 'recipe', key]);
+});

@@ -18,6 +18,7 @@ import { appDouble, emptyState } from '../../support/app-double.ts';
 import { dataDouble, emptyData } from '../../support/data-double.ts';
 import { enclave, patch, point, record, startMs, summary } from '../records.ts';
 import { formReviewDouble } from '../../support/forms-double.ts';
+import { officePadsDouble } from '../../support/pad-samples.ts';
 
 type Runs = Handlers<AppContract>['runs'];
 
@@ -135,6 +136,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       make: () => other('office.make'),
       serve: nothing,
       save: () => null,
+      ...officePadsDouble,
       takePart: () => other('office.takePart'),
       order: nothing,
       renewPolicy: nothing,

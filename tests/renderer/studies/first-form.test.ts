@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { firstForm } from '../../../src-renderer/features/new-study/first-form.ts';
+import { fittingModel, misfitOf } from '../../../src-renderer/features/new-simulation/model-fit.ts';
+import { emptyState } from '../../support/app-double.ts';
 import { datasetEntry } from '../../support/data-samples.ts';
 import { consent } from '../../support/governance-samples.ts';
 
@@ -28,4 +30,21 @@ it('prefers the form that the schema declares to the one that depends on the row
   expect(firstForm({ ...known, card: { ...card, declaredForm: formWith(2) } }).extracted).toEqual({
     form: formWith(2),
   });
+});
+
+const blank = { run: null, plan: null, card: null, finding: null, records: [], offices: [], models: [] };
+
+it('proposes a simulated server for a blank study, but not for the user’s own dataset', () => {
+  expect(firstForm(blank).serving).toBe('here');
+  expect(firstForm({ ...blank, card: datasetEntry().card })).toMatchObject({ serving: 'attested', server: '' });
+});
+
+it('preselects a generative model for a chat dataset, and asks for its licence', () => {
+  const { models: encoders } = emptyState();
+  const models = [...encoders, ...encoders.map((one) => ({ ...one, name: 'writer', isGenerative: true as const }))];
+  const card = { ...datasetEntry().card, task: 'chat' as const };
+  expect(firstForm({ ...blank, card, models })).toMatchObject({ model: 'writer', licence: '' });
+  expect(fittingModel('spans', 'writer', models)).toBe('minilm-med');
+  expect(fittingModel('classification', 'writer', models)).toBe('writer');
+  expect(encoders.map((model) => misfitOf('fields', model))).toEqual([undefined, 'needsGenerative']);
 });

@@ -81,6 +81,8 @@ export const terms = {
       'das fertige Modell enthält die Wörter und Zeichen-n-Gramme, die bei {{people}} oder mehr Personen vorkommen, mit Gewichten, die zeigen, zu welchen Labels sie gehören. Geben Ihre Daten nicht an, zu wem eine Zeile gehört, zählt jede Zeile als eine Person',
   },
   stays: 'Ihre Patientendaten mit allen Spalten und Ihre Schlüssel',
+  shielded:
+    'abgeschirmt (Methode 1): Jedes Krankenhaus beginnt mit einem Beschleuniger, der die eingefrorenen Schichten mit verschlüsselten Werten berechnet und um ein Mehrfaches langsamer sein kann',
   staysSplit: 'Ihre Datei, alle übrigen Spalten und Ihre Schlüssel',
   channels: {
     flower: 'TLS bis zum Server von Flower (SuperLink), der das Empfangene lesen kann',

@@ -80,6 +80,8 @@ export const terms = {
       'the resulting model lists the words and character n-grams that occur in the texts of {{people}} or more people, with weights that show which labels they are associated with. If your data has no patient ID, every row counts as one person',
   },
   stays: 'your records, with all their columns, and your keys',
+  shielded:
+    'shielded (method 1): each hospital starts with an accelerator, which computes the frozen layers on encrypted values and can be several times slower',
   staysSplit: 'your data file, all other columns, and your keys',
   channels: {
     flower: 'TLS to Flower’s server (SuperLink), which can read what it receives',
