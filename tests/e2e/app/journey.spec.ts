@@ -108,6 +108,15 @@ async function withHospital(place: number, signedFor: string, work: (app: Runnin
   await withApp(work, { prepare });
 }
 
+/** The two clicks that only a simulated study needs, because it preselects no dataset. */
+async function chooseMadeUpData(page: Page): Promise<void> {
+  await page
+    .getByRole('radiogroup')
+    .getByText(/^letters$/i)
+    .click();
+  await page.getByText('This dataset contains only public or made-up data.').click();
+}
+
 /** From Home. @param more What this hospital has to do besides. */
 async function joinStudy(name: string, app: RunningApp, file: string, more: () => Promise<void>): Promise<Effort> {
   const { page } = app;
@@ -173,9 +182,7 @@ async function takePartToo(app: RunningApp): Promise<void> {
     .getByRole('row', { name: /^northfield\.cloister-study/ })
     .getByRole('button', { name: 'Join as this hospital' })
     .click();
-  await expect(page.getByText('Choose the data first.')).toBeVisible();
-  await page.getByRole('radiogroup', { name: 'Data for this study' }).locator('label').first().click();
-  await page.getByText('This dataset contains only public or made-up data.').click();
+  await chooseMadeUpData(page);
   await press(page, 'Review and sign…');
   await signOff(app);
   await type(page, 'Committee', 'Northfield Research Ethics Committee');
@@ -218,18 +225,17 @@ test(
         await effortOf('the office takes part too', page, async () => await takePartToo(office));
 
         await withHospital(1, title, async (anna) => {
-          const joining = await joinStudy(
-            'join, with stored data locked',
-            anna,
-            invitation('st-anna'),
-            unlock(anna.page),
-          );
-          expect.soft(joining).toEqual({ clicks: 6, fields: 1 });
+          const joining = await joinStudy('join, with stored data locked', anna, invitation('st-anna'), async () => {
+            await unlock(anna.page)();
+            await chooseMadeUpData(anna.page);
+          });
+          expect.soft(joining).toEqual({ clicks: 8, fields: 1 });
           expect((await anna.api.records.list()).filter(({ kind }) => kind === 'study')).toHaveLength(1);
           await see(anna.page, /aiting for Riverside/);
           await withHospital(2, 'A pilot of our own', async (riverside) => {
             await riverside.api.vault.unlock({ passphrase });
             const chooseApproval = async (): Promise<void> => {
+              await chooseMadeUpData(riverside.page);
               await riverside.page.getByText(/^NREC 26\/0417/).click();
             };
             const other = await joinStudy(
@@ -238,7 +244,7 @@ test(
               invitation('riverside'),
               chooseApproval,
             );
-            expect.soft(other).toEqual({ clicks: 6, fields: 0 });
+            expect.soft(other).toEqual({ clicks: 8, fields: 0 });
 
             await effortOf('feasibility, training', page, async () => {
               await see(page, /^Feasibility$/);
@@ -250,8 +256,13 @@ test(
         });
         await withHospital(3, title, async (lakeside) => {
           await lakeside.api.vault.unlock({ passphrase });
-          const validating = await joinStudy('validate', lakeside, invitation('lakeside'), async () => {});
-          expect.soft(validating).toEqual({ clicks: 5, fields: 0 });
+          const validating = await joinStudy(
+            'validate',
+            lakeside,
+            invitation('lakeside'),
+            async () => await chooseMadeUpData(lakeside.page),
+          );
+          expect.soft(validating).toEqual({ clicks: 7, fields: 0 });
           await see(page, /on \d+ rows from Lakeside/);
         });
 
