@@ -81,6 +81,7 @@ export class AttestedConnection<Peer> {
   readonly #arrived = new Arrivals<Uint8Array>();
   #arrivedBytes = 0;
   #onMarks: ((bytes: Uint8Array) => void) | null = null;
+  #rejectMarks: ((fault: Error) => void) | null = null;
   /** The senders that are waiting for the peer to grant more of the pad. */
   readonly #grantWaiters: (() => void)[] = [];
   #challenge: Uint8Array | null = null;
@@ -158,6 +159,7 @@ export class AttestedConnection<Peer> {
     if (this.#evidenceTimeout !== null) clearTimeout(this.#evidenceTimeout);
     this.#pipe.close();
     this.#arrived.end(this.#fault);
+    this.#rejectMarks?.(this.#fault);
     this.#wakeGranted();
   }
 
@@ -278,6 +280,7 @@ export class AttestedConnection<Peer> {
   async #nextMarks(signal: AbortSignal): Promise<Uint8Array> {
     return await new Promise<Uint8Array>((resolve, reject) => {
       this.#onMarks = resolve;
+      this.#rejectMarks = reject;
       signal.addEventListener('abort', () => reject(asError(signal.reason)), { once: true });
     });
   }

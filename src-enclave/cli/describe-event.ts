@@ -69,6 +69,7 @@ export function describeEvent(event: RunEvent): string | null {
       return printable(`warning: ${event.message}`);
     case 'step':
     case 'states':
+    case 'links':
     case 'contribution':
     case 'result':
       return null;

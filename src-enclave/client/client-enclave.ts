@@ -30,7 +30,6 @@ await startEnclave({
   port,
   dataRoot,
   confine: async () => await confineEnclave(dataRoot),
-  simulate: (options, signal, pausePoint, datasets, openEngine, onHeartbeat) =>
-    simulate(options, signal, { pausePoint, datasets, openEngine, onHeartbeat }),
+  simulate,
   exit: () => process.exit(enclaveExitCodes.ok),
 });

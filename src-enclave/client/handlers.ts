@@ -29,6 +29,7 @@ type EnclaveParts = {
   readonly confinement: Confinement;
   readonly runs: RunManager;
   readonly estimate: Handlers<EnclaveContract>['runs']['estimate'];
+  readonly tamper: Handlers<EnclaveContract>['runs']['tamper'];
   readonly exports: RunExports;
   readonly models: ModelService;
   readonly modelTrials: ModelTrials;
@@ -69,6 +70,7 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
       pause: async ({ id }) => await runs.pause(id),
       resume: async ({ id }) => await runs.resume(id),
       stop: async ({ id }) => await runs.stop(id),
+      tamper: parts.tamper,
       rename: async ({ id, name }) => await runs.rename(id, name),
       remove: async ({ id }) => await runs.remove(id),
       exportAdapter: async ({ id, folder, as }) => await exports.adapter(id, folder, as),

@@ -18,9 +18,8 @@ import { enclaveContract, type EnclaveContract } from '../protocol/contracts/enc
 import { enclaveRequestSchema, type EnclaveMessage } from '../protocol/contracts/enclave-wire.ts';
 import type { RunEvent } from '../protocol/results/run-events.ts';
 import type { SimulateOptions } from '../protocol/options/run-options.ts';
-import type { OpenDatasets } from '../registry/dataset-access.ts';
+import type { SimulationParts } from '../simulation/simulation-parts.ts';
 import { systemKeystore, type Keystore } from '../storage/keystore.ts';
-import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import { lengthMeter } from '../runs/plan/text-lengths.ts';
 import { train } from '../runs/train.ts';
 import { openTextReader } from '../runs/labelling/text-reader.ts';
@@ -44,19 +43,13 @@ import { openRunFiles } from './runs/run-files.ts';
 import { RunManager } from './runs/run-manager.ts';
 import { timeEstimator } from './runs/estimate-duration.ts';
 import { createShielding } from './shielding.ts';
+import { createProtocolRounds } from './simulation/protocol-rounds.ts';
 import { studyTestRows } from './studies/study-rows.ts';
 import { createStudyService } from './studies/study-service.ts';
 import { embeddedModels } from '../model/built-in.ts';
 import { releasesCloseToRun } from '../registry/close-releases.ts';
 
-type RunSimulation = (
-  options: SimulateOptions,
-  signal: AbortSignal,
-  pausePoint: () => Promise<void>,
-  datasets: OpenDatasets,
-  openEngine: OpenEngine,
-  onHeartbeat: () => void,
-) => AsyncIterable<RunEvent>;
+type RunSimulation = (options: SimulateOptions, signal: AbortSignal, parts: SimulationParts) => AsyncIterable<RunEvent>;
 
 type EnclaveOptions = {
   readonly port: EnclavePort;
@@ -156,6 +149,7 @@ async function openEnclave(
     log: openAuditLog(folders.ledger, () => Date.now()),
     emit,
   });
+  const protocol = createProtocolRounds();
   const runs: RunManager = await RunManager.open({
     files,
     canContinue,
@@ -163,9 +157,11 @@ async function openEnclave(
       expectConfined(confinement);
       const datasetTask = choice.dataset === null ? undefined : hospital.taskOf(choice.dataset);
       const options = optionsOf(choice, folder, { ...surroundings, datasetTask });
+      const runRounds = choice.kind === 'simulate' && choice.usesProtocol === true ? protocol.runRounds : undefined;
+      const parts = { pausePoint, onHeartbeat, runRounds, openEngine: shielding.openEngine };
       const events =
         'hospitals' in options
-          ? simulate(options, signal, pausePoint, hospital.open, shielding.openEngine, onHeartbeat)
+          ? simulate(options, signal, { ...parts, datasets: hospital.open })
           : train(options, signal, hospital.openForRun, shielding.openEngine, undefined, { pausePoint, onHeartbeat });
       if (choice.dataset !== null) return events;
       return withRunLogging(events, { id: basename(folder), isResumed: canContinue(folder), signal }, note);
@@ -221,6 +217,7 @@ async function openEnclave(
     confinement,
     runs,
     estimate: timeEstimator(surroundings),
+    tamper: protocol.tamper,
     exports,
     models,
     modelTrials,

@@ -25,6 +25,7 @@ export class RunHistory {
   isResumed = false;
   roundsDone = 0;
   result: RunResult | null = null;
+  links: EventOf<'links'>['links'] | null = null;
   readonly evaluations = new Map<string, EvaluationEvent>();
   /** The contributions, by round and then by hospital. */
   readonly contributions = new Map<number, Map<string, EventOf<'contribution'>>>();
@@ -66,6 +67,9 @@ export class RunHistory {
       case 'result':
         this.result = this.#withConfusions(event);
         this.isResumed ||= event.resumed === true;
+        return;
+      case 'links':
+        this.links = event.links;
         return;
       case 'states':
       case 'status':

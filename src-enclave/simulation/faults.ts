@@ -9,7 +9,8 @@ import type { FaultName } from '../protocol/options/fault-options.ts';
 import { startHospital } from '../host/hospital-host.ts';
 import { localSocket } from '../host/local-socket.ts';
 import { openRelay } from '../host/relay.ts';
-import { simulatedServer } from './server-child.ts';
+import type { ChildProcesses } from './child-processes.ts';
+import { simulatedServer } from './placement.ts';
 import { falseServer, type FalseKind } from './false-server.ts';
 import type { FaultHooks, ProcessFederation } from './process-federation.ts';
 import type { RunContext } from '../runs/run-context.ts';
@@ -37,8 +38,10 @@ export class FaultSchedule implements FaultHooks {
   readonly #hospitals: readonly string[];
   readonly #waiting: Set<FaultName>;
   readonly #faults: readonly FaultName[];
+  readonly #children: ChildProcesses;
 
-  constructor(faults: readonly FaultName[], hospitals: readonly string[]) {
+  constructor(faults: readonly FaultName[], hospitals: readonly string[], children: ChildProcesses) {
+    this.#children = children;
     this.#faults = faults;
     this.#waiting = new Set(faults);
     this.#hospitals = hospitals;
@@ -56,7 +59,7 @@ export class FaultSchedule implements FaultHooks {
     const isStep = event.kind === 'step';
     const lastRound = federation.study.terms.rounds;
     strike('kill-hospital', 1, isStep && event.step >= 2, () => {
-      federation.process(hospital)?.kill();
+      this.#children.process(hospital)?.kill();
       return `the process of ${hospital} was killed during training. It restarts and resumes from its last step.`;
     });
     strike('kill-server', 0, event.kind === 'contributed', () => {
@@ -64,15 +67,15 @@ export class FaultSchedule implements FaultHooks {
       return 'the server was killed while receiving a contribution. It restarts from its last acknowledged state, and the hospitals reconnect.';
     });
     strike('cut', 2, event.kind === 'announced' && event.round === Math.min(2, lastRound), () => {
-      federation.process(hospital)?.cut();
+      this.#children.process(hospital)?.cut();
       return `the connection of ${hospital} was cut. The hospital keeps training and reconnects.`;
     });
     strike('delay', 3, event.kind === 'announced', () => {
-      federation.delay(hospital, 300, 6);
+      this.#children.delay(hospital, 300, 6);
       return `six messages of ${hospital} are delayed by 300 ms each.`;
     });
     strike('sleep', 3, isStep && event.round === Math.min(2, lastRound), () => {
-      const processId = federation.process(hospital)?.processId ?? null;
+      const processId = this.#children.process(hospital)?.processId ?? null;
       if (processId === null) return `the process of ${hospital} had already exited.`;
       if (process.platform === 'win32') return 'skipped, because Windows has no signal that suspends a process.';
       process.kill(processId, 'SIGSTOP');

@@ -5,7 +5,7 @@ import type { LoggedDisclosure } from '../protocol/study/disclosures.ts';
 import { formatBytes, plural } from '../report/format.ts';
 import type { SimulatedPads } from './simulated-pads.ts';
 
-const updateKinds: ReadonlySet<LoggedDisclosure['kind']> = new Set([
+export const updateKinds: ReadonlySet<LoggedDisclosure['kind']> = new Set([
   'adapter',
   'gradient',
   'head-gradient',

@@ -1,16 +1,14 @@
-// Runs a simulated federation on real processes: a server and one enclave process per hospital, connected by local sockets and using
-// simulated evidence. Their events are emitted in a fixed order, by round and then by hospital, regardless of timing. An interrupted run
-// therefore reports the same events as an uninterrupted one.
+// Runs a simulated federation with the server and the hospitals of a real study, wherever they are placed, using simulated evidence. Their
+// events are emitted in a fixed order, by round and then by hospital, regardless of timing. An interrupted run therefore reports the same
+// events as an uninterrupted one.
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
 import { expectDefined } from '../base/expect.ts';
 import { hasCode, throwIfCancelled } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import type { EngineLender } from '../engine/remote/engine-lender.ts';
-import { HospitalKilled, startHospital, type DataKeeper, type HospitalProcess } from '../host/hospital-host.ts';
-import { openRelay, type Relay } from '../host/relay.ts';
+import type { DataKeeper } from '../host/hospital-host.ts';
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import type { Exchanged, RunEvent } from '../protocol/results/run-events.ts';
 import { decodeTensorFrame } from '../protocol/wire/tensor-frame.ts';
@@ -18,8 +16,7 @@ import { formatBytes } from '../report/format.ts';
 import { evaluationEvent } from './measured.ts';
 import { ObservedProtections } from './observed-protections.ts';
 import type { OrderedTurns } from './ordered-turns.ts';
-import { localSocket } from '../host/local-socket.ts';
-import { simulatedServer, startServerChild, type ServerChild } from './server-child.ts';
+import { simulatedServer, type Placement, type RunningHospital } from './placement.ts';
 import type { SimulatedStudy } from './simulated-study.ts';
 
 type Of<Kind extends HospitalEvent['kind']> = Extract<HospitalEvent, { kind: Kind }>;
@@ -58,6 +55,7 @@ export type FaultHooks = {
 
 type ProcessFederationOptions = {
   readonly study: SimulatedStudy;
+  readonly placement: Placement;
   readonly signal: AbortSignal;
   readonly turns: OrderedTurns;
   readonly hooks: FaultHooks | null;
@@ -70,6 +68,7 @@ type ProcessFederationOptions = {
 export class ProcessFederation {
   readonly study: SimulatedStudy;
   readonly protections = new ObservedProtections();
+  readonly #placement: Placement;
   readonly #signal: AbortSignal;
   readonly #turns: OrderedTurns;
   readonly #hooks: FaultHooks | null;
@@ -80,21 +79,19 @@ export class ProcessFederation {
   readonly #newest = new Map<string, number>();
   /** The bytes that each hospital has exchanged since they were last reported. */
   readonly #bytes = new Map<string, Exchanged>();
-  readonly #running = new Map<string, HospitalProcess>();
+  readonly #running = new Map<string, RunningHospital>();
   readonly #notes: string[] = [];
   readonly #begunAgain = new Set<string>();
   readonly #finished = new Set<string>();
-  readonly #delays = new Map<string, { milliseconds: number; messages: number }>();
-  readonly #socket = localSocket();
-  #server: ServerChild | null = null;
   #restarting: Promise<void> = Promise.resolve();
   #keepers: readonly Promise<void>[] = [];
   #fault: unknown = null;
   #wake: (() => void) | null = null;
   #isOver = false;
 
-  constructor({ study, signal, turns, hooks, data, engine }: ProcessFederationOptions) {
+  constructor({ study, placement, signal, turns, hooks, data, engine }: ProcessFederationOptions) {
     this.study = study;
+    this.#placement = placement;
     this.#signal = signal;
     this.#turns = turns;
     this.#hooks = hooks;
@@ -108,7 +105,7 @@ export class ProcessFederation {
     const onAbort = (): void => this.#wake?.();
     this.#signal.addEventListener('abort', onAbort, { once: true });
     try {
-      this.#server = await startServerChild(this.study, this.#socket.path);
+      await this.#placement.startServer(this.study);
       this.#keepers = hospitals.map((name) => this.#keepRunning(name).catch((error: unknown) => this.#fail(error)));
       for (let round = already.rounds + 1; round <= rounds; round++) {
         if (this.study.terms.steps !== undefined) yield* this.#ofSteps(round, already);
@@ -123,25 +120,16 @@ export class ProcessFederation {
     }
   }
 
-  process(hospital: string): HospitalProcess | undefined {
-    return this.#running.get(hospital);
-  }
-
   note(message: string): void {
     this.#notes.push(message);
     this.#wake?.();
-  }
-
-  delay(hospital: string, milliseconds: number, messages: number): void {
-    this.#delays.set(hospital, { milliseconds, messages });
   }
 
   /** Kills the server and restarts it on the same socket. */
   restartServer(): void {
     this.#restarting = this.#restarting
       .then(async () => {
-        await this.#server?.kill();
-        if (!this.#isOver) this.#server = await startServerChild(this.study, this.#socket.path);
+        if (!this.#isOver) await this.#placement.startServer(this.study);
       })
       .catch((error: unknown) => this.#fail(error));
   }
@@ -280,13 +268,12 @@ export class ProcessFederation {
     await this.study.pads?.issue(hospital);
     while (!this.#finished.has(hospital) && !this.#isOver) {
       const engine = this.#engine.lend();
-      const started = startHospital({
+      const started = this.#placement.startHospital(hospital, {
         job,
-        openRelay: (server, listener) => this.#relay(hospital, server, listener),
         turns: this.#turns.of(hospital),
         ...(this.#data === null ? {} : { data: this.#data }),
         compute: engine.answer,
-        onCounted: async ({ disclosures = [] }) => this.protections.disclosed(disclosures),
+        onDisclosed: (disclosures) => this.protections.disclosed(disclosures),
         onEvent: (event) => {
           if (event.kind === 'finished') this.#finished.add(hospital);
           if (event.kind === 'verified') this.protections.verifiers.add(hospital);
@@ -305,26 +292,11 @@ export class ProcessFederation {
         if (this.#isOver) break;
         if (hasCode(error, 'pad-unusable') && (await this.study.pads?.isSpent(hospital)))
           await this.study.pads?.issue(hospital);
-        else if (!(error instanceof HospitalKilled) || ++vainStarts > maxFailedStarts) throw error;
+        else if (this.#placement.wasKilled?.(error) !== true || ++vainStarts > maxFailedStarts) throw error;
       }
       if (!this.#isOver) await engine.end();
     }
     this.#wake?.();
-  }
-
-  #relay(...[hospital, server, listener]: [string, ...Parameters<typeof openRelay>]): Relay {
-    const relay = openRelay(server, listener, '', this.#socket.path);
-    return {
-      ...relay,
-      send: async (bytes) => {
-        const delay = this.#delays.get(hospital);
-        if (delay !== undefined && delay.messages > 0) {
-          delay.messages--;
-          await pause(delay.milliseconds);
-        }
-        await relay.send(bytes);
-      },
-    };
   }
 
   #warned(hospital: string, { code, message }: Extract<HospitalEvent, { kind: 'warning' }>): void {
@@ -390,7 +362,6 @@ export class ProcessFederation {
     for (const hospital of this.#running.values()) hospital.stop();
     await Promise.all(this.#keepers);
     await this.#restarting;
-    await this.#server?.stop();
-    this.#socket.remove();
+    await this.#placement.close();
   }
 }

@@ -20,9 +20,6 @@ export type ServerChild = {
   readonly kill: () => Promise<void>;
 };
 
-/** The server URL in a simulation's invitations. The server really listens on a local socket, because a simulation uses no network. */
-export const simulatedServer = 'ws://localhost';
-
 /** @throws Failure server-failed. */
 export async function startServerChild(study: SimulatedStudy, socket: string): Promise<ServerChild> {
   // A server that was killed leaves its socket file behind.

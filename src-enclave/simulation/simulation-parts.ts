@@ -25,11 +25,8 @@ export type SimulationParts = {
   readonly pausePoint?: PausePoint;
   /** A heartbeat that is called during long evaluations, which emit no events until they end. */
   readonly onHeartbeat?: () => void;
-  /**
-   * Runs the rounds on separate processes. If it is absent, they run in this process. It is injected because a simulation must also work in
-   * a process that cannot open connections.
-   */
-  readonly runRounds?: RunRounds;
+  /** Runs the rounds with the protocol of a study. If it is absent, the hospitals hand their updates directly to a coordinator. */
+  readonly runRounds?: RunRounds | undefined;
   readonly datasets?: OpenDatasets | null;
   /** Opens the engine. The default is the unshielded engine in this process. */
   readonly openEngine?: OpenEngine | undefined;

@@ -101,6 +101,7 @@ export {
 export * from '../../src-enclave/protocol/results/run-events.ts';
 export * from '../../src-enclave/protocol/results/run-finding.ts';
 export * from '../../src-enclave/protocol/results/run-record.ts';
+export * from '../../src-enclave/protocol/results/run-links.ts';
 export * from '../../src-enclave/protocol/study/study-record.ts';
 export type {
   OfficeHospital,

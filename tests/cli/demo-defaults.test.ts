@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
 import { parseSimulateOptions } from '../../src-enclave/cli/parse-options.ts';
+import { optionsOf } from '../../src-enclave/client/runs/choice-options.ts';
+import { sampleSimulation } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
 import { isSecure } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 import { chosenOptions } from '../../src-enclave/runs/plan/chosen-options.ts';
 import { simulate } from '../../src-enclave/simulation/simulate.ts';
@@ -20,6 +22,14 @@ it('leaves the mode open with the new protection flags, and selects rounds with 
     shielding: 'book',
   });
   for (const flags of [{ aggregate: 'secure' }, { method: 'shielded' }]) expect(parse(flags).together).toBe('rounds');
+});
+
+it('gives the app’s demo the same options, without a time budget', () => {
+  const out = temporaryFolder();
+  // These say only how the settings were chosen. The command line arrives at synchronous training from the data.
+  const origin = { demo: true, demoDefaults: null, given: null, secureAggregation: true, together: 'steps' };
+  const inApp = optionsOf(sampleSimulation, out, { cores: 1, modelsFolder: '' });
+  expect({ ...inApp, ...origin }).toEqual({ ...parse({ demo: true, out }), ...origin, budget: null });
 });
 
 it.each([

@@ -101,7 +101,7 @@ describe('a run on the former letters', () => {
       rounds: 2,
       maxTokens: 16,
       local: false,
-      budgetSeconds: null,
+      usesProtocol: false,
     };
     const { id } = await runs.start(choice);
     await runs.stop({ id });

@@ -27,7 +27,7 @@ const choice: SimulationChoice = {
   hospitals: 2,
   rounds: 4,
   maxTokens: 16,
-  budgetSeconds: null,
+  usesProtocol: false,
   dataset: null,
   study: null,
 };

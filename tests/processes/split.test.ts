@@ -23,6 +23,7 @@ import {
 import { simulatedMeasurement } from '../../src-enclave/server/evidence/simulated.ts';
 import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
 import { OrderedTurns } from '../../src-enclave/simulation/ordered-turns.ts';
+import { ChildProcesses } from '../../src-enclave/simulation/child-processes.ts';
 import { ProcessFederation, type FaultHooks } from '../../src-enclave/simulation/process-federation.ts';
 import { simulate } from '../../src-enclave/simulation/simulate.ts';
 import { openSimulatedStudy } from '../../src-enclave/simulation/simulated-study.ts';
@@ -95,15 +96,16 @@ it('goes on without the rounds that ended while a hospital was away', async () =
   const prepared = await prepareRun(options, null);
   const study = await openSimulatedStudy(options.out ?? '', prepared, options, toHex(simulatedMeasurement()));
   const { signal } = new AbortController();
+  const placement = new ChildProcesses();
   let isCut = false;
-  const onEvent: FaultHooks['onEvent'] = (federation, hospital, event) => {
+  const onEvent: FaultHooks['onEvent'] = (_federation, hospital, event) => {
     if (event.kind !== 'announced' || isCut) return;
     isCut = true;
-    federation.process(hospital)?.cut();
+    placement.process(hospital)?.cut();
   };
   const engine = new EngineLender(prepared.executor);
   const turns = new OrderedTurns(study.terms.hospitals);
-  const parts = { study, signal, turns, hooks: { onEvent }, data: null, engine };
+  const parts = { study, placement, signal, turns, hooks: { onEvent }, data: null, engine };
   let last: { readonly round: number; readonly hash: string } | null = null;
   const already = { steps: new Map(), evaluations: new Set<string>(), contributions: new Set<string>(), rounds: 0 };
   for await (const told of new ProcessFederation(parts).run(already))

@@ -241,6 +241,7 @@ export function appDouble(state: AppState): AppDouble & {
       list: () => state.runs.map(({ summary }) => summary),
       get: ({ id }) => record(id),
       estimate: () => ({ leastSeconds: 26, mostSeconds: 95 }),
+      tamper: () => undefined,
       startSample: () => ({ id: state.runs[0]?.summary.id ?? 'none' }),
       start: () => ({ id: state.runs[0]?.summary.id ?? 'none' }),
       pause: () => {},

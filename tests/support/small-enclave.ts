@@ -29,15 +29,11 @@ await startEnclave({
   confine: async () => unconfined,
   port,
   dataRoot,
-  simulate: async function* (options, signal, pausePoint, datasets, openEngine) {
+  simulate: async function* (options, signal, parts) {
     // These rows name no hospital.
     const partition =
       options.partition.kind === 'hospital' ? ({ kind: 'dirichlet', alpha: 0.5 } as const) : options.partition;
-    for await (const event of simulate({ ...options, ...data, partition, threads: 1 }, signal, {
-      pausePoint,
-      datasets,
-      openEngine,
-    })) {
+    for await (const event of simulate({ ...options, ...data, partition, threads: 1 }, signal, parts)) {
       yield event;
       if (event.kind === 'round') await pause(restMs);
     }

@@ -46,6 +46,7 @@ await startEnclave({
   confine: async () => unconfined,
   port,
   dataRoot,
-  simulate: ({ out }, signal, pausePoint) => recorded(out ?? '.', syntheticRun(size, signal, pausePoint)),
+  simulate: ({ out }, signal, { pausePoint = async () => {} }) =>
+    recorded(out ?? '.', syntheticRun(size, signal, pausePoint)),
   exit: () => process.exit(0),
 });

@@ -23,6 +23,12 @@ export type DataQuestions = {
   readonly expectPermitted: (learning?: PrivacySpend | null) => Promise<void>;
 };
 
+/** Loads a registered dataset. @param grantTo Returns the grant, encrypted for the given public key. */
+export async function openGranted(grantTo: (publicKey: string) => Promise<string>): Promise<TaskDataset> {
+  const request = openGrantRequest();
+  return await loadGranted(datasetGrantSchema.parse(parseJsonBytes(request.open(await grantTo(request.publicKey)))));
+}
+
 type Answer = Extract<ToEnclave, { kind: 'data-granted' | 'round-permitted' | 'data-refused' }>;
 type Waiting = { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void };
 
@@ -45,12 +51,13 @@ export class DataPort implements DataQuestions {
     question?.reject(new Failure(code, answer.message));
   }
 
-  openData = async (): Promise<TaskDataset> => {
-    const request = openGrantRequest();
-    const answer = await this.#ask({ kind: 'data-wanted', publicKey: request.publicKey });
-    if (answer.kind !== 'data-granted') throw new TypeError('expected a data-granted response from the parent process');
-    return await loadGranted(datasetGrantSchema.parse(parseJsonBytes(request.open(answer.sealed))));
-  };
+  openData = async (): Promise<TaskDataset> =>
+    await openGranted(async (publicKey) => {
+      const answer = await this.#ask({ kind: 'data-wanted', publicKey });
+      if (answer.kind !== 'data-granted')
+        throw new TypeError('expected a data-granted response from the parent process');
+      return answer.sealed;
+    });
 
   expectPermitted = async (learning: PrivacySpend | null = null): Promise<void> => {
     await this.#ask({ kind: 'round-wanted', learning });

@@ -28,8 +28,8 @@ import type { DisclosureGate, GateOptions } from './disclosure-gate.ts';
 import { gateOf } from './hospital-gate.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
-import { expectConnectable, hospitalLink, toHospitalEvent, verified } from './hospital-link.ts';
-import { HospitalConnection, type Connect, type HospitalConnectionEvent } from './hospital-connection.ts';
+import { expectConnectable, hospitalLink, toHospitalEvent, verified, type Route } from './hospital-link.ts';
+import { HospitalConnection, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
 import { hospitalSite, linearHostOf } from './hospital-site.ts';
 import { keyExchanger, type Credentials, type KeyedLink } from './key-exchange.ts';
@@ -43,16 +43,16 @@ import { stepAnswers } from './synchronous-training.ts';
 import { whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { roundParts } from '../../local/trainer.ts';
 
-export type HospitalSurroundings = ParentServices & {
-  readonly connect: Connect;
-  /** Waits for this hospital's turn to compute, and resolves to the function that ends the turn. */
-  readonly takeTurn: () => Promise<() => void>;
-  readonly emit: (event: HospitalEvent, atMs: number) => void;
-  /** Writes disclosures to the audit log. */
-  readonly log: GateOptions['log'];
-  readonly onCheckServer?: (check: () => void) => void;
-  readonly signal: AbortSignal;
-};
+export type HospitalSurroundings = ParentServices &
+  Route & {
+    /** Waits for this hospital's turn to compute, and resolves to the function that ends the turn. */
+    readonly takeTurn: () => Promise<() => void>;
+    readonly emit: (event: HospitalEvent, atMs: number) => void;
+    /** Writes disclosures to the audit log. */
+    readonly log: GateOptions['log'];
+    readonly onCheckServer?: (check: () => void) => void;
+    readonly signal: AbortSignal;
+  };
 
 type LocalEvent = Extract<HospitalEvent, { kind: 'step' | 'evaluation' | 'status' }> | SplitEvent | CountEvent;
 
@@ -136,9 +136,9 @@ class HospitalRun {
 
   /** Runs the protocol to completion, reconnecting when the connection drops. */
   async #runWithReconnect<Result>(takePart: Conversation<LocalEvent, Result>): Promise<Result> {
-    const { connect, signal, onCheckServer } = this.#surroundings;
+    const { signal, onCheckServer } = this.#surroundings;
     const { terms } = this.#invitation;
-    const link = hospitalLink(this.#invitation, this.#job, this.#folder, connect);
+    const link = hospitalLink(this.#invitation, this.#job, this.#folder, this.#surroundings);
     const connection = new HospitalConnection<LocalEvent, Result>({
       ...link,
       gate: this.#gate,

@@ -13,7 +13,7 @@ import { hiddenStatesFolder, removeParts } from '../../storage/sent-states.ts';
 import { gateWithoutRows } from './disclosure-gate.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
 import { HospitalFolder } from './hospital-folder.ts';
-import { hospitalLink, toHospitalEvent } from './hospital-link.ts';
+import { hospitalLink, toHospitalEvent, type Route } from './hospital-link.ts';
 import { writeLeft } from './hospital-status-file.ts';
 import { HospitalConnection } from './hospital-connection.ts';
 import { leaveSplit, takeBack } from './split-part.ts';
@@ -22,7 +22,7 @@ import { leaveValidation } from '../../federation/counts/count-part.ts';
 /** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
 export async function notifyLeaving(
   job: LeavingJob,
-  { connect, emit, log, signal }: Pick<HospitalSurroundings, 'connect' | 'emit' | 'log' | 'signal'>,
+  { emit, log, signal, ...route }: Route & Pick<HospitalSurroundings, 'emit' | 'log' | 'signal'>,
 ): Promise<void> {
   expectPrimitives();
   const checked = readInvitation(Buffer.from(job.invitation, 'utf8'), job.officeKey);
@@ -44,7 +44,7 @@ export async function notifyLeaving(
     await removeParts(states);
     if (job.takesBack !== true) await folder.deleteSecrets();
     const connection = new HospitalConnection<never, void>({
-      ...hospitalLink(invitation, job, folder, connect),
+      ...hospitalLink(invitation, job, folder, route),
       gate: gateWithoutRows(invitation, log),
       // Leaving must not require approval of the server's current software.
       expectApproved: async () => {},

@@ -2,6 +2,7 @@
 // key, the policy and the pad book.
 
 import { systemClock } from '../../base/clock.ts';
+import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
 import { expectServerAllowed } from '../../channel/attestation-rule.ts';
 import { PadBook } from '../../channel/pad-book.ts';
@@ -14,6 +15,9 @@ import type { HospitalFolder } from './hospital-folder.ts';
 import type { Connect, HospitalConnectionEvent, HospitalConnectionOptions } from './hospital-connection.ts';
 import type { VerifiedServer } from './server-check.ts';
 
+/** A hospital's way to its server. Only a study process supplies `loadFlower`, so that the app's enclave holds no HTTP code. */
+export type Route = { readonly connect: Connect; readonly loadFlower?: () => Promise<typeof FlowerLink> };
+
 /** @throws Failure pad-unusable if the study requires a pad book and the job names none. */
 export function hospitalLink(
   invitation: InvitationBody,
@@ -23,7 +27,7 @@ export function hospitalLink(
     reattestEveryMs,
   }: Pick<LeavingJob, 'padFolder' | 'reattestEveryMs'> & Partial<Pick<LeavingJob, 'server'>>,
   folder: HospitalFolder,
-  connect: Connect,
+  route: Route,
 ): Omit<HospitalConnectionOptions<never, never>, 'takePart' | 'gate' | 'connected'> & OverFlower {
   const isPadded = invitation.terms.channel === 'pad';
   if (isPadded && padFolder === null)
@@ -43,13 +47,13 @@ export function hospitalLink(
     }),
     expectApproved: async (policy) => await expectSoftwareApproved(folder.path, policy),
     device: folder.device,
-    connect,
+    connect: route.connect,
     openPad: isPadded && padFolder !== null ? async () => await PadBook.open(padFolder) : null,
     lastPolicyVersion: folder.policyVersion,
     onChecked: async (seen) => await folder.keepEvidence(seen),
     reattestEveryMs,
     clock: systemClock,
-    ...(invitation.terms.flower === undefined ? {} : overFlower(invitation, folder.path, connect)),
+    ...(invitation.terms.flower === undefined ? {} : overFlower(invitation, folder.path, route)),
   };
 }
 
@@ -62,18 +66,18 @@ export function expectConnectable(
 ): void {
   // A virtual hospital, which is assigned its rows, connects only to a server of its own simulation.
   if (job.data.rows === null) expectServerAllowed(invitation.terms);
-  hospitalLink(invitation, job, folder, connect);
+  hospitalLink(invitation, job, folder, { connect });
 }
 
 /** The extra connection options for a study that runs on a Flower SuperLink. */
 type OverFlower = Partial<Pick<FlowerLink, 'connected' | 'reportEvaluation'>>;
 
 /** Returns the options for connecting through Flower. The HTTP code is loaded only when such a study connects. */
-function overFlower(invitation: InvitationBody, folder: string, connect: Connect): OverFlower {
+function overFlower(invitation: InvitationBody, folder: string, { connect, loadFlower }: Route): OverFlower {
   let link: FlowerLink | null = null;
   return {
     connected: async function* (takePart, signal) {
-      const { FlowerLink: Link } = await import('./flower-link.ts');
+      const Link = await expectDefined(loadFlower, 'Flower link')();
       link = new Link(invitation, folder, connect);
       return yield* link.connected(takePart, signal);
     },

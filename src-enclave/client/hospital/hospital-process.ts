@@ -104,6 +104,7 @@ async function begin(given: unknown): Promise<void> {
     if ('data' in job) await confineHospital(job);
     const surroundings = {
       connect: async (server: string, signal: AbortSignal) => await relay.connect(server, signal),
+      loadFlower: async () => (await import('./flower-link.ts')).FlowerLink,
       emit: (event: HospitalEvent, atMs: number) => {
         post({ kind: 'event', event, atMs });
         // Report the byte counts now, because a process that is killed cannot report what it has sent since its last count.

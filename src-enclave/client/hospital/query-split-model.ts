@@ -54,7 +54,7 @@ export async function askServer(
        */
       let told = 0;
       const connection = new HospitalConnection<never, void>({
-        ...hospitalLink(invitation, job, folder, connect),
+        ...hospitalLink(invitation, job, folder, { connect }),
         gate: gateWithoutRows(invitation, log),
         takePart: async function* (transport, ended) {
           yield* [];

@@ -67,7 +67,8 @@ const refusals: Readonly<Record<string, readonly [FailureCode, string]>> = {
   'pad-other-book': ['pad-unusable', 'The server has a different pad book. Use the two halves of the same pad book.'],
 };
 
-function failureOf(code: string, message: string): Failure {
+/** Converts the reason why a connection was closed to the failure that the hospital reports. */
+export function failureOf(code: string, message: string): Failure {
   const refusal = Object.hasOwn(refusals, code) ? refusals[code] : undefined;
   if (refusal !== undefined) return new Failure(...refusal);
   return new Failure(networkFailureCodes.find((known) => known === code) ?? 'transport-closed', message);

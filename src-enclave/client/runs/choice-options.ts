@@ -82,7 +82,7 @@ export function optionsOf(
     const choices = trainSchema.parse({ ...same, ...place, folds: crossValidates ? defaultFolds : null });
     return { ...resolveRunOptions(kind, choices, surroundings), ...(!isForm && { foldsIfFew: defaultFolds }) };
   }
-  const { kind, data, budgetSeconds, method: chosen, ...same } = choice;
+  const { kind, data, budgetSeconds, usesProtocol, method: chosen, ...same } = choice;
   const { kind: method, isMasked: _isMasked, ...ofMethod } = { isMasked: false, ...chosen };
   const masks = simulatesSecurely(choice) && { together: 'steps', aggregate: 'secure' };
   const how = method === 'shielded' && !isShieldedInRounds(chosen) ? { shielded: true } : { method };
@@ -90,8 +90,9 @@ export function optionsOf(
   // If the user wants hospitals with different data, `partition` does not count as chosen: the sample letters already differ enough when
   // each stays with its own hospital.
   const given = data === 'different' ? named : [...named, 'partition'];
-  return resolveRunOptions(kind, simulateSchema.parse({ ...same, ...federation, ...place }), {
-    ...surroundings,
-    given,
-  });
+  // The linear extractor cannot be combined with one-time pads. As with `--demo`, they also give way to a full disk.
+  const pads = usesProtocol === true && !isForm && { channel: 'pad' };
+  const choices = simulateSchema.parse({ ...same, ...federation, ...pads, ...place });
+  const options = resolveRunOptions(kind, choices, { ...surroundings, given });
+  return pads ? { ...options, demoDefaults: { applied: ['channel'], notes: [] } } : options;
 }

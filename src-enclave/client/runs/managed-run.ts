@@ -54,6 +54,7 @@ export function expectedOf(choice: RunChoice): ExpectedRun {
     adapter,
     rank: adapter === 'lora' ? rank : null,
     dataset: trial !== undefined && 'fileName' in trial ? trial.fileName : dataset,
+    usesProtocol: kind === 'simulate' && choice.usesProtocol === true,
     ...(kind === 'train'
       ? { method: 'federated', hospitals: 0, rounds: 0, isLocal: false }
       : { method: choice.method.kind, hospitals: choice.hospitals, rounds: choice.rounds, isLocal: choice.local }),

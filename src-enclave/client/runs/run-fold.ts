@@ -4,6 +4,7 @@
 import { sumOf } from '../../base/sums.ts';
 import { privacySummaryOf } from '../../protocol/dp/dp-plan.ts';
 import type { RunEvent, RunPlan } from '../../protocol/results/run-events.ts';
+import { noLinks } from '../../protocol/results/run-links.ts';
 import type { RoundRow, RunNow, RunPatch, RunRecord, RunSummary } from '../../protocol/results/run-record.ts';
 import { RunHistory } from '../../report/run-history.ts';
 import { sanitiseMessage } from '../sanitise-errors.ts';
@@ -16,6 +17,7 @@ export type ExpectedRun = Pick<
   'kind' | 'model' | 'adapter' | 'rank' | 'method' | 'hospitals' | 'rounds' | 'dataset'
 > & {
   readonly isLocal: boolean;
+  readonly usesProtocol?: boolean;
 };
 
 type Counts = { readonly points: number; readonly roundRows: number; readonly warnings: number };
@@ -91,6 +93,7 @@ export class RunFold {
       summary,
       plan,
       now,
+      ...this.#links(now),
       ...this.#listsFrom(nothing),
       confusion,
       environment: result?.environment ?? null,
@@ -111,6 +114,7 @@ export class RunFold {
       version,
       summary,
       now,
+      ...this.#links(now),
       ...(plan === null || plan === from.plan ? {} : { plan }),
       ...(confusion === null || confusion === from.confusion ? {} : { confusion }),
       ...this.#listsFrom(from),
@@ -128,9 +132,17 @@ export class RunFold {
   }
 
   apply(event: RunEvent, nowMs: number): void {
+    // The time during which the user tampers with the server counts as a pause. Mere traffic is no sign of progress.
+    if (this.#history.links?.tampering != null) this.wake(nowMs);
     this.#history.apply(event);
-    this.#place.apply(event, nowMs);
     this.#losses.apply(event);
+    if (event.kind !== 'links') this.#place.apply(event, nowMs);
+  }
+
+  #links(now: RunNow | null): Pick<RunRecord, 'links'> {
+    if (this.#expected.usesProtocol !== true) return {};
+    const links = this.#history.links ?? noLinks;
+    return { links: now === null ? { ...links, isServing: false, tampering: null } : links };
   }
 
   #snapshot(): RecordSnapshot {

@@ -6,8 +6,12 @@ import type { HospitalNow, RunNow } from '../../protocol/results/run-record.ts';
 import type { EventOf, RunHistory } from '../../report/run-history.ts';
 import { TimeLeft } from './time-left.ts';
 
+/** True for the round of the linear stage. Hospitals report their contribution to it with the first of many sums. */
+const isLinearRound = ({ plan }: RunHistory, round: number): boolean =>
+  round === 1 && plan?.federation?.together === 'steps' && plan.federation.linear !== undefined;
+
 const hasSent = (told: RunHistory, round: number, hospital: string): boolean =>
-  told.contributions.get(round)?.has(hospital) === true;
+  !isLinearRound(told, round) && told.contributions.get(round)?.has(hospital) === true;
 
 const hasTrainedLocalOnly = (told: RunHistory, hospital: string): boolean =>
   told.isMeasured({ setting: 'localOnly', hospital, round: null, split: 'test' });
@@ -100,7 +104,7 @@ export class RunPlace {
       if (event.setting === 'localOnly') this.#change(event.hospital, { state: 'sent', sentAtMs: nowMs });
       this.#clearActiveHospital();
     }
-    if (event.kind === 'contribution') {
+    if (event.kind === 'contribution' && !isLinearRound(this.#history, event.round)) {
       this.#change(event.hospital, { state: 'sent', sentAtMs: nowMs });
       this.#clearActiveHospital();
     }
@@ -122,6 +126,7 @@ export class RunPlace {
       state: isOver(id) ? 'sent' : 'waiting',
     }));
     this.#now = { ...this.#now, hospitals, ...(phase === 'round' ? { roundStartedAtMs: nowMs } : {}) };
+    if (isLinearRound(this.#history, round)) this.#now = { ...this.#now, isTogether: true };
   }
 
   #step(event: EventOf<'step'>, nowMs: number): void {

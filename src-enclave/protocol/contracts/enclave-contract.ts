@@ -58,6 +58,7 @@ import {
   runRecordSchema,
   runSummarySchema,
 } from '../results/run-record.ts';
+import { tamperingSchema } from '../results/run-links.ts';
 import {
   fileColumnsSchema,
   predictedSchema,
@@ -127,6 +128,8 @@ export const simulationChoiceSchema = z.strictObject({
   rounds: within(formRanges.rounds).default(4),
   /** The partition of the rows. `alike` deals them at random (IID); the others draw label shares from a Dirichlet distribution. */
   data: z.enum(['alike', 'different', 'very-different']).default('different'),
+  /** True to run the protocol of a study in memory: its server, simulated attestation, one-time pads and the disclosure gate. */
+  usesProtocol: z.boolean().optional(),
   local: z.boolean().default(true),
   compare: z.boolean().default(false),
   seed: within(formRanges.seed).default(1),
@@ -147,6 +150,7 @@ export type SimulationChoice = z.infer<typeof simulationChoiceSchema>;
 /** The settings that a user chooses for training on this computer alone, without virtual hospitals. */
 export const trainingChoiceSchema = simulationChoiceSchema
   .omit({ method: true, hospitals: true, rounds: true, data: true, local: true, compare: true, budgetSeconds: true })
+  .omit({ usesProtocol: true })
   .extend({
     kind: z.literal('train'),
     ...tuningNumbers,
@@ -159,11 +163,12 @@ export const trainingChoiceSchema = simulationChoiceSchema
 export const chosenRunSchema = z.union([simulationChoiceSchema, trainingChoiceSchema]);
 export type ChosenRun = z.infer<typeof chosenRunSchema>;
 
-/** The quick-start simulation: the sample letters on the built-in model, which takes at most about 90 seconds on two cores. */
+/** The demo. It trains the same model as `npm run simulate`, with the same protections, however long that takes. */
 export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({
   model: defaultModel('classification'),
   rounds: 3,
-  budgetSeconds: 80,
+  method: { kind: 'federated', isMasked: true },
+  usesProtocol: true,
 });
 
 /** Returns the run settings for a test run on the user's own file, from the few choices that the user makes. */
@@ -205,6 +210,8 @@ export const runCalls = {
   resume: invoke(id, z.void()),
   /** Resolves once the run has stopped at the next step boundary and journalled its state. */
   stop: invoke(id, z.void()),
+  /** Falsifies the evidence of the run's simulated server, or restores it if `tampering` is null. */
+  tamper: invoke(id.extend({ tampering: tamperingSchema.nullable() }), z.void()),
   /** Renames a run. A null name restores the default, which is based on the run's data. */
   rename: invoke(z.object({ id: runIdSchema, name: runNameSchema.nullable() }), z.void()),
   changed: notify(runSummarySchema),

@@ -12,6 +12,7 @@ import { confusionSchema, epochScoreSchema, metricsSchema } from './metrics.ts';
 import { codedNoteSchema } from '../words/note-words.ts';
 import { privacySummarySchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
 import { shownAnswerSchema } from './generation-metrics.ts';
+import { runLinksSchema } from './run-links.ts';
 import { readingFields } from '../options/reading.ts';
 import { planFields } from '../options/recorded.ts';
 import { acceleratorOptions, adapterOptions, federationOptions, simulationOptions } from '../options/table.ts';
@@ -298,6 +299,8 @@ export const runEventSchema = z.discriminatedUnion('kind', [
    * a null hospital, the run is making its single pass over the texts. This event is not stored.
    */
   z.object({ kind: z.literal('states'), hospital: z.string().nullable(), ...statesSchema.shape }),
+  /** The connections of a simulation in the app that runs the study protocol. Each event replaces the previous one. */
+  z.object({ kind: z.literal('links'), links: runLinksSchema }),
   /** One sentence that says what the run is doing or whom it is waiting for. */
   z.object({ kind: z.literal('status'), message: z.string(), fold: foldSchema.optional() }),
   /** A warning. For a warning about the data, `note` is a structured form that consumers can word themselves. */

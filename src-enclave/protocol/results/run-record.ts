@@ -15,6 +15,7 @@ import {
   statesSchema,
   taskSchema,
 } from './run-events.ts';
+import { runLinksSchema } from './run-links.ts';
 
 const count = z.int().nonnegative();
 const timeMs = z.number();
@@ -199,6 +200,8 @@ export const runRecordSchema = z.object({
   plan: planSchema.nullable(),
   /** Null if no process is working on the run. */
   now: runNowSchema.nullable(),
+  /** Absent if the run does not use the study protocol. */
+  links: runLinksSchema.optional(),
   points: z.array(runPointSchema),
   roundRows: z.array(roundRowSchema),
   losses: lossesSchema.optional(),
@@ -222,6 +225,7 @@ export const runPatchSchema = z.object({
   version: count,
   summary: runSummarySchema,
   now: runNowSchema.nullable(),
+  links: runLinksSchema.optional(),
   plan: planSchema.optional(),
   confusion: confusionSchema.optional(),
   losses: lossesSchema.optional(),
@@ -241,6 +245,7 @@ export function applyPatch(record: RunRecord, patch: RunPatch): RunRecord | null
     ...record,
     summary: patch.summary,
     now: patch.now,
+    ...(patch.links && { links: patch.links }),
     plan: patch.plan ?? record.plan,
     confusion: patch.confusion ?? record.confusion,
     ...(patch.losses && { losses: patch.losses }),

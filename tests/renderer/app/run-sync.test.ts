@@ -67,6 +67,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
         if (found === undefined) throw new TypeError('no such run');
         return found;
       },
+      tamper: () => undefined,
       startSample: () => ({ id: 'run-1' }),
       start: () => ({ id: 'run-1' }),
       pause: nothing,
