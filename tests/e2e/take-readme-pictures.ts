@@ -1,4 +1,4 @@
-// The README's pictures: the app in the middle of a real run, light and dark, through the browser shell. Needs the built app.
+// The README's pictures: the live screen in the last round of the demo, light and dark, through the browser shell. Needs the built app.
 // Usage: npm run pictures:readme [-- FOLDER]
 
 import { join } from 'node:path';
@@ -12,13 +12,8 @@ const browser = await chromium.launch(chromiumLaunch);
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 832 }, colorScheme: 'light' });
   await page.goto(shell.url);
-  await expect(page.getByRole('button', { name: 'Start simulation' })).toBeVisible();
-  await page.evaluate(() => (window.location.hash = '#/new-simulation'));
-  await page.getByText('More options').click();
-  await page.getByLabel('Rounds', { exact: true }).fill('4');
-  await page.getByLabel('Rounds', { exact: true }).blur();
   await page.getByRole('button', { name: 'Start simulation' }).click();
-  await expect(page.getByText(/step .*; round 4 of 4/).first()).toBeVisible({ timeout: 300_000 });
+  await expect(page.getByText(/step [1-9]\d of .*; round 3 of 3/).first()).toBeVisible({ timeout: 900_000 });
   await page.screenshot({ path: join(folder, 'app.png') });
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.waitForTimeout(500);

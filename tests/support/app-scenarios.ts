@@ -55,6 +55,23 @@ function sending(): RunRecord {
   };
 }
 
+/** A run with the study protocol, whose hospitals have accepted or refused the server. */
+function linked(attestation: 'accepted' | 'refused'): RunRecord {
+  const run = live('running');
+  const isRefused = attestation === 'refused';
+  const hospitals = (run.plan?.federation?.hospitals ?? []).map(({ id }) => ({
+    id,
+    hasApproved: true,
+    attestation,
+    refusal: isRefused ? 'signature-invalid' : null,
+    bytesUp: 18_400_000,
+    bytesDown: 12_100_000,
+    pad: { leftBytes: 29_600_000, totalBytes: 48_000_000 },
+  }));
+  const tampering = isRefused ? 'altered-evidence' : null;
+  return { ...run, links: { hospitals, disclosures: 24, updates: 'secure-sum', isServing: true, tampering } };
+}
+
 const runPlace = `#/runs/${ids[0]}`;
 
 function endedJob(change: Partial<Job>): Job {
@@ -85,7 +102,9 @@ export const scenarios: readonly Scenario[] = [
     place: '#/home',
     state: () => withRuns(live('preparing', (event) => event.kind === 'started')),
   },
-  { name: 'home-running', place: '#/home', state: () => withRuns(live('running')) },
+  { name: 'home-running', place: '#/home', state: () => withRuns(linked('accepted')) },
+  { name: 'home-tampered', place: '#/home', state: () => withRuns(linked('refused')) },
+  { name: 'trust-demo', place: '#/trust/server', state: () => withRuns(linked('accepted')) },
   { name: 'home-sending', place: '#/home', state: () => withRuns(sending()) },
   { name: 'home-pausing', place: '#/home', state: () => withRuns(live('pausing')) },
   {

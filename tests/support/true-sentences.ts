@@ -244,10 +244,9 @@ export function sentencesOfStudy({ progress, terms, bytesOut, bytesIn, agreement
   return [
     `Finished after ${terms.rounds} rounds and tested on this hospital’s data. Accuracy is ${share} on the test rows (not used in training): ${right} correct.`,
     `On similar data, expect ${interval(test)} (95% confidence interval). The jointly trained adapter is saved on this computer.`,
-    `${rounds.filter(({ hospitals }) => hospitals !== null).length} of ${terms.rounds}`,
     share,
-    bytes(bytesOut),
-    bytes(bytesIn ?? 0),
+    `${bytes(bytesOut)} sent`,
+    `${bytes(bytesIn ?? 0)} received`,
     ...joining,
     ...sentencesOfMistakes(progress.confusion),
     `No rows sent · ${bytes(bytesOut)} total traffic out`,

@@ -27,11 +27,6 @@ export function sentencesOfWork(
   const sent = now.hospitals.filter(({ sentAtMs }) => sentAtMs !== null).length;
   const combined = points.findLast(({ hospital, split }) => hospital === null && split === 'validation');
   if (combined === undefined) throw new TypeError('only of a run with a complete round');
-  const spent = now.hospitals.flatMap(({ startedAtMs, trainedAtMs, sentAtMs }) => {
-    if (startedAtMs === null) return [];
-    const trained = trainedAtMs ?? sentAtMs ?? nowMs;
-    return [trained - startedAtMs, ...(sentAtMs === null ? [] : [sentAtMs - trained, nowMs - sentAtMs])];
-  });
   // As the hospitals get on, the whole round will be little longer than the longest before.
   const done = now.hospitals.reduce(
     (sum, hospital) => sum + (hospital.sentAtMs !== null ? 1 : hospital.steps > 0 ? hospital.step / hospital.steps : 0),
@@ -44,11 +39,22 @@ export function sentencesOfWork(
     `${isOnTime ? 'On schedule. ' : ''}${who[index]} is training, step ${step} of ${steps}; r${place}.`,
     `About ${Math.ceil(((now.ends?.latestMs ?? 0) - nowMs) / 60_000)} min left. Hospitals take turns on this computer: ${sent} of ${summary.hospitals} have sent their update. Round started ${clock(started)} (${seconds(nowMs - started)}). ${usualOf(roundRows.map((row) => row.seconds))}`,
     `${ofRows(combined.metrics)} after round ${combined.round}`,
-    `“All” is the shared adapter’s result on the validation set: ${ofRows(combined.metrics)}. Each hospital’s own adapter is evaluated on 64 validation rows after training.`,
-    `Round ${now.round}`,
-    `${step} of ${steps}`,
-    `${sent} of ${summary.hospitals}`,
-    ...spent.map(seconds),
+    `step ${step}/${steps}`,
+  ];
+}
+
+/** What the diagram of hospitals and server says about a simulation. */
+export function sentencesOfDiagram({ summary, plan, links }: RunRecord): readonly string[] {
+  return [
+    ...(plan?.federation?.hospitals ?? []).map(({ examples }) => `${count(examples)} rows`),
+    ...(links?.hospitals ?? []).flatMap(({ bytesUp, bytesDown, pad }) => [
+      `${bytes(bytesUp)} sent`,
+      `${bytes(bytesDown)} received`,
+      bytes(pad?.leftBytes ?? 0),
+    ]),
+    links
+      ? `Traffic is encrypted with pre-shared one-time pads. Disclosures checked: ${links.disclosures}.`
+      : `This run skips the study protocol, with its attestation and encryption. ${bytes(summary.exchangedBytes)} exchanged in memory.`,
   ];
 }
 

@@ -221,7 +221,7 @@ function Boundary(): ReactElement {
   const gateLabel = ((): string => {
     switch (gate.state) {
       case 'closed':
-        return t('app.boundary.gateClosed');
+        return t(liveRun(runs ?? [])?.kind === 'simulate' ? 'live.noNetwork' : 'app.boundary.gateClosed');
       case 'opening':
         return t('app.boundary.gateOpening');
       case 'open':

@@ -1,4 +1,4 @@
-// The live view of a run: its status line, accuracy chart, hospitals and current round. The home page shows it, and so does the run's page
+// The live view of a run: its status line, the diagram of its hospitals and its curve. The home page shows it, and so does the run's page
 // until the run has finished.
 
 import { useDeferredValue, type ReactElement, type ReactNode } from 'react';
@@ -11,7 +11,7 @@ import { useRunWords } from '../../app/run-words.ts';
 import { useThrottled } from '../../app/use-throttled.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { acceleratorState } from '../runs/accelerator-state.ts';
-import { AccuracyCard } from '../runs/accuracy-card.tsx';
+import { RunPanel, TamperedStatus } from '../live/run-panel.tsx';
 import { FewCasesNote } from '../runs/few-cases-note.tsx';
 import { NotLearningNote } from '../runs/not-learning-note.tsx';
 import { FailurePanel } from '../frame/failure-panel.tsx';
@@ -20,8 +20,6 @@ import { anotherModel } from '../generate/another-model.ts';
 import { LossCurves } from '../generate/loss-curves.tsx';
 import { StatesLine } from '../studies/states-line.tsx';
 import { TrialNote } from '../trial/trial-note.tsx';
-import { HospitalsCard } from './hospitals-card.tsx';
-import { RoundTimelineCard } from './round-timeline-card.tsx';
 import { RunActions } from './run-actions.tsx';
 import { RunProgress } from './run-progress.tsx';
 import { RunStatusLine } from './run-status-line.tsx';
@@ -57,8 +55,6 @@ export function LiveRun(props: LiveRunProps): ReactElement {
   // Deferring the record updates the page's text first. React renders the heavier cards in interruptible slices, so the window stays
   // responsive.
   const drawn = useDeferredValue(useThrottled(record, isBig ? calmMs : 0, `${summary.id} ${summary.state}`));
-  const roundNow =
-    drawn.now !== null && (drawn.now.phase === 'round' || drawn.now.phase === 'combining') ? drawn.now.round : null;
   const anew = t(summary.kind === 'train' ? 'runs.newTraining.anew' : 'common.newSimulation');
   const [dataset] = plan?.data.fields['dataset']?.split('@') ?? [];
   const accelerator = acceleratorState(summary);
@@ -114,6 +110,8 @@ export function LiveRun(props: LiveRunProps): ReactElement {
             },
           ]}
         />
+      ) : isRunning && record.links?.tampering ? (
+        <TamperedStatus id={summary.id} links={record.links} />
       ) : (
         <RunStatusLine record={record} hidesAction={summary.state === 'paused' || hidesStatusAction} />
       )}
@@ -132,13 +130,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
       ))}
       <LossCurves record={drawn} />
       <TrialNote run={summary} />
-      {plan === null || plan.federation === null ? null : (
-        <div className="split">
-          <AccuracyCard record={drawn} roundNow={roundNow} />
-          <HospitalsCard record={drawn} />
-        </div>
-      )}
-      {drawn.now === null || !isRunning || summary.state === 'paused' ? null : <RoundTimelineCard now={drawn.now} />}
+      {plan?.federation && <RunPanel record={drawn} />}
       {children}
     </div>
   );

@@ -17,6 +17,7 @@ import {
   type SimulationChoice,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
 import { Note } from '../../components/note.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -77,12 +78,13 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const [ownKind, setOwnKind] = useState<RunKind>('train');
   // The sample dataset is always used for a simulation, because its purpose is to demonstrate training across hospitals.
   const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
+  const usesProtocol = fields.usesProtocol ?? (fields.dataset ?? null) === null;
   const runOf = (typed: SimulationChoice): ChosenRun => {
     const asked = isForm
       ? { ...typed, ...ofForms, ...(isLinear && withoutTuning) }
       : { ...typed, ...descriptions.choice };
     return isSimulation
-      ? asked
+      ? { ...asked, usesProtocol: usesProtocol && !isForm }
       : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train', crossValidates: folds.crossValidates });
   };
   const start = async (asked: SimulationChoice): Promise<void> => {
@@ -233,6 +235,15 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
           </div>
           {data.dataset === null ? people : null}
           {isSimulation ? <CompareFields control={control} /> : null}
+          {isSimulation && (
+            <Checkbox
+              isSelected={usesProtocol}
+              onChange={(isOn) => setValue('usesProtocol', isOn)}
+              help={t('live.protocolHelp')}
+            >
+              {t('live.protocol')}
+            </Checkbox>
+          )}
         </Disclosure>
       )}
     </form>

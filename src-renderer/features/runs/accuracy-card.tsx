@@ -107,6 +107,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
       }
       x={x}
       series={series}
+      {...(record.links && { height: 340 })}
       xMax={summary.rounds}
       references={references.filter((reference) => reference !== false)}
       band={

@@ -19,7 +19,7 @@ import { roundsContributed } from './study-numbers.ts';
 type Row = Pick<OfficeHospital, 'hospital'> & Partial<OfficeHospital>;
 
 /** Returns the hospitals that the server reports to the office or else those in the terms, which may not list this hospital. */
-function rowsOf({ terms, study, office }: StudyRoles): readonly Row[] {
+export function hospitalsOf({ terms, study, office }: StudyRoles): readonly Row[] {
   const rows: readonly Row[] = office?.view?.hospitals ?? (terms?.hospitals ?? []).map((hospital) => ({ hospital }));
   if (study === null || rows.some(({ hospital }) => hospital === study.hospital)) return rows;
   return [...rows, { hospital: study.hospital, validates: study.validates }];
@@ -41,7 +41,7 @@ export function HospitalsTab({ roles }: { readonly roles: StudyRoles }): ReactEl
     const last = office.view?.completed.at(-1)?.contributions.find((one) => one.hospital === hospital);
     return last === undefined ? '' : t('office.hospitals.examples', { examples: format.count(last.examples) });
   };
-  const rows = rowsOf(roles);
+  const rows = hospitalsOf(roles);
   const columns: readonly DataColumn<Row>[] = [
     {
       id: 'name',

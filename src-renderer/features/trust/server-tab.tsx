@@ -11,8 +11,9 @@ import { Select } from '../../components/select.tsx';
 import type { VerdictKind } from '../../components/verdict-shape.tsx';
 import { go } from '../../app/places.ts';
 import { chosenStudy } from '../../app/study-facts.ts';
-import { useApp } from '../../app/use-app.ts';
+import { useApp, useRunRecord } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { RunPanel, TamperedStatus } from '../live/run-panel.tsx';
 import { WhoSees } from '../privacy/who-sees.tsx';
 import { checkServer, saveEvidence } from '../studies/study-commands.ts';
 import { classOf, factLines, kindOf, openSteps, provedSteps, type ProofClass } from './server-chain.ts';
@@ -24,22 +25,22 @@ import { UnattestedServer } from './unattested-server.tsx';
 export function ServerTab(): ReactElement {
   const { t } = useTexts();
   const studies = useApp((state) => state.studies) ?? [];
-  const simulations = useApp(({ runs }) => (runs ?? []).filter(({ kind }) => kind === 'simulate').length);
+  const simulation = useApp(({ runs }) => runs?.find(({ kind }) => kind === 'simulate')?.id);
   const agreed = studies.filter(({ agreement }) => agreement !== null);
   const [chosenId, setChosenId] = useState<string | null>(null);
   const study = chosenStudy(agreed, chosenId);
   if (study === null)
     return (
       <div className="page">
+        {simulation !== undefined && <LatestSimulation id={simulation} />}
         <TrustHead
           kind="unproved"
           headline={t('trust.server.headline')}
           text={t('trust.server.text')}
           end={<Button onPress={() => go({ kind: 'studies' })}>{t('trust.server.studies')}</Button>}
         >
-          <TwoSides study={null} />
+          {simulation === undefined && <TwoSides study={null} />}
         </TrustHead>
-        {simulations > 0 ? <SimulatedCards count={simulations} /> : null}
       </div>
     );
   return (
@@ -194,30 +195,27 @@ function useNotProved({ progress: { proof } }: StudyView): readonly Fact[] {
   ];
 }
 
-function SimulatedCards({ count }: { readonly count: number }): ReactElement {
-  const { t, format } = useTexts();
+function LatestSimulation({ id }: { readonly id: string }): ReactElement | null {
+  const { t } = useTexts();
+  const { record } = useRunRecord(id);
+  if (!record?.plan) return null;
   return (
-    <div className="split even">
-      <TrustHead
-        kind="simulated"
-        headline={t('trust.server.simulatedTitle')}
-        text={
-          <>
-            {t('trust.server.simulatedText')} {t('trust.server.simulatedRuns', { count, runs: format.count(count) })}
-          </>
-        }
-      />
-      <Card title={t('trust.notProved')} help={t('trust.server.notProvedHelp')}>
-        <FactList
-          isStacked
-          facts={[
-            { kind: 'unproved', title: t('trust.server.software'), text: t('trust.server.softwareText') },
-            { kind: 'unproved', title: t('trust.server.hardware'), text: t('trust.server.hardwareText') },
-            { kind: 'unproved', title: t('trust.server.channel'), text: t('trust.server.channelText') },
-            { kind: 'unproved', title: t('trust.server.faults'), text: t('trust.server.faultsText') },
-          ]}
-        />
-      </Card>
-    </div>
+    <>
+      <TrustHead kind="simulated" headline={t('trust.server.simulatedTitle')} text={t('trust.server.simulatedText')} />
+      {record.links?.tampering && <TamperedStatus id={id} links={record.links} />}
+      <RunPanel record={record}>
+        <Card title={t('trust.notProved')} help={t('trust.server.notProvedHelp')}>
+          <FactList
+            isStacked
+            facts={[
+              { kind: 'unproved', title: t('trust.server.software'), text: t('trust.server.softwareText') },
+              { kind: 'unproved', title: t('trust.server.hardware'), text: t('trust.server.hardwareText') },
+              { kind: 'unproved', title: t('trust.server.channel'), text: t('trust.server.channelText') },
+              { kind: 'unproved', title: t('trust.server.faults'), text: t('trust.server.faultsText') },
+            ]}
+          />
+        </Card>
+      </RunPanel>
+    </>
   );
 }

@@ -71,14 +71,14 @@ function Channel({ study, name }: { readonly study: StudyView; readonly name: st
   );
 }
 
-type ServerWords = {
+export type ServerWords = {
   readonly look: 'absent' | 'simulated' | 'unattested' | 'proved';
   readonly name: string;
   readonly detail: string;
   readonly more: string;
 };
 
-function useServerWords(study: StudyView | null): ServerWords {
+export function useServerWords(study: StudyView | null): ServerWords {
   const { t } = useTexts();
   const proof = study?.progress.proof ?? null;
   if (study === null)

@@ -81,18 +81,5 @@ export const components: Texts<typeof english> = {
     reading: '{{xLabel}} {{x}}: {{values}}',
     readingValue: '{{label}} {{value}}',
   },
-  timeline: {
-    train: 'Training',
-    check: 'Auswertung',
-    wait: 'fertig, wartet',
-    now: 'jetzt, {{time}}',
-    segment: '{{kind}} · {{time}}',
-    stepsLeft_one: 'noch {{count}} Schritt',
-    stepsLeft_other: 'noch {{count}} Schritte',
-    hospital: 'Krankenhaus',
-    summary: '{{title}}, bisher {{elapsed}}. {{rows}}',
-    summaryRow: '{{label}}: {{kind}}.',
-    running: 'bisher {{time}}',
-  },
   meaning: 'Was bedeutet „{{word}}“?',
 };

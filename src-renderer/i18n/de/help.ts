@@ -26,7 +26,7 @@ export const help: Texts<typeof english> = {
     first: {
       title: 'Ihr erster Lauf',
       start:
-        'Wählen Sie „Simulation starten“ auf der Startseite oder im Menü „Lauf“. Vier virtuelle Krankenhäuser trainieren etwa anderthalb Minuten lang mit synthetischen Entlassbriefen.',
+        'Wählen Sie „Simulation starten“ auf der Startseite oder im Menü „Lauf“. Vier virtuelle Krankenhäuser trainieren wenige Minuten lang mit synthetischen Entlassbriefen.',
       watch:
         'Die Startseite zeigt den Fortschritt des Laufs und ob er im Zeitplan liegt. Sie können inzwischen andere Seiten verwenden oder das Fenster schließen.',
       result: 'Wenn der Lauf abgeschlossen ist, wählen Sie „Ergebnis ansehen“.',
@@ -230,7 +230,7 @@ export const help: Texts<typeof english> = {
   limits: {
     simulation: {
       title: 'Simulationen',
-      only: 'In der App trainieren alle virtuellen Krankenhäuser in einem Prozess. Auf der Kommandozeile hat jedes einen eigenen Prozess und nutzt denselben verschlüsselten Kanal wie in einer echten Studie.',
+      only: 'In der App teilen sich die virtuellen Krankenhäuser und ihr Server einen Prozess. Auf der Kommandozeile hat jedes einen eigenen. Die Demo nutzt denselben verschlüsselten Kanal wie eine echte Studie.',
       data: 'Importierte Datensätze werden auf Identifikatoren geprüft. Eine Datei, die eine Studie direkt liest, wird nicht geprüft.',
       turns:
         'Virtuelle Krankenhäuser teilen sich einen Computer. Die Dauer einer Simulation sagt daher wenig über die einer echten Studie.',

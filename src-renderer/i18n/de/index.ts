@@ -16,6 +16,7 @@ import { home } from './home.ts';
 import { labelForms } from './label-forms.ts';
 import { labelling } from './labelling.ts';
 import { labels } from './labels.ts';
+import { live } from './live.ts';
 import { method } from './method.ts';
 import { models } from './models.ts';
 import { counts } from './counts.ts';
@@ -54,6 +55,7 @@ export const de = {
   labelForms,
   labelling,
   labels,
+  live,
   method,
   models,
   counts,

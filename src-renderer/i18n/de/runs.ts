@@ -127,8 +127,8 @@ export const runs: Texts<typeof english> = {
     networkValue: 'von diesem Lauf nicht verwendet',
     aggregation: 'Aggregation',
     aggregationSteps:
-      'in jedem Schritt ein Optimierungsschritt mit dem Mittel aller Gradienten, unverschlüsselt innerhalb eines Prozesses',
-    aggregationValue: 'unverschlüsselt innerhalb eines Prozesses: {{how}}',
+      'in jedem Schritt ein Optimierungsschritt mit dem Mittel aller Gradienten, innerhalb eines Prozesses',
+    aggregationValue: 'innerhalb eines Prozesses: {{how}}',
     privacyValue: 'keine Differential Privacy: Das Modell kann Informationen über einzelne Patienten preisgeben',
     seed: 'Startwert',
     modelHash: 'Prüfsumme des Modells (SHA-256)',

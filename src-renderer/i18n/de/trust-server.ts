@@ -4,7 +4,7 @@ import type { server as english } from '../en/trust-server.ts';
 import type { Texts } from '../texts.ts';
 
 export const server: Texts<typeof english> = {
-  headline: 'Es ist kein Studienserver eingerichtet. Simulationen brauchen keinen Server.',
+  headline: 'Es ist kein Studienserver eingerichtet. Eine Simulation startet ihren eigenen auf diesem Computer.',
   text: 'Öffnen Sie die Einladung zu einer Studie, um einen Server einzurichten. Bis dahin verbindet sich Cloister mit keinem Studienserver.',
   studies: 'Zu den Studien',
   again: 'Erneut prüfen',
@@ -154,16 +154,14 @@ export const server: Texts<typeof english> = {
   diagramOpen: 'Dieser Computer, isolierter Prozess, simuliertes TEE; {{channel}}; {{server}}.',
   simulatedTitle: 'Simuliert. Es ist keine Hardware attestiert.',
   simulatedText:
-    'In einer Simulation laufen die Krankenhäuser und der Server in einem isolierten Prozess auf diesem Computer. Es gibt keine Attestierung und daher keinen Nachweis.',
-  simulatedRuns_one: '{{runs}} Lauf auf diesem Computer ist eine Simulation.',
-  simulatedRuns_other: '{{runs}} Läufe auf diesem Computer sind Simulationen.',
+    'Unten steht die letzte Simulation. Ihre Krankenhäuser und ihr Server teilen sich einen isolierten Prozess auf diesem Computer.',
   notProvedHelp: 'durch eine Simulation',
   software: 'Welche Software ein Server ausführt',
-  softwareText: 'Es gibt keinen Server, und nichts wurde gemessen.',
+  softwareText: 'Jeder kann einen simulierten Nachweis signieren, und nichts wurde gemessen.',
   hardware: 'Dass der Betreiber den Speicher des Servers nicht lesen kann',
   hardwareText: 'Ein Administrator dieses Computers kann den Speicher seiner Prozesse lesen.',
-  channel: 'Dass Nachrichten verschlüsselt sind',
-  channelText: 'Die virtuellen Krankenhäuser übergeben ihre Adapter innerhalb eines Prozesses, unverschlüsselt.',
+  channel: 'Dass die Krankenhäuser voreinander geschützt sind',
+  channelText: 'Alle Zeilen, Schlüssel und One-Time-Pads einer Simulation liegen auf diesem Computer.',
   faults: 'Dass die Software fehlerfrei ist',
   faultsText: 'Weder eine Simulation noch eine Attestierung kann zeigen, dass Software fehlerfrei ist.',
   sentOnly: 'gesendet {{sent}}',

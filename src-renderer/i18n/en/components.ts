@@ -82,18 +82,5 @@ export const components = defineTexts({
     reading: '{{xLabel}} {{x}}: {{values}}',
     readingValue: '{{label}} {{value}}',
   },
-  timeline: {
-    train: 'training',
-    check: 'evaluating',
-    wait: 'done, waiting',
-    now: 'now, {{time}}',
-    segment: '{{kind}} · {{time}}',
-    stepsLeft_one: '{{count}} step left',
-    stepsLeft_other: '{{count}} steps left',
-    hospital: 'Hospital',
-    summary: '{{title}}, {{elapsed}} so far. {{rows}}',
-    summaryRow: '{{label}}: {{kind}}.',
-    running: '{{time}} so far',
-  },
   meaning: 'What does “{{word}}” mean?',
 });

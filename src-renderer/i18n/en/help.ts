@@ -26,7 +26,7 @@ export const help = defineTexts({
     first: {
       title: 'Your first run',
       start:
-        'Press “Start simulation” on Home or in the Run menu. Four virtual hospitals train on synthetic discharge letters for about a minute and a half.',
+        'Press “Start simulation” on Home or in the Run menu. Four virtual hospitals train on synthetic discharge letters for a few minutes.',
       watch:
         'Home shows the run’s progress and whether it is on schedule. Meanwhile, you can use other pages or close the window.',
       result: 'When the run has finished, press “View result”.',
@@ -228,7 +228,7 @@ export const help = defineTexts({
   limits: {
     simulation: {
       title: 'Simulations',
-      only: 'In the app, all virtual hospitals train in one process. On the command line, each has its own process and uses the same encrypted channel as in a real study.',
+      only: 'In the app, the virtual hospitals and their server share one process. On the command line, each has its own. The demo uses the same encrypted channel as a real study.',
       data: 'Imported datasets are checked for identifiers, but a file that a study reads directly is not.',
       turns: 'Virtual hospitals share one computer, so a simulation’s duration says little about a real study’s.',
       same: 'The same settings give identical results on the same computer, with the same number of threads and the same version of Cloister. Results on another computer may differ slightly.',

@@ -17,6 +17,7 @@ import { joining } from './joining.ts';
 import { labelForms } from './label-forms.ts';
 import { labelling } from './labelling.ts';
 import { labels } from './labels.ts';
+import { live } from './live.ts';
 import { method } from './method.ts';
 import { models } from './models.ts';
 import { counts } from './counts.ts';
@@ -55,6 +56,7 @@ export const en = {
   labelForms,
   labelling,
   labels,
+  live,
   method,
   models,
   counts,

@@ -3,7 +3,7 @@
 import { defineTexts } from '../texts.ts';
 
 export const server = defineTexts({
-  headline: 'No study server is set up. Simulations do not need a server.',
+  headline: 'No study server is set up. A simulation runs its own on this computer.',
   text: 'Open a study invitation to set up a server. Until then, Cloister connects to no study server.',
   studies: 'Go to Studies',
   again: 'Check again',
@@ -152,16 +152,14 @@ export const server = defineTexts({
   diagramOpen: 'This computer, isolated process, simulated TEE; {{channel}}; {{server}}.',
   simulatedTitle: 'Simulated. No hardware is attested.',
   simulatedText:
-    'In a simulation, the hospitals and the server all run in one isolated process on this computer. There is no attestation, so there is no evidence to show.',
-  simulatedRuns_one: '{{runs}} run on this computer is a simulation.',
-  simulatedRuns_other: '{{runs}} runs on this computer are simulations.',
+    'The latest simulation is shown below. Its hospitals and its server share one isolated process on this computer.',
   notProvedHelp: 'by a simulation',
   software: 'Which software a server runs',
-  softwareText: 'There is no server, and nothing was measured.',
+  softwareText: 'Anybody can sign simulated evidence, and nothing was measured.',
   hardware: 'That the operator cannot read the server’s memory',
   hardwareText: 'An administrator of this computer can read the memory of its processes.',
-  channel: 'That messages are encrypted',
-  channelText: 'The virtual hospitals exchange their adapters inside one process, unencrypted.',
+  channel: 'That hospitals are protected from each other',
+  channelText: 'All rows, keys and pad books of a simulation are on this computer.',
   faults: 'That the software has no bugs',
   faultsText: 'Neither a simulation nor attestation can show that software has no bugs.',
   sentOnly: 'sent {{sent}}',

@@ -7,7 +7,7 @@ import { expect, openDialog, test, withApp } from './app-fixture.ts';
 
 test('from launch to a result in two clicks, and to the page for colleagues in two more', async () => {
   // What it takes is printed, never asserted: other work on the computer makes it longer.
-  test.setTimeout(480_000);
+  test.setTimeout(900_000);
   const launchedMs = performance.now();
   await withApp(async (app) => {
     const { page } = app;
@@ -17,12 +17,23 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     await start.click();
     await expect(page.getByText('Simulation.', { exact: false }).first()).toBeVisible();
     await expect(page).toHaveTitle(/SIMULATED/);
-    await expect(page.getByText('Not connected')).toBeVisible();
+    await expect(page.getByText('Simulation, no network')).toBeVisible();
+    const diagram = page.getByRole('region', { name: 'Hospitals and server' });
+    await expect(diagram.getByText('Simulated attestation')).toHaveCount(4, { timeout: 240_000 });
+    await expect(diagram.getByText('Simulated consent')).toHaveCount(4);
+    await expect(diagram.getByRole('meter', { name: 'Pad left' })).toHaveCount(4);
+    await expect(page.getByRole('heading', { name: /^F1/ })).toBeVisible();
+    await diagram.getByRole('button', { name: 'Tamper with the evidence…' }).click();
+    await page.getByRole('menuitem', { name: 'Alter the signature' }).click();
+    await expect(diagram.getByText('Evidence refused')).toHaveCount(4, { timeout: 60_000 });
+    await expect(page.getByText('Its signature is invalid.')).toBeVisible();
+    await page.getByRole('button', { name: 'Restore the evidence' }).click();
     const seeResult = page.getByRole('button', { name: 'View result' });
-    await expect(seeResult).toBeVisible({ timeout: 420_000 });
+    await expect(seeResult).toBeVisible({ timeout: 720_000 });
     const seconds = (performance.now() - launchedMs) / 1000;
     test.info().annotations.push({ type: 'seconds from launch to the finished run', description: seconds.toFixed(1) });
     process.stdout.write(`    launch to finished run: ${seconds.toFixed(1)} s\n`);
+    await expect(diagram).toContainText('the server sees only the total');
     await seeResult.click();
     await expect(page.getByText('0 bytes').first()).toBeVisible();
     await page.getByRole('button', { name: 'Report', exact: true }).click();
@@ -32,7 +43,7 @@ test('from launch to a result in two clicks, and to the page for colleagues in t
     await app.saveTo(app.home, save);
     await expect(page.getByText(/SIMULATED-page-.*\.html/).first()).toBeVisible();
     const [summary] = await app.api.runs.list();
-    expect(summary?.state).toBe('finished');
+    expect(summary).toMatchObject({ state: 'finished', roundsDone: 3 });
     expect(summary?.dataset).toBe('sample-discharge-letters.csv');
     const record = await app.api.runs.get({ id: summary?.id ?? '' });
     expect(record.plan?.model.name).toBe('minilm-clinical');

@@ -22,7 +22,7 @@ import {
 } from '../../support/true-pages.ts';
 import { comparedStudy, hardwareStudy } from '../../support/study-views.ts';
 import { moment, sentencesOfComparison, sentencesOfRun, sentencesOfStudy } from '../../support/true-sentences.ts';
-import { sentencesOfServer, sentencesOfWork } from '../../support/true-work.ts';
+import { sentencesOfDiagram, sentencesOfServer, sentencesOfWork } from '../../support/true-work.ts';
 
 /** The texts of the smallest blocks that have a digit, as a person reads them. */
 async function sentencesWithNumbers(page: Page): Promise<readonly string[]> {
@@ -76,7 +76,7 @@ function truthsOf({ info, egress, runs, studies, datasets, hospital }: AppState)
   return new Set([
     ...fixed,
     `${runs.length} entries`,
-    `In a simulation, the hospitals and the server all run in one isolated process on this computer. There is no attestation, so there is no evidence to show. ${runs.length} run on this computer is a simulation.`,
+    ...runs.flatMap(sentencesOfDiagram),
     ...runs.flatMap(sentencesOfRun),
     ...(better !== undefined && other !== undefined ? sentencesOfComparison(better, other) : []),
     ...runs.flatMap((run) => (run.now === null ? [] : sentencesOfWork(run, hospitalNames, pictureNowMs))),

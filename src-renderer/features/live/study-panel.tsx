@@ -1,0 +1,50 @@
+// Fills the live view from a study. A hospital knows only its own connection, and the study office knows who is connected.
+
+import { useEffect, type ReactElement, type ReactNode } from 'react';
+import type { PadBookRecord, StudyView } from '../../../src-main/contract/index.ts';
+import { hospitalNameOf, type StudyRoles } from '../../app/study-roles.ts';
+import { useThrottled } from '../../app/use-throttled.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { hospitalsOf } from '../studies/hospitals-tab.tsx';
+import { useServerWords } from '../trust/two-sides.tsx';
+import { pads, usePads } from '../trust/use-pads.ts';
+import { LivePanel, type Lane } from './live-panel.tsx';
+import { ownLink } from './study-lanes.ts';
+
+const padEveryMs = 2000;
+
+/** Returns the study's pad book, which is read again when there has been traffic. */
+function usePadBook(study: StudyView | null): PadBookRecord | undefined {
+  const id = study?.agreement?.padBook ?? null;
+  const traffic = useThrottled(id && study?.bytesOut, padEveryMs, id ?? '');
+  useEffect(() => {
+    if (id !== null) void pads.check();
+  }, [id, traffic]);
+  return usePads(({ books }) => books?.find((book) => book.id === id));
+}
+
+type StudyPanelProps = { readonly roles: StudyRoles; readonly children: ReactNode };
+
+export function StudyPanel({ roles, children }: StudyPanelProps): ReactElement | null {
+  const { t } = useTexts();
+  const { study, terms } = roles;
+  const book = usePadBook(study);
+  const verified = useServerWords(study);
+  if (terms === null) return null;
+  const lanes = hospitalsOf(roles).map(({ hospital: id, state }): Lane => {
+    const name = hospitalNameOf(roles, id);
+    if (id === study?.hospital)
+      return { id, name, activity: t('studies.hospitals.own'), ...ownLink(study, book, Date.now()) };
+    return { id, name, activity: state ? t(`office.hospitals.states.${state}`) : '', isOpen: state === 'connected' };
+  });
+  const unverified = { look: 'absent', name: t('common.server'), detail: '', more: '' } as const;
+  return (
+    <LivePanel
+      lanes={lanes.toSorted((a, b) => Number(b.id === study?.hospital) - Number(a.id === study?.hospital))}
+      server={study?.progress.proof && study.progress.refusal === null ? verified : unverified}
+      foot={`${t(`live.channel.${terms.flower ? 'flower' : terms.channel}`)} ${t('live.ownOnly')}`}
+    >
+      {children}
+    </LivePanel>
+  );
+}

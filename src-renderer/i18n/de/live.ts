@@ -1,0 +1,58 @@
+// The German texts of the live view of simulations and studies.
+
+import type { live as english } from '../en/live.ts';
+import type { Texts } from '../texts.ts';
+
+export const live: Texts<typeof english> = {
+  title: 'Krankenhäuser und Server',
+  connections: 'Verbindungen',
+  rows: '{{rows}} Zeilen',
+  activity: { training: 'Schritt {{step}}/{{steps}}', sending: 'sendet', checking: 'wertet aus', sent: 'fertig' },
+  consent: {
+    pending: 'Zustimmung steht aus',
+    approved: 'Bedingungen zugestimmt',
+    virtual: 'Simulierte Zustimmung',
+    ended: 'Zustimmung beendet',
+  },
+  attestation: {
+    pending: 'Attestierung steht aus',
+    hardware: 'Server attestiert',
+    partial: 'Attestiert ohne Enklave',
+    expired: 'Attestierung abgelaufen',
+    unattested: 'Keine Attestierung',
+    simulated: 'Simulierte Attestierung',
+    refused: 'Nachweis abgelehnt',
+  },
+  pad: 'Pad übrig',
+  sent: '{{bytes}} gesendet',
+  received: '{{bytes}} empfangen',
+  notYet: 'Die Krankenhäuser verbinden sich, sobald ihre Texte verarbeitet sind.',
+  gate: 'Geprüfte Offenlegungen: {{disclosures}}.',
+  direct:
+    'Dieser Lauf verzichtet auf das Netzwerkprotokoll einer Studie, also auf Attestierung und Verschlüsselung. {{bytes}} im Speicher ausgetauscht.',
+  channel: {
+    pad: 'Der Datenverkehr ist mit vorab geteilten One-Time-Pads verschlüsselt.',
+    keystream: 'Der Datenverkehr ist mit einem Schlüsselstrom verschlüsselt, ohne One-Time-Pads.',
+    flower: 'Der Datenverkehr geht an einen Flower-Server.',
+  },
+  ownOnly: 'Andere Computer teilen ihre Zahlen nicht.',
+  protocol: 'Netzwerkprotokoll einer Studie ausführen',
+  protocolHelp:
+    'Ergänzt simulierte Attestierung und Verschlüsselung. Das braucht mehr Arbeitsspeicher und Speicherplatz für One-Time-Pads.',
+  tamper: 'Nachweis manipulieren …',
+  tamperings: {
+    'wrong-software': 'Nicht freigegebene Software melden',
+    'altered-evidence': 'Signatur verändern',
+    'other-connection': 'Nachweis für eine andere Verbindung verwenden',
+  },
+  rechecking: 'Die Krankenhäuser prüfen den simulierten Nachweis des Servers erneut.',
+  refused: '{{refused}} von {{hospitals}} Krankenhäusern haben den simulierten Nachweis des Servers abgelehnt.',
+  refusals: {
+    'measurement-not-allowed': 'Er nennt Software, die sie nicht freigegeben haben.',
+    'signature-invalid': 'Seine Signatur ist ungültig.',
+    'binding-mismatch': 'Er gehört zu einer anderen Verbindung.',
+  },
+  waits: 'Die Krankenhäuser senden keine Daten, bis Sie ihn wiederherstellen.',
+  restore: 'Nachweis wiederherstellen',
+  noNetwork: 'Simulation, offline',
+};
