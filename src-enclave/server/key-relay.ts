@@ -83,7 +83,7 @@ export class KeyRelay {
     const group = [...this.#listeners.values()].find(({ isWaiting }) => isWaiting)?.group;
     if (group === undefined) return null;
     const [seals, holders] = [this.#seals(group), this.#holders(group)];
-    if (seals.size < group.fewest) return group.named.filter((hospital) => !seals.has(hospital));
+    if (seals.size < group.fewest) return group.named.filter((hospital) => !seals.has(hospital)).toSorted();
     return holders.length === 0 || holders.some((hospital) => this.#listeners.has(hospital))
       ? null
       : holders.toSorted();
