@@ -82,7 +82,13 @@ function suggestFields({ columns, rowsSampled }: SourceFacts): {
   const isKey = (column: Column): boolean => column.averageCharacters <= 64 && !isLabelled(column, rowsSampled);
   take(
     'person',
-    named(names.person, isKey) ??
+    // One patient can have several cases or records.
+    named(
+      names.person,
+      (column) =>
+        isKey(column) && !isNamed(/^(case|record)/i, column) && isNamed(/(id|key|nr|no|number)$|^mrn$/i, column),
+    ) ??
+      named(names.person, isKey) ??
       filled.find(
         ({ identifier, averageCharacters }) =>
           (identifier?.class === 'record-number' || identifier?.class === 'national-id') && averageCharacters <= 64,

@@ -8,11 +8,10 @@ export const maxRecordIdLength = 200;
 /** A text or a date must not bypass its redaction as an ID. The patient ID can also be the record ID. */
 export const canBeRecordId = (use: ColumnUse = 'leave-out'): boolean => use === 'leave-out' || use === 'person';
 
-/** The names of ID columns, best first. A medical record number or a file's name is kept only if the user chooses it. */
+/** The names of ID columns, best first. A patient ID, which is often the medical record number, or a file's name is kept only if the user chooses it. */
 const idNames = [
   /^(?:record|note|letter|document|doc|report|text|brief|dokument|befund)[_ .-]?(?:id|nr)$/i,
   /^(?:(?:row|study|case)[_ .-]?)?id$/i,
-  /^(?:patient|subject|participant)[_ .-]?id$/i,
 ];
 
 /** Suggests a column that is named like an ID and has a different value in every sampled row. */

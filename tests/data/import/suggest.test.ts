@@ -93,3 +93,13 @@ it.each(['label', 'Gold label', 'condition_label', 'outcome', 'Diagnose', 'icd10
     expect(labelAmong(...unrelated, name)).toBe(name);
   },
 );
+
+it('tells the patient ID from the record ID, and never suggests keeping the patient ID', () => {
+  const fieldsOf = (...ids: string[]) => {
+    const columns = [...ids.map((name) => column(name, 'text', 400, 6)), column('letter', 'text', 400, 200)];
+    return suggestAnswers({ ...source, columns }, 'letters.csv').fields;
+  };
+  const columns = { patient_id: 'person', letter: 'text' };
+  expect(fieldsOf('record_id', 'patient_id')).toEqual({ columns, recordId: 'record_id' });
+  expect(fieldsOf('patient_id')).toEqual({ columns });
+});
