@@ -27,7 +27,7 @@ import {
   vaultCalls,
   withdrawalCalls,
 } from '../../src-enclave/protocol/contracts/data-calls.ts';
-import { runCalls } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { runCalls } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import { labelCalls } from '../../src-enclave/protocol/contracts/label-calls.ts';
 import { importViewSchema } from '../../src-enclave/protocol/datasets/import-view.ts';
 import { certificateIdSchema } from '../../src-enclave/protocol/datasets/records.ts';

@@ -70,7 +70,7 @@ export {
   type RunEstimateRequest,
   type ChosenRun,
   type SimulationChoice,
-} from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+} from '../../src-enclave/protocol/contracts/run-calls.ts';
 export * from '../../src-enclave/protocol/results/case-figures.ts';
 export * from '../../src-enclave/protocol/words/case-words.ts';
 export type { CaseFigures, Measure } from '../../src-enclave/protocol/results/metrics.ts';

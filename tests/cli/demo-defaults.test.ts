@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
 import { parseSimulateOptions } from '../../src-enclave/cli/parse-options.ts';
 import { optionsOf } from '../../src-enclave/client/runs/choice-options.ts';
-import { sampleSimulation } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { sampleSimulation } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import { isSecure } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
 import { chosenOptions } from '../../src-enclave/runs/plan/chosen-options.ts';
 import { simulate } from '../../src-enclave/simulation/simulate.ts';

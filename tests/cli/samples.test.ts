@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseSimulateOptions } from '../../src-enclave/cli/parse-options.ts';
 import { optionsOf } from '../../src-enclave/client/runs/choice-options.ts';
-import { sampleSimulation } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { sampleSimulation } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import { planSchema, type RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { pairFlags, writeSmallData } from '../support/cli-data.ts';
 import { runHere } from '../support/cli-here.ts';

@@ -6,7 +6,7 @@ import {
   sampleSimulation,
   trainingChoiceSchema,
   type SimulationChoice,
-} from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+} from '../../src-enclave/protocol/contracts/run-calls.ts';
 import type { RunRecord, RunState } from '../../src-enclave/protocol/results/run-record.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { adapterDigest, recordedEvents } from '../support/cli-runs.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { optionsOf } from '../../src-enclave/client/runs/choice-options.ts';
 import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
 import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
-import { trainingChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { trainingChoiceSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import { keptTrialSchema } from '../../src-enclave/protocol/results/trial.ts';
 import { train } from '../../src-enclave/runs/train.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { sampleSimulation } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { sampleSimulation } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import { enclaveInTest } from '../support/enclave-in-test.ts';
 import { followRun } from '../support/followed-run.ts';
 import { isSoak } from '../support/soak.ts';

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { openRunFiles } from '../../src-enclave/client/runs/run-files.ts';
-import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import { enclaveInTest } from '../support/enclave-in-test.ts';
 import type { EnclaveUnderTest } from '../support/enclave-process.ts';
 import { rareFindingEvents } from '../support/finding-scenarios.ts';

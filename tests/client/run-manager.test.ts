@@ -6,7 +6,7 @@ import { createProgressNotices } from '../../src-enclave/client/runs/progress-no
 import { openRunFiles, runIdAt } from '../../src-enclave/client/runs/run-files.ts';
 import type { RunWork } from '../../src-enclave/client/runs/managed-run.ts';
 import { RunManager } from '../../src-enclave/client/runs/run-manager.ts';
-import { sampleSimulation } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { sampleSimulation } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import type { RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
 import { syntheticRun } from '../support/synthetic-run.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';

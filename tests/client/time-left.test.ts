@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { timeAhead } from '../../src-enclave/client/runs/estimate-duration.ts';
 import { TimeLeft } from '../../src-enclave/client/runs/time-left.ts';
 import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
-import { chosenRunSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { chosenRunSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { goldenJson } from '../support/golden.ts';
 import { simulateEvents, trainEvents } from '../support/run-events.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
 import { PadBook } from '../../src-enclave/channel/pad-book.ts';
-import { sampleSimulation, type SimulationChoice } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { sampleSimulation, type SimulationChoice } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import type { RunRecord } from '../../src-enclave/protocol/results/run-record.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { writeSmallData } from '../support/cli-data.ts';

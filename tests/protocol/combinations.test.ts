@@ -10,7 +10,7 @@ import { choicesOfHospital, choicesOfRun } from '../../src-enclave/protocol/comb
 import { reasonText, refusalsOf, whyRefused } from '../../src-enclave/protocol/combinations/refusals.ts';
 import { definitionOf, type Setting } from '../../src-enclave/protocol/combinations/settings.ts';
 import { rules } from '../../src-enclave/protocol/combinations/table.ts';
-import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import { expectCombinable } from '../../src-enclave/protocol/options/conflicts.ts';
 import { simulateSchema, studySchema, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { simulationChoiceSchema, trainingChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { simulationChoiceSchema, trainingChoiceSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import { cutBy, expectedPositivesIfTooFew } from '../../src-enclave/protocol/datasets/text-lengths.ts';
 import { startTrialSchema } from '../../src-enclave/protocol/results/trial.ts';
 

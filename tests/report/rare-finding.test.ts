@@ -3,7 +3,7 @@ import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
 import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
 import { closingTable } from '../../src-enclave/cli/closing-table.ts';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import { findingLines } from '../../src-enclave/protocol/words/finding-words.ts';
 import type { Metrics, RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { findingOf } from '../../src-enclave/protocol/results/run-finding.ts';

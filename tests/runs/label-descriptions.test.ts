@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
 import { optionsOf } from '../../src-enclave/client/runs/choice-options.ts';
-import { chosenRunSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { chosenRunSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import { samples } from '../../src-enclave/protocol/datasets/samples.ts';
 import { meaningsFlag } from '../../src-enclave/protocol/dp/descriptions.ts';
 import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';

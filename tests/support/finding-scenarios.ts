@@ -3,7 +3,7 @@
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
 import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
-import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import type { RunEvent, Metrics } from '../../src-enclave/protocol/results/run-events.ts';
 import { trialEndOf } from '../../src-enclave/protocol/results/trial.ts';
 import { meanMetrics } from '../../src-enclave/simulation/mean-metrics.ts';

@@ -2,7 +2,7 @@
 
 import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
 import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
-import { trainingChoiceSchema } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { trainingChoiceSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
 import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { trainEvents } from './run-events.ts';

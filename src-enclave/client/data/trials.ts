@@ -16,7 +16,7 @@ import type { Example } from '../../data/task-data.ts';
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
-import { trainingChoiceSchema, trialRun } from '../../protocol/contracts/enclave-contract.ts';
+import { trainingChoiceSchema, trialRun } from '../../protocol/contracts/run-calls.ts';
 import { importAnswerSchemas, type ImportAnswer, type ImportAnswers } from '../../protocol/datasets/import-steps.ts';
 import type { ImportView } from '../../protocol/datasets/import-view.ts';
 import type { TextLengths } from '../../protocol/datasets/text-lengths.ts';

@@ -2,7 +2,7 @@
 
 import { isShieldedInRounds } from '../../protocol/combinations/choices.ts';
 import { isEncoder, type ModelConfig } from '../../model/config.ts';
-import type { RunEstimateRequest, TimeEstimate } from '../../protocol/contracts/enclave-contract.ts';
+import type { RunEstimateRequest, TimeEstimate } from '../../protocol/contracts/run-calls.ts';
 import { usualThreads } from '../../protocol/options/run-options.ts';
 import { writes, supports } from '../../protocol/tasks/index.ts';
 import { measurePace, tokenProducts } from '../../runs/compute/measure-pace.ts';

@@ -10,7 +10,7 @@ import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { moveInto } from '../../base/move.ts';
 import { asFailure, whileDoing } from '../../base/failure.ts';
 import { isLockFile } from '../../base/folder-lock.ts';
-import { simulationChoiceSchema, trainingChoiceSchema } from '../../protocol/contracts/enclave-contract.ts';
+import { simulationChoiceSchema, trainingChoiceSchema } from '../../protocol/contracts/run-calls.ts';
 import type { RunEvent } from '../../protocol/results/run-events.ts';
 import {
   failureSchema,

@@ -1,6 +1,6 @@
 // States the app's form for a run, and the terms of a study that a hospital joins, as choices that the table of combinations can check.
 
-import type { ChosenRun, SimulationChoice } from '../contracts/enclave-contract.ts';
+import type { ChosenRun, SimulationChoice } from '../contracts/run-calls.ts';
 import { linearForm } from '../options/reading.ts';
 import type { StudyTerms } from '../study/study.ts';
 import { linearModel } from '../tasks/fields/options.ts';

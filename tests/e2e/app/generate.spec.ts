@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { conversationText } from '../../../src-enclave/data/conversation.ts';
-import { trainingChoiceSchema } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { trainingChoiceSchema } from '../../../src-enclave/protocol/contracts/run-calls.ts';
 import { startHub, type HubFiles } from '../../support/hub-server.ts';
 import { inFloat32 } from '../../support/in-float32.ts';
 import { lettersConsent } from '../../support/partly-labelled.ts';
