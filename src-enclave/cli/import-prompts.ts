@@ -360,7 +360,9 @@ async function askSplit(view: ImportView, prompter: Prompter): Promise<unknown> 
 async function askSignOff(view: ImportView, prompter: Prompter): Promise<unknown> {
   const noOtherIdentifiers = await prompter.confirm(prompts.noOther, false);
   const mayWithdraw = await prompter.confirm(
-    'I am authorised to give this permission, and I can withdraw it at any time.',
+    view.answers.permission?.when === 'later'
+      ? 'I am authorised to register this dataset.'
+      : 'I am authorised to give this permission, and I can withdraw it at any time.',
     false,
   );
   const name = await prompter.input('Type your name to sign');

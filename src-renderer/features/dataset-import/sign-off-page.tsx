@@ -86,7 +86,7 @@ export function SignOffPage(props: PageProps): ReactElement {
                 isSelected={mayWithdraw}
                 onChange={(isOn) => set({ statements: { ...form.statements, mayWithdraw: isOn } })}
               >
-                {t('importing.signOff.mayWithdraw')}
+                {t(`importing.signOff.${view.answers.permission?.when === 'later' ? 'mayRegister' : 'mayWithdraw'}`)}
               </Checkbox>
               <div className="field-pair">
                 <TextField

@@ -345,6 +345,7 @@ export const importing: Texts<typeof english> = {
     noPermission: 'noch keine: Studien und reguläres Training brauchen zuerst eine Freigabe',
     statements: 'Erklärungen',
     noOther: catalogues.de.prompts.noOther,
+    mayRegister: 'Ich bin befugt, diesen Datensatz zu registrieren.',
     mayWithdraw:
       'Ich bin befugt, diese Erlaubnis zu erteilen, und kann sie jederzeit unter Studien › Widerrufen zurücknehmen.',
     secondHelp: 'Identifikatoren werden behalten, daher muss eine zweite datenverantwortliche Person unterschreiben.',

@@ -333,6 +333,7 @@ export const importing = defineTexts({
     noPermission: 'none yet: studies and regular training need a consent first',
     statements: 'Declarations',
     noOther: catalogues.en.prompts.noOther,
+    mayRegister: 'I am authorised to register this dataset.',
     mayWithdraw: 'I am authorised to give this permission and can withdraw it at any time under Studies › Withdraw.',
     secondHelp: 'Identifiers are kept, so a second data steward must sign.',
     sign: 'Sign and register',

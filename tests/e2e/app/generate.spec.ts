@@ -105,7 +105,7 @@ async function importRun(app: RunningApp): Promise<void> {
   await press(app, 'Continue to preview');
   await press(app, 'Continue to sign-off');
   await page.getByText('I know of no other information').click();
-  await page.getByText('I am authorised to give this permission').click();
+  await page.getByText('I am authorised to register this dataset').click();
   await page.getByLabel('Your name (as signature)').fill('M. Okafor');
   await press(app, 'Sign and register');
 }
