@@ -62,7 +62,8 @@ export class RunFold {
     return {
       kind: plan?.command ?? kind,
       seconds: result?.seconds ?? null,
-      model: plan?.model.name ?? model,
+      // Every GGUF from a hub is stored as model.gguf, so its plan does not name it.
+      model: plan === null || (plan.model.name === 'model' && !/[\\/]/.test(model ?? '')) ? model : plan.model.name,
       dataset: plan?.data.name ?? dataset,
       rows: plan === null ? null : plan.data.train + plan.data.validation + plan.data.test,
       task: plan?.data.task ?? null,

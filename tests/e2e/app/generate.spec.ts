@@ -91,6 +91,7 @@ test('four clicks lead from a chat file to training SmolLM2', { tag: '@release' 
   await withApp(async (app) => {
     const id = await trainInFourClicks(app, hub.url);
     expect((await app.api.runs.get({ id })).plan?.model.parameters).toBeGreaterThan(134e6);
+    expect((await app.api.runs.list())[0]?.model).toMatch(/^SmolLM2/);
     await app.api.runs.stop({ id });
   });
 });
