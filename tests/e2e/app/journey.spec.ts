@@ -112,7 +112,8 @@ async function withHospital(place: number, signedFor: string, work: (app: Runnin
 async function chooseMadeUpData(page: Page): Promise<void> {
   await page
     .getByRole('radiogroup')
-    .getByText(/^letters$/i)
+    .getByText(/^letters/i)
+    .first()
     .click();
   await page.getByText('This dataset contains only public or made-up data.').click();
 }
