@@ -48,15 +48,14 @@ export function paintBackground(plot: uPlot, { model, layout }: ChartScene): voi
       context.font = font(model, 540);
       context.textAlign = 'center';
       const half = context.measureText(band.label).width / 2;
-      const lowest = bottom - 8;
-      const crossing = references
-        .map(({ value }) => yOf(plot, value, ratio))
-        .find((y) => y > lowest - theme.fontSize && y < lowest + 3);
-      context.fillText(
-        band.label,
-        Math.min(Math.max((from + to) / 2, start + half + 2), end - half - 2),
-        crossing === undefined ? lowest : crossing - theme.fontSize / 2,
-      );
+      const centre = Math.min(Math.max((from + to) / 2, start + half + 2), end - half - 2);
+      const isTaken = (y: number): boolean =>
+        references.some(
+          ({ value }) => Math.abs(yOf(plot, value, ratio) - y + theme.fontSize / 3) < theme.fontSize * 0.7,
+        ) || layout.references.some(({ baseline }) => Math.abs(baseline - y) < theme.fontSize * 1.2);
+      let baseline = bottom - 8;
+      while (isTaken(baseline)) baseline -= 2;
+      context.fillText(band.label, centre, baseline);
     }
     context.strokeStyle = theme.axis;
     context.globalAlpha = 0.6;
