@@ -96,7 +96,7 @@ async function signForStudy({ page }: RunningApp): Promise<void> {
   await page.getByRole('button', { name: 'Continue to approval' }).click();
 
   await fillPermission(page, 'Ward triage');
-  await expect(page.getByText('Matches the study')).toBeVisible();
+  await expect(page.getByText('Matches the project')).toBeVisible();
   await expect(page.getByRole('region', { name: 'Draft consent record' })).toContainText('30 Sep 2099');
   await page.getByRole('button', { name: 'Continue to preview' }).click();
 
