@@ -1,7 +1,6 @@
 // Downloads the suggested generative model without leaving the page.
 
 import { useState, type ReactElement } from 'react';
-import { suggestedModels } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Link } from '../../components/link.tsx';
 import { api } from '../../app/api.ts';
@@ -12,9 +11,7 @@ import { formatPlace } from '../../app/places.ts';
 import { FailureNote } from '../models/failure-text.tsx';
 import { addFromHub } from '../models/hub-requests.ts';
 import { JobUnderWay } from '../models/jobs-card.tsx';
-import { hostOf, isEnded } from '../models/model-facts.ts';
-
-const suggested = suggestedModels.find(({ id }) => id === 'answers');
+import { hostOf, isEnded, suggestedGenerator as suggested } from '../models/model-facts.ts';
 
 export function ModelDownload(): ReactElement | null {
   const { t, format } = useTexts();

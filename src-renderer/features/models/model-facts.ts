@@ -1,6 +1,6 @@
 // Pure helpers about models and adapters, such as a model's licence and family, and which runs have an adapter that can be tried.
 
-import type { Job, ModelRecord, RunSummary } from '../../../src-main/contract/index.ts';
+import { suggestedModels, type Job, type ModelRecord, type RunSummary } from '../../../src-main/contract/index.ts';
 import { hasAdapter, isLive } from '../../app/run-facts.ts';
 
 /** The licences of the models that ship with Cloister (see NOTICE). No licence is recorded for other models. */
@@ -70,3 +70,6 @@ export function looksLikeHubId(text: string): boolean {
   if (/^https?:\/\//i.test(id)) return URL.canParse(id);
   return /^[^/\s]+\/[^/\s]+$/.test(id);
 }
+
+/** The generative model that the setup of a test run offers to download. */
+export const suggestedGenerator = suggestedModels.find(({ id }) => id === 'answers');

@@ -53,6 +53,8 @@ async function tinyHub() {
 
 async function startRun(app: RunningApp): Promise<string> {
   await expect(app.page.getByText(/^Estimate: \d.* of memory\.$/)).toBeVisible({ timeout: 120_000 });
+  // A toast would cover the button.
+  expect(await app.page.getByRole('button', { name: 'Dismiss' }).count()).toBe(0);
   await press(app, 'Start test run');
   await expect(app.page).toHaveURL(/home$/);
   return (await app.api.runs.list())[0]?.id ?? '';
