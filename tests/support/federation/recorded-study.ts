@@ -250,6 +250,7 @@ export async function serveRecordedStudy(folder: string, jobOf: (hospital: strin
       expectPermitted: async () => await Promise.resolve(),
     };
     await runHospital(isReal ? { ...job, data: { ...job.data, data: null, dataset: 'wards' } } : job, {
+      loadFlower: async () => (await import('../../../src-enclave/client/hospital/flower-link.ts')).FlowerLink,
       connect: connectAs(hospital),
       data: isReal ? registered : { openData: unregistered, expectPermitted: unregistered },
       emit: (event) => void events.push(event),
