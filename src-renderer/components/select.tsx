@@ -47,6 +47,7 @@ export function Select<Id extends string>(props: SelectProps<Id>): ReactElement 
         if (option !== undefined) onChange(option.id);
       }}
       placeholder={placeholder ?? t('components.select.placeholder')}
+      isDisabled={options.length === 0}
       isInvalid={error !== undefined}
       validationBehavior="aria"
       {...present({ name: props.name })}
