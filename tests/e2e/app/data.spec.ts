@@ -284,7 +284,7 @@ test('a dataset can be imported with the keyboard alone', async () => {
     await expect(heading('Sign the record')).toBeFocused();
     await tabTo(page, /I know of no other information/);
     await page.keyboard.press('Space');
-    await tabTo(page, /I am authorised to give this permission/);
+    await tabTo(page, /I am authorised to register this dataset/);
     await page.keyboard.press('Space');
     await page.keyboard.press('Tab');
     await page.keyboard.type('M. Okafor');
