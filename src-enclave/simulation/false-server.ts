@@ -10,8 +10,6 @@ import { ChannelError } from '../channel/errors.ts';
 import { socketPipe } from '../server/socket-pipe.ts';
 import { falseEvidence, type FalseKind } from './false-evidence.ts';
 
-export type { FalseKind };
-
 /** @param policy The text of the policy that the server uses. @param place Where to listen. The default is a free loopback port. */
 export async function falseServer(
   kind: FalseKind,

@@ -1,4 +1,4 @@
-// Recognises the failures in which a run's model cannot be trained at all, so that resuming would fail again. They are told by their messages,
+// Recognises the failures in which a run's model cannot be trained at all, so that resuming would fail again. It matches their messages,
 // because scripts rely on their general codes, and runs of earlier releases have stored nothing else.
 
 import type { FailureRecord } from './run-record.ts';

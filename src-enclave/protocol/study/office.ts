@@ -151,7 +151,7 @@ export const officeStudySchema = z.object({
   server: z.string(),
   /** True if the app can run the study's server itself. Such a server is not attested, and has no TLS certificate. */
   canServe: z.boolean(),
-  /** Present if the study uses pad books: the bytes in each direction that last for so many training rows at each hospital. */
+  /** Present if the study uses pad books: the bytes needed in each direction, by the number of training rows per hospital. */
   padSizes: z.array(z.object({ rows: z.int(), bytes: z.number() })).optional(),
   /** The study office's public key as 64 hexadecimal digits. Hospitals compare it with the key in their invitation. */
   officeKey: z.string(),
