@@ -1,6 +1,6 @@
 // The values of a form pass the identifier check, like the letter beside them.
 
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { findInValues, redactValues } from '../../src-enclave/data/forms/form-identifiers.ts';
@@ -9,6 +9,8 @@ import { maskWithEdits } from '../../src-enclave/data/identifiers/redact-text.ts
 import type { ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
 import { outcomeOf, statedIn } from '../../src-enclave/protocol/tasks/fields/index.ts';
 import { misreadingsOf } from '../../src-enclave/registry/misreadings.ts';
+import { DatasetTable } from '../../src-enclave/registry/table/dataset-table.ts';
+import { exportTable } from '../../src-enclave/runs/table/export-table.ts';
 import { importFile, maskAll, openStewardData, questionAnswers } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -20,13 +22,13 @@ async function imported(change: Partial<ImportAnswers> = {}) {
   const lines = Array.from({ length: 20 }, (_, row) => {
     const [mrn, age, weight] = [48_210_037 + 1319 * row, row < 2 ? 103 : 40 + row, 103 + row];
     const opening = row % 2 === 0 ? `MRN: ${mrn}. This ${age}-year-old patient has a cough. ` : '';
-    return `${opening}The weight was ${weight} kg.,${mrn},${age},${weight}`;
+    return `${opening}The weight was ${weight} kg.,${mrn},${age},${weight},r${row}`;
   });
   const path = join(home, 'forms.csv');
-  writeFileSync(path, ['note,mrn,age,weight_kg', ...lines].join('\n'));
+  writeFileSync(path, ['note,mrn,age,weight_kg,record', ...lines].join('\n'));
   const answers = questionAnswers({
     task: { task: 'fields', dataset: 'forms', title: 'Forms', noun: 'letter', description: '', licence: '' },
-    fields: { columns: { note: 'text', mrn: 'answer', age: 'answer', weight_kg: 'answer' } },
+    fields: { columns: { note: 'text', mrn: 'answer', age: 'answer', weight_kg: 'answer' }, recordId: 'record' },
     permission: { when: 'later' },
     ...change,
   });
@@ -34,7 +36,7 @@ async function imported(change: Partial<ImportAnswers> = {}) {
   const values: unknown[] = [];
   for await (const { outcome } of data.datasets.rows(card))
     values.push(Object.fromEntries(statedIn(outcome).map(([name, value]) => [name, value])));
-  return { card, values };
+  return { data, card, values };
 }
 
 it('stores no record number and no age above 89 among the values of a form', async () => {
@@ -48,19 +50,35 @@ it('stores no record number and no age above 89 among the values of a form', asy
   ]);
 });
 
+const identifiers = { ...maskAll, decisions: { ...maskAll.decisions, age: 'keep' } } as const;
+const override = { reason: 'The study is about old age.', decidedBy: 'A. Steward', confirmedBy: 'B. Steward' };
+const statements = { noOtherIdentifiers: true, mayWithdraw: true };
+const keepingAges = {
+  identifiers: { ...identifiers, override },
+  'sign-off': { name: 'A. Steward', statements, secondName: 'B. Steward' },
+};
+
 it('keeps such a value only if two stewards decide so', async () => {
-  const identifiers = { ...maskAll, decisions: { ...maskAll.decisions, age: 'keep' } } as const;
   await expect(imported({ identifiers })).rejects.toThrow('override-needed');
-  const override = { reason: 'The study is about old age.', decidedBy: 'A. Steward', confirmedBy: 'B. Steward' };
-  const statements = { noOtherIdentifiers: true, mayWithdraw: true };
-  const { values } = await imported({
-    identifiers: { ...identifiers, override },
-    'sign-off': { name: 'A. Steward', statements, secondName: 'B. Steward' },
-  });
+  const { values } = await imported(keepingAges);
   expect(values.slice(0, 2)).toEqual([
     { age: 103, weight_kg: 103 },
     { age: 103, weight_kg: 104 },
   ]);
+});
+
+it('exports no identifier that an earlier release stored among the values', async () => {
+  const { data } = await imported(keepingAges);
+  const table = new DatasetTable(data, 'forms', Date.now);
+  const firstRow = async (format: 'csv' | 'redcap') => {
+    const { file } = await exportTable(table, { format, language: 'en', includesText: false }, temporaryFolder());
+    return readFileSync(file, 'utf8').split(/\r?\n/)[1];
+  };
+  expect(await firstRow('redcap')).toMatch(/^r0,+103,103$/);
+  // The cards of earlier releases lack this count.
+  Reflect.deleteProperty(table.card.identifiers, 'valuesRemoved');
+  expect(await firstRow('redcap')).toMatch(/^r0,+103$/);
+  expect(await firstRow('csv')).toMatch(/^r0,1,+\[REDACTED\],103,/);
 });
 
 it.each([

@@ -1,6 +1,5 @@
 // Shows a dataset's table to the app, one page or one text at a time. The audit log counts each row once, before its text is sent.
 
-import { fieldAt, findInValues } from '../../data/forms/form-identifiers.ts';
 import { needsReview, type TablePage, type TableRow } from '../../protocol/datasets/dataset-table.ts';
 import {
   labelsPerPage,
@@ -27,6 +26,11 @@ function matcherOf({ label, by, part, search, isToReview }: LabelFilter): (row: 
     (by === null || one.by === by) &&
     (part === null || one.part === part) &&
     [one.id, one.source.first, one.source.second].some((text) => phrase.test(text ?? ''));
+}
+
+function withExcerpt({ source: { first }, ...row }: JoinedRow): TableRow {
+  const excerpt = first.slice(0, excerptLength).replaceAll(/\s+/g, ' ') + (first.length > excerptLength ? '…' : '');
+  return { ...row, excerpt };
 }
 
 export class TableView {
@@ -56,7 +60,7 @@ export class TableView {
       ...counts,
       version: this.table.card.version,
       model: this.table.model(),
-      rows: rows.map((one) => this.#redacted(one)),
+      rows: rows.map(withExcerpt),
     };
   }
 
@@ -74,17 +78,6 @@ export class TableView {
     // Like rows that a model proposes, training rows that were picked from the table are not a random sample.
     const label = { row, labels, by, state: 'given', isProposed: part === 'train' } as const;
     new GivenLabels(this.table.data.vault, this.table.card).put(label, person, atMs);
-  }
-
-  #redacted({ source: { first, outcome }, ...row }: JoinedRow): TableRow {
-    const { form, identifiers } = this.table.card;
-    const excerpt = first.slice(0, excerptLength).replaceAll(/\s+/g, ' ') + (first.length > excerptLength ? '…' : '');
-    if (form === undefined || identifiers.valuesRemoved !== undefined) return { ...row, excerpt };
-    // Earlier releases stored a form's values without checking them for identifiers.
-    const hidden = new Set(findInValues(outcome, form).map(({ start }) => fieldAt(outcome, start)));
-    const human =
-      row.human?.map((value, at) => (hidden.has(form.fields[at]?.name ?? '') ? '[REDACTED]' : value)) ?? null;
-    return { ...row, excerpt, human };
   }
 
   async #logShown(rows: readonly number[]): Promise<void> {

@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { Failure } from '../../base/failure.ts';
+import { fieldAt, findInValues } from '../../data/forms/form-identifiers.ts';
 import {
   predictedValueSchema,
   type RowStatus,
@@ -41,11 +42,16 @@ export const spansValue = (text: string, spans: readonly Span[]): string =>
     .map(({ start, end, label }) => `${label}: ${text.slice(start, end)}`)
     .join('; ');
 
-function valuesIn({ task, form }: DatasetCard, outcome: string, text: string): FieldValue[] | null {
+/** Stands for an identifier among the form values of an earlier release, which stored them without checking. */
+export const redactedValue = '[REDACTED]';
+
+function valuesIn({ task, form, identifiers }: DatasetCard, outcome: string, text: string): FieldValue[] | null {
   if (!hasTarget(task)) return [];
   if (outcome === unfilled) return null;
   if (form !== undefined) {
     const stated = new Map(statedIn(outcome).map(([name, value]) => [name, value]));
+    if (identifiers.valuesRemoved === undefined)
+      for (const { start } of findInValues(outcome, form)) stated.set(fieldAt(outcome, start), redactedValue);
     return form.fields.map(({ name }) => stated.get(name) ?? null);
   }
   if (hasOffsets(task)) return [spansValue(text, writtenSpans(outcome) ?? [])];

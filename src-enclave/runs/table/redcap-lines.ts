@@ -4,7 +4,7 @@
 // predictions that need review and those of a test run.
 
 import { Failure } from '../../base/failure.ts';
-import type { DatasetTable, JoinedRow } from '../../registry/table/dataset-table.ts';
+import { redactedValue, type DatasetTable, type JoinedRow } from '../../registry/table/dataset-table.ts';
 import { csvCell, redcapCell } from '../fields/patient-table.ts';
 
 const refuse = (why: string): Failure => new Failure('option-invalid', `${why} Export it as CSV or Excel instead.`);
@@ -41,7 +41,7 @@ export function redcapLines(table: DatasetTable, values: readonly number[]) {
       human ?? predicted?.map(({ value, isReliable }) => (isReliable && !isTestRun && !isSkipped ? value : null));
     const cells = values.map((at) => {
       const [value, field] = [accepted?.[at] ?? null, form?.fields[at]];
-      if (field !== undefined) return redcapCell(field, value);
+      if (field !== undefined) return redcapCell(field, value === redactedValue ? null : value);
       return csvCell(isYesNo && value !== null ? Number(/^[yj]/i.test(String(value))) : String(value ?? ''));
     });
     if (cells.every((cell) => cell === '')) return '';
