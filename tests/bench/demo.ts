@@ -1,6 +1,6 @@
 // `node tests/bench/demo.ts [--runs N] [--electron]` times the app's demo against `npm run simulate` in turn, and compares their adapters.
 // It needs the built app. The app is timed from the click to the result, with its window open, and the command from start to exit. Both use
-// one data folder, whose hardware self-tests run beforehand, so that they compute with the same arithmetic.
+// one data folder, whose hardware self-tests run beforehand. The command takes the app's arithmetic, which can differ in Electron.
 
 import { execFile } from 'node:child_process';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
@@ -46,8 +46,11 @@ async function app(): Promise<number> {
   return await demoIn(page);
 }
 
+let arithmetic = 'auto';
+
 async function command(): Promise<number> {
   const args = [join(import.meta.dirname, '../../bin/cloister.js'), 'simulate', '--demo', '--out', join(runs, 'demo')];
+  args.push('--arithmetic', arithmetic);
   return await secondsOf(promisify(execFile)(process.execPath, args, { env: { ...process.env, CLOISTER_HOME: home } }));
 }
 
@@ -57,10 +60,10 @@ try {
   await tryIntegersApart(join(home, 'models'));
   await probeGpu(join(home, 'models'), 1);
   for (let turn = 0; turn < Number(values.runs); turn++)
-    for (const name of ['command', 'app'] as const) {
+    for (const name of ['app', 'command'] as const) {
       const seconds = await { command, app }[name]();
       const folder = join(runs, ...(await readdir(runs)));
-      const { arithmetic = 'float32' } = await readRunPlan(folder);
+      arithmetic = (await readRunPlan(folder)).arithmetic ?? 'float32';
       times[name].push(seconds);
       adapters.add(adapterDigest(folder));
       say(`${name.padEnd(8)} ${seconds.toFixed(1)} s, ${arithmetic}, adapter ${adapterDigest(folder).slice(0, 16)}`);
