@@ -114,6 +114,7 @@ export const activityEntrySchema = z.object({
     'model-removed',
     'model-refused',
     'hub-connected',
+    'pad-created',
     'pad-added',
     'pad-forgotten',
     'settings-changed',

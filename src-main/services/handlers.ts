@@ -286,6 +286,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     },
     office: {
       ...offices.padCalls,
+      makePad: (input) => recorded('pad-created', input.hospital, offices.padCalls.makePad(input)),
       list: () => offices.list(),
       choose: () => picked(shell.chooseStudyFolder()),
       open: async ({ ticket }) => {

@@ -37,6 +37,7 @@ export const activity: Texts<typeof english> = {
     'model-removed': 'Modell entfernt',
     'model-refused': 'Modell abgelehnt',
     'hub-connected': 'Modell-Hub kontaktiert',
+    'pad-created': 'Schlüsselbuch erstellt',
     'pad-added': 'Schlüsselbuch hinzugefügt',
     'pad-forgotten': 'Schlüsselbuch aus der Liste entfernt',
     'settings-changed': 'Einstellung geändert',

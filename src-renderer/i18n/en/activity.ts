@@ -36,6 +36,7 @@ export const activity = defineTexts({
     'model-removed': 'Model removed',
     'model-refused': 'Model refused',
     'hub-connected': 'Model hub contacted',
+    'pad-created': 'Pad book created',
     'pad-added': 'Pad book added',
     'pad-forgotten': 'Pad book removed from the list',
     'settings-changed': 'Setting changed',

@@ -33,4 +33,6 @@ it('creates, replaces and moves a pad book without leaving a copy', async () => 
   expect([ofServer.length, ofServer.equals(first), ofServer.equals(second)]).toEqual([2e6, false, true]);
   expect(await readdir(kept)).toEqual(['koln.moved']);
   expect((await api.office.pads({ id })).map(({ state }) => state)).toEqual(['none', 'none', 'moved']);
+  const logged = (await api.app.activity()).filter(({ kind, outcome }) => kind === 'pad-created' && outcome === 'done');
+  expect(logged.map(({ object }) => object)).toEqual(['koln', 'koln']);
 });
