@@ -14,6 +14,7 @@ import { windowCount } from '../training/batching/windows.ts';
 import { evenlySpread } from '../training/evaluation/evaluation.ts';
 import type { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { LinearSite } from '../training/linear/site.ts';
+import { labelCheck } from './label-check.ts';
 import type { Form } from '../protocol/tasks/fields/form.ts';
 import { rowsForExtractor } from '../training/fields/fit-at-site.ts';
 
@@ -32,6 +33,8 @@ export type LinearHost<Event> = {
   readonly keyJournal?: LinearOptions<Event>['keyJournal'];
   /** Tells the user about a long wait. */
   readonly status: (message: string) => Iterable<Event>;
+  /** Warns the user of labels that seem to be swapped. Without it, the labels are not checked. */
+  readonly onSwapped?: (labels: readonly number[]) => Iterable<Event>;
   readonly onProgress?: ((event: LinearProgress) => void) | undefined;
 };
 
@@ -59,11 +62,12 @@ function rowsToUse({ texts, aggregation }: Rows, maxWindows: number, form: Form 
 
 export function linearSums<Event>(
   rows: Rows,
-  { terms, form, validation, journal, keyJournal, status, onProgress }: LinearHost<Event>,
+  { terms, form, validation, journal, keyJournal, status, onSwapped, onProgress }: LinearHost<Event>,
   surroundings: Surroundings,
 ): LinearOptions<Event> {
   const membership = expectDefined(surroundings.membership, 'membership');
   let site: LinearSite | null = null;
+  let check: ReturnType<typeof labelCheck> | undefined;
   let sums = 0;
   const onRead = (done: number, texts: number): void => onProgress?.({ kind: 'texts-read', done, texts });
   let fingerprint: Promise<string> | null = null;
@@ -93,8 +97,11 @@ export function linearSums<Event>(
           ? { ...frozen.labelSpace, encoder: frozen.encoder }
           : { classes: form?.fields.length ?? 0, isMultiLabel: true, form };
         site = new LinearSite({ ...model, train, validation, termKey, revision: terms.revision });
+        check = onSwapped && labelCheck({ ...model, train, revision: terms.revision });
       }
       const contribution = await site.contribute(question, { signal, onRead }, takes);
+      const swapped = (await check?.(question)) ?? [];
+      if (onSwapped && swapped.length > 0) yield* onSwapped(swapped);
       // Sums over the validation rows do not fit the linear models: they choose between models, also after later rounds.
       if (!isOfValidation(question.query)) onProgress?.({ kind: 'linear-sum', sums: ++sums });
       return contribution;

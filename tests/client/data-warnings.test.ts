@@ -1,69 +1,62 @@
 // The checks that a hospital runs on its own data in a study.
 
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../src-enclave/base/random.ts';
 import { deltaWarnings } from '../../src-enclave/client/hospital/describe-rows.ts';
 import { swappedLabels } from '../../src-enclave/training/evaluation/swapped-labels.ts';
+import { classTarget, labelsOf } from '../../src-enclave/model/objectives/objective.ts';
+import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
+import { checkedLabels } from '../support/label-checks.ts';
+import { linearRows, shapes, toyEncoder } from '../support/linear-rows.ts';
 
 const rows = Array.from({ length: 30 }, (_, row) => row);
-const classes = (labelOf: (row: number) => number) =>
-  rows.map((row) => ({ target: { kind: 'class', label: labelOf(row) } as const }));
-const binary = (scoreOf: (row: number) => number, positives: number) =>
+const binary = (scoresOf: (row: number) => number[], positives: number, shares?: number[]) =>
   swappedLabels(
-    rows.map(scoreOf).map((score) => [1 - score, score]),
-    classes((row) => Number(row < positives)),
-    ['no', 'yes'],
+    rows.map((row) => ({
+      target: classTarget(Number(row < positives)),
+      logits: scoresOf(row).map((score) => [0, score]),
+    })),
+    2,
+    shares,
   );
 
-it('suspects a swap from a reversed ranking or a mirrored share of positives', () => {
-  expect(binary((row) => 0.49 + row / 1000, 15)).toEqual(['no', 'yes']);
-  expect(binary(() => 0.3, 26)).toEqual(['no', 'yes']);
+it('suspects a swap from a reversed ranking, which may be weaker if the share of positives is mirrored', () => {
+  expect(binary((row) => [row / 1000], 15)).toEqual([0, 1]);
+  const given = (shares: number[]) => binary((row) => [row < 4 ? 99 : row], 25, shares);
+  expect([given([0.7, 0.3]), given([0.3, 0.7])]).toEqual([[0, 1], []]);
 });
 
-it('uses the training labels if the held-out rows are too few to tell', () => {
-  const probabilities = [0.2, 0.5, 0.3, 0.2, 0.55, 0.3, 0.25, 0.5, 0.3, 0.35].map((score) => [1 - score, score]);
-  const texts = classes((row) => Number(row < 8)).slice(0, 10);
-  const given = (positives: number) =>
-    swappedLabels(
-      probabilities,
-      texts,
-      ['no', 'yes'],
-      classes((row) => Number(row < positives)),
-    );
-  expect([given(27), given(15)]).toEqual([['no', 'yes'], []]);
+it('does not suspect a hospital for its share of positives, or if a better model ranks its rows well', () => {
+  for (const positives of [0, 26, 30]) expect(binary(() => [-3], positives, [0.9, 0.1])).toEqual([]);
+  expect(binary((row) => [row < 4 ? 99 : row, -row], 25, [0.7, 0.3])).toEqual([]);
 });
 
-it('does not suspect a hospital with many positives that the model ranks well, or an undecided model', () => {
-  expect(binary((row) => 0.3 - row / 1000, 26)).toEqual([]);
-  expect(binary(() => 0.48, 26)).toEqual([]);
-  expect(binary(() => 0.3, 0)).toEqual([]);
-});
-
-it('suspects fewer than 1% of honest hospitals if the model guesses', () => {
+it('suspects at most 2 of 1,000 honest hospitals if the model guesses', () => {
   const random = createRandom(1, 'guesses');
-  const results = Array.from({ length: 1000 }, (_, at) => binary(() => random.integer(1000) / 1000, at % 30));
-  expect(results.filter((labels) => labels.length > 0).length).toBeLessThan(10);
+  const results = Array.from({ length: 1000 }, (_, at) => binary(() => [random.normal()], at % 30));
+  expect(results.filter((labels) => labels.length > 0).length).toBeLessThanOrEqual(2);
 });
 
-it('names the two swapped classes among three, and the inverted label of a multi-label task', () => {
-  const labels = ['a', 'b', 'c'];
-  const probabilities = rows.map((row) => labels.map((_, label) => (label === row % 3 ? 0.8 : 0.1)));
-  expect(
-    swappedLabels(
-      probabilities,
-      classes((row) => row % 3),
-      labels,
-    ),
-  ).toEqual([]);
-  expect(
-    swappedLabels(
-      probabilities,
-      classes((row) => 2 - (row % 3)),
-      labels,
-    ),
-  ).toEqual(['a', 'c']);
-  const sets = rows.map((row) => ({ target: { kind: 'labels', labels: row % 3 === 1 ? [] : [1, row % 3] } as const }));
-  expect(swappedLabels(probabilities, sets, labels)).toEqual(['b']);
+/** Swaps the classes 0 and 1, or inverts label 1. */
+function miscoded(row: EncodedText): EncodedText {
+  const own = labelsOf(row);
+  if (row.target.kind === 'class') return { ...row, target: classTarget([1, 0, 2][row.target.label] ?? 0) };
+  return { ...row, target: { kind: 'labels', labels: [0, 1, 2].filter((one) => own.includes(one) !== (one === 1)) } };
+}
+
+describe.each(Object.entries(shapes))('the linear stage, %s', (_, shape) => {
+  it('names the swapped labels at the one hospital that has them', async () => {
+    const hospitals = [linearRows(shape, 100), linearRows(shape, 100, 100), linearRows(shape, 80, 200).map(miscoded)];
+    expect(await checkedLabels(shape, hospitals, toyEncoder)).toEqual([[], [], shape.isMultiLabel ? [1] : [0, 1]]);
+  });
+
+  it('warns no honest hospital, however skewed its labels are', async () => {
+    const sorted = linearRows(shape, 280, 0, 0.3).toSorted(
+      (a, b) => Number(labelsOf(b).includes(1)) - Number(labelsOf(a).includes(1)),
+    );
+    const hospitals = [sorted.slice(0, 20), sorted.slice(20, 100), sorted.slice(100)];
+    expect(await checkedLabels(shape, hospitals, toyEncoder)).toEqual([[], [], []]);
+  });
 });
 
 it('warns if δ exceeds 1/(10n) for the whole study', () => {

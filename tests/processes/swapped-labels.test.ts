@@ -28,7 +28,7 @@ it('warns only the hospital whose labels are swapped, or whose test patients are
   onTestFinished(() => stop.abort());
   const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: store }, signal: stop.signal };
   const commands: string[] = [];
-  for (const [name, length] of Object.entries({ ash: 100, elm: 40 })) {
+  for (const [name, length] of Object.entries({ ash: 100, elm: 50 })) {
     const rows = Array.from({ length }, (_, row) => row);
     const lines = rows.map((row) => {
       const isCase = row % 3 === 0;
@@ -52,7 +52,8 @@ it('warns only the hospital whose labels are swapped, or whose test patients are
   );
   expect(ends.map(({ stdout }) => stdout.match(/labels-swapped|test-people-known/g))).toEqual([
     ['test-people-known'],
-    ['labels-swapped'],
+    ['labels-swapped', 'labels-swapped'],
   ]);
+  expect(ends[1]?.stdout).toMatch(/labels in the training set: no, yes.*"published".*labels in the test set/s);
   expect(readFileSync(join(state, 'status.json'), 'utf8')).not.toContain('swapped');
 });

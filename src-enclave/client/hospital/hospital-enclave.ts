@@ -54,7 +54,8 @@ export type HospitalSurroundings = ParentServices &
     readonly signal: AbortSignal;
   };
 
-type LocalEvent = Extract<HospitalEvent, { kind: 'step' | 'evaluation' | 'status' }> | SplitEvent | CountEvent;
+type LocalEvent =
+  Extract<HospitalEvent, { kind: 'step' | 'evaluation' | 'status' | 'warning' }> | SplitEvent | CountEvent;
 
 /** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
 export async function runHospital(job: HospitalJob, surroundings: HospitalSurroundings): Promise<void> {

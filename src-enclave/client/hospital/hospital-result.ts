@@ -36,8 +36,8 @@ import { adapterFolderIn, type Opened } from './open-study-resources.ts';
 import { wordColumns } from '../../model/adapters/word-file.ts';
 import { linearForm } from '../../protocol/options/reading.ts';
 import { linearComparison, onFrozenModel } from '../../runs/evaluation/linear-comparison.ts';
-import { swappedLabels } from '../../training/evaluation/swapped-labels.ts';
-import { remarks } from '../../protocol/words/en/findings.ts';
+import { onePerPerson, swappedLabels } from '../../training/evaluation/swapped-labels.ts';
+import { swapWarning } from './swap-warning.ts';
 
 type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 
@@ -109,12 +109,11 @@ export class HospitalResult {
     return this.#warnings.splice(0);
   }
 
-  #checkLabels({ probabilities }: Judgement, set: 'validation' | 'test'): void {
+  #checkLabels({ logits }: Judgement, set: 'validation' | 'test'): void {
     const { model } = this.#opened;
-    const swapped = swappedLabels(probabilities, model[set], model.labels, model.train);
-    if (swapped.length === 0) return;
-    const message = `${remarks['labels-swapped']} Affected labels in the ${set} set: ${swapped.join(', ')}.`;
-    this.#warnings.push({ kind: 'warning', code: 'labels-swapped', message });
+    const rows = model[set].map(({ target, person }, at) => ({ target, person, logits: [logits[at] ?? []] }));
+    const swapped = swappedLabels(onePerPerson(rows), model.labels.length);
+    if (swapped.length > 0) this.#warnings.push(swapWarning(model.labels, swapped, set));
   }
 
   /** Evaluates a round's published model on this hospital's validation set. */

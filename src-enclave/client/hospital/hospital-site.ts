@@ -18,6 +18,7 @@ import type { HospitalEvent, LinearProgress } from '../../protocol/study/hospita
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { Site } from '../../local/trainer.ts';
 import { linearStageIn } from '../../protocol/wire/linear-sums.ts';
+import { swapWarning } from './swap-warning.ts';
 
 type Training = {
   readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>;
@@ -104,7 +105,7 @@ export function linearHostOf(
   terms: StudyTerms,
   folder: Pick<HospitalFolder, 'linear' | 'linearKey'>,
   onProgress?: (event: LinearProgress) => void,
-): LinearHost<Extract<HospitalEvent, { kind: 'status' }>> | undefined {
+): LinearHost<Extract<HospitalEvent, { kind: 'status' | 'warning' }>> | undefined {
   const stage = linearStageIn(terms);
   return (
     stage && {
@@ -114,6 +115,7 @@ export function linearHostOf(
       journal: folder.linear,
       keyJournal: folder.linearKey,
       status: (message) => [{ kind: 'status', message }],
+      onSwapped: (swapped) => [swapWarning(terms.recipe.labels, swapped, 'training')],
       onProgress,
     }
   );

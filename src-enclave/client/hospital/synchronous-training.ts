@@ -11,7 +11,7 @@ import type { HospitalModel } from './hospital-model.ts';
 import { stepTrainer } from '../../local/trainer.ts';
 import { hospitalSite, linearHostOf } from './hospital-site.ts';
 
-type StepEvent = Extract<HospitalEvent, { kind: 'step' | 'status' }>;
+type StepEvent = Extract<HospitalEvent, { kind: 'step' | 'status' | 'warning' }>;
 
 export function stepAnswers(
   model: Pick<HospitalModel, 'train' | 'heldOut' | 'definition' | 'session' | 'frozen'>,

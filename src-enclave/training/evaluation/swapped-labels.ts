@@ -1,98 +1,93 @@
-// Detects labels that a hospital seems to have coded the other way round, from a shared model's probabilities on its held-out rows. It
-// ignores predicted labels, because a swap can move the shared threshold so far that they are wrong at the honest hospitals instead.
+// Detects labels that a hospital seems to have coded the other way round, from how a shared model ranks rows that it was not fitted on.
+// Predicted labels and label shares alone prove nothing, because they also differ at an honest hospital with other patients.
 
 import { groupBy } from '../../base/group-by.ts';
-import type { EncodedText } from '../batching/encode.ts';
-import { countLabels } from '../collapse-detection.ts';
-import { binaryAuroc } from './metrics.ts';
-import { z95 } from '../../protocol/results/confidence-intervals.ts';
 import { sumBy } from '../../base/sums.ts';
+import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
+import { binaryAuroc } from './metrics.ts';
 
-/** A row in a choice between two labels. `score` is the model's probability of the positive one. */
-type Row = { readonly score: number; readonly isPositive: boolean };
+/** `logits` has the shape [models, labels]. Rows are compared only within a `fold`, because each fold has its own models. */
+type RankedRow = Targeted & { readonly logits: readonly ArrayLike<number>[]; readonly fold?: number };
 
-/** A probability this close to 0.5 favours neither label, so a model that has learned nothing raises no suspicion. */
-const undecidedMargin = 0.05;
-/** Hospitals' shares of a label often differ by less than this for clinical reasons. */
-const minShareGap = 0.3;
+/** A row in a choice between two labels. */
+type Choice = { readonly scores: readonly number[]; readonly isPositive: boolean; readonly fold: number | undefined };
 
-/** The hospital's numbers of training rows with the positive label and with the other one. */
-type Counts = readonly [positives: number, negatives: number];
+/** With many rows, a model that does not suit a hospital's texts can be significantly below chance, but not by this much. */
+const maxAuroc = 0.42;
+/** The levels for `criticalZ`. With two classes they give 3.3, and 2.0 if the hospital's share of a label mirrors the study's. */
+const [level, levelIfMirrored] = [0.005, 0.14];
+/** A share is mirrored if it lies at least this far on one side of a half, and the study's share on the other side. */
+const minMajority = 0.15;
+
+/** Returns the AUROC within folds, and the z statistic of the stratified Mann-Whitney test. */
+function ranking(choices: readonly Choice[], model: number): { readonly auroc: number; readonly z: number } {
+  let [excess, pairs, variance] = [0, 0, 0];
+  for (const rows of groupBy(choices, ({ fold }) => fold).values()) {
+    const truths = rows.map(({ isPositive }) => isPositive);
+    const positives = sumBy(truths, Number);
+    const own = positives * (rows.length - positives);
+    const auroc = binaryAuroc(
+      rows.map(({ scores }) => scores[model] ?? 0),
+      truths,
+    );
+    excess += own * ((auroc ?? 0.5) - 0.5);
+    pairs += own;
+    variance += (own * (rows.length + 1)) / 12;
+  }
+  return { auroc: 0.5 + excess / pairs, z: excess / Math.sqrt(variance) };
+}
+
+/** The z statistic at which the tail bound exp(-z² / 2) reaches a level, with Bonferroni's correction. */
+const criticalZ = (significance: number, comparisons: number): number =>
+  Math.sqrt(2 * Math.log(comparisons / significance));
+
+function isReversed(choices: readonly Choice[], comparisons: number, studyShare = 0.5): boolean {
+  const majority = sumBy(choices, ({ isPositive }) => Number(isPositive)) / choices.length - 0.5;
+  const isMirrored = Math.abs(majority) >= minMajority && majority * (studyShare - 0.5) < 0;
+  // The model with the strongest evidence decides, so that a good ranking overrules a model that has learned nothing.
+  const rankings = choices[0]?.scores.map((_, model) => ranking(choices, model)) ?? [];
+  const [{ auroc, z } = { auroc: 0.5, z: 0 }] = rankings.toSorted((a, b) => Math.abs(b.z) - Math.abs(a.z));
+  return auroc < maxAuroc && -z > criticalZ(isMirrored ? levelIfMirrored : level, comparisons);
+}
+
+/** Keeps one row of each person, because the test assumes independent rows. */
+export const onePerPerson = <Row extends { readonly person?: string | undefined }>(rows: readonly Row[]): Row[] => [
+  ...new Map(rows.map((row) => [row.person ?? row, row])).values(),
+];
 
 /**
- * True if the label that prevails at this hospital is the rarer one according to the model, by a wide and significant gap. The training rows
- * make the hospital's share precise, so this works with a weak model and few held-out rows.
+ * Returns the labels that seem to be swapped with another, or inverted in a multi-label task. Other tasks have none.
+ * @param shares Each label's share of the rows in the whole study, if it is known.
  */
-function isShareMirrored(rows: readonly Row[], [positives, negatives]: Counts, comparisons: number): boolean {
-  const held = rows.filter(({ isPositive }) => isPositive).length;
-  const own = (positives + held + 1) / (positives + negatives + rows.length + 2);
-  const expected = Math.min(0.99, Math.max(0.01, sumBy(rows, ({ score }) => score) / rows.length));
-  const standardError = Math.sqrt(sumBy(rows, ({ score }) => (score - expected) ** 2)) / rows.length;
-  const margin = Math.max(undecidedMargin, 3 * standardError);
-  const side = Math.sign(own - 0.5);
-  if (side * (2 * held - rows.length) <= 0 || side * (0.5 - expected) < margin) return false;
-  // By the Chernoff bound, a calibrated model shows such a gap with a probability of at most exp(-rows · divergence).
-  const divergence = expected * Math.log(expected / own) + (1 - expected) * Math.log((1 - expected) / (1 - own));
-  return Math.abs(own - expected) > minShareGap && rows.length * divergence > Math.log(comparisons / 0.01);
-}
-
-/** True if the model ranks the rows below chance, favours the other label in most of them, or expects the opposite shares. */
-function isContradicted(rows: readonly Row[], training: Counts, comparisons: number): boolean {
-  // This is the tail bound exp(-z² / 2), with Bonferroni's correction.
-  const limit = (level: number): number => Math.sqrt(2 * Math.log(comparisons / level));
-  const positives = rows.filter(({ isPositive }) => isPositive).length;
-  const area = binaryAuroc(
-    rows.map(({ score }) => score),
-    rows.map(({ isPositive }) => isPositive),
-  );
-  // The z statistic of the Mann-Whitney test.
-  const ranking = ((area ?? 0.5) - 0.5) * Math.sqrt((12 * positives * (rows.length - positives)) / (rows.length + 1));
-  // A good ranking shows that the labels are right, however much their shares differ from those at other hospitals.
-  if (ranking > z95) return false;
-  if (isShareMirrored(rows, training, comparisons)) return true;
-  const against = rows.filter(({ score, isPositive }) => (isPositive ? 0.5 - score : score - 0.5) > undecidedMargin);
-  return -ranking > limit(0.01) || (2 * against.length - rows.length) / Math.sqrt(rows.length) > limit(0.05);
-}
-
-/** Returns the labels that seem to be swapped with another, or inverted in a multi-label task. Other tasks have none. */
 export function swappedLabels(
-  probabilities: readonly ArrayLike<number>[],
-  texts: readonly Pick<EncodedText, 'target'>[],
-  labels: readonly string[],
-  train: typeof texts = [],
-): readonly string[] {
-  const rows = texts.map(({ target }, at) => ({ target, of: (label: number) => probabilities[at]?.[label] ?? 0.5 }));
-  const ofLabel = (label: number): Row[] =>
-    rows.flatMap(({ target, of }) =>
-      target.kind === 'labels' ? { score: of(label), isPositive: target.labels.includes(label) } : [],
-    );
-  const counts = countLabels(train, labels.length);
-  const count = (label: number): number => counts[label] ?? 0;
-  const kind = texts[0]?.target.kind;
+  rows: readonly RankedRow[],
+  classes: number,
+  shares: ArrayLike<number> = [],
+): readonly number[] {
+  const [labels, kind] = [Array.from({ length: classes }, (_, label) => label), rows[0]?.target.kind];
+  const choice = (row: RankedRow, label: number, other?: number): Choice => ({
+    scores: row.logits.map((own) => (own[label] ?? 0) - (other === undefined ? 0 : (own[other] ?? 0))),
+    isPositive: labelsOf(row).includes(label),
+    fold: row.fold,
+  });
   if (kind === 'labels')
-    return labels.filter((_, label) =>
-      isContradicted(ofLabel(label), [count(label), train.length - count(label)], labels.length),
+    return labels.filter((label) =>
+      isReversed(
+        rows.map((row) => choice(row, label)),
+        classes,
+        shares[label],
+      ),
     );
   if (kind !== 'class') return [];
-  const byClass = groupBy(rows, ({ target }) => (target.kind === 'class' ? target.label : null));
-  const ofPair = (one: number, other: number): Row[] =>
-    [one, other].flatMap((label) =>
-      (byClass.get(label) ?? []).map(({ of }) => ({
-        score: of(one) === of(other) ? 0.5 : of(one) / (of(one) + of(other)),
-        isPositive: label === one,
-      })),
-    );
-  const pairs = (labels.length * (labels.length - 1)) / 2;
-  // Among many classes, a rare one loses to a common one even if its labels are right, so both must occur here.
-  const compared = [...labels.keys()].filter((label) => labels.length === 2 || byClass.has(label));
-  const swapped = new Set(
-    compared.flatMap((one, at) =>
-      compared
-        .slice(0, at)
-        .flatMap((other) =>
-          isContradicted(ofPair(one, other), [count(one), count(other)], pairs) ? [one, other] : [],
-        ),
-    ),
+  const pairs = (classes * (classes - 1)) / 2;
+  // A class of n rows cannot give a z beyond √(3n). Skipping such classes saves most pairs if there are many.
+  const minRows = classes === 2 ? 1 : criticalZ(level, pairs) ** 2 / 3;
+  const groups = [...groupBy(rows, (row) => labelsOf(row)[0] ?? 0)].filter(([, own]) => own.length >= minRows);
+  const swapped = groups.flatMap(([one, own], at) =>
+    groups.slice(0, at).flatMap(([other, others]) => {
+      const choices = [...own, ...others].map((row) => choice(row, one, other));
+      return isReversed(choices, pairs, classes === 2 ? shares[one] : undefined) ? [one, other] : [];
+    }),
   );
-  return labels.filter((_, label) => swapped.has(label));
+  return labels.filter((label) => swapped.includes(label));
 }

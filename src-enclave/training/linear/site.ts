@@ -281,7 +281,7 @@ export class LinearSite {
     const all = await this.#remembered('scores', inputs, () =>
       query.scoredBy === null
         ? this.#scoreValidation(outputs, tensors)
-        : this.#scoreOutOfFold(outputs, query.scoredBy, tensors),
+        : this.scoreOutOfFold(outputs, query.scoredBy, tensors),
     );
     const rows = takes && query.scoredBy === null ? all.filter((_, row) => takes[row]) : all;
     const blends = Array.from({ length: values.length / size }, (_, at) => values.subarray(at * size, (at + 1) * size));
@@ -290,7 +290,7 @@ export class LinearSite {
       : { narrow: blends.map((blend) => histogramSums(outputs, rows, blend)) };
   }
 
-  async #scoreOutOfFold(outputs: Outputs, parts: readonly LinearPart[], tensors: NamedTensors) {
+  async scoreOutOfFold(outputs: Outputs, parts: readonly LinearPart[], tensors: NamedTensors) {
     const count = outputCount(outputs);
     const models = await Promise.all(parts.map((part) => this.#model(part, tensors, count)));
     if (models.some(({ weights }) => weights.columns !== (folds + 1) * count)) throw malformed();

@@ -130,7 +130,7 @@ export const remarks = {
   'test-people-known':
     'Einige Patienten kommen im Trainings- und im Testdatensatz vor. Bei neuen Patienten kann das Ergebnis schlechter sein.',
   'labels-swapped':
-    'Die Labels dieses Krankenhauses sind womöglich vertauscht: Ein gemeinsames Modell widersprach ihnen häufiger, als der Zufall erklärt. Prüfen Sie ihre Kodierung und Zuordnung, und informieren Sie bei einem Fehler die Studienleitung. Auch ein stark abweichendes Patientenkollektiv kann die Ursache sein. Die Prüfung sendet nichts.',
+    'Die Labels dieses Krankenhauses sind womöglich vertauscht: Ein gemeinsames Modell ordnet seine Texte umgekehrt ein. Prüfen Sie die Kodierung und Zuordnung der Labels. Halten Sie bei einem Fehler an und informieren Sie die Studienleitung, denn falsche Labels verschlechtern das Modell. Die Prüfung sendet nichts.',
   'delta-large':
     'Der Parameter δ, die Wahrscheinlichkeit, dass die Datenschutzgarantie versagt, ist für so viele Patienten groß. Bitten Sie die Studienleitung um Bedingungen mit kleinerem δ.',
   'not-calibrated':

@@ -125,7 +125,7 @@ export const remarks = {
   'test-people-known':
     'Some patients have rows in both the training and the test set. Results for new patients may be worse.',
   'labels-swapped':
-    'This hospital’s labels may be swapped: a shared model contradicted them more often than chance explains. Check how they are coded and mapped, and tell the study office if they are wrong. Very different patients can also cause this. The check sends nothing.',
+    'This hospital’s labels may be swapped: a shared model ranks its texts the other way round. Check how the labels are coded and mapped. If they are wrong, stop and tell the study office, because they spoil the model. The check sends nothing.',
   'delta-large':
     'The privacy parameter δ, the probability that the guarantee fails, is large for this many patients. Ask the study office for terms with a smaller δ.',
   'not-calibrated':
