@@ -41,15 +41,7 @@ type BenchOptions = {
 };
 
 /** How far the first loss may differ from PyTorch's in each compute mode. Quantisation to integers shifts the loss. */
-const tolerances: Readonly<Record<'float32' | ComputeMode, number>> = {
-  float32: 1e-3,
-  int16: 1e-2,
-  int8: 0.3,
-  cuda: 1e-2,
-  dml: 1e-2,
-  coreml: 1e-2,
-  webgpu: 1e-2,
-};
+const toleranceOf = (way: 'float32' | ComputeMode): number => (way === 'float32' ? 1e-3 : way === 'int8' ? 0.3 : 1e-2);
 
 /** For a language model with at least this many tokens per text, one warm-up step is enough. */
 const longTokens = 1024;
@@ -141,7 +133,7 @@ async function measure(
         await pause(peerSleepsAfterMs);
         const what = isReading ? 'the mean norm of the embeddings' : 'the loss of the first step';
         for (const [way, loss] of isKnown ? losses : [])
-          expectSame(`${what} (${way})`, loss, peer, their.loss, tolerances[way]);
+          expectSame(`${what} (${way})`, loss, peer, their.loss, toleranceOf(way));
         if (lap >= warmUps) seconds.push(their.seconds);
       }
     }

@@ -26,6 +26,8 @@ export type CommandPlaces = {
   /** Folders in which the command may create files. */
   readonly writableFolders?: readonly string[];
   readonly accelerators?: readonly string[];
+  /** Set if the command may train on a GPU, which is first timed against this many CPU threads. */
+  readonly gpuAgainstThreads?: number;
 };
 
 /**

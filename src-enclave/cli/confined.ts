@@ -4,6 +4,7 @@
 import { mkdirSync, mkdtempSync, rmdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { dataFolders } from '../base/data-root.ts';
 import { parseHostPort } from '../base/host-port.ts';
 import type { Places } from '../confinement/landlock.ts';
 import { confine, confineRelay, expectConfined } from '../confinement/confine.ts';
@@ -66,6 +67,11 @@ export async function confineCommand(dataRoot: string, places: CommandPlaces): P
   const remote = (places.accelerators ?? []).filter((address) => parseHostPort(address) !== null);
   const prepared = prepareFolders([dataRoot, ...(places.own ?? [])]);
   const relays = await Promise.all(remote.map(async (one) => [one, await startAcceleratorRelay(one)] as const));
+  if (places.gpuAgainstThreads !== undefined) {
+    // This comes first, because a child of the confined process could not start CUDA (see `cudaPlaces`).
+    const { probeGpu } = await import('../host/probes.ts');
+    await probeGpu(dataFolders(dataRoot).models, places.gpuAgainstThreads);
+  }
   const named = textsIn(places.named);
   const passphrase = textsIn(process.env['CLOISTER_PASSPHRASE_FILE']);
   // An adapter's folder lies inside its run folder, from which the options, plan and provenance are also read.

@@ -20,21 +20,12 @@ export async function localEngines(ledger: string, relayed: Relayed = new Map())
   return anyEngine({ start: startAccelerators, relayed, log: openAuditLog(ledger, () => Date.now()) });
 }
 
-/**
- * Probes integer arithmetic and the GPU before a run, once for each computer and driver. Skipped if the user has chosen the engine or the
- * arithmetic.
- */
-async function probeHardware({
-  engine,
-  arithmetic,
-  storeRoot,
-  threads,
-}: SimulateOptions | TrainOptions): Promise<void> {
+/** Probes integer arithmetic before a run, once for each computer. Skipped if the user has chosen the engine or the arithmetic. */
+async function probeHardware({ engine, arithmetic, storeRoot }: SimulateOptions | TrainOptions): Promise<void> {
   if (engine !== 'auto' || arithmetic !== 'auto') return;
-  const { probeGpu, tryIntegersApart } = await import('../host/probes.ts');
+  const { tryIntegersApart } = await import('../host/probes.ts');
   const { areIntegersTried } = await import('../engine/choose-arithmetic.ts');
   if (!(await areIntegersTried(storeRoot))) await tryIntegersApart(storeRoot);
-  await probeGpu(storeRoot, threads);
 }
 
 /** Records in the audit log that rows of a registered dataset were shown. The entry does not contain their text. */

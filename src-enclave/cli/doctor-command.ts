@@ -49,6 +49,7 @@ export async function runDoctor({ given, context, print }: Invocation): Promise<
     server,
     folder,
     engine: testEngine,
+    gpu: { storeRoot: context.storeRoot },
     installation,
     timeoutMs: checkTimeoutMs,
     now: () => Date.now(),

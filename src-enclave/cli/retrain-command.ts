@@ -68,6 +68,7 @@ export async function runRetrainCommand(id: string, asked: Invocation): Promise<
     await context.confine?.({
       named: [runs.map(({ folder }) => folder), parents, replacements],
       own: runs.map(({ folder }) => `${folder}-${id}`),
+      gpuAgainstThreads: context.cores,
     });
     const refusals: string[] = [];
     for (const run of runs) {

@@ -30,7 +30,12 @@ const runCommand =
       const chosen = await parsed(all, context, () => parse(all, machine));
       const descent = await descentOfRun(chosen, asked, store);
       const options = descent === null ? chosen : { ...chosen, out: descent.out };
-      await context.confine?.(await placesOf(options, asked.given));
+      const { engine, arithmetic, threads } = options;
+      const triesGpu = command !== 'evaluate' && (engine === 'gpu' || (engine === 'auto' && arithmetic === 'auto'));
+      await context.confine?.({
+        ...(await placesOf(options, asked.given)),
+        ...(triesGpu && { gpuAgainstThreads: threads }),
+      });
       return await runToEnd(
         {
           command,

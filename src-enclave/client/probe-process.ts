@@ -4,13 +4,16 @@
 import { confine } from '../confinement/confine.ts';
 import { fasterIntegers } from '../engine/choose-arithmetic.ts';
 import { openParentPort } from '../base/enclave-port.ts';
+import { gpuProviderSchema } from '../protocol/options/gpu-providers.ts';
 
-const [what, storeRoot = '', threads] = process.argv.slice(2);
+const [what, storeRoot = '', threads, provider] = process.argv.slice(2);
 const port = openParentPort();
 port?.onClose(() => process.exit(0));
 if (what === 'confinement') port?.send(await confine({}));
 else if (what === 'integers') port?.send({ integers: await fasterIntegers(storeRoot) });
 else {
-  const { fasterGpu } = await import('../runs/compute/measure-gpu.ts');
-  port?.send({ graphics: await fasterGpu(storeRoot, Math.max(1, Number(threads) || 1)) });
+  // A driver must work within the same limits as in a run.
+  await confine({ own: [storeRoot] });
+  const { measureGpu } = await import('../runs/compute/measure-gpu.ts');
+  port?.send(await measureGpu(gpuProviderSchema.parse(provider), storeRoot, Math.max(1, Number(threads) || 1)));
 }

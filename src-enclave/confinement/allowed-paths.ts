@@ -1,8 +1,20 @@
 // Determines which paths a confined process can still access: those that every Cloister process needs to run, and those that its job names.
 
-import { closeSync, lstatSync, openSync, readdirSync, readFileSync, realpathSync, statSync, type Stats } from 'node:fs';
+import {
+  accessSync,
+  closeSync,
+  constants,
+  lstatSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  type Stats,
+} from 'node:fs';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { assetPath } from '../base/assets.ts';
+import { isCudaSetUp } from '../base/cuda.ts';
 import { hasCode } from '../base/failure.ts';
 import { jsonOrNull } from '../base/json.ts';
 
@@ -75,6 +87,24 @@ export function programPlaces(): { readonly reads: readonly string[]; readonly o
       ...[process.env['NODE_COMPILE_CACHE'] ?? []].flat(),
     ],
   };
+}
+
+/** True for root outside a container, who could leave any confinement by writing to /proc/sys. */
+export const mayConfigureKernel = (): boolean =>
+  orElse(false, () => {
+    accessSync('/proc/sys/kernel/core_pattern', constants.W_OK);
+    return true;
+  });
+
+/**
+ * Returns the folders whose files must be writable for CUDA to start. From version 570, NVIDIA's driver names its threads through
+ * /proc/self/task/TID/comm, and fails with error 304 if it cannot (nolabs-ai/nono#673). A relay's children inherit its limits, and Landlock
+ * cannot name a process that does not exist yet, so a relay needs all of /proc. Each child then narrows this to its own threads.
+ */
+export function cudaPlaces(role: 'computing' | 'relay'): readonly string[] {
+  if (!isCudaSetUp()) return [];
+  if (role === 'computing') return ['/proc/self/task'];
+  return mayConfigureKernel() ? [] : ['/proc'];
 }
 
 /** Returns the files outside /etc and /usr that are needed to look up names and to check TLS certificates. */

@@ -10,7 +10,7 @@ import { closeNetwork, relayFamilies } from './seccomp.ts';
 import { ownFirewallRule } from './firewall-rule.ts';
 import { hasLibc, openLibc } from './libc.ts';
 import { listenOnLoopback, type OtherWay } from './network-self-test.ts';
-import { mayOpen, networkPlaces, programPlaces, withLinked } from './allowed-paths.ts';
+import { cudaPlaces, mayOpen, networkPlaces, programPlaces, withLinked } from './allowed-paths.ts';
 import { releaseRows } from './row-guard.ts';
 
 /** Returns the confinement rule: `required`, `off`, or any other value for "confine if the system can". */
@@ -46,7 +46,7 @@ async function close(places: Places, families?: readonly number[]): Promise<Conf
 export async function confine(places: Places, otherWay?: OtherWay): Promise<Confinement> {
   const rule = confinementRule();
   const listener = await listenOnLoopback();
-  const obstacle = rule === 'off' ? 'off' : await close(places);
+  const obstacle = rule === 'off' ? 'off' : await close({ ...places, overwrites: cudaPlaces('computing') });
   releaseRows();
   return {
     isNetworkClosed: (await listener?.isUnreachable(otherWay)) ?? false,
@@ -68,8 +68,9 @@ export async function confine(places: Places, otherWay?: OtherWay): Promise<Conf
  */
 export async function confineRelay(places: Places): Promise<void> {
   if (confinementRule() === 'off') return;
+  const reads = [...networkPlaces(), ...(places.reads ?? [])];
   // A child process that confines itself finds its devices by listing /dev.
-  await close({ ...places, reads: [...networkPlaces(), ...(places.reads ?? [])], lists: ['/dev'] }, relayFamilies);
+  await close({ ...places, reads, overwrites: cudaPlaces('relay'), lists: ['/dev'] }, relayFamilies);
 }
 
 /** @throws Failure not-confined. */

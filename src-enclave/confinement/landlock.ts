@@ -11,6 +11,8 @@ export type Places = {
   readonly own?: readonly string[];
   /** Folders in which the process may create and replace files, but not read them. */
   readonly writableFolders?: readonly string[];
+  /** Folders in which the process may write to files that exist, but not create or remove any. */
+  readonly overwrites?: readonly string[];
   /** Folders in which the process may remove empty folders. */
   readonly tidies?: readonly string[];
   /** Folders that the process may list, without reading any file. */
@@ -40,6 +42,7 @@ const rightsOf: Readonly<Record<keyof Places, number>> = {
   reads: right.readFile | right.readFolder | right.execute,
   own: adding | right.readFile | right.makeFolder | right.removeFolder | right.makeSocket,
   writableFolders: adding,
+  overwrites: right.writeFile | right.truncate,
   tidies: right.removeFolder,
   lists: right.readFolder,
 };
@@ -60,7 +63,7 @@ export async function closeFiles(libc: Libc, places: Places, version = landlockV
   attributes.writeUInt32LE(known);
   const rules = libc.call('landlock_create_ruleset', attributes, 8);
   try {
-    for (const kind of ['reads', 'own', 'writableFolders', 'tidies', 'lists'] as const)
+    for (const kind of ['reads', 'own', 'writableFolders', 'overwrites', 'tidies', 'lists'] as const)
       for (const path of places[kind] ?? []) {
         // The descriptor is never closed. A rule belongs to an inode, and 9p, through which WSL2 mounts /mnt/c, creates a new inode at each
         // look-up unless the path is held open (landlock-lsm/linux#45).

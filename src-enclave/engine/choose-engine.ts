@@ -1,14 +1,15 @@
 // Chooses the engine: ONNX Runtime on the GPU if that was found to be correct and faster, otherwise on the CPU, and TensorFlow.js if ONNX
-// Runtime fails to load or gives wrong results. The user can also name an engine or ask for the first working GPU. Importing this module
+// Runtime fails to load or gives wrong results. The user can also name an engine or ask for any working GPU. Importing this module
 // loads the engines, so import it only where they are needed.
 
 import { join } from 'node:path';
 import { z } from 'zod';
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
+import { gpuProvidersOn } from '../protocol/options/gpu-providers.ts';
 import type { Arithmetic } from '../protocol/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
-import { gpuProviderSchema, knownGpu, type GpuProvider } from './gpu-probe-result.ts';
+import { fastestGpu, knownGpu, knownGpuTests, type GpuProvider } from './gpu-probe-result.ts';
 import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 import { OnnxExecutor } from './onnx/onnx-executor.ts';
 import { cpuExecutor } from './processor-executor.ts';
@@ -88,7 +89,7 @@ export async function resolveComputing(
  * @throws Failure engine-failed if no candidate passes the self-test.
  */
 export async function resolveEngine(choice: EngineKind | 'auto' | 'gpu', storeRoot: string): Promise<EngineKind> {
-  if (choice === 'gpu') return await chooseGpu();
+  if (choice === 'gpu') return await chooseGpu(probe, fastestGpu((await knownGpuTests(storeRoot)) ?? [], Infinity));
   return choice === 'auto' ? await chooseEngineOnce(storeRoot) : choice;
 }
 
@@ -107,14 +108,16 @@ export async function chooseEngineOnce(storeRoot: string, test: typeof probe = p
   return engine;
 }
 
-/** Returns the first GPU provider that ONNX Runtime supports and that passes the self-test. Tests can replace the self-test with `test`. */
-export async function chooseGpu(test: typeof probe = probe): Promise<GpuProvider> {
-  const { listSupportedBackends } = await import('onnxruntime-node');
-  const known = new Set(listSupportedBackends().map(({ name }) => name));
-  for (const kind of gpuProviderSchema.options) if (known.has(kind) && (await test(kind)).isRight) return kind;
+/** Returns the first GPU provider that passes the self-test, starting with `preferred`. Tests can replace the self-test with `test`. */
+export async function chooseGpu(
+  test: typeof probe = probe,
+  preferred: GpuProvider | null = null,
+): Promise<GpuProvider> {
+  for (const kind of new Set([...(preferred ? [preferred] : []), ...gpuProvidersOn(process.platform)]))
+    if ((await test(kind)).isRight) return kind;
   throw new Failure(
     'engine-failed',
-    'This computer has no supported GPU that passes the self-test. Omit --engine to use the CPU.',
+    'This computer has no supported GPU that passes the self-test. Run cloister doctor to see why, or omit --engine to use the CPU.',
   );
 }
 

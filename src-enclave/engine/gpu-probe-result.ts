@@ -5,15 +5,30 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { release } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { cudaProviderBytes, cudaVariables, hasNvidiaDriver, isCudaSetUp } from '../base/cuda.ts';
+import { gpuProviderSchema, type GpuProvider } from '../protocol/options/gpu-providers.ts';
 import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 import { onnxRuntimeVersion } from './onnx/runtime-version.ts';
 
-/** The GPU execution providers, by their ONNX Runtime names, in the order in which they are tried. */
-export const gpuProviderSchema = z.enum(['cuda', 'dml', 'coreml', 'webgpu']);
-export type GpuProvider = z.output<typeof gpuProviderSchema>;
+export { gpuProviderSchema, type GpuProvider };
 
-const cacheSchema = z.object({ graphics: gpuProviderSchema.nullable() });
-const fileName = '.graphics.json';
+/** The outcome of testing one provider. The test uses no patient data, so `error` can quote the driver. */
+export const gpuOutcomeSchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('correct'), seconds: z.number(), cpuSeconds: z.number() }),
+  z.object({ kind: z.literal('failed'), error: z.string() }),
+  z.object({ kind: z.enum(['absent', 'not-installed', 'wrong', 'crashed', 'timed-out']) }),
+]);
+export type GpuOutcome = z.output<typeof gpuOutcomeSchema>;
+const testSchema = z.object({ provider: gpuProviderSchema, outcome: gpuOutcomeSchema });
+export type GpuTest = z.output<typeof testSchema>;
+
+/** The maximum ratio of GPU time to CPU time. Other work on the CPU disturbs the measurement, so a small gain does not count. */
+export const maxTimeRatio = 0.7;
+
+/** Earlier releases stored no `tests`. */
+const cacheSchema = z.object({ graphics: gpuProviderSchema.nullable(), tests: z.array(testSchema).optional() });
+
+export const gpuCacheFile = (folder: string): string => join(folder, '.graphics.json');
 
 function textOf(path: string): string {
   try {
@@ -28,12 +43,22 @@ function changedAt(folder: string): string {
   return existsSync(folder) ? String(statSync(folder).mtimeMs) : '';
 }
 
+/** Returns values that change when the CUDA provider or NVIDIA's libraries are installed, or another card is chosen. */
+function cudaSetup(environment: NodeJS.ProcessEnv): readonly string[] {
+  return [
+    `CUDA ${cudaProviderBytes()} ${existsSync('/dev/nvidia-uvm')}`,
+    ...cudaVariables.map((name) => environment[name] ?? ''),
+    ...['/etc/ld.so.cache', ...(environment['LD_LIBRARY_PATH']?.split(':') ?? [])].map(changedAt),
+  ];
+}
+
 function linuxDriver(environment: NodeJS.ProcessEnv): string | null {
   const given = environment['VK_DRIVER_FILES'] ?? '';
   const devices = existsSync('/dev/dri') ? readdirSync('/dev/dri').filter((name) => name.startsWith('renderD')) : [];
-  if (given === '' && devices.length === 0 && !existsSync('/dev/nvidiactl')) return null;
+  if (given === '' && devices.length === 0 && !hasNvidiaDriver()) return null;
   const ids = devices.map((name) => textOf(`/sys/class/drm/${name}/device/uevent`));
-  return [given, ...ids, textOf('/sys/module/nvidia/version'), changedAt('/usr/share/vulkan/icd.d')].join(' ');
+  const cuda = isCudaSetUp() ? cudaSetup(environment) : [];
+  return [given, ...ids, textOf('/sys/module/nvidia/version'), changedAt('/usr/share/vulkan/icd.d'), ...cuda].join(' ');
 }
 
 /** Returns a fingerprint that changes when the GPU, its driver or the runtime changes. Null if no GPU is visible. */
@@ -45,13 +70,32 @@ function gpuFingerprint(environment: NodeJS.ProcessEnv = process.env): string | 
   return driver === null ? null : `${system}, ${driver}`;
 }
 
-/** Returns the GPU provider to use on this computer, null if there is none, or undefined if the probe has not run yet. */
-export async function knownGpu(folder: string): Promise<GpuProvider | null | undefined> {
+async function readCache(folder: string): Promise<z.output<typeof cacheSchema> | null> {
   const driver = gpuFingerprint();
-  if (driver === null) return null;
-  return (await readProbeCache(join(folder, fileName), cacheSchema, { driver }))?.graphics;
+  if (driver === null) return { graphics: null, tests: [] };
+  return await readProbeCache(gpuCacheFile(folder), cacheSchema, { driver });
 }
 
-export async function cacheGpu(folder: string, graphics: GpuProvider | null): Promise<void> {
-  await writeProbeCache(join(folder, fileName), { graphics }, { driver: gpuFingerprint() ?? '' });
+/** Returns the GPU provider to use on this computer, null if there is none, or undefined if the probe has not run yet. */
+export const knownGpu = async (folder: string): Promise<GpuProvider | null | undefined> =>
+  (await readCache(folder))?.graphics;
+
+/** Returns the test of each provider, none if no GPU is visible, or undefined if the probe has not run yet. */
+export const knownGpuTests = async (folder: string): Promise<readonly GpuTest[] | undefined> =>
+  (await readCache(folder))?.tests;
+
+/** Returns the fastest correct provider among those that need at most `ratio` of the CPU's time, or null. */
+export function fastestGpu(tests: readonly GpuTest[], ratio = maxTimeRatio): GpuProvider | null {
+  const timed = tests.flatMap(({ provider, outcome }) =>
+    outcome.kind === 'correct' && outcome.seconds <= ratio * outcome.cpuSeconds ? [{ provider, ...outcome }] : [],
+  );
+  return timed.toSorted((a, b) => a.seconds - b.seconds)[0]?.provider ?? null;
+}
+
+export async function cacheGpu(folder: string, tests: readonly GpuTest[]): Promise<void> {
+  await writeProbeCache(
+    gpuCacheFile(folder),
+    { graphics: fastestGpu(tests), tests },
+    { driver: gpuFingerprint() ?? '' },
+  );
 }

@@ -1,6 +1,8 @@
 // Builds the environment of an enclave process from an allow-list: the variables needed to find the home folder, language, temporary folder
 // and the user's keystore. Everything else is removed, including tokens, proxies and options for Node and Electron.
 
+import { cudaVariables, isCudaSetUp } from '../base/cuda.ts';
+
 const allowed: ReadonlySet<string> = new Set([
   'PATH',
   'HOME',
@@ -35,12 +37,12 @@ export function scrubbedEnvironment(
   );
 }
 
-/** Returns the variables that override where Vulkan looks for drivers, for a process that may use a GPU. */
+/** Returns the variables that locate GPU drivers and choose a card, for a process that may use a GPU. */
 export function driverSettings(
   environment: Readonly<Record<string, string | undefined>>,
 ): Readonly<Record<string, string>> {
   return Object.fromEntries(
-    ['VK_DRIVER_FILES', 'VK_ICD_FILENAMES'].flatMap((name) => {
+    ['VK_DRIVER_FILES', 'VK_ICD_FILENAMES', ...(isCudaSetUp() ? cudaVariables : [])].flatMap((name) => {
       const value = environment[name];
       return value === undefined ? [] : [[name, value]];
     }),

@@ -82,6 +82,7 @@ export async function runCheck(args: readonly string[], root: string): Promise<v
       shell: {
         fork: appFork(electronFork(utilityProcess)),
         enclaveModule: join(import.meta.dirname, 'enclave.js'),
+        probeModule: join(import.meta.dirname, 'probe.js'),
         proxyOf,
         fetch: systemFetch(),
         updater: platformUpdater(() => {}),

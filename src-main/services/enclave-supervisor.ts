@@ -4,7 +4,7 @@
 import { systemClock, type Clock } from '../../src-enclave/base/clock.ts';
 import { EnclaveHost, launchFailed, stopped, type EnclaveExit } from '../../src-enclave/host/enclave-host.ts';
 import type { FileBroker } from '../../src-enclave/host/file-broker.ts';
-import { scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
+import { driverSettings, scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
 import {
   createClient,
   RemoteFailure,
@@ -71,7 +71,7 @@ export class EnclaveSupervisor {
       fork: options.door?.forking(options.shell.fork) ?? options.shell.fork,
       modulePath: options.shell.enclaveModule,
       dataRoot: options.dataRoot,
-      environment: scrubbedEnvironment(process.env),
+      environment: { ...scrubbedEnvironment(process.env), ...driverSettings(process.env) },
       helloTimeoutMs: 30_000,
       silenceMs: 60_000,
       endTimeoutMs: 8000,

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { productVersion } from '../../src-enclave/base/assets.ts';
 import { systemClock } from '../../src-enclave/base/clock.ts';
+import { dataFolders } from '../../src-enclave/base/data-root.ts';
 import { codeOf, failed, fine, makeCheck, notChecked, type Check } from '../../src-enclave/host/checkup/check.ts';
 import { checkUp } from '../../src-enclave/host/checkup/check-up.ts';
 import { EnclaveHost } from '../../src-enclave/host/enclave-host.ts';
@@ -21,7 +22,7 @@ import { releaseSource, type ReleaseSource, UpdateFailure } from './updates/rele
 import { type Updater } from './updates/updater.ts';
 
 type ReportOptions = {
-  readonly shell: Pick<Shell, 'fork' | 'enclaveModule' | 'proxyOf' | 'fetch' | 'updater'>;
+  readonly shell: Pick<Shell, 'fork' | 'enclaveModule' | 'probeModule' | 'proxyOf' | 'fetch' | 'updater'>;
   readonly dataRoot: string;
   /** A study server whose network route is checked. If null, no study server is contacted. */
   readonly server: URL | null;
@@ -82,6 +83,11 @@ export async function reportOnInstallation(options: ReportOptions): Promise<Inst
         engine: async () => {
           const { verdict, args } = await lineOf('engine', lines);
           return { name: String(args['engine']), agrees: verdict === 'proved' };
+        },
+        gpu: {
+          storeRoot: dataFolders(dataRoot).models,
+          fork: shell.fork,
+          ...(shell.probeModule !== undefined && { modulePath: shell.probeModule }),
         },
         installation: {
           roots: async () => Number((await provedLineOf('roots', lines)).args['keys']),

@@ -20,7 +20,7 @@ it('a study that begins takes the GPU that was found, and one that has begun sta
   await fasterIntegers(job.storeRoot, async () => await Promise.resolve({ int16: { distance: 0, ratio: 0.7 } }));
   const [begun, later, model] = [newFolder(), newFolder(), 'minilm-med'];
   expect(await computingIn(begun, job, model)).toEqual({ arithmetic: 'int16' });
-  await cacheGpu(job.storeRoot, 'webgpu');
+  await cacheGpu(job.storeRoot, [{ provider: 'webgpu', outcome: { kind: 'correct', seconds: 1, cpuSeconds: 2 } }]);
   expect(await computingIn(begun, job, model)).toEqual({ arithmetic: 'int16' });
   expect(await computingIn(later, job, model)).toEqual({ arithmetic: 'float32', engine: 'webgpu' });
   // An engine that is named holds, and only the CPU's has integers.

@@ -39,3 +39,17 @@ it.each(['bert', 'llama_gqa_untied'])('a step of %s is one model for batches of 
   expect(first).toEqual(second);
   expect(first?.length).toBeGreaterThan(1000);
 });
+
+it.each([
+  ['cuda', true],
+  ['dml', false],
+  ['dml:1', false],
+] as const)('keeps layer normalisation as one operator for %s: %s', (provider, isKept) => {
+  const head = { kind: 'classification', pooling: 'mean', classes: 3, module: 'classifier', dropout: 0 } as const;
+  const program = new ModelDefinition(openGolden('bert').config, lora, head).program(
+    { batch: 2, tokens: 8, labelled: 2 },
+    'train',
+  );
+  const { model } = emitOnnx(program, () => null, { hasFixedSizes: true, largestStep: null, provider });
+  expect(Buffer.from(writeOnnxModel(model)).includes('LayerNormalization')).toBe(isKept);
+});

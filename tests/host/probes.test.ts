@@ -7,12 +7,13 @@ import { probeGpu, tryIntegersApart } from '../../src-enclave/host/probes.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** A process that says this at once, or ends without a word, or says nothing. */
-const process = (answer: unknown): { fork: Fork; started: () => number } => {
+const process = (ofWebGpu: unknown): { fork: Fork; started: () => number } => {
   let count = 0;
   return {
     started: () => count,
-    fork: () => {
-      count++;
+    fork: ({ args }) => {
+      const answer = args.includes('webgpu') ? ofWebGpu : 'ends';
+      if (args.includes('webgpu')) count++;
       return {
         pid: null,
         send: () => {},
@@ -35,7 +36,7 @@ const probe = { modulePath: '', milliseconds: 10 };
 
 it('asks once for each driver, and runs take what was found', async () => {
   withDriver('/drivers/one');
-  const [folder, { fork, started }] = [temporaryFolder(), process({ graphics: 'webgpu' })];
+  const [folder, { fork, started }] = [temporaryFolder(), process({ kind: 'correct', seconds: 1, cpuSeconds: 2 })];
   for (let time = 0; time < 2; time++) await probeGpu(folder, 1, { ...probe, fork });
   expect(started()).toBe(1);
   const choice = { engine: 'auto', arithmetic: 'auto', storeRoot: folder } as const;
@@ -49,7 +50,7 @@ it('asks once for each driver, and runs take what was found', async () => {
   expect(await knownGpu(folder)).toBeUndefined();
 });
 
-it.each(['ends', 'hangs', { graphics: null }, { graphics: 'abacus' }])(
+it.each(['ends', 'hangs', { kind: 'correct', seconds: 0.8, cpuSeconds: 1 }, { kind: 'abacus' }])(
   'keeps “no” where the probe says %o',
   async (answer) => {
     withDriver('/drivers/one');

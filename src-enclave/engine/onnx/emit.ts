@@ -2,12 +2,14 @@
 // matrix product is fused into that product.
 
 import { expectDefined } from '../../base/expect.ts';
+import { isDirectMl } from '../../protocol/options/gpu-providers.ts';
 import { reachableNodes, type GraphNode, type Tensor } from '../../tensor/graph.ts';
 import { lowerGraph } from '../../tensor/lowering.ts';
 import type { Shape } from '../../tensor/operation.ts';
 import type { Program } from '../executor.ts';
 import { typeOf, type EmittedProgram, type WeightPlacement } from './emitted-program.ts';
 import { Emitter, type EmitOptions } from './emitter.ts';
+import type { Provider } from './messages.ts';
 import type { OnnxValue } from './model-writer.ts';
 
 const fusedKinds: ReadonlySet<string> = new Set(['layerNorm', 'rmsNorm', 'rope']);
@@ -23,24 +25,27 @@ const fusedIntegerKinds: ReadonlySet<string> = new Set([...fusedInferenceKinds, 
  */
 const fusedGpuKinds: ReadonlySet<string> = new Set(['layerNorm', 'rope']);
 
-export function fusedKindsOf(
-  program: Program,
-  { hasIntegers = false, isOnGpu = false }: { readonly hasIntegers?: boolean; readonly isOnGpu?: boolean } = {},
-): ReadonlySet<string> {
+/**
+ * DirectML accepts LayerNormalization only with one output (`QueryLayerNormalization` in ONNX Runtime). Ours has three, so it would run on
+ * the CPU, with a copy in each direction.
+ */
+const fusedDirectMlKinds: ReadonlySet<string> = new Set(['rope']);
+
+function fusedKindsOf(program: Program, hasIntegers: boolean, provider: Provider): ReadonlySet<string> {
   if (hasIntegers) return fusedIntegerKinds;
-  if (isOnGpu) return fusedGpuKinds;
+  if (provider !== 'cpu') return isDirectMl(provider) ? fusedDirectMlKinds : fusedGpuKinds;
   return program.gradients.length > 0 ? fusedKinds : fusedInferenceKinds;
 }
 
-/** Lowers, fuses and emits a program. Set `isOnGpu` for any provider other than the CPU. */
+/** Lowers, fuses and emits a program. */
 export function emitOnnx(
   program: Program,
   placement: WeightPlacement,
-  { isOnGpu = false, ...options }: EmitOptions & { readonly isOnGpu?: boolean },
+  { provider = 'cpu', ...options }: EmitOptions & { readonly provider?: Provider },
 ): EmittedProgram {
   const named = [...program.outputs];
   const wanted = [...named.map(([, tensor]) => tensor), ...program.gradients];
-  const fused = fusedKindsOf(program, { hasIntegers: options.largestStep !== null, isOnGpu });
+  const fused = fusedKindsOf(program, options.largestStep !== null, provider);
   const { graph, outputs } = lowerGraph(program.graph, wanted, fused);
   const nodes = reachableNodes(graph, outputs);
   const emitter = new Emitter(graph, placement, options);

@@ -1,6 +1,7 @@
 // The messages between the thread that drives training and the worker thread that blocks in ONNX Runtime. Float arrays backed by
 // SharedArrayBuffers are passed without a copy.
 
+import type { GpuProvider } from '../../protocol/options/gpu-providers.ts';
 import type { LeafInput } from './emitted-program.ts';
 import type { MaxQuantisedValue } from './integer-products.ts';
 
@@ -53,10 +54,18 @@ export type WorkerOptions = {
 };
 
 /** An ONNX Runtime execution provider. */
-export type Provider = 'cpu' | 'cuda' | 'dml' | 'coreml' | 'webgpu';
+export type Provider = 'cpu' | GpuProvider;
 
 /**
  * With `speed`, each session keeps a memory arena and its own pre-packed weights, which suits a few long-running sessions. With `low`,
  * sessions share one copy of the weights and release memory, which suits many sessions. Results may differ in the last bits.
  */
 export type MemorySetting = 'speed' | 'low';
+
+/** Returns a session's `executionProviders`. The CPU runs any operators that the GPU provider lacks. */
+export function executionProvidersOf(provider: Provider) {
+  if (provider === 'cpu') return ['cpu'];
+  const [name = provider, adapter] = provider.split(':');
+  // WebGPU refuses the option `deviceId` (js/node/src/session_options_helper.cc).
+  return [adapter === undefined ? name : { name, deviceId: Number(adapter) }, 'cpu'];
+}

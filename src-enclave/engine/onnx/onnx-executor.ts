@@ -6,6 +6,7 @@ import { expectDefined, expectPositiveInteger } from '../../base/expect.ts';
 import { elementCount } from '../../base/named-tensors.ts';
 import { ownModule } from '../../base/source-program.ts';
 import type { Graph } from '../../tensor/graph.ts';
+import { isDirectMl } from '../../protocol/options/gpu-providers.ts';
 import type { Arithmetic } from '../../protocol/results/run-events.ts';
 import { EngineThread } from '../engine-thread.ts';
 import {
@@ -169,7 +170,7 @@ export class OnnxExecutor implements Executor {
     const multiplied = this.#arithmetic === 'int8' ? multipliedWeights(program.graph) : new Set<string>();
     // Without an arena, the runtime needs fixed shapes to know which results can share memory. DirectML and Core ML compile for fixed
     // shapes. On other GPUs, one session with one copy of the weights serves all shapes.
-    const hasFixedSizes = isOnGpu ? ['dml', 'coreml'].includes(this.#provider) : memory === 'low';
+    const hasFixedSizes = isOnGpu ? isDirectMl(this.#provider) || this.#provider === 'coreml' : memory === 'low';
     const lookedUp = isFromMemory && !isOnGpu ? lookedUpWeights(program.graph) : new Set<string>();
     const placement: WeightPlacement = (name, shape) => {
       if (multiplied.has(name)) return this.#integerForm(name, shape);
@@ -190,7 +191,7 @@ export class OnnxExecutor implements Executor {
     const fed = emitOnnx(program, placement, {
       hasFixedSizes,
       largestStep,
-      isOnGpu,
+      provider: this.#provider,
       hasOwnIntegers: isFromMemory && !isOnGpu,
     });
     const emitted = isFromMemory && isOnGpu ? withConstantWeights(fed) : fed;

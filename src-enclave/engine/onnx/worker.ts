@@ -11,7 +11,7 @@ import type { ThreadRequest, Reply } from '../engine-thread.ts';
 import { inRuntime, leaveRuntime } from '../runtime-thread.ts';
 import type { LeafInput } from './emitted-program.ts';
 import { findMaxQuantisedValue } from './largest-step.ts';
-import type { WorkerAnswer, WorkerOptions, WorkerRequest } from './messages.ts';
+import { executionProvidersOf, type WorkerAnswer, type WorkerOptions, type WorkerRequest } from './messages.ts';
 
 type CompileRequest = Extract<WorkerRequest, { kind: 'compile' }>;
 type RunRequest = Extract<WorkerRequest, { kind: 'run' }>;
@@ -96,8 +96,7 @@ async function createSession(request: CompileRequest): Promise<InferenceSession>
     return { path, data: new Uint8Array(buffer, byteOffset, byteLength) };
   });
   return await InferenceSession.create(request.model, {
-    // The CPU runs any operators that the GPU provider lacks.
-    executionProviders: options.provider === 'cpu' ? ['cpu'] : [options.provider, 'cpu'],
+    executionProviders: executionProvidersOf(options.provider),
     intraOpNumThreads: options.threads,
     interOpNumThreads: 1,
     executionMode: 'sequential',

@@ -5,6 +5,7 @@ import type { Confinement } from '../../protocol/contracts/app-records.ts';
 import type { Check } from './check.ts';
 import { checkConfinement } from './confinement-check.ts';
 import { checkFolder, checkSecondProgram } from './folder-checks.ts';
+import { checkGpu, type GpuCheckOptions } from './gpu-check.ts';
 import { checkInstallation, type InstallationTests } from './installation-checks.ts';
 import { checkMachine, type EngineTest } from './machine-checks.ts';
 import { checkNetwork } from './network-checks.ts';
@@ -16,6 +17,7 @@ type CheckUpOptions = {
   /** Asks the operating system for its proxy, as the relay does. Null if the proxy comes from environment variables. */
   readonly proxyOf?: ((server: string) => Promise<string>) | null;
   readonly engine: EngineTest;
+  readonly gpu: GpuCheckOptions;
   readonly installation: InstallationTests;
   /** Returns the result of a process's attempt to confine itself. */
   readonly confinement: () => Promise<Confinement>;
@@ -30,6 +32,7 @@ export async function checkUp(options: CheckUpOptions): Promise<readonly Check[]
     ...(await checkNetwork(server, { timeoutMs, now, proxyOf })),
     ...(await checkFolder(folder)),
     ...(await checkMachine(engine)),
+    await checkGpu(options.gpu),
     ...(await checkInstallation(installation)),
     await checkConfinement(options.confinement),
     await checkSecondProgram(folder),

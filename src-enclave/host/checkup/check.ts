@@ -19,6 +19,7 @@ export const checkIds = [
   'memory',
   'primitives',
   'engine',
+  'gpu',
   'roots',
   'evidence',
   'system-keystore',

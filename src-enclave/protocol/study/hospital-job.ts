@@ -2,6 +2,7 @@
 // data. They hold paths and choices, but no records.
 
 import { z } from 'zod';
+import { gpuProviderSchema } from '../options/gpu-providers.ts';
 import { datasetNameSchema } from '../datasets/dataset.ts';
 import { maskStyleSchema } from '../datasets/masking.ts';
 import { wantedPrivacySchema } from '../dp/dp-plan.ts';
@@ -96,7 +97,7 @@ export const hospitalJobSchema = z.strictObject({
   storeRoot: text,
   threads: z.int().positive(),
   /** The engine to use. If absent, the first engine that passes its self-test is used. */
-  engine: z.enum(['onnx', 'tfjs', 'cuda', 'dml', 'coreml', 'webgpu']).optional(),
+  engine: z.enum(['onnx', 'tfjs', ...gpuProviderSchema.options]).optional(),
   /** If absent, the arithmetic that suits this computer is chosen when the hospital begins the study. */
   arithmetic: arithmeticSchema.optional(),
   /**

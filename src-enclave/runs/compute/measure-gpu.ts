@@ -1,12 +1,13 @@
 // Checks whether a GPU trains the built-in model correctly and faster than the CPU, by running the same training step on both.
 
+import { asError } from '../../base/failure.ts';
 import { fasterIntegers } from '../../engine/choose-arithmetic.ts';
-import { chooseGpu } from '../../engine/choose-engine.ts';
 import type { Executor, WeightSource } from '../../engine/executor.ts';
-import type { GpuProvider } from '../../engine/gpu-probe-result.ts';
+import type { GpuOutcome, GpuProvider } from '../../engine/gpu-probe-result.ts';
 import { OnnxExecutor } from '../../engine/onnx/onnx-executor.ts';
 import { cpuExecutor } from '../../engine/processor-executor.ts';
 import { relativeDistance } from '../../engine/relative-distance.ts';
+import { agreesWithReference, noWeights } from '../../engine/self-test.ts';
 import { openCheckpoint } from '../../model/checkpoint.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { resolveRunOptions, trainSchema } from '../../protocol/options/run-options.ts';
@@ -16,8 +17,6 @@ import { classTarget } from '../../model/objectives/objective.ts';
 import { timeStep } from '../../local/time-step.ts';
 import { embeddedModels } from '../../model/built-in.ts';
 
-/** The maximum ratio of GPU time to CPU time. Other work on the CPU disturbs the measurement, so a small gain does not count. */
-const maxTimeRatio = 0.7;
 /** The maximum distance between the GPU's and the CPU's float32 gradients, relative to their norm. */
 const tolerance = 0.01;
 const [rows, tokens] = [16, 64];
@@ -47,21 +46,35 @@ async function timedStep(open: (weights: WeightSource) => Executor): Promise<Ste
 }
 
 /**
- * Returns the GPU provider, or null if no GPU is both correct and faster than the CPU.
+ * DirectML's codes for an adapter that does not exist (DXGI_ERROR_NOT_FOUND) or is only software (microsoft/onnxruntime#14273), and
+ * WebGPU's message for the same.
+ */
+const noAdapter = /\b(887A0002|C0262002)\b|No supported adapters/i;
+const maxErrorLength = 400;
+
+function outcomeOf(thrown: unknown): GpuOutcome {
+  const { cause, message } = asError(thrown);
+  if (cause !== undefined) return outcomeOf(cause);
+  if (noAdapter.test(message)) return { kind: 'absent' };
+  // The runtime starts with the place in its own sources, and ends with the cause.
+  const error = message.replaceAll(/\s+/g, ' ').trim();
+  return { kind: 'failed', error: error.length > maxErrorLength ? `…${error.slice(-maxErrorLength)}` : error };
+}
+
+/**
+ * Tests one provider, and times it against the CPU's fastest arithmetic.
  * @param storeRoot The folder that caches which integer arithmetic is fast on this CPU.
  */
-export async function fasterGpu(storeRoot: string, threads: number): Promise<GpuProvider | null> {
-  const graphics = await chooseGpu().catch(() => null);
-  if (graphics === null) return null;
-  const found = await timedStep((weights) => new OnnxExecutor(weights, { threads, provider: graphics })).catch(
-    () => null,
-  );
-  if (found === null) return null;
-  const plain = await timedStep((weights) => new OnnxExecutor(weights, { threads }));
-  if (!(relativeDistance(found.gradients, plain.gradients) < tolerance) || found.seconds > maxTimeRatio * plain.seconds)
-    return null;
-  const [best] = await fasterIntegers(storeRoot);
-  if (best === undefined) return graphics;
-  const integers = await timedStep((weights) => cpuExecutor(best, weights, { threads }));
-  return found.seconds > maxTimeRatio * integers.seconds ? null : graphics;
+export async function measureGpu(provider: GpuProvider, storeRoot: string, threads: number): Promise<GpuOutcome> {
+  try {
+    if (!(await agreesWithReference(new OnnxExecutor(noWeights, { threads: 1, provider })))) return { kind: 'wrong' };
+    const { seconds, gradients } = await timedStep((weights) => new OnnxExecutor(weights, { threads, provider }));
+    const plain = await timedStep((weights) => new OnnxExecutor(weights, { threads }));
+    if (!(relativeDistance(gradients, plain.gradients) < tolerance)) return { kind: 'wrong' };
+    const [best] = seconds < plain.seconds ? await fasterIntegers(storeRoot) : [];
+    const integers = best === undefined ? plain : await timedStep((weights) => cpuExecutor(best, weights, { threads }));
+    return { kind: 'correct', seconds, cpuSeconds: Math.min(plain.seconds, integers.seconds) };
+  } catch (error) {
+    return outcomeOf(error);
+  }
 }

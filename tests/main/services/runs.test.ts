@@ -53,7 +53,10 @@ describe('a run', () => {
   it('begins after the graphics processor was tried', async () => {
     vi.stubEnv('VK_DRIVER_FILES', '/drivers/one');
     const probeModule = join(temporaryFolder(), 'probe.mjs');
-    await writeFile(probeModule, "process.send({ graphics: 'webgpu' });");
+    await writeFile(
+      probeModule,
+      "process.send(process.argv.includes('webgpu') ? { kind: 'correct', seconds: 1, cpuSeconds: 2 } : {});",
+    );
     const { api, home } = await open({ probeModule });
     await api.runs.startSample();
     expect(await knownGpu(join(home, 'models'))).toBe('webgpu');
