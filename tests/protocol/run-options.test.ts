@@ -145,7 +145,7 @@ describe('defaults', () => {
     expect(train({ rank: 4, alpha: 4 }).alpha).toBe(4);
     expect(train(generation).batch).toBe(8);
     expect(evaluate({ ...generation, adapter: 'x' }).batch).toBe(8);
-    expect(resolveRunOptions('train', trainSchema.parse({}), { ...around, cores: 64 }).threads).toBe(8);
+    expect(resolveRunOptions('train', trainSchema.parse({}), { ...around, cores: 64 }).threads).toBe(64);
     expect(resolveRunOptions('train', trainSchema.parse({ threads: 12 }), around).threads).toBe(12);
   });
 

@@ -57,7 +57,7 @@ type Resolved<Choices, Fields extends keyof Choices> = Readonly<
     isOfFormerLetters?: true;
   }
 >;
-export const usualThreads = (cores: number): number => Math.max(1, Math.min(cores, 8));
+export const usualThreads = (cores: number): number => Math.max(1, Math.min(cores, 256));
 
 type Dependent = 'task' | 'alpha' | 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'threads';
 
@@ -130,7 +130,7 @@ export type RunSurroundings = {
 
 /**
  * Fills in every default that depends on another option: alpha = 2 · rank; 1 epoch per round or 3 epochs in `train` (5 for a head adapter);
- * learning rates by adapter and task; a batch size of 16 (8 for generation); at most 8 threads; and an 80/10/10 split of a file. With few
+ * learning rates by adapter and task; a batch size of 16 (8 for generation); one thread for each core; and an 80/10/10 split of a file. With few
  * rows, the recipe later adjusts the hyperparameters listed in `open`.
  */
 export function resolveRunOptions(
