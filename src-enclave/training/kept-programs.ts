@@ -1,6 +1,14 @@
 // An LRU cache of a model's compiled programs. Each is compiled when it is first requested.
 
 import type { CompiledProgram, Executor, Program } from '../engine/executor.ts';
+import { isEncoder, type ModelConfig } from '../model/config.ts';
+
+/**
+ * Fine-tuning on the windows of long texts uses about 170 shapes of batch. For a small encoder, compiling them again and again would be most
+ * of the main thread's work. A larger model's programs take more memory, and its steps take far longer than compiling.
+ */
+export const programsToKeep = (config: ModelConfig): number =>
+  isEncoder(config) && config.hiddenSize <= 384 && config.layers <= 6 ? 192 : 64;
 
 export class ProgramCache {
   readonly #executor: Executor;

@@ -20,7 +20,7 @@ import { windowsOf } from './batching/windows.ts';
 import { leadProgram } from '../model/lead-program.ts';
 import { textLoss } from '../model/objectives/index.ts';
 import { gradientNorm } from './optimizer/clip.ts';
-import { ProgramCache } from './kept-programs.ts';
+import { ProgramCache, programsToKeep } from './kept-programs.ts';
 import { TextGenerator } from './generation/generation.ts';
 import {
   addScaled,
@@ -47,8 +47,6 @@ const noDropout: Dropout = { seed: 0, step: 0 };
 const hasWindows = ({ windows }: EncodedText): boolean => windows !== undefined;
 const tokensOf = (texts: readonly EncodedText[]): number => texts.reduce((sum, { ids }) => sum + ids.length, 0);
 
-const maxCachedPrograms = 64;
-
 /** The interface that evaluation and generation need, wherever the model's layers are computed. */
 export type AnsweringModel = Pick<ModelSession, 'definition'> & {
   readonly predict: (...given: Parameters<ModelSession['predict']>) => Promise<Prediction>;
@@ -70,7 +68,7 @@ export class ModelSession {
   constructor(definition: ModelDefinition, executor: Executor, states: CutStates | BorrowedStates | null = null) {
     this.definition = definition;
     this.#executor = executor;
-    this.#programs = new ProgramCache(executor, maxCachedPrograms);
+    this.#programs = new ProgramCache(executor, programsToKeep(definition.config));
     this.states = states;
     this.#stateBatches = states && new StateBatches(states, definition.config.hiddenSize);
     this.generator = new TextGenerator(definition, executor);

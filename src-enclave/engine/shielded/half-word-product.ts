@@ -5,6 +5,7 @@ import { copyBytes } from '../bulk-memory.ts';
 import { makePlan } from '../wasm/plan/make-plan.ts';
 import { Values, type Value } from '../wasm/plan/values.ts';
 import { Machine } from '../wasm/run/machine.ts';
+import { encodeSteps } from '../wasm/run/stored-plans.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';
 
 const rowsTogether = 512;
@@ -47,7 +48,8 @@ export class HalfWordProduct implements Multiplier {
       values.product(values.narrowed(x, half), matrix, factor);
     const sum = values.sum(product('upper halves', 2 ** 16), product('lower halves', 1));
     const id = this.#plans.size;
-    this.#machine.load(id, makePlan(values, [sum], this.#threads));
+    const plan = makePlan(values, [sum], this.#threads);
+    this.#machine.load(id, { ...plan, steps: encodeSteps(plan.steps) });
     this.#plans.set(key, id);
     return id;
   }

@@ -16,6 +16,7 @@ import { fittingPlan, planWithin } from './plan/fitting-plan.ts';
 import { makePlan } from './plan/make-plan.ts';
 import { translate, type Translated } from './plan/translate.ts';
 import type { Source } from './plan/values.ts';
+import { encodeSteps } from './run/stored-plans.ts';
 import type { WasmAnswer, WasmOptions, WasmRequest } from './worker.ts';
 
 const workerFile = ownModule(import.meta.url, './worker.ts', 'wasm-worker');
@@ -73,7 +74,7 @@ export class WasmExecutor implements Executor {
       this.#stepBytes === undefined
         ? fittingPlan(program, planOf(translated), planOf)
         : planWithin(program, planOf(translated), planOf, this.#stepBytes);
-    await this.#thread.ask({ kind: 'load', id, plan });
+    await this.#thread.ask({ kind: 'load', id, plan: { ...plan, steps: encodeSteps(plan.steps) } });
     return this.#compiled(id, {
       inputs: given.flatMap(({ source, shape }) => (source.kind === 'input' ? [{ name: source.name, shape }] : [])),
       outputs: [...program.outputs.keys()],

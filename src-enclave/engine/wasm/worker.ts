@@ -10,13 +10,13 @@ import type { RunInputs } from '../executor.ts';
 import { leaveRuntime } from '../runtime-thread.ts';
 import { ownBuffersOf, pack, packingOf, type FrozenMatrix } from './pack-matrix.ts';
 import { matrixBytesOf, type BankedMatrix } from './packed-matrix.ts';
-import type { Plan } from './plan/steps.ts';
 import { Machine } from './run/machine.ts';
+import type { EncodedPlan } from './run/stored-plans.ts';
 
 export type WasmRequest =
   | { readonly kind: 'floats'; readonly name: string; readonly values: Float32Array }
   | { readonly kind: 'matrix'; readonly name: string; readonly shape: Shape; readonly matrix: FrozenMatrix }
-  | { readonly kind: 'load'; readonly id: number; readonly plan: Plan }
+  | { readonly kind: 'load'; readonly id: number; readonly plan: EncodedPlan }
   | { readonly kind: 'release'; readonly id: number }
   | {
       readonly kind: 'run';

@@ -3,7 +3,7 @@
 /** Returns the L2 norm over all values. */
 export function gradientNorm(gradients: Float32Array): number {
   let sumOfSquares = 0;
-  for (let i = 0; i < gradients.length; i++) sumOfSquares += (gradients[i] ?? 0) ** 2;
+  for (let i = 0; i < gradients.length; i++) sumOfSquares += (gradients[i] ?? 0) * (gradients[i] ?? 0);
   return Math.sqrt(sumOfSquares);
 }
 

@@ -13,7 +13,7 @@ import { openCompiler, type CompileKernel, type KernelDesign } from '../kernels/
 import type { Plan } from '../plan/steps.ts';
 import { lineBytes, zerosAddress } from '../sizes.ts';
 import { hasFailed, Runner, startProgress, type Command } from './runner.ts';
-import { encodeSteps } from './stored-plans.ts';
+import type { EncodedPlan } from './stored-plans.ts';
 
 const pageBytes = 65_536;
 /** One page less than the maximum, so that no address reaches 2³². */
@@ -110,9 +110,9 @@ export class Machine {
     return this.#kernels.set(key, this.#kernels.size).size - 1;
   }
 
-  load(id: number, { kernels, steps, ...plan }: Plan): void {
+  load(id: number, { kernels, steps, ...plan }: EncodedPlan): void {
     const numbers = kernels.map((design) => this.#kernel(design));
-    this.#order({ kind: 'plan', plan: id, steps: encodeSteps(steps), kernels: numbers });
+    this.#order({ kind: 'plan', plan: id, steps, kernels: numbers });
     this.#plans.set(id, plan);
   }
 

@@ -3,10 +3,13 @@
 
 import { deserialize, serialize } from 'node:v8';
 import { expectDefined } from '../../../base/expect.ts';
-import type { Step } from '../plan/steps.ts';
+import type { Plan, Step } from '../plan/steps.ts';
 
 /** The serialised size of the plans that a thread keeps as objects. It suffices for the programs that alternate during text generation. */
 const maxDecodedBytes = 3e6;
+
+/** A plan whose steps are a result of `encodeSteps`, so that they reach every thread without being copied. */
+export type EncodedPlan = Omit<Plan, 'steps'> & { readonly steps: Uint8Array };
 
 /** Serialises steps into shared memory. */
 export function encodeSteps(steps: readonly Step[]): Uint8Array {
