@@ -3,14 +3,21 @@
 // mark, so it is sampled during the run.
 
 import { readdirSync, readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 
 const everyMs = 1000;
+
+const summaryFile = (pid: number): string => `/proc/${pid}/smaps_rollup`;
+
+function bytesIn(summary: string): number | null {
+  const kilobytes = /^Pss:\s+(\d+) kB$/m.exec(summary)?.[1];
+  return kilobytes === undefined ? null : 1024 * Number(kilobytes);
+}
 
 /** Returns a process's Pss in bytes, or null if the system does not report it or the process has ended. */
 function proportionalBytesOf(pid: number): number | null {
   try {
-    const kilobytes = /^Pss:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'))?.[1];
-    return kilobytes === undefined ? null : 1024 * Number(kilobytes);
+    return bytesIn(readFileSync(summaryFile(pid), 'utf8'));
   } catch {
     return null;
   }
@@ -43,7 +50,15 @@ export class MemoryWatch {
   constructor(beforeBytes = 0) {
     this.#beforeBytes = beforeBytes;
     // The timer must not keep the process alive after the run has ended.
-    this.#timer = this.#largest === null ? null : setInterval(() => this.#sample(), everyMs).unref();
+    this.#timer = this.#largest === null ? null : setInterval(() => void this.#sampleInBackground(), everyMs).unref();
+  }
+
+  /** The kernel walks all pages of a process for its Pss, which would hold up the thread that feeds the engine. */
+  async #sampleInBackground(): Promise<void> {
+    let bytes = 0;
+    for (const pid of [process.pid, ...descendantsOf(process.pid)])
+      bytes += bytesIn(await readFile(summaryFile(pid), 'utf8').catch(() => '')) ?? 0;
+    this.#largest = Math.max(this.#largest ?? 0, bytes);
   }
 
   #sample(): void {
