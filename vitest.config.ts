@@ -69,6 +69,7 @@ const releaseStudies = [
 
 /** The unit tests that take several seconds per file. `npm run test:slow` runs them with the golden tests. */
 const slowUnits = [
+  'tests/**/*in-parallel.test.ts',
   'tests/attestation/robustness.test.ts',
   'tests/base/journal.test.ts',
   'tests/cli/{interrupts,privacy-budget,study-choices,threshold,unattested}.test.ts',

@@ -70,6 +70,7 @@ const enclavePrograms = {
   marks: 'src-enclave/client/marks-process.ts',
   probe: 'src-enclave/client/probe-process.ts',
   'document-worker': 'src-enclave/data/readers/document-worker.ts',
+  'row-worker': 'src-enclave/client/row-worker.ts',
   'onnx-worker': 'src-enclave/engine/onnx/worker.ts',
   'wasm-worker': 'src-enclave/engine/wasm/worker.ts',
   'wasm-helper': 'src-enclave/engine/wasm/run/helper.ts',

@@ -9,6 +9,7 @@ const entries = [
   'src-enclave/client/client-enclave.ts',
   'src-enclave/client/hospital/hospital-process.ts',
   'src-enclave/client/marks-process.ts',
+  'src-enclave/client/row-worker.ts',
   'src-enclave/engine/onnx/worker.ts',
   'src-enclave/engine/wasm/worker.ts',
 ];

@@ -18,6 +18,7 @@ import type { OfficeOrder } from '../../protocol/study/office.ts';
 import { confineHospital } from '../confined.ts';
 import { endOnBug, watchForBugs } from '../uncaught-errors.ts';
 import { openParentPort } from '../../base/enclave-port.ts';
+import { workerPool } from '../../base/parallel/worker-pool.ts';
 import { enclaveExitCodes } from '../exit-codes.ts';
 import { jobOfStudy } from '../studies/study-folder.ts';
 import { compareWithLocalOnly } from './local-only-comparison.ts';
@@ -102,6 +103,8 @@ async function begin(given: unknown): Promise<void> {
       ? await jobOfStudy(start.data)
       : z.union([leavingJobSchema, askingJobSchema, officeJobSchema, hospitalJobSchema]).parse(given);
     if ('data' in job) await confineHospital(job);
+    // The virtual hospitals of a simulation already work side by side.
+    if ('data' in job) workerPool.threads = job.data.rows === null ? job.threads : 1;
     const surroundings = {
       connect: async (server: string, signal: AbortSignal) => await relay.connect(server, signal),
       loadFlower: async () => (await import('./flower-link.ts')).FlowerLink,

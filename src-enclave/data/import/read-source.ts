@@ -8,7 +8,7 @@ import type { ReadingFacts } from '../../protocol/datasets/import-facts.ts';
 import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
 import { canBeRecordId, maxRecordIdLength } from '../../protocol/datasets/id-column.ts';
 import { shortHash, personHash } from '../../storage/person-key.ts';
-import { findIdentifiers } from '../identifiers/find-identifiers.ts';
+import { mapInParallel } from '../../base/parallel/in-parallel.ts';
 import {
   identifierClasses,
   safeHarborLetters,
@@ -16,7 +16,6 @@ import {
   type IdentifierClass,
 } from '../identifiers/identifier-class.ts';
 import { withLabels, type SecondDetector } from '../identifiers/second-detector.ts';
-import { compileSitePattern } from '../identifiers/site-patterns.ts';
 import { LabelSpelling, numberSpelling } from '../../protocol/datasets/label-spelling.ts';
 import { responseColumn } from '../readers/chat-marks.ts';
 import { readRecords } from '../readers/read-records.ts';
@@ -31,6 +30,7 @@ import { OpenValues } from '../label-columns.ts';
 import { zerosNotes } from '../label-counts.ts';
 import { readLabelSets, type LabelSource } from '../label-sets.ts';
 import { DistinctCount } from './distinct-count.ts';
+import { findingsJob } from './findings-job.ts';
 import { packFindings, SealedLines, type StagedRow } from './staging.ts';
 import { readFilledForms, readForm } from '../forms/read-form.ts';
 import { formColumn } from '../../protocol/tasks/fields/index.ts';
@@ -52,6 +52,8 @@ type ReadSourceOptions = {
   readonly onProgress?: ((bytesDone: number, bytesTotal: number, rows: number) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
 };
+
+type UncheckedRow = Omit<StagedRow, 'findings'>;
 
 /** The field name for labels joined from a second table. No real column has this name. */
 const joinedLabels = '\0labels';
@@ -116,12 +118,9 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
   if (columns.id !== null && !canBeRecordId(options.fields.columns[columns.id]))
     throw unfitId(columns.id, 'it has another use');
   const wanted = [...new Set(Object.values(columns))].filter((name) => name !== null);
-  const byRules = identifierCheck(options.sitePatterns);
-  const { secondDetector: second } = options;
-  const check = async (text: string): Promise<readonly Finding[]> => {
-    const found = byRules(text);
-    return second === null ? found : withLabels(text, found, await second.label(text, options.signal));
-  };
+  const { secondDetector: second, signal } = options;
+  const completed = async (text: string | null, byRules: readonly Finding[] = []): Promise<readonly Finding[]> =>
+    second === null || text === null ? byRules : withLabels(text, byRules, await second.label(text, signal));
   const tally = new ReadingTally(columns.person !== null);
   const { target } = specOf(task.task);
   const outcomes = new RowOutcomes(target, options.plausibility);
@@ -159,52 +158,61 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       : form
         ? readFilledForms(options.path, reading, controls, form)
         : readRecords(options.path, reading, controls);
-  for await (const record of records) {
-    const { fields, row, stored } = record;
-    if (minimise.mostRows !== null && row >= minimise.mostRows) break;
-    const field = (name: string | null): string | null => (name === null ? null : (fields.get(name) ?? ''));
-    const text = field(columns.first) ?? '';
-    const first = text.trim();
-    const pair = field(columns.second)?.trim() ?? null;
-    const read = outcomes.of(field(columns.outcome) ?? '', text, record).trim();
-    const answer = target.offsets?.moved(read, [{ start: 0, end: text.indexOf(first), length: 0 }]) ?? read;
-    const written = target.renamed(answer, (label) => numbers.of(label));
-    const spelt = minimise.ignoreCase === true ? target.renamed(written, (label) => spelling.of(label)) : written;
-    const outcome = isToLabel ? '' : spelt;
-    const year = yearOf(field(columns.date));
-    const { years, longestText } = minimise;
-    if (first === '') tally.withoutText++;
-    // A form that is not filled in is kept, so that it can be filled in a review.
-    else if (outcome === '' && !isToLabel && !form) tally.withoutLabel++;
-    else if (years !== null && (year === null || year < years.from || year > years.to)) tally.outsideWindow++;
-    else if (longestText !== null && first.length > longestText) tally.outsideWindow++;
-    else {
-      const found: readonly [readonly Finding[], readonly Finding[], readonly Finding[]] = [
-        await check(first),
-        pair === null ? [] : await check(pair),
-        writes(task.task) ? await check(outcome) : form ? findInValues(outcome, form.form) : [],
-      ];
-      const person = personHash(personSecret, field(columns.person) ?? '');
-      const number = personHash(personSecret, stored?.get(columns.person ?? '') ?? '');
-      const id = field(columns.id)?.trim() ?? '';
-      if (id.length > maxRecordIdLength)
-        throw unfitId(columns.id, `it has more than ${maxRecordIdLength} characters in row ${row + 1}`);
-      const staged: StagedRow = {
-        row,
-        ...(id !== '' && { id }),
-        first,
-        second: pair,
-        outcome,
-        person,
-        ...(person === null || number === null ? {} : { stored: number }),
-        year,
-        group: field(columns.group)?.trim().slice(0, maxGroupLength) || null,
-        findings: [packFindings(found[0]), packFindings(found[1]), packFindings(found[2])],
-      };
-      tally.add(staged, found.flat(), target.labelsIn(outcome));
-      options.plausibility?.add(staged);
-      await lines.add(JSON.stringify(staged));
+  async function* usableRows(): AsyncGenerator<UncheckedRow, void, void> {
+    for await (const record of records) {
+      const { fields, row, stored } = record;
+      if (minimise.mostRows !== null && row >= minimise.mostRows) break;
+      const field = (name: string | null): string | null => (name === null ? null : (fields.get(name) ?? ''));
+      const text = field(columns.first) ?? '';
+      const first = text.trim();
+      const pair = field(columns.second)?.trim() ?? null;
+      const read = outcomes.of(field(columns.outcome) ?? '', text, record).trim();
+      const answer = target.offsets?.moved(read, [{ start: 0, end: text.indexOf(first), length: 0 }]) ?? read;
+      const written = target.renamed(answer, (label) => numbers.of(label));
+      const spelt = minimise.ignoreCase === true ? target.renamed(written, (label) => spelling.of(label)) : written;
+      const outcome = isToLabel ? '' : spelt;
+      const year = yearOf(field(columns.date));
+      const { years, longestText } = minimise;
+      if (first === '') tally.withoutText++;
+      // A form that is not filled in is kept, so that it can be filled in a review.
+      else if (outcome === '' && !isToLabel && !form) tally.withoutLabel++;
+      else if (years !== null && (year === null || year < years.from || year > years.to)) tally.outsideWindow++;
+      else if (longestText !== null && first.length > longestText) tally.outsideWindow++;
+      else {
+        const person = personHash(personSecret, field(columns.person) ?? '');
+        const number = personHash(personSecret, stored?.get(columns.person ?? '') ?? '');
+        const id = field(columns.id)?.trim() ?? '';
+        if (id.length > maxRecordIdLength)
+          throw unfitId(columns.id, `it has more than ${maxRecordIdLength} characters in row ${row + 1}`);
+        yield {
+          row,
+          ...(id !== '' && { id }),
+          first,
+          second: pair,
+          outcome,
+          person,
+          ...(person === null || number === null ? {} : { stored: number }),
+          year,
+          group: field(columns.group)?.trim().slice(0, maxGroupLength) || null,
+        };
+      }
     }
+  }
+  const inputOf = (row: UncheckedRow) => [row.first, row.second, writes(task.task) ? row.outcome : null];
+  const checked = mapInParallel(findingsJob, options.sitePatterns, { items: usableRows(), inputOf, signal });
+  for await (const [row, byRules] of checked) {
+    const found = [
+      await completed(row.first, byRules[0]),
+      await completed(row.second, byRules[1]),
+      writes(task.task) ? await completed(row.outcome, byRules[2]) : form ? findInValues(row.outcome, form.form) : [],
+    ] as const;
+    const staged: StagedRow = {
+      ...row,
+      findings: [packFindings(found[0]), packFindings(found[1]), packFindings(found[2])],
+    };
+    tally.add(staged, found.flat(), target.labelsIn(row.outcome));
+    options.plausibility?.add(staged);
+    await lines.add(JSON.stringify(staged));
   }
   return {
     ...tally.facts(summary, [...notes, ...outcomes.notes]),
@@ -220,19 +228,6 @@ function labelSourceOf({ columns, labelTable, labelValues, labelNames }: ImportA
   const hints = { values: labelValues, names: labelNames };
   if (labelTable === undefined) return { ...hints, name, columns: names };
   return { ...hints, name, columns: [labelTable.label], table: { path: labelTable.path, id: labelTable.join } };
-}
-
-function identifierCheck(patterns: ReadSourceOptions['sitePatterns']): (text: string) => readonly Finding[] {
-  const isClass = (name: string): name is IdentifierClass => identifierClasses.some((known) => known === name);
-  const sitePatterns = patterns.map(({ name, pattern, class: className }) => {
-    if (!isClass(className))
-      throw new Failure(
-        'option-invalid',
-        `The pattern "${name}" has an unknown class. The classes are: ${identifierClasses.join(', ')}.`,
-      );
-    return compileSitePattern({ name, pattern, class: className });
-  });
-  return (text) => findIdentifiers(text, { sitePatterns });
 }
 
 /** Extracts the year from a date in any format; the rest of the date is not kept. Null if no year is found. */

@@ -23,6 +23,23 @@ const MAX_FILE_BYTES = 256_000_000;
  * @throws Failure tokenizer-invalid if the tokenizer is missing, is damaged, is of an unknown kind or belongs to another model.
  */
 export function loadFolderTokenizer(folder: string, modelVocabSize: number): TextTokenizer {
+  return loadFrom(() => readFolderSource(folder, modelVocabSize));
+}
+
+type TokenizerSource = Parameters<typeof tokenizerFromJson>;
+
+/** The source is read again for `serialise`, because it can take hundreds of MB. */
+const loadFrom = (read: () => TokenizerSource): TextTokenizer => ({
+  ...tokenizerFromJson(...read()),
+  serialise: () => JSON.stringify(read()),
+});
+
+export function restoreTokenizer(serialised: string): TextTokenizer {
+  const source: TokenizerSource = JSON.parse(serialised);
+  return tokenizerFromJson(...source);
+}
+
+function readFolderSource(folder: string, modelVocabSize: number): TokenizerSource {
   const path = join(folder, 'tokenizer.json');
   const hasFile = existsSync(path);
   const shownName = hasFile ? join(basename(folder), 'tokenizer.json') : `in ${basename(folder)}`;
@@ -35,7 +52,7 @@ export function loadFolderTokenizer(folder: string, modelVocabSize: number): Tex
       'tokenizer-invalid',
       `There is no tokenizer in ${basename(folder)}. Add the model's tokenizer.json, or its vocabulary files (vocab.txt, or vocab.json and merges.txt).`,
     );
-  return tokenizerFromJson(withoutImageToken(json, modelVocabSize), shownName, modelVocabSize, readChatSource(folder));
+  return [withoutImageToken(json, modelVocabSize), shownName, modelVocabSize, readChatSource(folder)];
 }
 
 const addedSchema = z.looseObject({ added_tokens: z.array(z.looseObject({ id: z.number(), content: z.string() })) });
@@ -54,7 +71,7 @@ export function loadGgufTokenizer(
   fileName: string,
   modelVocabSize: number,
 ): TextTokenizer {
-  return tokenizerFromJson(ggufTokenizerJson(metadata, fileName), fileName, modelVocabSize, ggufChatSource(metadata));
+  return loadFrom(() => [ggufTokenizerJson(metadata, fileName), fileName, modelVocabSize, ggufChatSource(metadata)]);
 }
 
 export function tokenizerFromJson(

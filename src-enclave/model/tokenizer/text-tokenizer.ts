@@ -24,6 +24,8 @@ export interface TextTokenizer {
   readonly vocabSize: number;
   /** The IDs of the special tokens, such as [CLS] and <|im_end|>, in ascending order. */
   readonly specialIds: readonly number[];
+  /** Set if the tokenizer was loaded from a model. Returns a text from which another thread builds the same one (`restoreTokenizer`). */
+  readonly serialise?: () => string;
   /** Returns the ID of a token such as `[PAD]`, or null if it is not in the vocabulary. */
   tokenId(token: string): number | null;
   /**

@@ -3,6 +3,7 @@
 import { expectPlausible } from '../../data/plausibility.ts';
 import { basename, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { workerPool } from '../../base/parallel/worker-pool.ts';
 import { Failure } from '../../base/failure.ts';
 import { createExecutor } from '../../engine/choose-engine.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
@@ -50,6 +51,7 @@ export async function* evaluate(
   onReading?: DataControls['onReading'],
 ): AsyncGenerator<RunEvent, void, void> {
   const startedMs = performance.now();
+  workerPool.threads = named.threads;
   const { checkpoint, definition, parameters, sidecar, decision, published } = await openInferenceModel(named);
   const options = { ...named, task: taskOf(named, sidecar) };
   if (sidecar && sidecar.task !== options.task) {
