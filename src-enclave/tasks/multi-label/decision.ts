@@ -2,14 +2,30 @@
 // all labels and then per label, and sets thresholds at half of the achievable F1 (Lipton et al. 2014, arXiv 1402.1892). The functions are
 // pure. Never fit the calibration on the training set or the test set.
 
-import { sumOf } from '../../base/sums.ts';
+import { sumBy, sumOf } from '../../base/sums.ts';
 import { sigmoid } from '../../model/objectives/label-set.ts';
 import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
-import { mixOf } from '../../training/linear/label-prior.ts';
+import type { Histogram } from '../../training/evaluation/evaluation.ts';
+import { binned } from '../../training/linear/histograms.ts';
+import { mixOfCounts } from '../../training/linear/label-prior.ts';
 
 type Two = readonly [number, number];
-type Point = { readonly x: Two; readonly isCase: boolean };
+type Point = { readonly x: Two; readonly isCase: boolean; readonly rows: number };
+/** Adds a value to a total, once for each of the rows. */
+type Add = (total: number, value: number, rows: number) => number;
+
+/**
+ * Up to this many rows × labels, every row is added by itself, which rounds as earlier releases did, so a resumed study publishes the same
+ * bits. Beyond it, time and memory depend only on the number of bins.
+ */
+const maxSingleScores = 2 ** 23;
+const addAtOnce: Add = (total, value, rows) => total + rows * value;
+const addSingly: Add = (total, value, rows) => {
+  let sum = total;
+  for (let row = 0; row < rows; row++) sum += value;
+  return sum;
+};
 
 const minRows = 10;
 /** The precisions of the Gaussian priors. A label with few positives stays close to the calibration of all labels. */
@@ -32,22 +48,25 @@ export function decide(logits: ArrayLike<number>, decision: Decision | null) {
   return { probabilities, labels };
 }
 
+const rowsIn = (bins: Histogram): number => sumBy(bins, ({ rows }) => rows);
+
 /** Fits a logistic regression on two features by Newton's method, regularised towards the weights 1 and 0. */
-function logisticWeights(points: readonly Point[], [ofFirst, ofSecond]: Two): Two {
+function logisticWeights(points: readonly Point[], [ofFirst, ofSecond]: Two, add: Add): Two {
   let [a, b] = [1, 0];
   for (let step = 0, moved = Infinity; step < 100 && moved > 1e-6; step++) {
     let [slopeA, slopeB, aa, ab, bb] = [ofFirst * (a - 1), ofSecond * b, ofFirst, 0, ofSecond];
     for (const {
       x: [first, second],
       isCase,
+      rows,
     } of points) {
       const probability = sigmoid(a * first + b * second);
       const [error, curve] = [probability - Number(isCase), probability * (1 - probability)];
-      slopeA += error * first;
-      slopeB += error * second;
-      aa += curve * first * first;
-      ab += curve * first * second;
-      bb += curve * second * second;
+      slopeA = add(slopeA, error * first, rows);
+      slopeB = add(slopeB, error * second, rows);
+      aa = add(aa, curve * first * first, rows);
+      ab = add(ab, curve * first * second, rows);
+      bb = add(bb, curve * second * second, rows);
     }
     const determinant = aa * bb - ab * ab;
     const [byA, byB] = [(bb * slopeA - ab * slopeB) / determinant, (aa * slopeB - ab * slopeA) / determinant];
@@ -62,14 +81,15 @@ function logisticWeights(points: readonly Point[], [ofFirst, ofSecond]: Two): Tw
 /**
  * Returns each label's threshold: half of a weighted mean of micro-F1 and the label's own F1. Both are the F1 expected from the
  * probabilities, not the observed one, so the threshold of a label with three positives does not overfit them.
- * @param probabilities Indexed by label, then by row.
+ * @param probabilities A histogram of each label's probabilities.
  */
-function thresholdsOf(probabilities: readonly (readonly number[])[]): readonly number[] {
+function thresholdsOf(probabilities: readonly Histogram[], add: Add): readonly number[] {
+  const totalOf = (bins: Histogram): number => bins.reduce((total, { score, rows }) => add(total, score, rows), 0);
   let thresholds = probabilities.map(() => 0.5);
   for (let step = 0; step < 8; step++) {
     const expected = probabilities.map((own, label) => {
-      const given = own.filter((probability) => probability >= (thresholds[label] ?? 0));
-      return { right: sumOf(given), both: given.length + sumOf(own) + 1e-9 };
+      const given = own.filter(({ score }) => score >= (thresholds[label] ?? 0));
+      return { right: totalOf(given), both: rowsIn(given) + totalOf(own) + 1e-9 };
     });
     const both = sumOf(expected.map((one) => one.both));
     const micro = (2 * sumOf(expected.map(({ right }) => right))) / both;
@@ -82,21 +102,38 @@ function thresholdsOf(probabilities: readonly (readonly number[])[]): readonly n
   return thresholds;
 }
 
-/** Fits the calibration and the thresholds. Returns null if there are too few rows or a logit is not finite. */
-export function fitDecision(logits: readonly ArrayLike<number>[], texts: readonly Targeted[]): Decision | null {
-  if (texts.length < minRows || logits.some((row) => !Array.from(row).every(Number.isFinite))) return null;
-  const truth = texts.map((text) => new Set(labelsOf(text)));
-  const points = Array.from(mixOf(texts, logits[0]?.length ?? 0).prior, (prior, label) =>
-    logits.map((row, at): Point => ({ x: [row[label] ?? 0, prior], isCase: truth[at]?.has(label) === true })),
+/** Fits the calibration and the thresholds on a histogram of each label's logits. Returns null if there are too few rows. */
+export function fitHistograms(histograms: readonly Histogram[]): Decision | null {
+  const heldOut = rowsIn(histograms[0] ?? []);
+  if (heldOut < minRows) return null;
+  const add = sumBy(histograms, rowsIn) > maxSingleScores ? addAtOnce : addSingly;
+  const cases = histograms.map((own) => rowsIn(own.filter(({ isCase }) => isCase)));
+  const { prior } = mixOfCounts(cases, heldOut, true);
+  const points = histograms.map((own, label) =>
+    own.map(({ score, isCase, rows }): Point => ({ x: [score, prior[label] ?? 0], isCase, rows })),
   );
-  const [ofLogit, ofPrior] = logisticWeights(points.flat(), precisions.ofAll);
-  const calibrated = points.map((own) => {
-    const scores = own.map(({ x, isCase }): Point => ({ x: [ofLogit * x[0] + ofPrior * x[1], 1], isCase }));
-    const [times, plus] = logisticWeights(scores, precisions.ofOne);
-    const probabilities = scores.map(({ x }) => sigmoid(times * x[0] + plus));
-    return { scale: times * ofLogit, shift: times * ofPrior * (own[0]?.x[1] ?? 0) + plus, probabilities };
+  const [ofLogit, ofPrior] = logisticWeights(points.flat(), precisions.ofAll, add);
+  const calibrated = points.map((own, label) => {
+    const scores = own.map(({ x, isCase, rows }): Point => ({ x: [ofLogit * x[0] + ofPrior * x[1], 1], isCase, rows }));
+    const [times, plus] = logisticWeights(scores, precisions.ofOne, add);
+    const probabilities = scores.map(({ x, isCase, rows }) => ({ score: sigmoid(times * x[0] + plus), isCase, rows }));
+    return { scale: times * ofLogit, shift: times * ofPrior * (prior[label] ?? 0) + plus, probabilities };
   });
-  const thresholds = thresholdsOf(calibrated.map(({ probabilities }) => probabilities));
+  const thresholds = thresholdsOf(calibrated.map(({ probabilities }) => probabilities), add);
   const labels = calibrated.map(({ scale, shift }, label) => ({ scale, shift, threshold: thresholds[label] ?? 0.5 }));
-  return { schema: 1, rows: texts.length, scale: 1, finding: null, labels };
+  return { schema: 1, rows: heldOut, scale: 1, finding: null, labels };
+}
+
+/** More logits than this are counted in the bins of the linear stage first, because each takes about 300 bytes during the fit. */
+const maxExactLogits = 2 ** 20;
+
+/** Fits the same on the logits of rows. Returns null if there are too few rows or a logit is not finite. */
+export function fitDecision(logits: readonly ArrayLike<number>[], texts: readonly Targeted[]): Decision | null {
+  if (logits.some((row) => !Array.from(row).every(Number.isFinite))) return null;
+  const [truth, labels] = [texts.map((text) => new Set(labelsOf(text))), logits[0]?.length ?? 0];
+  const histogramOf = (label: number): Histogram => {
+    const own = logits.map((row, at) => ({ score: row[label] ?? 0, isCase: truth[at]?.has(label) === true, rows: 1 }));
+    return logits.length * labels > maxExactLogits ? binned(own) : own;
+  };
+  return fitHistograms(Array.from({ length: labels }, (_, label) => histogramOf(label)));
 }

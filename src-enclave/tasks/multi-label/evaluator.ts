@@ -7,7 +7,7 @@ import { labelsOf } from '../../model/objectives/objective.ts';
 import { unreadOf, type Evaluator } from '../../training/evaluation/evaluation.ts';
 import { labelMetrics, type Matches } from '../../training/evaluation/label-metrics.ts';
 import { binaryAuroc } from '../../training/evaluation/metrics.ts';
-import { decide, fitDecision, thresholdOf } from './decision.ts';
+import { decide, fitDecision, fitHistograms, thresholdOf } from './decision.ts';
 
 /** Returns the best micro-F1 that can be reached by predicting the same labels for every row. */
 function ofCommonest(cases: readonly number[], rows: number): number {
@@ -21,6 +21,7 @@ function ofCommonest(cases: readonly number[], rows: number): number {
 export const multiLabelEvaluator = (labels: readonly string[]): Evaluator => ({
   labels,
   fitDecision,
+  fitHistograms,
   judge: (logits, texts, decision, loss) => {
     const rows = texts.map((text, row) => {
       const own = Float64Array.from(expectDefined(logits[row], 'logits'));

@@ -3,7 +3,7 @@
 // are pure and deterministic. Never fit on rows that the model was trained on, or on the test set.
 
 import { sigmoid } from '../../model/objectives/label-set.ts';
-import { sumBy } from '../../base/sums.ts';
+import { sumBy, sumOf } from '../../base/sums.ts';
 import { expectDefined } from '../../base/expect.ts';
 import {
   minTargetSensitivity,
@@ -12,12 +12,16 @@ import {
   type Decision,
   type OperatingPoint,
 } from '../../protocol/results/decision.ts';
-import { binaryAuroc, predictedClass } from '../../training/evaluation/metrics.ts';
+import type { Histogram } from '../../training/evaluation/evaluation.ts';
+import { predictedClass } from '../../training/evaluation/metrics.ts';
 
 export type Decided = { readonly probabilities: Float64Array; readonly label: number };
 
-/** A validation row: the finding's logit minus the other logit, and whether the row is a positive. */
-type Scored = { readonly score: number; readonly isCase: boolean };
+/** Validation rows with the same score, which is the finding's logit minus the other logit. */
+type Scored = Histogram[number];
+
+/** Sums a value over all rows of a histogram. By default it counts them. */
+const sumOver = (bins: Histogram, of: (bin: Scored) => number = () => 1): number => sumBy(bins, (bin) => bin.rows * of(bin));
 
 /** The minimum numbers of rows, and of rows in each of two classes, that are needed to calibrate the probabilities. */
 const minRows = 10;
@@ -71,29 +75,30 @@ function bestScale(slope: (scale: number) => number): number {
 /**
  * Fits the inverse temperature. The true label's target is (n + 1) / (n + 2) instead of 1, so a perfect validation score does not make the
  * model certain.
+ * @param sizes The number of rows that each entry stands for.
  */
-function temperatureScale(logits: readonly ArrayLike<number>[], truth: readonly number[]): number {
-  const doubt = 1 / (truth.length + 2);
+function temperatureScale(logits: readonly ArrayLike<number>[], truth: readonly number[], sizes = truth.map(() => 1)): number {
+  const doubt = 1 / (sumOf(sizes) + 2);
   return bestScale((scale) =>
     sumBy(logits, (row, index) => {
       const wanted = (label: number): number => (label === truth[index] ? 1 - doubt : doubt / (row.length - 1));
       const probabilities = softmax(Float64Array.from(row, (logit) => scale * logit));
-      return probabilities.reduce((sum, share, label) => sum + (share - wanted(label)) * at(row, label), 0);
+      return at(sizes, index) * probabilities.reduce((sum, share, label) => sum + (share - wanted(label)) * at(row, label), 0);
     }),
   );
 }
 
-function plattScaling(rows: readonly Scored[], cases: number): { readonly scale: number; readonly shift: number } {
-  const [ofCase, ofOther] = [(cases + 1) / (cases + 2), 1 / (rows.length - cases + 2)];
+function plattScaling(rows: Histogram, cases: number): { readonly scale: number; readonly shift: number } {
+  const [ofCase, ofOther] = [(cases + 1) / (cases + 2), 1 / (sumOver(rows) - cases + 2)];
   const reach = rows.reduce((most, { score }) => Math.max(most, Math.abs(score)), 0);
-  const centre = sumBy(rows, ({ score }) => score) / rows.length;
+  const centre = sumOver(rows, ({ score }) => score) / sumOver(rows);
   const error = ({ score, isCase }: Scored, scale: number, shift: number): number =>
     sigmoid(scale * score + shift) - (isCase ? ofCase : ofOther);
   const shiftFor = (scale: number): number =>
-    rootOf((shift) => sumBy(rows, (row) => error(row, scale, shift)), -scale * reach - 20, scale * reach + 20);
+    rootOf((shift) => sumOver(rows, (row) => error(row, scale, shift)), -scale * reach - 20, scale * reach + 20);
   const scale = bestScale((tried) => {
     const shift = shiftFor(tried);
-    return sumBy(rows, (row) => error(row, tried, shift) * (row.score - centre));
+    return sumOver(rows, (row) => error(row, tried, shift) * (row.score - centre));
   });
   return { scale, shift: shiftFor(scale) };
 }
@@ -103,16 +108,16 @@ function plattScaling(rows: readonly Scored[], cases: number): { readonly scale:
  * the threshold. If the classes are separable, it lies in the middle of the gap.
  * @param rows Their scores are calibrated log-odds.
  */
-function bestCut(rows: readonly Scored[], cases: number): number {
+function bestCut(rows: Histogram, cases: number): number {
   const width = 1 / Math.sqrt(cases);
   const low = rows.reduce((least, { score }) => Math.min(least, score), Infinity);
   const high = rows.reduce((most, { score }) => Math.max(most, score), -Infinity);
   let best = { cut: 0, errors: Infinity };
   for (let step = 0; step <= thresholdsTried; step++) {
     const cut = low + ((high - low) * step) / thresholdsTried;
-    const wrong = sumBy(rows, ({ score, isCase }) => sigmoid((isCase ? cut - score : score - cut) / width));
+    const wrong = sumOver(rows, ({ score, isCase }) => sigmoid((isCase ? cut - score : score - cut) / width));
     // Errors per true positive are lowest where F1 is highest, and keep their precision when F1 is close to 1.
-    const errors = wrong / sumBy(rows, ({ score, isCase }) => (isCase ? sigmoid((score - cut) / width) : 0));
+    const errors = wrong / sumOver(rows, ({ score, isCase }) => (isCase ? sigmoid((score - cut) / width) : 0));
     if (errors < best.errors) best = { cut, errors };
   }
   return best.cut;
@@ -122,12 +127,13 @@ function bestCut(rows: readonly Scored[], cases: number): number {
  * Returns a threshold for each sensitivity that can be reached, in whole percent. It lies halfway to the next lower score, or at the fitted
  * threshold if that is lower and in the same gap.
  */
-function operatingPoints(rows: readonly Scored[], cases: number, fitted: number): OperatingPoint[] {
+function operatingPoints(rows: Histogram, cases: number, fitted: number): OperatingPoint[] {
   const sorted = rows.toSorted((a, b) => b.score - a.score);
   const points: OperatingPoint[] = [];
-  let [found, reached] = [0, 0];
-  for (const [index, { score, isCase }] of sorted.entries()) {
-    if (isCase) found++;
+  let [flagged, found, reached] = [0, 0, 0];
+  for (const [index, { score, isCase, rows: size }] of sorted.entries()) {
+    flagged += size;
+    if (isCase) found += size;
     const next = sorted[index + 1]?.score ?? score - 1;
     const hundredths = Math.floor((100 * found) / cases);
     if (next === score || hundredths === reached || hundredths < minTargetSensitivity) continue;
@@ -136,22 +142,57 @@ function operatingPoints(rows: readonly Scored[], cases: number, fitted: number)
     points.push({
       threshold: fitted > sigmoid(next) ? Math.min(halfway, fitted) : halfway,
       found,
-      falseAlarms: index + 1 - found,
+      falseAlarms: flagged - found,
     });
   }
   return points;
 }
 
 /** Returns the true and false positives at each whole per cent and at the fitted threshold. */
-function percentSteps(rows: readonly Scored[], fitted: number): [number, number, number][] {
+function percentSteps(rows: Histogram, fitted: number): [number, number, number][] {
   const thresholds = new Set([...Array.from({ length: 99 }, (_, step) => (99 - step) / 100), fitted]);
-  const probabilitiesOf = (areCases: boolean): readonly number[] =>
-    rows.filter(({ isCase }) => isCase === areCases).map(({ score }) => sigmoid(score));
-  const [cases, others] = [probabilitiesOf(true), probabilitiesOf(false)];
+  const probabilities = rows.map((row) => ({ ...row, score: sigmoid(row.score) }));
   return [...thresholds].map((threshold) => {
-    const isFlagged = (probability: number): number => Number(probability >= threshold);
-    return [threshold, sumBy(cases, isFlagged), sumBy(others, isFlagged)];
+    const flagged = (areCases: boolean): number =>
+      sumOver(probabilities, ({ score, isCase }) => Number(isCase === areCases && score >= threshold));
+    return [threshold, flagged(true), flagged(false)];
   });
+}
+
+/** Returns true if the AUROC exceeds 0.5, that is, if positives outrank negatives more often than the reverse. */
+function ranksAboveChance(rows: Histogram): boolean {
+  const pairsWonBy = (areCases: boolean): number => {
+    // The winning side comes first among equal scores, so that ties count for neither.
+    const sorted = rows.toSorted((a, b) => a.score - b.score || Number(b.isCase === areCases) - Number(a.isCase === areCases));
+    let [below, pairs] = [0, 0];
+    for (const { isCase, rows: size } of sorted)
+      if (isCase === areCases) pairs += size * below;
+      else below += size;
+    return pairs;
+  };
+  return pairsWonBy(true) > pairsWonBy(false);
+}
+
+/**
+ * Fits the calibration and the threshold of a binary task. Returns null if there are too few rows or positives.
+ * @param scored The class that the histogram's scores and positives refer to.
+ */
+export function fitHistogram(histogram: Histogram, scored: number, labels: readonly string[]): Decision | null {
+  const counts = labels.map((_, label) => sumOver(histogram, ({ isCase }) => Number(isCase === (label === scored))));
+  const [label, heldOut] = [findingLabel(labels, counts), sumOf(counts)];
+  if (heldOut < minRows || Math.min(...counts) < minCases) return null;
+  const cases = at(counts, label);
+  const rows = label === scored ? histogram : histogram.map((bin) => ({ ...bin, score: -bin.score, isCase: !bin.isCase }));
+  const isRare = cases < rareBelow * heldOut;
+  const temperature = (): number =>
+    temperatureScale(rows.map(({ score }) => [0, score]), rows.map(({ isCase }) => Number(isCase)), rows.map((bin) => bin.rows));
+  const { scale, shift } = isRare ? plattScaling(rows, cases) : { scale: temperature(), shift: 0 };
+  const calibrated = rows.map((bin) => ({ ...bin, score: scale * bin.score + shift }));
+  // If the model ranks no better than chance, the best F1 comes from predicting every row as positive, so 0.5 is used instead.
+  const threshold = isRare && ranksAboveChance(rows) ? sigmoid(bestCut(calibrated, cases)) : 0.5;
+  const points = operatingPoints(calibrated, cases, threshold);
+  const steps = percentSteps(calibrated, threshold);
+  return { schema: 1, rows: heldOut, scale, finding: { label, shift, threshold, fitted: threshold, cases, points, steps } };
 }
 
 /**
@@ -167,26 +208,7 @@ export function fitDecision(
   if (logits.length !== truth.length) throw new RangeError('there must be logits for each row');
   if (labels.length < 2 || truth.length < minRows) return null;
   if (logits.some((row) => !Array.from(row).every(Number.isFinite))) return null;
-  const common = { schema: 1, rows: truth.length } as const;
-  if (labels.length > 2) return { ...common, scale: temperatureScale(logits, truth), finding: null };
-  const counts = labels.map((_, label) => truth.filter((own) => own === label).length);
-  const label = findingLabel(labels, counts);
-  const cases = at(counts, label);
-  if (Math.min(...counts) < minCases) return null;
-  const rows = logits.map((row, index): Scored => ({
-    score: at(row, label) - at(row, 1 - label),
-    isCase: truth[index] === label,
-  }));
-  const isRare = cases < rareBelow * truth.length;
-  const { scale, shift } = isRare ? plattScaling(rows, cases) : { scale: temperatureScale(logits, truth), shift: 0 };
-  const calibrated = rows.map(({ score, isCase }) => ({ score: scale * score + shift, isCase }));
-  const area = binaryAuroc(
-    rows.map(({ score }) => score),
-    rows.map(({ isCase }) => isCase),
-  );
-  // If the model ranks no better than chance, the best F1 comes from predicting every row as positive, so 0.5 is used instead.
-  const threshold = isRare && (area ?? 0) > 0.5 ? sigmoid(bestCut(calibrated, cases)) : 0.5;
-  const points = operatingPoints(calibrated, cases, threshold);
-  const steps = percentSteps(calibrated, threshold);
-  return { ...common, scale, finding: { label, shift, threshold, fitted: threshold, cases, points, steps } };
+  if (labels.length > 2) return { schema: 1, rows: truth.length, scale: temperatureScale(logits, truth), finding: null };
+  const rows = logits.map((row, index) => ({ score: at(row, 1) - at(row, 0), isCase: truth[index] === 1, rows: 1 }));
+  return fitHistogram(rows, 1, labels);
 }

@@ -4,7 +4,7 @@ import { expectDefined } from '../../base/expect.ts';
 import { casesIn, withConfusion } from '../../protocol/results/case-figures.ts';
 import type { CaseFigures, Confusion } from '../../protocol/results/metrics.ts';
 import { macroF1OfOccurring } from '../../training/evaluation/confusion.ts';
-import { decide, softmax, fitDecision } from './decision.ts';
+import { decide, softmax, fitDecision, fitHistogram } from './decision.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { findingCurves } from './finding-curves.ts';
 import { classificationMetrics } from '../../training/evaluation/metrics.ts';
@@ -81,4 +81,5 @@ export const singleLabelEvaluator = (labels: readonly string[]): Evaluator => ({
   labels,
   judge: (logits, texts, decision, loss) => judgeLogits(logits, texts, labels, decision, loss),
   fitDecision: (logits, texts) => fitDecision(logits, texts.map(classOf), labels),
+  fitHistograms: ([histogram = []], positive) => fitHistogram(histogram, positive ?? 1, labels),
 });

@@ -54,7 +54,15 @@ export type Evaluator = {
   ) => Promise<Judgement>;
   /** Fits the calibration and thresholds on rows that the model was not trained on. Returns null if there is nothing to fit. */
   readonly fitDecision: (logits: Logits, texts: readonly Targeted[]) => Decision | null;
+  /**
+   * Fits the same on a histogram for each label. Present for tasks that have a linear stage.
+   * @param positive For a binary task, the class that its only histogram scores.
+   */
+  readonly fitHistograms?: (histograms: readonly Histogram[], positive: number | null) => Decision | null;
 };
+
+/** For each score of one label, the number of held-out rows that have it. Positives and negatives are listed separately. */
+export type Histogram = readonly { readonly score: number; readonly isCase: boolean; readonly rows: number }[];
 
 /** Returns at most `limit` items, evenly spaced. */
 export function evenlySpread<T>(all: readonly T[], limit: number): readonly T[] {

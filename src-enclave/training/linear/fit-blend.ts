@@ -2,14 +2,15 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensor } from '../../base/named-tensors.ts';
-import { classTarget, type Targeted } from '../../model/objectives/objective.ts';
+import { sumBy } from '../../base/sums.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import type { LinearPart } from '../../protocol/wire/linear-sums.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { reader } from './fit-vocabulary.ts';
+import { histogramOf } from './histograms.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts';
-import { isSoftmax, outputCount, toClasses, type Outputs } from './outputs.ts';
-import { binCount, binWidth, sum, wideUnits, type Fit, type Pace } from './sums.ts';
+import { isSoftmax, outputCount, type Outputs } from './outputs.ts';
+import { binCount, sum, wideUnits, type Fit, type Pace } from './sums.ts';
 
 /** Describes rows that the blended models were not trained on, and the tensors that sites need to score them. */
 export type HeldOut = {
@@ -31,8 +32,6 @@ export type Blend = Float64Array;
 export type BlendPrior = { readonly centre: Blend; readonly precision: number };
 
 export const maxBlendSums = 14;
-/** Limits the memory that a corrupted histogram total can make the server allocate. */
-const maxLogits = 2 ** 23;
 /** The precision of the prior on how far one label's coefficients depart from those that all labels share. */
 const labelPrecision = 1;
 
@@ -151,43 +150,22 @@ export function* fitBlends(
 }
 
 /**
- * Reconstructs synthetic rows that have these histograms. Labels are calibrated independently, so it does not matter which of them share a
- * row.
- */
-function rowsOf(outputs: Outputs, histograms: Int32Array, rows: number) {
-  const count = outputCount(outputs);
-  const made = Array.from({ length: rows }, () => ({ logits: new Float64Array(count), labels: new Array<number>() }));
-  for (let output = 0; output < count; output++) {
-    let end = 0;
-    for (const [at, size] of histograms.subarray(2 * output * binCount, 2 * (output + 1) * binCount).entries())
-      for (const row of made.slice(end, (end += size))) {
-        row.logits[output] = ((at % binCount) + 0.5 - binCount / 2) * binWidth;
-        if (at >= binCount) row.labels.push(output);
-      }
-  }
-  const { positive } = outputs;
-  const targetOf = (labels: readonly number[]): Targeted => ({
-    target: positive === null ? { kind: 'labels', labels } : classTarget(labels.length > 0 ? positive : 1 - positive),
-  });
-  return [made.map(({ logits }) => toClasses(outputs, logits)), made.map(({ labels }) => targetOf(labels))] as const;
-}
-
-/**
  * Fits the calibration and thresholds for each blend's logits. A softmax gets the identity, because its blend has already fitted the
  * temperature.
  */
 export function* fitDecisions(
   heldOut: HeldOut,
   blends: readonly Blend[],
-  { fitDecision, heldOutRows }: Pick<Evaluator, 'fitDecision'> & { readonly heldOutRows: number },
+  { fitHistograms, heldOutRows }: Pick<Evaluator, 'fitHistograms'> & { readonly heldOutRows: number },
 ): Fit<readonly (Decision | null)[]> {
   const { outputs } = heldOut;
   if (isSoftmax(outputs)) return blends.map(() => ({ schema: 1, rows: heldOutRows, scale: 1, finding: null }));
   const next = reader((yield* ask('histogram', heldOut, blends)).narrow);
   return blends.map(() => {
-    const histograms = next(outputCount(outputs) * 2 * binCount);
-    const rows = histograms.subarray(0, 2 * binCount).reduce((total, size) => total + size, 0);
-    const isPlausible = histograms.every((size) => size >= 0) && rows * outputCount(outputs) <= maxLogits;
-    return isPlausible ? fitDecision(...rowsOf(outputs, histograms, rows)) : null;
+    const histograms = Array.from({ length: outputCount(outputs) }, () => histogramOf(next(2 * binCount)));
+    // Every label counts the same rows, unless a faulty contribution has corrupted the total.
+    const totals = new Set(histograms.map((bins) => sumBy(bins, ({ rows }) => rows)));
+    const isPlausible = totals.size === 1 && histograms.flat().every(({ rows }) => rows > 0);
+    return isPlausible ? expectDefined(fitHistograms, 'calibration')(histograms, outputs.positive) : null;
   });
 }

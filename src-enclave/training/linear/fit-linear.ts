@@ -46,7 +46,7 @@ export type KeptFacts = {
 
 export type KeptModel = { readonly model: CompleteModel; readonly facts: KeptFacts };
 
-export type LinearTask = Pick<Evaluator, 'labels' | 'fitDecision'> &
+export type LinearTask = Pick<Evaluator, 'labels' | 'fitHistograms'> &
   Pace &
   ExtractorTerms & {
     readonly isMultiLabel: boolean;
