@@ -61,6 +61,7 @@ EARLIER, LATER = "(?: [^ ]+){0,6}?", "(?: [^ ]+){0,10}"
 SCOPES = (f"((?: (?:{BEFORE})(?! change | improvement )|{EARLIER} (?:{AROUND}))(?= ){LATER})"
           f"|((?:{EARLIER} in (?:his|her|the) (?:family|{RELATIVE})| (?:{FAMILY}))(?= ){LATER})")
 WORD_TENSORS = {"terms", "idf", "weight", "char_terms", "char_idf", "char_weight", "bias", "scoped_bias", "plain_bias"}
+WORD_TENSORS |= {"starts", "labels", "char_starts", "char_labels"}
 
 def scoped_words(text):
     """Yields each word with its scope: 0 is affirmed, 1 denied or hypothetical, and 2 about a relative."""
@@ -88,6 +89,13 @@ def word_logits(tensors, *texts):
         counts = collections.Counter(term % 2**24 for term in own)
         values = {i: (1 + math.log(counts[term])) * idf[i] for i, term in enumerate(terms) if term in counts}
         length = math.hypot(*values.values())
+        if kind + "starts" in tensors:  # The weights are sparse.
+            starts, labels = tensors[kind + "starts"], tensors[kind + "labels"]
+            logits = list(logits)
+            for i, v in values.items():
+                for at in range(int(starts[i]), int(starts[i + 1])):
+                    logits[int(labels[at])] += v / length * weight[at]
+            continue
         logits = [logit + sum(v / length * weight[i][label] for i, v in values.items()) for label, logit in enumerate(logits)]
     return logits
 

@@ -1,5 +1,6 @@
 // Formats the events of a run as human-readable text. Events that need no line of their own, such as progress updates, give null.
 
+import { isForManyLabels } from '../protocol/wire/linear-sums.ts';
 import { passesOverLongTexts } from '../training/linear/tuning-plan.ts';
 import { assertNever } from '../base/expect.ts';
 import { adapterWithTargets } from '../report/adapter-name.ts';
@@ -195,6 +196,10 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
       `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${federation.together === 'steps' ? ' of synchronous training' : ''}, partition ${federation.partition}, seed ${plan.seed}`,
     );
   else lines.push(`Plan     ${describeRecipe(plan.training)}, seed ${plan.seed}`);
+  if (plan.training.headFirst?.words && isForManyLabels(plan.training.headFirst))
+    lines.push(
+      '         with this many labels, each gets weights only for its most informative words, also in the TF-IDF baseline',
+    );
   if (hasSkewedRounds(plan)) lines.push(`         ${costOfRounds}`);
   if (!federation && plan.training.headFirst !== undefined)
     lines.push(

@@ -6,9 +6,10 @@ import { termKinds } from '../model/heads/word-head.ts';
 import { padUseOf } from '../protocol/study/pad-use.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { hasLabelSets } from '../protocol/tasks/index.ts';
-import { linearParts, linearStageIn, type LinearTerms } from '../protocol/wire/linear-sums.ts';
-import { settings } from '../training/linear/fit-parts.ts';
+import { isForManyLabels, linearParts, linearStageIn, type LinearTerms } from '../protocol/wire/linear-sums.ts';
+import { settings } from '../training/linear/parts.ts';
 import { maxTerms } from '../training/linear/fit-vocabulary.ts';
+import { sparseStageBytes } from '../training/linear/many-labels/sizes.ts';
 import { binCount, bucketCount, folds, termsInBucket } from '../training/linear/sums.ts';
 import { maxSteps } from './response-limits.ts';
 
@@ -29,13 +30,17 @@ const maxSums = 50;
 const messageBytes = ({ hospitals }: StudyTerms): number => 1500 + 600 * hospitals.length;
 
 /** Returns the bytes of the linear stage, including the choice and publication of a complete model after each round. */
-function linearBytes(terms: StudyTerms, { words: hasWords, maxBytes }: LinearTerms): number {
+function linearBytes(terms: StudyTerms, { words: hasWords, maxBytes, revision }: LinearTerms, rows: number): number {
   const { recipe, rounds, adapterBytes } = terms;
   if (recipe.form !== undefined) return maxSums * maxBytes;
   const classes = recipe.labels.length;
   const outputs = classes === 2 && !hasLabelSets(recipe.task) ? 1 : classes;
   const [words = 0, chars = 0] = termKinds.map((kind) => (hasWords ? maxTerms(kind, outputs) : 0));
   const features = { head: Math.min(maxWidth, adapterBytes / valueBytes / classes), words, chars, baseline: words };
+  if (isForManyLabels({ revision })) {
+    const shape = { outputs, width: features.head, words: hasWords };
+    return sparseStageBytes(shape, { rows, rounds, adapterBytes, messageBytes: messageBytes(terms) });
+  }
   const weights = sumBy(linearParts, (part) => (settings[part].maxEvaluations + 1) * (features[part] + 1));
   // The search for the vocabulary gets two full requests, each of 1.5 buckets for every term.
   const search = hasWords ? termKinds.length * bucketCount + (words + chars) * (3 * termsInBucket + 2) : 0;
@@ -52,7 +57,7 @@ function linearBytes(terms: StudyTerms, { words: hasWords, maxBytes }: LinearTer
 /**
  * Returns the size for `cloister pad create --size`, in bytes for each direction and rounded up to whole megabytes. The hidden states of a
  * split study are not included, because they depend on the length of the texts.
- * @param rowsPerHospital The maximum mean number of training rows of a hospital. It matters only in synchronous training.
+ * @param rowsPerHospital The maximum mean number of training rows of a hospital. It matters only in synchronous training and with many labels.
  */
 export function padBytesNeeded(terms: StudyTerms, rowsPerHospital: number): number {
   const linear = linearStageIn(terms);
@@ -60,6 +65,8 @@ export function padBytesNeeded(terms: StudyTerms, rowsPerHospital: number): numb
   const ofSteps = steps * (padUseOf(terms).bytes + messageBytes(terms));
   // A round's adapter is announced and published, and its secure aggregation takes several messages.
   const ofRounds = (terms.rounds + 1) * (2 * terms.adapterBytes + 10 * messageBytes(terms));
-  const ofLinear = linear ? linearBytes(terms, linear) + (terms.steps ? 0 : turnsBytes) : 0;
+  const ofLinear = linear
+    ? linearBytes(terms, linear, rowsPerHospital * terms.hospitals.length) + (terms.steps ? 0 : turnsBytes)
+    : 0;
   return 1e6 * Math.ceil((reserveBytes + ofSteps + ofRounds + ofLinear) / 1e6);
 }

@@ -9,13 +9,18 @@ import { tuningFactor, withTuningRate } from '../protocol/options/default-hyperp
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { isRobust, isSecure } from '../protocol/wire/aggregation-rule.ts';
-import { recipeRevision as revision, type LinearTerms, type Revised } from '../protocol/wire/linear-sums.ts';
+import {
+  recipeRevision as revision,
+  revisionFor,
+  type LinearTerms,
+  type Revised,
+} from '../protocol/wire/linear-sums.ts';
 import { minOtherRowsInSum } from '../protocol/wire/masked-steps.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
 import { proposeTogether, type Proposal } from '../training/federated/recommend-mode.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
-import { maxSumBytes } from '../training/linear/fit-vocabulary.ts';
+import { linearSumBytes } from './linear-size.ts';
 import { tuningPlan } from '../training/linear/tuning-plan.ts';
 import { trainingRecipe } from '../training/recipe.ts';
 import type { DataFacts, FederationOptions, ModelFacts, RecipeOptions } from './facts.ts';
@@ -111,7 +116,11 @@ function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
   if (data !== null && !canHoldVectors(model, data.windows)) return null;
   // If texts are truncated, the word-count model would see text that the language model does not.
   const words = options.words && options.reading.whole === true;
-  return { words, revision, ...(data?.isLong && options.open.includes('epochs') && { canExtend: true }) };
+  return {
+    words,
+    revision: revisionFor(options.classes),
+    ...(data?.isLong && options.open.includes('epochs') && { canExtend: true }),
+  };
 }
 
 /** A user who gives one of these options has chosen an adapter. */
@@ -213,12 +222,13 @@ function linearStageOf(
     isHeadOnly && !isTuningChosen(options) && (rounds === 1 || !(keepsRounds || options.given.includes('rounds')));
   const shape = { outputs: recipe.labels.length, width: model.hiddenSize, words };
   const factor = tuningFactor(options);
+  const revised = { revision: revisionFor(recipe.labels) } as const;
   return {
     words,
-    revision,
+    ...revised,
     ...(factor > 1 && { tuningFactor: factor }),
     ...(isFinal && { isFinal }),
-    maxBytes: maxSumBytes(shape),
+    maxBytes: linearSumBytes(shape, revised),
   };
 }
 

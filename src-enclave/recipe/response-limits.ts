@@ -3,11 +3,12 @@
 import type { ResponseLimits } from '../protocol/study/response-limits.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { specOf } from '../protocol/tasks/index.ts';
-import { linearStageIn, type LinearTerms } from '../protocol/wire/linear-sums.ts';
+import { isForManyLabels, linearStageIn, type LinearTerms } from '../protocol/wire/linear-sums.ts';
 import { maxExtractorSums } from '../training/fields/fit-extractor.ts';
 import { maxBlendSums } from '../training/linear/fit-blend.ts';
-import { settings } from '../training/linear/fit-parts.ts';
+import { settings } from '../training/linear/parts.ts';
 import { maxVocabularySums } from '../training/linear/fit-vocabulary.ts';
+import { maxTermSums } from '../training/linear/many-labels/sizes.ts';
 
 type Steps = NonNullable<StudyTerms['steps']>;
 
@@ -49,11 +50,12 @@ function gradientLimits(terms: StudyTerms): Pick<ResponseLimits, 'gradients' | '
   };
 }
 
-/** Returns the sums of one fit: the counts, the vocabulary, three counts by label, the gradients, the blend and its histogram. */
+/** Returns the sums of one fit: the counts, the vocabulary, the counts by label, the gradients, the blend and its histogram. */
 function sumsOfFit({ recipe: { form, labels } }: StudyTerms, linear: LinearTerms): number {
   if (form !== undefined) return maxExtractorSums(form, linear);
   const gradients = Math.max(...Object.values(settings).map(({ maxEvaluations }) => maxEvaluations));
-  return 1 + (linear.words ? maxVocabularySums(labels.length) + 3 : 0) + gradients + maxBlendSums + 1;
+  const ofTerms = isForManyLabels(linear) ? maxTermSums(labels.length) : maxVocabularySums(labels.length) + 3;
+  return 1 + (linear.words ? ofTerms : 0) + gradients + maxBlendSums + 1;
 }
 
 /** Model selection takes the losses of two earlier models, three blends and a histogram (training/linear/choose-model.ts). */

@@ -3,7 +3,7 @@
 
 import { tuningFactor, withTuningRate } from '../protocol/options/default-hyperparameters.ts';
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
-import { recipeRevision as revision } from '../protocol/wire/linear-sums.ts';
+import { revisionFor } from '../protocol/wire/linear-sums.ts';
 import { steppingPlan, type AfterLinearStage } from '../training/federated/stepping-plan.ts';
 import type { TrainingNumbers } from '../training/recipe.ts';
 import type { DataFacts, RecipeOptions } from './facts.ts';
@@ -42,7 +42,7 @@ export function splitWithLinearStage(given: Recipe, options: RecipeOptions, data
   const linear = {
     // Exact words would undo the noise on the hidden states.
     words: headFirst.words && split.noise === 0,
-    revision,
+    revision: revisionFor(recipe.labels),
     ...(factor > 1 && { tuningFactor: factor }),
     epochs,
     fitted: open.filter((name) => data === null || (name === 'epochs' && data.isLong)),

@@ -99,12 +99,12 @@ it.runIf(hasPython)('finds the same scopes', () => {
 
 const decidedSchema = z.array(z.tuple([z.union([z.int(), z.string()]), z.array(z.number())]));
 
-it.runIf(hasPython).each(['this release', '0.2.0', '0.1.0'])(
+it.runIf(hasPython).each(['this release', 'many labels', '0.2.0', '0.1.0'])(
   'counts the words of %s, and decides alike',
   async (release) => {
-    const fitted = await fittedWordHead(counted);
+    const fitted = await fittedWordHead(counted, release === 'many labels');
     const { counting: _, ...unscoped } = fitted;
-    const head = release === 'this release' ? fitted : { ...unscoped, ...(release === '0.1.0' && { chars: null }) };
+    const head = !release.startsWith('0.') ? fitted : { ...unscoped, ...(release === '0.1.0' && { chars: null }) };
     const logits = counted.map(({ source = [] }) => wordLogits(head, source));
     const decision = fitDecision(logits, counted.map(classOf), labels);
     const tensors = Object.fromEntries(

@@ -14,7 +14,7 @@ export const width = 6;
 const common = 'pain fever cough rash nausea chest head back knee skin heart lung blood sleep weight throat'.split(' ');
 const signs = ['thrombosis', 'pneumonia', 'delirium'];
 
-export type Shape = { readonly classes: number; readonly isMultiLabel: boolean; readonly revision?: 2 | undefined };
+export type Shape = { readonly classes: number; readonly isMultiLabel: boolean; readonly revision?: 2 | 3 | undefined };
 export const shapes = {
   binary: { classes: 2, isMultiLabel: false, revision: 2 },
   'three classes': { classes: 3, isMultiLabel: false, revision: 2 },
@@ -22,7 +22,7 @@ export const shapes = {
 } as const;
 
 export function linearTask({ classes, isMultiLabel, revision }: Shape): LinearTask {
-  const labels = classes === 2 ? ['no', 'yes'] : signs;
+  const labels = classes === 2 ? ['no', 'yes'] : Array.from({ length: classes }, (_, at) => signs[at] ?? `code ${at}`);
   const evaluator = evaluatorOf({ task: isMultiLabel ? 'multi-label' : 'classification', labels });
   return { ...evaluator, isMultiLabel, revision, headTensors: ['weight', 'bias'] };
 }

@@ -21,7 +21,7 @@ import { openAdapter } from '../../runs/open-adapter.ts';
 import { trainerOptions } from '../../recipe/schedule.ts';
 import { judgeModel, type Judgement } from '../../training/evaluation/evaluation.ts';
 import { batchInStudy } from '../../training/batching/fitting-batch.ts';
-import { recipeRevision } from '../../protocol/wire/linear-sums.ts';
+import { revisionFor } from '../../protocol/wire/linear-sums.ts';
 import { FrozenModel, hasLinearHead } from '../../training/head-first/frozen-model.ts';
 import { learnHeadFirst, type Tune } from '../../training/head-first/head-first.ts';
 import { ModelSession } from '../../training/model-session.ts';
@@ -131,7 +131,7 @@ async function* trainAndEvaluateLocalOnly(
     ...rows,
     frozen,
     tune,
-    revision: steps?.linear ? steps.linear.revision : recipeRevision,
+    revision: steps?.linear ? steps.linear.revision : revisionFor(model.evaluator.labels),
     countsWords: true,
     isTuningAsked: false,
     canExtend: true,

@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../base/named-tensors.ts';
 import { sumBy } from '../../base/sums.ts';
-import { countings, type Counting, type TermWeights, type WordHead } from '../heads/word-head.ts';
+import { arePlaces, areStarts, countings, type Counting, type TermWeights, type WordHead } from '../heads/word-head.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
 import { columnsOf, type Form } from '../../protocol/tasks/fields/form.ts';
 
@@ -41,10 +41,11 @@ export const wordColumns = ({
 }): number => (form ? sumBy(form.fields, columnsOf) : labels.length);
 
 export function wordTensors({ bias, chars, counting, ...words }: WordHead): NamedTensors {
-  const entries = (prefix: string, { terms, idf, weight }: TermWeights): [string, NamedTensor][] => [
+  const entries = (prefix: string, { terms, idf, weight, sparse }: TermWeights): [string, NamedTensor][] => [
     [`${prefix}terms`, vectorOf(terms)],
     [`${prefix}idf`, vectorOf(idf)],
-    [`${prefix}weight`, { shape: [terms.length, bias.length], values: weight }],
+    [`${prefix}weight`, sparse ? vectorOf(weight) : { shape: [terms.length, bias.length], values: weight }],
+    ...Object.entries(sparse ?? {}).map(([name, values]): [string, NamedTensor] => [prefix + name, vectorOf(values)]),
   ];
   return new Map([
     ...entries('', words),
@@ -56,9 +57,15 @@ export function wordTensors({ bias, chars, counting, ...words }: WordHead): Name
 /** Returns null if a tensor is missing or does not fit the number of classes. */
 export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | null {
   const termWeights = (prefix: string): TermWeights | null => {
-    const [terms, idf, weight] = ['terms', 'idf', 'weight'].map((name) => tensors.get(prefix + name)?.values);
-    const fits = terms && idf?.length === terms.length && weight?.length === terms.length * classes;
-    return fits ? { terms, idf, weight } : null;
+    const [terms, idf, weight, starts, labels] = ['terms', 'idf', 'weight', 'starts', 'labels'].map(
+      (name) => tensors.get(prefix + name)?.values,
+    );
+    if (!terms || !weight || idf?.length !== terms.length) return null;
+    if (!starts && !labels) return weight.length === terms.length * classes ? { terms, idf, weight } : null;
+    if (starts?.length !== terms.length + 1 || labels?.length !== weight.length) return null;
+    return areStarts(starts, weight.length) && arePlaces(labels, classes)
+      ? { terms, idf, weight, sparse: { starts, labels } }
+      : null;
   };
   const counting = countings.find((one) => tensors.has(biasName(one)));
   const [words, chars, bias] = [termWeights(''), termWeights(charPrefix), tensors.get(biasName(counting))?.values];

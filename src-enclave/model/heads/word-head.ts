@@ -18,8 +18,28 @@ export type TermKind = (typeof termKinds)[number];
 /** `terms` is in ascending order. */
 export type Vocabulary = { readonly terms: Float32Array; readonly idf: Float32Array };
 
-/** `weight` has the shape [terms, classes]. */
-export type TermWeights = Vocabulary & { readonly weight: Float32Array };
+export type TermWeights = Vocabulary & {
+  /** The shape is [terms, classes], unless the weights are sparse. */
+  readonly weight: Float32Array;
+  /** Compressed sparse rows: term t has the weights from `starts[t]` up to `starts[t + 1]`, and `labels` has the label of each. */
+  readonly sparse?: { readonly starts: Float32Array; readonly labels: Float32Array } | undefined;
+};
+
+/** Returns true if all values are indices into a list of this length. */
+export const arePlaces = (values: Float32Array, length: number): boolean =>
+  values.every((value) => Number.isInteger(value) && value >= 0 && value < length);
+
+/** Returns true if the values divide a list of this length into consecutive ranges. */
+export const areStarts = (values: Float32Array, length: number): boolean =>
+  values[0] === 0 &&
+  values.at(-1) === length &&
+  values.every((value, at) => Number.isInteger(value) && value >= (values[at - 1] ?? 0));
+
+/** Multiplies each weight by the factor of its label. */
+export const timesByLabel = (
+  { weight, sparse }: Pick<TermWeights, 'weight' | 'sparse'>,
+  factors: ArrayLike<number>,
+): Float32Array => weight.map((value, at) => value * (factors[(sparse?.labels[at] ?? at) % factors.length] ?? 0));
 
 /** `scoped` tells denied words and those about a relative from affirmed ones (./word-scopes.ts). `plain` counts every mention alike. */
 export const countings = ['scoped', 'plain'] as const;
@@ -141,13 +161,22 @@ export function addProduct({ places, values }: SparseRow, matrix: Float32Array, 
       sums[column] = (sums[column] ?? 0) + (values[at] ?? 0) * (matrix[(places[at] ?? 0) * columns + column] ?? 0);
 }
 
+function addTerms(model: TermWeights, counts: ReadonlyMap<number, number>, logits: Float64Array): void {
+  const [row, { weight, sparse }] = [tfIdf(model, counts), model];
+  if (sparse === undefined) return addProduct(row, weight, logits);
+  for (const [at, place] of row.places.entries())
+    for (let cell = sparse.starts[place] ?? 0; cell < (sparse.starts[place + 1] ?? 0); cell++) {
+      const label = sparse.labels[cell] ?? 0;
+      logits[label] = (logits[label] ?? 0) + (row.values[at] ?? 0) * (weight[cell] ?? 0);
+    }
+}
+
 export function wordLogits(head: WordHead, texts: readonly WordSource[]): Float64Array {
   const [{ chars }, isScoped] = [head, head.counting === 'scoped'];
   const logits = Float64Array.from(head.bias);
   const words = chars === null ? termCounts(wordsOf(...texts)) : countTerms('words', texts, isScoped);
-  addProduct(tfIdf(head, words), head.weight, logits);
-  if (chars !== null && chars.terms.length > 0)
-    addProduct(tfIdf(chars, countTerms('chars', texts, isScoped)), chars.weight, logits);
+  addTerms(head, words, logits);
+  if (chars !== null && chars.terms.length > 0) addTerms(chars, countTerms('chars', texts, isScoped), logits);
   return logits;
 }
 

@@ -1,6 +1,6 @@
 // Turns a study's terms into the list of rows that a user reads before approving them. The terminal and the app display the same list.
 
-import { minTermPeople, type LinearTerms } from '../wire/linear-sums.ts';
+import { isForManyLabels, minTermPeople, type LinearTerms } from '../wire/linear-sums.ts';
 import { attackAccuracyPercent, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwoHospitals, gaussianAttackAccuracy } from '../dp/gaussian-noise.ts';
 import { choiceSentences } from '../dp/costly-choices.ts';
@@ -232,6 +232,7 @@ function training(terms: StudyTerms): Rows {
 function linearStage({ words, isFinal, revision, maxServerRate }: LinearTerms, isInRounds: boolean): Sentence {
   return sentences(
     sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
+    words && isForManyLabels({ revision }) && sentence('terms.linear.manyLabels'),
     sentence(isFinal ? 'terms.linear.isFinal' : revision ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps'),
     maxServerRate !== undefined && sentence('terms.linear.serverRate', { rate: maxServerRate }),
     sentence(isInRounds ? 'terms.linear.inRounds' : 'terms.linear.abandoned'),

@@ -16,8 +16,15 @@ export const minTermPeople = minShownCount;
  * release 0.2.0 or earlier have none, and finish with the recipe that they began with.
  */
 export const recipeRevision = 2;
-export const revisionSchema = z.literal(recipeRevision).optional();
-export type Revised = { readonly revision?: typeof recipeRevision | undefined };
+/** With more labels, new runs and studies have the next revision, which has sparse word weights (docs/decisions/0036-many-labels.md). */
+export const maxDenseLabels = 32;
+const manyLabelsRevision = 3;
+export const revisionSchema = z.literal([recipeRevision, manyLabelsRevision]).optional();
+export type Revised = { readonly revision?: z.infer<typeof revisionSchema> };
+
+export const revisionFor = ({ length }: readonly string[]) =>
+  length > maxDenseLabels ? manyLabelsRevision : recipeRevision;
+export const isForManyLabels = ({ revision }: Revised): boolean => revision === manyLabelsRevision;
 
 /** The linear models: the encoder's head, naive-Bayes-weighted words, naive-Bayes-weighted character n-grams, and plain TF-IDF of words. */
 export const linearParts = ['head', 'words', 'chars', 'baseline'] as const;
@@ -41,7 +48,7 @@ export const linearQuerySchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('terms'), kinds }),
   /** Reveals the hashes behind the given disguised terms, which are those chosen for the vocabulary. */
   z.strictObject({ kind: z.literal('reveal'), kinds }),
-  /** Counts the rows and the people that have each term of the vocabulary, by fold and label. */
+  /** Counts the rows and the people that have each term of the vocabulary, by fold and label. Many labels are counted in blocks. */
   z.strictObject({ kind: z.literal('ratios'), kinds, positive }),
   /** Sums the loss and gradient of each linear model, both for the fit on all rows and for the fit of each fold. */
   z.strictObject({
@@ -67,6 +74,8 @@ export function isAboutWords(query: LinearQuery): boolean {
   return 'kinds' in query || isOfExtractor(query) || (parts ?? []).some((part) => part !== 'head');
 }
 
+export const maxLinearBytes = 2 ** 28;
+
 /** The settings of the linear stage in a study's terms or a run's plan. */
 export const linearTermsSchema = z.strictObject({
   /** If false, only the classification head is fitted, and no word statistics are aggregated. */
@@ -83,10 +92,7 @@ export const linearTermsSchema = z.strictObject({
   /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),
   /** The maximum size of a query or a reply. */
-  maxBytes: z
-    .int()
-    .positive()
-    .max(2 ** 28),
+  maxBytes: z.int().positive().max(maxLinearBytes),
 });
 export type LinearTerms = z.infer<typeof linearTermsSchema>;
 

@@ -119,7 +119,10 @@ export function fitHistograms(histograms: readonly Histogram[]): Decision | null
     const probabilities = scores.map(({ x, isCase, rows }) => ({ score: sigmoid(times * x[0] + plus), isCase, rows }));
     return { scale: times * ofLogit, shift: times * ofPrior * (prior[label] ?? 0) + plus, probabilities };
   });
-  const thresholds = thresholdsOf(calibrated.map(({ probabilities }) => probabilities), add);
+  const thresholds = thresholdsOf(
+    calibrated.map(({ probabilities }) => probabilities),
+    add,
+  );
   const labels = calibrated.map(({ scale, shift }, label) => ({ scale, shift, threshold: thresholds[label] ?? 0.5 }));
   return { schema: 1, rows: heldOut, scale: 1, finding: null, labels };
 }

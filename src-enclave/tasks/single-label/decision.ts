@@ -21,7 +21,8 @@ export type Decided = { readonly probabilities: Float64Array; readonly label: nu
 type Scored = Histogram[number];
 
 /** Sums a value over all rows of a histogram. By default it counts them. */
-const sumOver = (bins: Histogram, of: (bin: Scored) => number = () => 1): number => sumBy(bins, (bin) => bin.rows * of(bin));
+const sumOver = (bins: Histogram, of: (bin: Scored) => number = () => 1): number =>
+  sumBy(bins, (bin) => bin.rows * of(bin));
 
 /** The minimum numbers of rows, and of rows in each of two classes, that are needed to calibrate the probabilities. */
 const minRows = 10;
@@ -77,13 +78,20 @@ function bestScale(slope: (scale: number) => number): number {
  * model certain.
  * @param sizes The number of rows that each entry stands for.
  */
-function temperatureScale(logits: readonly ArrayLike<number>[], truth: readonly number[], sizes = truth.map(() => 1)): number {
+function temperatureScale(
+  logits: readonly ArrayLike<number>[],
+  truth: readonly number[],
+  sizes = truth.map(() => 1),
+): number {
   const doubt = 1 / (sumOf(sizes) + 2);
   return bestScale((scale) =>
     sumBy(logits, (row, index) => {
       const wanted = (label: number): number => (label === truth[index] ? 1 - doubt : doubt / (row.length - 1));
       const probabilities = softmax(Float64Array.from(row, (logit) => scale * logit));
-      return at(sizes, index) * probabilities.reduce((sum, share, label) => sum + (share - wanted(label)) * at(row, label), 0);
+      return (
+        at(sizes, index) *
+        probabilities.reduce((sum, share, label) => sum + (share - wanted(label)) * at(row, label), 0)
+      );
     }),
   );
 }
@@ -163,7 +171,9 @@ function percentSteps(rows: Histogram, fitted: number): [number, number, number]
 function ranksAboveChance(rows: Histogram): boolean {
   const pairsWonBy = (areCases: boolean): number => {
     // The winning side comes first among equal scores, so that ties count for neither.
-    const sorted = rows.toSorted((a, b) => a.score - b.score || Number(b.isCase === areCases) - Number(a.isCase === areCases));
+    const sorted = rows.toSorted(
+      (a, b) => a.score - b.score || Number(b.isCase === areCases) - Number(a.isCase === areCases),
+    );
     let [below, pairs] = [0, 0];
     for (const { isCase, rows: size } of sorted)
       if (isCase === areCases) pairs += size * below;
@@ -182,17 +192,27 @@ export function fitHistogram(histogram: Histogram, scored: number, labels: reado
   const [label, heldOut] = [findingLabel(labels, counts), sumOf(counts)];
   if (heldOut < minRows || Math.min(...counts) < minCases) return null;
   const cases = at(counts, label);
-  const rows = label === scored ? histogram : histogram.map((bin) => ({ ...bin, score: -bin.score, isCase: !bin.isCase }));
+  const rows =
+    label === scored ? histogram : histogram.map((bin) => ({ ...bin, score: -bin.score, isCase: !bin.isCase }));
   const isRare = cases < rareBelow * heldOut;
   const temperature = (): number =>
-    temperatureScale(rows.map(({ score }) => [0, score]), rows.map(({ isCase }) => Number(isCase)), rows.map((bin) => bin.rows));
+    temperatureScale(
+      rows.map(({ score }) => [0, score]),
+      rows.map(({ isCase }) => Number(isCase)),
+      rows.map((bin) => bin.rows),
+    );
   const { scale, shift } = isRare ? plattScaling(rows, cases) : { scale: temperature(), shift: 0 };
   const calibrated = rows.map((bin) => ({ ...bin, score: scale * bin.score + shift }));
   // If the model ranks no better than chance, the best F1 comes from predicting every row as positive, so 0.5 is used instead.
   const threshold = isRare && ranksAboveChance(rows) ? sigmoid(bestCut(calibrated, cases)) : 0.5;
   const points = operatingPoints(calibrated, cases, threshold);
   const steps = percentSteps(calibrated, threshold);
-  return { schema: 1, rows: heldOut, scale, finding: { label, shift, threshold, fitted: threshold, cases, points, steps } };
+  return {
+    schema: 1,
+    rows: heldOut,
+    scale,
+    finding: { label, shift, threshold, fitted: threshold, cases, points, steps },
+  };
 }
 
 /**
@@ -208,7 +228,8 @@ export function fitDecision(
   if (logits.length !== truth.length) throw new RangeError('there must be logits for each row');
   if (labels.length < 2 || truth.length < minRows) return null;
   if (logits.some((row) => !Array.from(row).every(Number.isFinite))) return null;
-  if (labels.length > 2) return { schema: 1, rows: truth.length, scale: temperatureScale(logits, truth), finding: null };
+  if (labels.length > 2)
+    return { schema: 1, rows: truth.length, scale: temperatureScale(logits, truth), finding: null };
   const rows = logits.map((row, index) => ({ score: at(row, 1) - at(row, 0), isCase: truth[index] === 1, rows: 1 }));
   return fitHistogram(rows, 1, labels);
 }

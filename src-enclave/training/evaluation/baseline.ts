@@ -3,6 +3,7 @@
 
 import { withoutDetails, casesIn } from '../../protocol/results/case-figures.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
+import { isForManyLabels, revisionFor } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { Judgement, Evaluator } from './evaluation.ts';
 import { fitBaseline, type Baseline } from '../linear/fit-linear.ts';
@@ -55,7 +56,12 @@ export async function fitOwnBaseline(
   { train, evaluator }: Pick<Rows, 'train' | 'evaluator'>,
   progress: ProgressOptions,
 ): Promise<Baseline> {
-  const task = { ...evaluator, isMultiLabel: train[0]?.target.kind === 'labels' };
+  const revised = { revision: revisionFor(evaluator.labels) } as const;
+  const task = {
+    ...evaluator,
+    ...(isForManyLabels(revised) && revised),
+    isMultiLabel: train[0]?.target.kind === 'labels',
+  };
   const site = new LinearSite({ ...task, classes: task.labels.length, train, keepsIdentifiers: true });
   return await site.run(fitBaseline(task), progress);
 }

@@ -7,7 +7,7 @@ import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
 import { isSmallCount } from '../../protocol/study/count-terms.ts';
 import { minTermPeople, type Revised } from '../../protocol/wire/linear-sums.ts';
-import type { RowCounts } from '../linear/fit-parts.ts';
+import type { RowCounts } from '../linear/parts.ts';
 import { fitVocabularies, maxSumBytes, maxTerms, maxVocabularySums } from '../linear/fit-vocabulary.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from '../linear/lbfgs.ts';
 import { sum, wideUnits, type Fit } from '../linear/sums.ts';

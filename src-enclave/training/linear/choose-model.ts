@@ -4,7 +4,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { wordTensors } from '../../model/adapters/word-file.ts';
-import type { WordHead } from '../../model/heads/word-head.ts';
+import { timesByLabel, type WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import { evaluateBlends, fitBlends, fitDecisions, type Blend, type FittedBlend, type HeldOut } from './fit-blend.ts';
 import {
@@ -34,10 +34,8 @@ const minCasesForThreshold = 20;
 const isClearlyBelow = (loss: number, other: number): boolean => loss < other - Math.sqrt(other);
 
 function rescaled(words: WordHead, byClass: ArrayLike<number>): WordHead {
-  const times = (values: Float32Array): Float32Array =>
-    values.map((value, at) => value * (byClass[at % byClass.length] ?? 0));
-  const chars = words.chars && { ...words.chars, weight: times(words.chars.weight) };
-  return { ...words, weight: times(words.weight), bias: times(words.bias), chars };
+  const chars = words.chars && { ...words.chars, weight: timesByLabel(words.chars, byClass) };
+  return { ...words, weight: timesByLabel(words, byClass), bias: timesByLabel({ weight: words.bias }, byClass), chars };
 }
 
 /**

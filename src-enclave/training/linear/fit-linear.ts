@@ -4,14 +4,15 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
-import type { TermWeights, WordHead } from '../../model/heads/word-head.ts';
+import { timesByLabel, type TermWeights, type WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import type { LinearPart } from '../../protocol/wire/linear-sums.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { fitBlends, fitDecisions, type Blend, type HeldOut } from './fit-blend.ts';
-import { fitParts, type FittedPart, type FittedParts, type RowCounts } from './fit-parts.ts';
+import { fitParts } from './fit-parts.ts';
 import { mixOfCounts, priorShare } from './label-prior.ts';
-import { isSoftmax, toClasses, toOutputs, type Outputs } from './outputs.ts';
+import { isSoftmax, outputCount, toClasses, toOutputs, type Outputs } from './outputs.ts';
+import type { FittedPart, FittedParts, RowCounts } from './parts.ts';
 import type { Fit, Pace } from './sums.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
 import { fitExtractor, type ExtractorTerms } from '../fields/fit-extractor.ts';
@@ -76,13 +77,6 @@ export function priorOf(outputs: Outputs, { labels, rows }: RowCounts) {
   return { prior: toOutputs(outputs, prior), loss };
 }
 
-/** Multiplies each column of a matrix [rows, outputs] by its factor, and converts the result to [rows, classes]. */
-const scaled = (outputs: Outputs, matrix: ArrayLike<number>, factors: ArrayLike<number>): Float32Array =>
-  toClasses(
-    outputs,
-    Float64Array.from(matrix, (value, at) => value * (factors[at % factors.length] ?? 0)),
-  );
-
 /** Merges fitted word-count models into one word head. @param factors For each of these models, the weight of each of its logits. */
 export function asWordHead(
   outputs: Outputs,
@@ -90,11 +84,12 @@ export function asWordHead(
   factors: readonly ArrayLike<number>[] = parts.map(() => [1]),
 ): WordHead {
   const bias = new Float32Array(outputs.classes);
-  const [words = noTerms, chars = noTerms] = parts.map(({ vocabulary, weights }, at): TermWeights => {
+  const [words = noTerms, chars = noTerms] = parts.map(({ vocabulary, weights, sparse }, at): TermWeights => {
     const { terms, idf } = expectDefined(vocabulary, 'vocabulary');
-    const all = scaled(outputs, weights, expectDefined(factors[at], 'factors'));
-    bias.set(all.subarray(-bias.length).map((value, label) => value + (bias[label] ?? 0)));
-    return { terms, idf, weight: all.slice(0, -bias.length) };
+    const [own, end] = [expectDefined(factors[at], 'factors'), -outputCount(outputs)];
+    bias.set(plus(toClasses(outputs, timesByLabel({ weight: weights.subarray(end) }, own)), bias));
+    const weight = toClasses(outputs, timesByLabel({ weight: weights.subarray(0, end), sparse }, own));
+    return { terms, idf, weight, ...(sparse && { sparse }) };
   });
   const { counting } = parts[0]?.vocabulary ?? {};
   return { ...words, bias, chars, ...(counting && { counting }) };
@@ -180,7 +175,13 @@ const partsOptions = ({ labels, isMultiLabel }: Omit<LinearTask, 'headTensors'>)
 /** Fits plain TF-IDF of words and logistic regression, for runs that have no linear stage. */
 export function* fitBaseline(task: Omit<LinearTask, 'headTensors'>): Fit<Baseline> {
   const hasFolds = task.isMultiLabel || task.labels.length === 2;
-  const fitted = yield* fitParts({ ...partsOptions(task), parts: ['baseline'], width: 0, hasFolds });
+  const fitted = yield* fitParts({
+    ...partsOptions(task),
+    parts: ['baseline'],
+    width: 0,
+    hasFolds,
+    revision: task.revision,
+  });
   const { heldOut, meanOf } = outOfFold(fitted);
   const deciding = { ...task, heldOutRows: fitted.counts.rows };
   const [decision = null] = hasFolds ? yield* fitDecisions(heldOut, [meanOf(['baseline'], 0)], deciding) : [];

@@ -11,7 +11,7 @@ import { outputCount, type Outputs } from './outputs.ts';
 import { folds, sum, wideUnits, type Fit, type Pace } from './sums.ts';
 
 /** The maximum number of words, and of character n-grams, that have a weight for one label. */
-const maxTermsOfLabel = 500;
+export const maxTermsOfLabel = 500;
 
 /** Returns how many rows or people have a term and an output. The last term is in every row, and every row has the last output. */
 type Count = (term: number, output: number) => number;
@@ -30,9 +30,9 @@ function countOf(counts: Int32Array, outputs: number, heldOut: number): Count {
 }
 
 /** Keeps the most telling terms among those that enough people with the label have, so that the weights cannot list one patient's letter. */
-function sparseRatios(ratios: Float64Array, peopleWith: (term: number) => number): Float64Array {
+function sparseRatios(ratios: Float64Array, peopleWith: (term: number) => number, maxTerms: number): Float64Array {
   const merits = ratios.map((ratio, term) => (peopleWith(term) < minTermPeople ? 0 : ratio ** 2 * peopleWith(term)));
-  const firstLeftOut = merits.toSorted().at(-1 - maxTermsOfLabel) ?? 0;
+  const firstLeftOut = merits.toSorted().at(-1 - maxTerms) ?? 0;
   return ratios.map((ratio, term) => ((merits[term] ?? 0) > firstLeftOut ? ratio : 0));
 }
 
@@ -54,7 +54,13 @@ function peopleWithout(ofRows: Int32Array, ofPeople: Int32Array, output: number,
 export type TermFactors = { readonly ratios: Float32Array; readonly baseline: Float32Array };
 
 /** Only terms that are more common with a label count for it, and the ratios are normalised so that a row's norm stays 1 on average. */
-function factorsOf(rowsWith: Count, peopleWith: Count | null, meanSquares: Float64Array, outputs: number): TermFactors {
+function factorsOf(
+  rowsWith: Count,
+  peopleWith: Count | null,
+  meanSquares: Float64Array,
+  outputs: number,
+  maxTerms: number,
+): TermFactors {
   const width = meanSquares.length;
   const rows = rowsWith(width, outputs);
   const [ratios, baseline] = [new Float32Array(width * outputs), new Float32Array(width * outputs)];
@@ -68,7 +74,7 @@ function factorsOf(rowsWith: Count, peopleWith: Count | null, meanSquares: Float
       const ratio = (hits + 1) / (cases + smoothing) / ((all - hits + 1) / (rows - cases + smoothing));
       return Math.max(0, Math.log(ratio));
     });
-    const own = peopleWith ? sparseRatios(dense, (term) => peopleWith(term, output)) : dense;
+    const own = peopleWith ? sparseRatios(dense, (term) => peopleWith(term, output), maxTerms) : dense;
     const length = Math.sqrt(own.reduce((total, ratio, term) => total + ratio ** 2 * (meanSquares[term] ?? 0), 1e-9));
     for (const [term, ratio] of own.entries()) {
       ratios[term * outputs + output] = ratio / length;
@@ -78,8 +84,18 @@ function factorsOf(rowsWith: Count, peopleWith: Count | null, meanSquares: Float
   return { ratios, baseline };
 }
 
-/** Returns the totals of `LabelTerms` (./site-terms.ts) for each vocabulary. */
-function* countByLabel(vocabularies: readonly KindVocabulary[], outputs: Outputs, { revision }: Revised) {
+/** The totals of `LabelTerms` (./site-terms.ts). */
+export type TermCounts = {
+  readonly squares: Float64Array;
+  readonly ofRows: Int32Array;
+  readonly ofPeople: Int32Array | null;
+};
+
+function* countByLabel(
+  vocabularies: readonly KindVocabulary[],
+  outputs: Outputs,
+  { revision }: Revised,
+): Fit<readonly TermCounts[]> {
   const sizeOf = (terms: number): number => (terms + 1) * folds * (outputCount(outputs) + 1);
   const widths = vocabularies.map(({ terms }) => terms.length);
   const { wide, narrow } = yield* sum(
@@ -95,37 +111,47 @@ function* countByLabel(vocabularies: readonly KindVocabulary[], outputs: Outputs
   }));
 }
 
-/** Returns the factors of each vocabulary for each model. They depend on the labels, so every fold has its own. */
+/** Returns the factors of each vocabulary for each model. */
 export function* fitRatios(
   vocabularies: readonly KindVocabulary[],
   outputs: Outputs,
   { rows, models, revision }: Revised & { readonly rows: number; readonly models: number },
 ): Fit<readonly (readonly TermFactors[])[]> {
   if (vocabularies.length === 0) return [];
-  const count = outputCount(outputs);
-  return (yield* countByLabel(vocabularies, outputs, { revision })).map(({ squares, ofRows, ofPeople }) => {
-    const meanSquares = squares.map((all) => all / wideUnits / rows);
-    // If nearly everybody has a label, the terms without a weight would list the letters of the few others, so it gets no terms.
-    const isSafe = Array.from(
-      { length: count },
-      (_, output) => ofPeople && peopleWithout(ofRows, ofPeople, output, count) >= minTermPeople,
-    );
-    return Array.from({ length: models }, (_, model) => {
-      const people = ofPeople && countOf(ofPeople, count, model - 1);
-      const ifSafe: Count | null = people && ((term, output) => (isSafe[output] ? people(term, output) : 0));
-      return factorsOf(countOf(ofRows, count, model - 1), ifSafe, meanSquares, count);
-    });
+  const all = yield* countByLabel(vocabularies, outputs, { revision });
+  return all.map((counts) => factorsByModel(counts, outputCount(outputs), { rows, models, maxTerms: maxTermsOfLabel }));
+}
+
+/** The factors depend on the labels, so every fold has its own. */
+export function factorsByModel(
+  { squares, ofRows, ofPeople }: TermCounts,
+  count: number,
+  { rows, models, maxTerms }: Readonly<Record<'rows' | 'models' | 'maxTerms', number>>,
+): readonly TermFactors[] {
+  const meanSquares = squares.map((all) => all / wideUnits / rows);
+  // If nearly everybody has a label, the terms without a weight would list the letters of the few others, so it gets no terms.
+  const isSafe = Array.from(
+    { length: count },
+    (_, output) => ofPeople && peopleWithout(ofRows, ofPeople, output, count) >= minTermPeople,
+  );
+  return Array.from({ length: models }, (_, model) => {
+    const people = ofPeople && countOf(ofPeople, count, model - 1);
+    const ifSafe: Count | null = people && ((term, output) => (isSafe[output] ? people(term, output) : 0));
+    return factorsOf(countOf(ofRows, count, model - 1), ifSafe, meanSquares, count, maxTerms);
   });
 }
 
 /** The summed log loss of predicting the share of positives. */
 const lossOf = (cases: number, rows: number): number => rows * (labelEntropy([cases, rows - cases]) ?? 0);
 
-/** Returns the information gain in nats of each label's most telling word, summed over the labels. */
-function* informationOf(words: KindVocabulary, outputs: Outputs): Fit<number> {
+export function* informationOf(words: KindVocabulary, outputs: Outputs): Fit<number> {
   const [counts] = yield* countByLabel([words], outputs, { revision: recipeRevision });
-  const [count, width] = [outputCount(outputs), words.terms.length];
-  const rowsWith = countOf(expectDefined(counts, 'counts').ofRows, count, -1);
+  return informationIn(expectDefined(counts, 'counts'), outputCount(outputs));
+}
+
+/** Returns the information gain in nats of each label's most telling word, summed over the labels. */
+export function informationIn({ squares, ofRows }: TermCounts, count: number): number {
+  const [rowsWith, width] = [countOf(ofRows, count, -1), squares.length];
   const gainOf = (term: number, output: number): number => {
     const [hits, all, cases, rows] = [
       rowsWith(term, output),
@@ -137,7 +163,7 @@ function* informationOf(words: KindVocabulary, outputs: Outputs): Fit<number> {
   };
   return sumOf(
     Array.from({ length: count }, (_, output) =>
-      words.terms.reduce((best, _hash, term) => Math.max(best, gainOf(term, output)), 0),
+      squares.reduce((best, _square, term) => Math.max(best, gainOf(term, output)), 0),
     ),
   );
 }
@@ -151,7 +177,7 @@ const costOfPlain = { factor: 1.02, nats: 10 };
  */
 export function* withCounting(
   vocabularies: readonly KindVocabulary[],
-  outputs: Outputs,
+  information: (words: KindVocabulary) => Fit<number>,
   { hasFewSums }: Pace,
 ): Fit<readonly KindVocabulary[]> {
   const scoped = (one: KindVocabulary): KindVocabulary => ({
@@ -161,7 +187,7 @@ export function* withCounting(
   });
   const [words] = vocabularies;
   if (words === undefined || hasFewSums?.()) return vocabularies.map(scoped);
-  const [ofPlain, ofScoped] = [yield* informationOf(words, outputs), yield* informationOf(scoped(words), outputs)];
+  const [ofPlain, ofScoped] = [yield* information(words), yield* information(scoped(words))];
   const isPlain = ofPlain > costOfPlain.factor * ofScoped + costOfPlain.nats;
   return vocabularies.map((one) => (isPlain ? { ...one, counting: 'plain' } : scoped(one)));
 }

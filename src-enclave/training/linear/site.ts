@@ -4,15 +4,18 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { assertNever, expectDefined } from '../../base/expect.ts';
-import { Failure, throwIfCancelled } from '../../base/failure.ts';
+import { throwIfCancelled } from '../../base/failure.ts';
 import { groupBy } from '../../base/group-by.ts';
-import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
+import type { NamedTensors } from '../../base/named-tensors.ts';
 import { wordHeadOf } from '../../model/adapters/word-file.ts';
 import { countTerms, tfIdf, wordLogits, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
-import { isOfExtractor, type LinearPart, type LinearQuery, type Revised } from '../../protocol/wire/linear-sums.ts';
+import { isForManyLabels, isOfExtractor } from '../../protocol/wire/linear-sums.ts';
+import type { LinearPart, LinearQuery, Revised } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { windowCount } from '../batching/windows.ts';
 import { countLabels } from '../collapse-detection.ts';
+import { ManyLabelSums } from './many-labels/site-sums.ts';
+import { malformed, tensorIn } from './request-tensors.ts';
 import { outputCount, targetsOf, toOutputs, type LabelSpace, type Outputs } from './outputs.ts';
 import { addRowGradient, blendSums, histogramSums, pooledLogits } from './site-gradients.ts';
 import type { PartWeights, ScoredRow } from './site-gradients.ts';
@@ -77,18 +80,6 @@ const byPerson = <Row extends { readonly person?: string | undefined }>(rows: re
 const sourceOf = ({ source, bags }: EncodedText) => expectDefined(source ?? bags, 'source text');
 const filledOf = ({ filled }: EncodedText) => expectDefined(filled, 'filled form');
 
-const malformed = (): Failure =>
-  new Failure(
-    'message-invalid',
-    'The server requested statistics that do not match this study. Nothing was sent in response.',
-  );
-
-function tensorIn(tensors: NamedTensors, name: string, length?: number): NamedTensor {
-  const tensor = tensors.get(name);
-  if (tensor === undefined || tensor.values.length !== (length ?? tensor.values.length)) throw malformed();
-  return tensor;
-}
-
 function joined(parts: readonly ArrayLike<number>[]): Float64Array {
   const all = new Float64Array(parts.reduce((total, { length }) => total + length, 0));
   let end = 0;
@@ -100,11 +91,22 @@ export class LinearSite {
   readonly #options: SiteOptions;
   readonly #folds: readonly number[];
   readonly #cache = new Map<string, { readonly inputs: readonly unknown[]; readonly value: unknown }>();
+  readonly #many: ManyLabelSums | undefined;
   #progress: ProgressOptions = {};
 
   constructor(options: SiteOptions) {
     this.#options = options;
     this.#folds = options.train.map(foldOf);
+    if (!isForManyLabels(options)) return;
+    const outputs = this.#outputs(null);
+    const rows = options.train.map((text, index) => ({
+      index,
+      person: text.person,
+      fold: this.#folds[index] ?? 0,
+      targets: targetsOf(outputs, text),
+    }));
+    const [features, each] = [this.#features.bind(this), this.#each.bind(this)];
+    this.#many = new ManyLabelSums({ outputs, people: byPerson(rows), features, each });
   }
 
   /** Runs a fit on this site's rows alone. @throws Failure cancelled. */
@@ -148,9 +150,9 @@ export class LinearSite {
         return { wide: [[1], ...query.kinds.map((kind) => terms.reveal(given(kind, 'kept')))] };
       }
       case 'ratios':
-        return await this.#ratios(query, tensors);
+        return await (this.#many?.counts(query.kinds, tensors) ?? this.#ratios(query, tensors));
       case 'gradient':
-        return await this.#gradients(query, tensors);
+        return await (this.#many?.gradients(query.parts, tensors) ?? this.#gradients(query, tensors));
       case 'fields':
       case 'cues':
         return await this.#fieldSums(query.kind, tensors);
@@ -273,6 +275,7 @@ export class LinearSite {
     const { values, shape } = tensorIn(tensors, 'coefficients');
     const size = ((query.scoredBy?.length ?? 2) + 1) * outputCount(outputs);
     if (shape[1] !== size) throw malformed();
+    if (this.#many && query.scoredBy) return await this.#many.blends(query.kind, query.scoredBy, tensors);
     const inputs = [
       query.positive,
       String(query.scoredBy),

@@ -63,6 +63,8 @@ export const terms = {
     stage:
       'the linear stage fits the model’s head, word and character n-gram models, their calibration and a TF-IDF baseline on the rows of all hospitals',
     headOnly: 'the linear stage fits the model’s head and its calibration on the rows of all hospitals',
+    manyLabels:
+      'With this many labels, words are counted for a few labels at a time, which can take several hundred more sums. Each label gets weights only for its most informative words, also in the baseline',
     isFinal: 'This stage produces the final model, and no fine-tuning follows',
     course: 'the linear stage only. If that stage is abandoned, it is replaced by {{course}}',
     passes: 'the following applies only if the linear stage is abandoned',

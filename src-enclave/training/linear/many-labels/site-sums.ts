@@ -1,0 +1,177 @@
+// A site's contributions to the sums over its training rows if there are many labels (./select-terms.ts and ./fit-columns.ts). Nothing of
+// the size rows × labels is kept in memory.
+
+import { expectDefined } from '../../../base/expect.ts';
+import type { NamedTensors } from '../../../base/named-tensors.ts';
+import { sumBy } from '../../../base/sums.ts';
+import { areStarts, arePlaces, type SparseRow, type TermKind } from '../../../model/heads/word-head.ts';
+import type { LinearPart } from '../../../protocol/wire/linear-sums.ts';
+import { crossEntropy, isSoftmax, type Outputs } from '../outputs.ts';
+import { malformed, tensorIn } from '../request-tensors.ts';
+import { blendSums, histogramSums, type ScoredRow, type SiteRow } from '../site-gradients.ts';
+import { folds, toWide, type Sums } from '../sums.ts';
+import { openHeadKernel } from './head-kernel.ts';
+import { countsOfLabel, maxBlockWords, pack, packedLength } from './packed-counts.ts';
+import { termModel, type SiteModel } from './site-model.ts';
+
+type Site = {
+  readonly outputs: Outputs;
+  /** The training rows, grouped by person. `index` is a row's place among the features. */
+  readonly people: readonly (readonly (SiteRow & { readonly index: number })[])[];
+  readonly features: (
+    part: LinearPart,
+    tensors: NamedTensors,
+  ) => Promise<{ readonly rows: Pick<(readonly SparseRow[])[], 'at'>; readonly width: number }>;
+  /** Maps items, with pauses for the event loop. */
+  readonly each: <Item, Result>(items: readonly Item[], work: (item: Item) => Result) => Promise<Result[]>;
+};
+
+const rowsScoredAtOnce = 256;
+
+/** Adds each label's weighted cross-entropy to `losses`, and overwrites `logits` with its derivative. */
+function addLabelLosses(
+  logits: Float64Array,
+  targets: readonly number[],
+  weights: Float32Array,
+  losses: Float64Array,
+): void {
+  const truths = new Uint8Array(logits.length);
+  for (const label of targets) truths[label] = 1;
+  for (let label = 0; label < logits.length; label++) {
+    const logit = logits[label] ?? 0;
+    const truth = truths[label] ?? 0;
+    const weight = weights[truth * logits.length + label] ?? 0;
+    const odds = Math.exp(-Math.abs(logit));
+    losses[label] = (losses[label] ?? 0) + toWide(weight * (Math.max(logit, 0) + Math.log1p(odds) - truth * logit));
+    logits[label] = weight * ((logit < 0 ? odds : 1) / (1 + odds) - truth);
+  }
+}
+
+export class ManyLabelSums {
+  readonly #site: Site;
+  readonly #rows;
+  #head: ReturnType<typeof openHeadKernel> | null = null;
+
+  constructor(site: Site) {
+    this.#site = site;
+    this.#rows = site.people.flatMap((own, person) => own.map((row) => ({ ...row, person })));
+  }
+
+  /** Counts the terms of a block of labels (./packed-counts.ts). The block that counts all rows also sums their squared TF-IDF. */
+  async counts([kind, other]: readonly TermKind[], tensors: NamedTensors): Promise<Sums> {
+    const { outputs, features, each } = this.#site;
+    const labels = tensorIn(tensors, 'block/labels').values;
+    const bits = tensorIn(tensors, 'block/bits', labels.length).values;
+    const [layers] = tensorIn(tensors, 'block/layers', 1).values;
+    if (kind === undefined || other !== undefined || (layers !== 1 && layers !== 2)) throw malformed();
+    if (!arePlaces(labels, outputs.classes + 1) || new Set(labels).size < labels.length) throw malformed();
+    const { rows, width } = await features(kind, tensors);
+    const layer = countsOfLabel(width, 1);
+    if (
+      !arePlaces(bits, 33) ||
+      bits.includes(0) ||
+      sumBy([...bits], (own) => packedLength(layers * layer, own)) > maxBlockWords
+    )
+      throw malformed();
+
+    const termsOf = (index: number): SparseRow => expectDefined(rows.at(index)?.[0], 'features');
+    const squares = new Float64Array(width);
+    if (labels.includes(outputs.classes))
+      await each(this.#rows, ({ index }) => {
+        const { places, values } = termsOf(index);
+        places.forEach((place, at) => (squares[place] = (squares[place] ?? 0) + toWide((values[at] ?? 0) ** 2)));
+      });
+    const narrow: Int32Array[] = [];
+    for (const [at, label] of labels.entries()) {
+      const [counts, lastPerson] = [new Int32Array(2 * layer), new Int32Array(layer).fill(-1)];
+      const own = this.#rows.filter(({ targets }) => label === outputs.classes || targets.includes(label));
+      await each(own, ({ index, fold, person }) => {
+        const add = (place: number): void => {
+          const cell = place * folds + fold;
+          counts[cell] = (counts[cell] ?? 0) + 1;
+          if (lastPerson[cell] !== person) counts[layer + cell] = (counts[layer + cell] ?? 0) + 1;
+          lastPerson[cell] = person;
+        };
+        termsOf(index).places.forEach(add);
+        add(width);
+      });
+      narrow.push(pack(counts.subarray(0, layers * layer), bits[at] ?? 0));
+    }
+    return { wide: [squares], narrow };
+  }
+
+  /** Returns the loss of each search and the gradient of each column. */
+  async gradients(parts: readonly LinearPart[], tensors: NamedTensors): Promise<Sums> {
+    const { outputs, each } = this.#site;
+    const labelWeights = tensorIn(tensors, 'labelWeights', 2 * outputs.classes).values;
+    const [wide, narrow]: [Float64Array[], Int32Array[]] = [[], []];
+    for (const part of parts) {
+      const { rows, models, load } = await this.#models(part, tensors);
+      const [units = 0] = tensorIn(tensors, `${part}/units`, 1).values;
+      for (let at = 0; at < models; at++) {
+        const [model, losses] = [load(at), new Float64Array(isSoftmax(outputs) ? 1 : outputs.classes)];
+        await each(this.#rows, ({ index, fold, targets }) => {
+          if (at === fold + 1) return;
+          const { logits: slopes, addGradient } = model.score(rows.at(index) ?? []);
+          if (isSoftmax(outputs))
+            losses[0] = (losses[0] ?? 0) + toWide(crossEntropy(outputs, slopes, targets, labelWeights));
+          else addLabelLosses(slopes, targets, labelWeights, losses);
+          for (let label = 0; label < slopes.length; label++) slopes[label] = units * (slopes[label] ?? 0);
+          addGradient(slopes);
+        });
+        wide.push(losses);
+        narrow.push(model.gradient());
+      }
+    }
+    return { wide, narrow };
+  }
+
+  /** Scores the rows out of fold, a few at a time, and returns the gradient or the histograms of each blend. */
+  async blends(kind: 'blend' | 'histogram', parts: readonly LinearPart[], tensors: NamedTensors): Promise<Sums> {
+    const { outputs, each } = this.#site;
+    const [{ values }, size] = [tensorIn(tensors, 'coefficients'), (parts.length + 1) * outputs.classes];
+    const sumsOf = (rows: readonly ScoredRow[]) =>
+      Array.from({ length: values.length / size }, (_, at) =>
+        (kind === 'blend' ? blendSums : histogramSums)(outputs, rows, values.subarray(at * size, (at + 1) * size)),
+      );
+    const all = await Promise.all(parts.map((part) => this.#models(part, tensors)));
+    if (all.some(({ models }) => models !== folds + 1)) throw malformed();
+    const totals = sumsOf([]);
+    for (let fold = 0; fold < folds; fold++) {
+      const loaded = all.map(({ rows, load }) => ({ rows, model: load(fold + 1) }));
+      for (const waiting = this.#rows.filter((row) => row.fold === fold); waiting.length > 0;) {
+        const scored = await each(waiting.splice(0, rowsScoredAtOnce), ({ index, targets }): ScoredRow => {
+          const scores = new Float64Array(size).fill(1);
+          for (const [at, { rows, model }] of loaded.entries())
+            scores.set(model.score(rows.at(index) ?? []).logits, at * outputs.classes);
+          return { targets, scores };
+        });
+        for (const [blend, sums] of sumsOf(scored).entries()) {
+          const total = expectDefined(totals[blend], 'total');
+          for (let at = 0; at < sums.length; at++) total[at] = (total[at] ?? 0) + (sums[at] ?? 0);
+        }
+      }
+    }
+    return kind === 'blend' ? { wide: totals } : { narrow: totals };
+  }
+
+  async #models(part: LinearPart, tensors: NamedTensors) {
+    const count = this.#site.outputs.classes;
+    const { rows, width } = await this.#site.features(part, tensors);
+    const weights = tensorIn(tensors, `${part}/weights`).values;
+    const checked = (models: number, load: (model: number) => SiteModel) => {
+      if (models !== 1 && models !== folds + 1) throw malformed();
+      return { rows, models, load };
+    };
+    if (part === 'head') {
+      const [load, size] = [await (this.#head ??= openHeadKernel(width, count)), count * (width + 1)];
+      return checked(weights.length / size, (model) => load(weights.subarray(model * size, (model + 1) * size)));
+    }
+    const starts = tensorIn(tensors, `${part}/starts`).values;
+    const places = tensorIn(tensors, `${part}/places`, weights.length).values;
+    if (!areStarts(starts, weights.length) || !arePlaces(places, width + 1)) throw malformed();
+    return checked((starts.length - 1) / count, (model) =>
+      termModel(starts.subarray(model * count, (model + 1) * count + 1), places, weights, width),
+    );
+  }
+}

@@ -1,0 +1,63 @@
+import { expect, it } from 'vitest';
+import { sigmoid } from '../../src-enclave/model/objectives/label-set.ts';
+import { classTarget, type Targeted } from '../../src-enclave/model/objectives/objective.ts';
+import { fitDecisions } from '../../src-enclave/training/linear/fit-blend.ts';
+import { histogramOf } from '../../src-enclave/training/linear/histograms.ts';
+import { outputCount, toClasses, type Outputs } from '../../src-enclave/training/linear/outputs.ts';
+import { binCount, binWidth } from '../../src-enclave/training/linear/sums.ts';
+import { evaluatorOf } from '../../src-enclave/tasks/index.ts';
+
+/** Returns the counts of a label whose logits are twice as large as they should be. They lie in 120 bins. */
+function overconfident(rowsInBin: number): Int32Array {
+  const counts = new Int32Array(2 * binCount);
+  for (let bin = 100; bin < 220; bin++) {
+    const cases = Math.round(rowsInBin * sigmoid(((bin + 0.5 - binCount / 2) * binWidth) / 2));
+    [counts[bin], counts[binCount + bin]] = [rowsInBin - cases, cases];
+  }
+  return counts;
+}
+
+const evaluatorFor = ({ isMultiLabel }: Outputs) =>
+  evaluatorOf({ task: isMultiLabel ? 'multi-label' : 'classification', labels: ['a', 'b'] });
+
+function decisionOf(outputs: Outputs, countsOf: (label: number) => Int32Array) {
+  const count = outputCount(outputs);
+  const total = new Uint32Array(count * 2 * binCount);
+  for (let label = 0; label < count; label++) total.set(countsOf(label), label * 2 * binCount);
+  const heldOut = { outputs, prior: new Float64Array(count), scoredBy: null, tensors: [] };
+  const fit = fitDecisions(heldOut, [new Float64Array(3 * count)], { ...evaluatorFor(outputs), heldOutRows: 0 });
+  fit.next();
+  const next = fit.next(total);
+  return next.done === true ? next.value[0] : undefined;
+}
+
+const labelSets = (classes: number): Outputs => ({ classes, isMultiLabel: true, positive: null });
+const binary = (positive: number): Outputs => ({ classes: 2, isMultiLabel: false, positive });
+
+it.each([labelSets(1), binary(0), binary(1)])('gives the bits that the rows would give: %o', (outputs) => {
+  const { positive } = outputs;
+  const rows = histogramOf(overconfident(7)).flatMap((bin) => Array.from({ length: bin.rows }, () => bin));
+  const texts = rows.map(({ isCase }): Targeted => ({
+    target:
+      positive === null ? { kind: 'labels', labels: isCase ? [0] : [] } : classTarget(isCase ? positive : 1 - positive),
+  }));
+  const ofRows = evaluatorFor(outputs).fitDecision(
+    rows.map(({ score }) => toClasses(outputs, [score])),
+    texts,
+  );
+  expect(ofRows?.rows).toBe(840);
+  expect(decisionOf(outputs, () => overconfident(7))).toEqual(ofRows);
+});
+
+it('calibrates twelve million rows', () => {
+  expect(decisionOf(binary(1), () => overconfident(1e5))).toMatchObject({ rows: 12e6, scale: expect.closeTo(0.5, 2) });
+  expect(decisionOf(labelSets(500), () => overconfident(1e5))?.labels?.[499]).toMatchObject({
+    scale: expect.closeTo(0.5, 2),
+    shift: expect.closeTo(0, 2),
+  });
+});
+
+it('fits nothing on corrupted totals', () => {
+  expect(decisionOf(labelSets(2), (label) => overconfident(7 + label))).toBeNull();
+  expect(decisionOf(binary(1), () => overconfident(7).fill(-1, 0, 1))).toBeNull();
+});
