@@ -7,12 +7,12 @@ import { areListClasses } from '../protocol/tasks/multi-label/label-lists.ts';
 import { mapTemplate } from './match-labels.ts';
 import type { Parts } from './split.ts';
 import type { RowOptions } from './task-rows.ts';
+import { maxLabels } from '../protocol/tasks/max-labels.ts';
 
 /** What the labels are checked for. `study` is set if the expected labels come from a study. */
 type Purpose = Pick<RowOptions, 'path' | 'task'> & { readonly isForEvaluation?: boolean; readonly study?: object };
 type Outcome = { readonly row: number; readonly outcome: string };
 
-const maximumLabels = 1000;
 /**
  * If there are more distinct labels than this and each occurs less than twice on average, the column holds measurements, IDs or free text
  * rather than classes.
@@ -60,10 +60,10 @@ export async function checkLabels(
         'multi-label classification, use --task multi-label. If each cell really is one class, list the classes ' +
         'with --labels.',
     );
-  if (labels.length > maximumLabels)
+  if (labels.length > maxLabels)
     throw new Failure(
       'data-invalid',
-      `${path} has more than ${maximumLabels} different labels. Check that --label names the correct column.${hasLabelSets(task) ? ' List the labels to train on with --labels, or shorten the codes to their categories.' : ''}`,
+      `${path} has more than ${maxLabels} different labels. Check that --label names the correct column.${hasLabelSets(task) ? ' List the labels to train on with --labels, or shorten the codes to their categories.' : ''}`,
     );
   const answers = areGiven ? 0 : found.length;
   if (answers > maxUniqueLabels && 2 * answers > rows.flatMap(({ outcome }) => target.labelsIn(outcome)).length)

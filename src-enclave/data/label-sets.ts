@@ -12,6 +12,7 @@ import type { PlausibilityCheck } from './plausibility.ts';
 import { findColumn } from './readers/column-names.ts';
 import { readRecords } from './readers/read-records.ts';
 import type { NumberedRecord, ReadControls, ReadOptions } from './readers/source-types.ts';
+import { maxLabels } from '../protocol/tasks/max-labels.ts';
 
 export type LabelTable = {
   readonly path: string;
@@ -71,8 +72,9 @@ async function labelColumns(
     for (const [name, cell] of fields) {
       const cells = samples.get(name) ?? [];
       samples.set(name, cells);
-      // The texts are not held, and a cell that is this long is neither a list nor a vector of at most 1,000 labels.
-      if (!others.includes(name) && cell.length < (/^[[\dac]/.test(cell) ? 8000 : 2000)) cells[rows] = cell.trim();
+      // The texts are not held, and a cell that is this long is neither a list nor a vector of the most labels allowed.
+      if (!others.includes(name) && cell.length < (/^[[\dac]/.test(cell) ? 8 * maxLabels : 2000))
+        cells[rows] = cell.trim();
     }
     if (++rows > sampledRows) break;
   }

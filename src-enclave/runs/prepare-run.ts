@@ -53,6 +53,7 @@ import { planPrivacy } from './plan/plan-dp-sgd.ts';
 import type { ModelConfig } from '../model/config.ts';
 import type { Proposal } from '../training/federated/recommend-mode.ts';
 import { formNotes } from './fields/form-notes.ts';
+import { expectLabelMemory } from './plan/label-memory.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
@@ -275,6 +276,7 @@ async function prepareWith(
   const definition = defineRecipeModel(checkpoint, labelled, published ?? undefined);
   const initial = initialParameters(definition, options.seed, checkpoint);
   const from = options.from && beginFrom(options.from, checkpoint, { definition, labels: dataset.labels }, initial);
+  expectLabelMemory(definition, [validation.texts, test.texts], resolved.headFirst);
   const start = { checkpoint, definition, recipe: labelled, initial };
   const described = await startRunFromDescriptions(options, saved, start);
   const recipe = described?.recipe ?? resolved;

@@ -35,6 +35,7 @@ import { termsOfRecipe } from '../recipe/stored.ts';
 import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } from '../runs/plan/model-facts.ts';
 import { startFromDescriptions } from '../runs/label-descriptions.ts';
 import { withPlainSession } from '../local/open-model.ts';
+import { maxLabels } from '../protocol/tasks/max-labels.ts';
 
 export type StudyChoices = Omit<
   StudyTerms,
@@ -62,6 +63,11 @@ export async function resolveStudyRecipe(
   const { task, classes } = asked;
   if (!writes(task) && classes.length < (specOf(task).target.kind === 'class' ? 2 : 1))
     throw new Failure('option-invalid', '--labels is required. List the study’s labels in order, separated by commas.');
+  if (classes.length > maxLabels)
+    throw new Failure(
+      'option-invalid',
+      `A study can have at most ${maxLabels} labels, and this one has ${classes.length}. Leave out the rarest, or shorten the codes to their categories.`,
+    );
   const checkpoint = await openNamedModel(asked.storeRoot, asked.model);
   try {
     expectAskedLayers(asked, checkpoint.config.layers);

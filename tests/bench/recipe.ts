@@ -23,6 +23,7 @@ import { mentionNotes, type Mention } from './mention-notes.ts';
 import { killInTraining, runRealStudy } from '../support/real-study.ts';
 import type { Pooled } from '../../src-enclave/protocol/study/counts.ts';
 import { runEventSchema, type Metrics, type RunResult } from '../../src-enclave/protocol/results/run-events.ts';
+import { rareCodes } from './public-sets.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
@@ -113,9 +114,6 @@ function kindsOfAnswers(): Data {
 }
 
 const reportSchema = z.object({ part: z.string(), text: z.string(), label: z.string(), labels: z.array(z.string()) });
-
-/** Sixteen diagnoses that 2.5 to 4.6% of CodiEsp's reports have. */
-const rareCodes = 'A15 B19 C64 E66 E78 F10 F32 G40 I25 I48 I82 J18 J90 K56 N17 R13'.split(' ');
 
 /** The first letters of the codes that at least 20 training reports have. */
 const chapters = 'A B C D E F G H I J K L M N Q R S T W Z'.split(' ');

@@ -272,7 +272,7 @@ describe('loadDataset refuses', () => {
   });
 
   it('free text as label', async () => {
-    const rows = Array.from({ length: 1001 }, (_, row) => row);
+    const rows = Array.from({ length: 2001 }, (_, row) => row);
     const content = `chq,faq,entails\n${rows.map((row) => `q,f,text ${row}`).join('\n')}`;
     await expect(load({}, content, { train: rows })).rejects.toThrow(
       /more than .* different labels\. Check that --label/,

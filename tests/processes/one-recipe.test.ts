@@ -17,7 +17,14 @@ const range = (from: number, to: number): number[] => Array.from({ length: to - 
 it.each([
   ['classification', 'fell', 'no,yes'],
   ['multi-label', 'findings', 'fall,gallstones'],
-])('gives one model for %s, although a hospital is killed during the sums', async (task, label, labels) => {
+  [
+    'multi-label',
+    'findings',
+    `fall,gallstones,${range(0, 31)
+      .map((code) => `X${code}`)
+      .join()}`,
+  ],
+])('gives one model for %s (case %#), although a hospital is killed during the sums', async (task, label, labels) => {
   const folder = temporaryFolder();
   const here = (line: string) => cliHere(line.split(' '), folder, join(folder, 'store'));
   await here(`model add ${await writeTinyModel(join(folder, 'tiny'))}`);

@@ -149,6 +149,16 @@ describe('renderReport', () => {
     expect(page).not.toContain(message);
   });
 
+  it('lists many labels without their confusion matrix, and says so', () => {
+    const labels = Array.from({ length: 101 }, (_, at) => `code ${at}`);
+    const confusion = { labels, counts: labels.map((truth) => labels.map((said) => Number(said === truth))) };
+    const report = renderReport(
+      trainEvents().map((event) => (event.kind === 'evaluation' ? { ...event, confusion } : event)),
+    );
+    expect(report).not.toContain('<table class="confusion">');
+    expect(report).toMatch(/With more than 100 labels.*code 100/s);
+  });
+
   it('has the F1 of the labels that occur, whatever an older version wrote down', () => {
     const counts = [
       [3, 1, 0],

@@ -37,6 +37,7 @@ import { rowCounts } from '../../federation/counts/row-counts.ts';
 import { formNotes } from '../../runs/fields/form-notes.ts';
 import { inForm } from '../../data/forms/in-form.ts';
 import { linearForm } from '../../protocol/options/reading.ts';
+import { expectLabelMemory } from '../../runs/plan/label-memory.ts';
 
 export type HospitalModel = {
   readonly definition: ModelDefinition;
@@ -248,6 +249,7 @@ async function rowsFor(
   if (isOwnEngine)
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'));
   const passes = stepCost * (steps?.passes ?? rounds * recipe.epochs);
+  expectLabelMemory(definition, [examples.validation, examples.test], null);
   const computer = { ...job, engine: job.engine ?? 'auto', arithmetic: job.arithmetic ?? 'float32' } as const;
   const hours =
     isOwnEngine && !recipe.split && !linearForm(recipe)

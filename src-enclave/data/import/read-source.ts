@@ -35,6 +35,7 @@ import { packFindings, SealedLines, type StagedRow } from './staging.ts';
 import { readFilledForms, readForm } from '../forms/read-form.ts';
 import { formColumn } from '../../protocol/tasks/fields/index.ts';
 import { findInValues } from '../forms/form-identifiers.ts';
+import { maxLabels } from '../../protocol/tasks/max-labels.ts';
 
 type ReadSourceOptions = {
   readonly path: string;
@@ -57,7 +58,6 @@ type UncheckedRow = Omit<StagedRow, 'findings'>;
 
 /** The field name for labels joined from a second table. No real column has this name. */
 const joinedLabels = '\0labels';
-const maxLabels = 1000;
 const maxGroupLength = 60;
 const sampledLanguages = 300;
 

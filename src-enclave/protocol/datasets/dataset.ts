@@ -6,6 +6,7 @@ import { dataNoteSchema } from '../words/note-words.ts';
 import { labelledSchema, toLabelSchema } from './labelling.ts';
 import { taskSchema } from '../results/run-events.ts';
 import { formSchema } from '../tasks/fields/form.ts';
+import { maxLabels } from '../tasks/max-labels.ts';
 
 const count = z.int().nonnegative();
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
@@ -162,7 +163,7 @@ export const datasetCardSchema = z.strictObject({
   description: z.string().max(2000),
   licence: z.string().max(300),
   task: taskSchema,
-  labels: z.array(z.string()).max(1000),
+  labels: z.array(z.string()).max(maxLabels),
   /** The form of a structured extraction. Its fields are the labels. */
   form: formSchema.optional(),
   /** The form as its schema alone defines it. Absent if it was inferred from the rows, which rules out differential privacy. */

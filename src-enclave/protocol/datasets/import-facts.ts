@@ -62,7 +62,7 @@ const readingFactsSchema = z.object({
   textsWithFindings: count,
   /** The fraction of the sampled texts in each language (ISO 639-3). A null language means that the text was too short to detect it. */
   languages: z.array(z.object({ language: z.string().nullable(), share: z.number() })),
-  /** The labels, most frequent first. Null if there are more than 1,000 distinct labels, and empty if the task has none. */
+  /** The labels, most frequent first. Null if there are more than 2,000 distinct labels, and empty if the task has none. */
   labels: z.array(z.object({ label: z.string(), rows: count })).nullable(),
   /** The values of coded label columns that need a meaning. While one of them has none, no row is usable. */
   labelValues: z.array(valueQuestionSchema).optional(),

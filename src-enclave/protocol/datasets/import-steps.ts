@@ -16,6 +16,7 @@ import { labelValuesSchema } from '../tasks/multi-label/value-schemas.ts';
 import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
 import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
 import { hasDates, schemaFileSchema } from '../tasks/fields/form.ts';
+import { maxLabels } from '../tasks/max-labels.ts';
 
 const line = z.string().trim().min(1).max(300);
 const count = z.int().nonnegative();
@@ -54,7 +55,7 @@ const fieldsAnswers = z.strictObject({
   /** What the values of coded label columns mean, as with --label-values. */
   labelValues: labelValuesSchema.optional(),
   /** The names of the positions of multi-hot vectors. */
-  labelNames: z.array(line).max(1000).optional(),
+  labelNames: z.array(line).max(maxLabels).optional(),
   /** For structured extraction: a JSON Schema or a REDCap data dictionary, or its path. By default the types are inferred. */
   schema: z.union([z.string().min(1), schemaFileSchema]).optional(),
   /** Present if no column has labels and people will label the rows in the app. */
@@ -189,7 +190,6 @@ function problems(step: ImportStepId) {
   };
 }
 
-const maxLabels = 1000;
 const minPeople = 10;
 
 /** True if hidden rows were found in the part of the source that has been read so far. */

@@ -5,9 +5,10 @@ import { z } from 'zod';
 import { agreementSchema } from '../results/kappa.ts';
 import { datasetRowSchema } from './dataset.ts';
 import { labellerSchema } from './labelling.ts';
+import { maxLabels } from '../tasks/max-labels.ts';
 
 const count = z.int().nonnegative();
-const labels = z.array(count).max(1000);
+const labels = z.array(count).max(maxLabels);
 const { part } = datasetRowSchema.shape;
 
 export const labelsPerPage = 25;

@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { hasLabelSets, hasTarget, supports, type Task } from '../tasks/index.ts';
+import { maxLabels } from '../tasks/max-labels.ts';
 
 const count = z.int().nonnegative();
 
@@ -28,7 +29,7 @@ export const toLabelSchema = z.strictObject({
   question: z.string().trim().max(300).default(''),
   /** What the user is looking for, such as "pleural effusion". The rows are ranked by it until there are enough labels. */
   description: descriptionSchema.min(1).optional(),
-  labels: z.array(z.string().trim().min(1).max(2000)).max(1000),
+  labels: z.array(z.string().trim().min(1).max(2000)).max(maxLabels),
   /** True if a model proposes which rows to label next (active learning). If false, every row is drawn at random. */
   proposes: z.boolean().default(true),
 });

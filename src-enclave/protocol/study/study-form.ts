@@ -18,6 +18,7 @@ import { runIdSchema } from '../results/run-record.ts';
 import { likeTopicSchema } from './like-topics.ts';
 import { nameProblem, tidyName } from './real-names.ts';
 import { recommendedEpsilon } from './unattested.ts';
+import { maxLabels } from '../tasks/max-labels.ts';
 
 const line = z.string().max(400);
 
@@ -28,8 +29,8 @@ export const studyFormSchema = z.strictObject({
   /** The simulation that supplies every setting that the form has no field for. */
   like: runIdSchema.nullable(),
   task: taskSchema,
-  /** The labels and their descriptions. Empty rows are ignored. */
-  labels: z.array(z.strictObject({ name: line, meaning: line })).max(1000),
+  /** The labels and their descriptions. Empty rows are ignored, and too many labels are a problem of the form. */
+  labels: z.array(z.strictObject({ name: line, meaning: line })).max(10 * maxLabels),
   /** The form of a structured extraction: a JSON Schema or REDCap data dictionary, or the form of a dataset or run. */
   extracted: z.union([z.strictObject({ schema: schemaFileSchema }), z.strictObject({ form: formSchema })]).optional(),
   model: modelNameSchema,
@@ -74,6 +75,8 @@ const problemCodes = [
   'fewLabels',
   'noLabel',
   'labelTwice',
+  'manyLabels',
+  'longLabel',
   'meaningAlone',
   'badName',
   'hiddenCharacter',
@@ -195,6 +198,12 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
     ['labels', 'meaningAlone', labels.find(({ name }) => name === '')?.meaning],
     ['labels', 'fewLabels', specOf(task).target.kind === 'class' && names.length < 2],
     ['labels', 'noLabel', !writes(task) && !hasFields(task) && names.length === 0],
+    ['labels', 'manyLabels', names.length > maxLabels],
+    [
+      'labels',
+      'longLabel',
+      labels.find((one) => Object.values(one).some((text) => !line.safeParse(text).success))?.name.slice(0, 40),
+    ],
     ['extracted', 'missing', hasFields(task) && form.extracted === undefined],
     ['labels', 'labelTwice', names.find((name, at) => names.indexOf(spelling.of(name)) < at)],
     ['licence', 'missing', form.licence?.trim() === ''],

@@ -17,6 +17,7 @@ import { shortageSchema } from './shortage.ts';
 import { countsProblem, countTermsSchema, everyoneIn, nameInStudySchema } from './count-terms.ts';
 import { namesProblem } from './real-names.ts';
 import { noPolicy, unattestedProblem } from './unattested.ts';
+import { maxLabels } from '../tasks/max-labels.ts';
 
 export { nameInStudySchema };
 
@@ -40,7 +41,7 @@ export const clockToleranceMs = 60_000;
 const recipeSchema = z.strictObject({
   task: taskSchema,
   /** The labels in class order. Empty if the task has none. */
-  labels: z.array(line).max(1000),
+  labels: z.array(line).max(maxLabels),
   ...readingFields,
   maxTokens: readingFields.maxTokens.min(8),
   ...recipeFields,
@@ -59,7 +60,7 @@ const recipeSchema = z.strictObject({
   /** With `privacy`: the DP-SGD schedule for all hospitals. If absent, each derives its own from `batch` and its number of people. */
   dpSgd: dpScheduleSchema.optional(),
   /** With `privacy`: the labels whose `meanings` the initial head was computed from. Absent if it starts from random values. */
-  describedLabels: z.array(line).min(1).max(1000).optional(),
+  describedLabels: z.array(line).min(1).max(maxLabels).optional(),
   /** The number of frozen lower layers, whose output each hospital computes once per text. Absent if there are none. */
   keptLayers: z.int().min(1).max(1000).optional(),
   /** Present if the model is split: hospitals send hidden states, and the server trains the layers above the cut. */

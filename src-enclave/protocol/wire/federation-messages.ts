@@ -9,6 +9,7 @@ import { linearQuerySchema } from './linear-sums.ts';
 import { memberSchema, stepSumSchema } from './masked-steps.ts';
 import { sumAnswerSchema, sumQuestionSchema } from './secure-sum.ts';
 import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame.ts';
+import { maxLabels } from '../tasks/max-labels.ts';
 
 const participantSchema = z.string().min(1).max(128);
 const roundSchema = z.int().positive().max(1e6);
@@ -21,7 +22,7 @@ const examplesSchema = z.int().positive().max(1e12);
 /** The number of rows with each label, sent if hospitals adjust their losses for the label distribution. */
 const labelsSchema = z
   .array(examplesSchema.or(z.literal(0)))
-  .max(1000)
+  .max(maxLabels)
   .optional();
 const hashSchema = z.string().regex(/^[0-9a-f]{64}$/);
 /** The sender, and the hash of the terms that it approved. The field names are those of wire format 1. */
@@ -39,7 +40,7 @@ const tuningShape = {
   /** After a linear stage: set if a step reads only the key passages of long texts. */
   readsKeyPassages: z.literal(true).optional(),
   /** After a linear stage: the offset that the loss adds to each label's logit. */
-  labelOffsets: z.array(z.number().min(-maxLabelOffset).max(maxLabelOffset)).max(1000).optional(),
+  labelOffsets: z.array(z.number().min(-maxLabelOffset).max(maxLabelOffset)).max(maxLabels).optional(),
 };
 
 export const refusalCodeSchema = z.enum([
@@ -157,7 +158,7 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     /** The current fraction of the plan's learning rates. It is only for display. */
     rate: z.number().min(0).max(1),
     /** If the terms fit the head first: the weight of a row with each label, and whether this step trains only the head. */
-    labelWeights: z.array(z.number().min(labelWeightRange[0]).max(labelWeightRange[1])).max(1000).optional(),
+    labelWeights: z.array(z.number().min(labelWeightRange[0]).max(labelWeightRange[1])).max(maxLabels).optional(),
     isHeadOnly: z.literal(true).optional(),
     ...tuningShape,
     /** The step after which training restarted with lower learning rates because nothing was learned. Absent without a restart. */

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { metricsWithConfusion, splitSchedule } from '../results/run-events.ts';
 import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame.ts';
+import { maxLabels } from '../tasks/max-labels.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const round = z.int().positive().max(1e6);
@@ -21,7 +22,7 @@ export const cutTextSchema = z
     /** The token ids of the target response, which ends the text. Empty for classification. */
     answer: z.array(z.int().nonnegative()),
     /** The label indices, for a multi-label task. */
-    labels: z.array(z.int().nonnegative()).max(1000).optional(),
+    labels: z.array(z.int().nonnegative()).max(maxLabels).optional(),
     /** For entity recognition: the tag of each token, or −1 if it has none. */
     tags: z.array(z.int().min(-1)).optional(),
     /** The number of tokens in each window, if the text spans several windows. */

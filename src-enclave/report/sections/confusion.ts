@@ -8,6 +8,8 @@ import { card, dataTable, numberColumn, scrollable, tableUnder, textColumn } fro
 
 /** From this many labels on, the matrix takes the page's whole width. */
 const wideFromLabels = 9;
+/** With more labels the matrix is left out, because its size grows with their square. */
+const maxMatrixLabels = 100;
 
 function perLabel(confusion: Confusion, { say: { confusion: say }, numbers }: RunView): Html {
   const { labels, counts } = confusion;
@@ -40,6 +42,11 @@ type ConfusionCard = { readonly card: Html; readonly isWide: boolean };
 export function confusionCard(view: RunView): ConfusionCard | null {
   const confusion = mainTest(view)?.confusion ?? null;
   if (confusion === null || confusion.labels.length === 0) return null;
+  if (confusion.labels.length > maxMatrixLabels) {
+    const { perLabel: heading, omitted } = view.say.confusion;
+    const content = html`${tableUnder(view, perLabel(confusion, view))}${untestedNote(confusion, view)}`;
+    return { isWide: true, card: card({ id: 'confusion', heading, help: omitted(maxMatrixLabels), content }) };
+  }
   const isWide = confusion.labels.length >= wideFromLabels;
   const { title, help } = view.say.confusion;
   const matrix = scrollable(title, confusionTable(confusion, view));

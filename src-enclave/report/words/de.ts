@@ -176,6 +176,7 @@ export const de: ReportWords = {
     title: 'Konfusionsmatrix',
     help: 'Testdatensatz. Die Tönung zeigt den Anteil am wahren Label; richtige Vorhersagen sind umrahmt.',
     perLabel: 'Nach Label',
+    omitted: (max) => `Testdatensatz. Bei mehr als ${max} Labels steht die Konfusionsmatrix nur in metrics.jsonl.`,
     label: 'Label',
     rows: 'Testzeilen',
     found: 'Sensitivität (Recall)',

@@ -169,6 +169,7 @@ export const en = {
     title: 'Confusion matrix',
     help: 'Test set. Shading shows each cell’s share of its true label; correct predictions are outlined.',
     perLabel: 'Per label',
+    omitted: (max: number) => `Test set. With more than ${max} labels, the confusion matrix is only in metrics.jsonl.`,
     label: 'Label',
     rows: 'Test rows',
     found: 'Sensitivity (recall)',

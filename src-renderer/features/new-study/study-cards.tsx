@@ -38,6 +38,7 @@ import { FormSource } from '../forms/form-source.tsx';
 import { fittingModel } from '../new-simulation/model-fit.ts';
 import { ModelSelect } from '../new-simulation/model-select.tsx';
 import { addressHere, licenceOf } from './first-form.ts';
+import { LabelList, maxLabelRows } from './label-list.tsx';
 
 type FieldsProps = {
   readonly form: StudyForm;
@@ -157,6 +158,9 @@ export function LearnedCard(props: FieldsProps): ReactElement {
 function Labels({ form: { labels }, onChange, errorOf }: FieldsProps): ReactElement {
   const { t, format } = useTexts();
   const error = errorOf('labels');
+  const [isList, setIsList] = useState(false);
+  if (!isList && labels.length > maxLabelRows) setIsList(true);
+  if (isList) return <LabelList labels={labels} error={error} onChange={onChange} />;
   return (
     <div className="stack">
       {labels.map((label, at) => {
@@ -186,9 +190,12 @@ function Labels({ form: { labels }, onChange, errorOf }: FieldsProps): ReactElem
         );
       })}
       {error === undefined ? null : <Verdict kind="failed">{error}</Verdict>}
-      <div>
+      <div className="row">
         <Button size="sm" icon="plus" onPress={() => onChange({ labels: [...labels, { name: '', meaning: '' }] })}>
           {t('newStudy.addLabel')}
+        </Button>
+        <Button size="sm" onPress={() => setIsList(true)}>
+          {t('newStudy.asList')}
         </Button>
       </div>
     </div>

@@ -44,6 +44,9 @@ export const newStudy: Texts<typeof english> = {
   learned: 'Aufgabe und Modell',
   label: 'Label {{number}}',
   meaning: 'Definition von Label {{number}}',
+  asList: 'Liste einfügen',
+  labelList: 'Labels',
+  labelListHelp: 'Ein Label pro Zeile. Für Bedeutungen fügen Sie zwei Spalten aus einer Tabelle ein.',
   addLabel: 'Label hinzufügen',
   removeLabel: 'Label {{number}} entfernen',
   modelHelp: 'Jedes Krankenhaus muss dieses Modell unter demselben Namen hinzufügen.',
@@ -102,6 +105,8 @@ export const newStudy: Texts<typeof english> = {
   toChange: 'Korrigieren Sie zuerst diese Angaben',
   problems: {
     missing: 'Dies ist ein Pflichtfeld.',
+    manyLabels: 'Eine Studie kann höchstens 2.000 Labels haben. Entfernen Sie die seltensten.',
+    longLabel: 'Die Zeile, die mit „{{what}}“ beginnt, ist zu lang. Schreiben Sie jedes Label in eine eigene Zeile.',
     fewLabels: 'Geben Sie mindestens zwei Labels ein.',
     noLabel: 'Geben Sie mindestens ein Label ein.',
     labelTwice: 'Das Label „{{what}}“ kommt doppelt vor. Entfernen Sie das Duplikat.',

@@ -45,7 +45,8 @@ export const trial: Texts<typeof english> = {
       'Wählen Sie eine Spalte mit wenigen verschiedenen Labels. Für Freitextantworten wählen Sie „Text generieren“.',
     'same-column': 'Wählen Sie für Text und Label verschiedene Spalten.',
     'one-answer': 'Jede Zeile hat dasselbe Label. Wählen Sie eine andere Spalte.',
-    'too-many': 'Fast jede Zeile hat ein anderes Label. Wählen Sie eine Spalte mit wenigen verschiedenen Labels.',
+    'too-many':
+      'Diese Spalte hat zu viele verschiedene Labels für einen Testlauf. Wählen Sie eine andere, oder importieren Sie die Datei als Datensatz.',
   },
   label: 'Labels vergeben …',
   reading: {

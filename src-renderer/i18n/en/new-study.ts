@@ -43,6 +43,9 @@ export const newStudy = defineTexts({
   learned: 'Task and model',
   label: 'Label {{number}}',
   meaning: 'Definition of label {{number}}',
+  asList: 'Paste a list',
+  labelList: 'Labels',
+  labelListHelp: 'One label per line. To add meanings, paste two columns from a spreadsheet.',
   addLabel: 'Add label',
   removeLabel: 'Remove label {{number}}',
   modelHelp: 'Every hospital has to add this model under the same name.',
@@ -92,6 +95,8 @@ export const newStudy = defineTexts({
   toChange: 'Correct these entries first',
   problems: {
     missing: 'This field is required.',
+    manyLabels: 'A study can have at most 2,000 labels. Remove the rarest.',
+    longLabel: 'The line that begins with “{{what}}” is too long. Put each label on its own line.',
     fewLabels: 'Enter at least two labels.',
     noLabel: 'Enter at least one label.',
     labelTwice: 'The label “{{what}}” appears twice. Remove the duplicate.',

@@ -43,7 +43,8 @@ export const trial = defineTexts({
     words: 'Choose a column with a few distinct labels. For free-text responses, choose “Generate text”.',
     'same-column': 'Choose different columns for the text and the label.',
     'one-answer': 'Every row has the same label. Choose another column.',
-    'too-many': 'Nearly every row has a different label. Choose a column with a few distinct labels.',
+    'too-many':
+      'This column has too many different labels for a test run. Choose another, or import the file as a dataset.',
   },
   reading: {
     labels: 'Labels as read, with their rows:',

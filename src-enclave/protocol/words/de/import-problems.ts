@@ -48,7 +48,7 @@ export const importProblems = {
     'label-names': 'Geben Sie {{positions}} verschiedene Namen ein, einen je Position der Vektoren, oder keinen.',
     'answer-lists': 'Diese Spalte enthält Listen von Labels. Wählen Sie die Aufgabe „Multi-Label-Klassifikation“.',
     'too-many-answers':
-      'Diese Spalte hat mehr als 1.000 verschiedene Labels. Prüfen Sie, ob es die richtige Spalte ist. Wählen Sie für Freitext die Aufgabe „Textgenerierung“.',
+      'Diese Spalte hat mehr als 2.000 verschiedene Labels. Prüfen Sie, ob es die richtige Spalte ist. Wählen Sie für Freitext die Aufgabe „Textgenerierung“.',
     'answers-alike':
       '{{others}} von {{answers}} Labels unterscheiden sich von einem anderen nur durch Groß- und Kleinschreibung.',
     'too-few-people': 'Dieser Datensatz hat {{people}} Patienten; mindestens {{fewest}} sind nötig.',

@@ -47,7 +47,7 @@ export const importProblems = {
     'label-names': 'Enter {{positions}} different names, one for each position of the vectors, or none.',
     'answer-lists': 'This column contains lists of labels. Choose the task “Multi-label classification”.',
     'too-many-answers':
-      'This column has more than 1,000 different labels. Check that it is the right column. For free text, choose the task “Text generation”.',
+      'This column has more than 2,000 different labels. Check that it is the right column. For free text, choose the task “Text generation”.',
     'answers-alike': '{{others}} of {{answers}} labels differ from another label only in capitalisation.',
     'too-few-people': 'This dataset has {{people}} patients; at least {{fewest}} are needed.',
     'reading-unconfirmed': 'Check the reading of the file, and confirm or correct it.',
