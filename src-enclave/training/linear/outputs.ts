@@ -53,7 +53,8 @@ export function crossEntropy(
     return weight * loss;
   }
   let loss = 0;
-  for (const [output, logit] of logits.entries()) {
+  for (let output = 0; output < count; output++) {
+    const logit = logits[output] ?? 0;
     const truth = targets.includes(output) ? 1 : 0;
     const weight = weights?.[truth * count + output] ?? 1;
     loss += weight * (Math.max(logit, 0) + Math.log1p(Math.exp(-Math.abs(logit))) - truth * logit);

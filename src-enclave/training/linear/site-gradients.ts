@@ -84,8 +84,9 @@ export type ScoredRow = Pick<SiteRow, 'targets'> & { readonly scores: Float64Arr
 
 function blended(scores: Float64Array, coefficients: Float32Array, count: number): Float64Array {
   const logits = new Float64Array(count);
-  for (const [at, score] of scores.entries())
-    logits[at % count] = (logits[at % count] ?? 0) + score * (coefficients[at] ?? 0);
+  for (let at = 0; at < scores.length;)
+    for (let output = 0; output < count; output++, at++)
+      logits[output] = (logits[output] ?? 0) + (scores[at] ?? 0) * (coefficients[at] ?? 0);
   return logits;
 }
 
@@ -96,8 +97,9 @@ export function blendSums(outputs: Outputs, rows: readonly ScoredRow[], coeffici
   for (const { scores, targets } of rows) {
     const slopes = blended(scores, coefficients, count);
     sums[0] = (sums[0] ?? 0) + toWide(crossEntropy(outputs, slopes, targets, null));
-    for (const [at, score] of scores.entries())
-      sums[1 + at] = (sums[1 + at] ?? 0) + toWide(score * (slopes[at % count] ?? 0));
+    for (let at = 0; at < scores.length;)
+      for (let output = 0; output < count; output++, at++)
+        sums[1 + at] = (sums[1 + at] ?? 0) + toWide((scores[at] ?? 0) * (slopes[output] ?? 0));
   }
   return sums;
 }
