@@ -10,7 +10,7 @@ import {
   type OfficeOrder,
   type OfficeView,
 } from '../protocol/study/office.ts';
-import { decodeTensorFrame, encodeTensorFrame, FrameError } from '../protocol/wire/tensor-frame.ts';
+import { decodeTensorFrame, encodeTensorFrame, largestResultBytes, FrameError } from '../protocol/wire/tensor-frame.ts';
 
 type OfficeDeskWork = {
   readonly view: () => OfficeView;
@@ -34,7 +34,7 @@ export async function serveOffice(
   try {
     for (;;) {
       const [answer, tensors] = answerTo(await transport.receive(), work);
-      await transport.send(encodeTensorFrame(answer, tensors));
+      await transport.send(encodeTensorFrame(answer, tensors, false, largestResultBytes));
     }
   } finally {
     transport.close();

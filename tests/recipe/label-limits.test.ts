@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { linearSumBytes } from '../../src-enclave/recipe/linear-size.ts';
+import { decodeRunState, encodeRunState, initialRunState } from '../../src-enclave/runs/folder/run-state.ts';
 import { expectLabelMemory } from '../../src-enclave/runs/plan/label-memory.ts';
 import { cliHere } from '../support/cli-here.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -37,4 +38,17 @@ it('refuses scores or an optimiser that do not fit into memory', () => {
   expect(check(10_000, 384)).not.toThrow();
   expect(check(50_000, 384)).toThrow(/Evaluating 50,000 rows with 2,000 labels.*--split/);
   expect(check(100, 4096)).toThrow(/The linear stage.*a smaller model/);
+});
+
+it('journals the results of forty hospitals for 2,000 labels', () => {
+  const byLabel = Array.from({ length: 2000 }, (_, at) => ({
+    label: `C${at}`,
+    cases: 9,
+    found: 5,
+    falseAlarms: 2,
+    threshold: 0.5,
+  }));
+  const localOnly = Array.from({ length: 40 }, () => ({ examples: 100, loss: 1, byLabel }));
+  const state = { ...initialRunState('0'.repeat(64)), results: { federated: null, centralised: null, localOnly } };
+  expect(decodeRunState(encodeRunState(state)).results.localOnly[39]).toEqual(localOnly[39]);
 });

@@ -16,7 +16,7 @@ import {
   type OfficeQuestion,
   type OfficeView,
 } from '../../protocol/study/office.ts';
-import { decodeTensorFrame, encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
+import { decodeTensorFrame, encodeTensorFrame, largestResultBytes } from '../../protocol/wire/tensor-frame.ts';
 import type { OfficeFolder } from '../../server/office-folder.ts';
 import type { Connect } from '../hospital/hospital-connection.ts';
 import { serverCheck, type VerifiedServer } from '../hospital/server-check.ts';
@@ -77,7 +77,7 @@ export async function openOfficeLink(
     });
     const ask = async (question: OfficeQuestion) => {
       await transport.send(encodeTensorFrame(question, null), 'counts');
-      const { message, tensors } = decodeTensorFrame(await transport.receive(signal));
+      const { message, tensors } = decodeTensorFrame(await transport.receive(signal), largestResultBytes);
       const answer = officeAnswerSchema.parse(message);
       if (answer.kind === 'refused') throw new Failure(answer.code, answer.reason);
       return { answer, tensors };

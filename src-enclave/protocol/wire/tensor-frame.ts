@@ -31,6 +31,8 @@ export class FrameError extends Error {
 
 export const largestFrameBytes = 1 << 29;
 export const largestHeaderBytes = 1 << 22;
+/** The limit for the office's view and a run's journal, whose headers hold each hospital's results for each label. */
+export const largestResultBytes = 1 << 27;
 const largestTensorCount = 1 << 16;
 const largestRank = 8;
 
@@ -62,14 +64,19 @@ export function frameBytesUpperBound(tensors: NamedTensors): number {
  * Encodes a JSON-safe message and its tensors as the exact bytes that are sent. The result shares no memory with the tensors. With
  * `inHalves`, values keep 11 significant bits, down to about a thirty-millionth of their tensor's largest value.
  */
-export function encodeTensorFrame(message: unknown, tensors: NamedTensors | null, inHalves = false): Uint8Array {
+export function encodeTensorFrame(
+  message: unknown,
+  tensors: NamedTensors | null,
+  inHalves = false,
+  maxHeaderBytes = largestHeaderBytes,
+): Uint8Array {
   if (inHalves && tensors !== null) return encodeHalves(message, tensors);
   const described = tensors === null ? null : [...tensors].map(([name, { shape }]) => ({ name, shape: [...shape] }));
   const payloads = [...(tensors ?? [])].map(([name, tensor]) => {
     checkLength(name, tensor);
     return tensor.values;
   });
-  return frameOf(message, described, payloads);
+  return frameOf(message, described, payloads, maxHeaderBytes);
 }
 
 function encodeHalves(message: unknown, tensors: NamedTensors): Uint8Array {
@@ -105,13 +112,14 @@ function frameOf(
   message: unknown,
   described: Header['tensors'],
   payloads: readonly (Float32Array | Uint16Array)[],
+  maxHeaderBytes = largestHeaderBytes,
 ): Uint8Array {
   if (!tensorListSchema.safeParse(described).success)
     throw new FrameError('tensors-invalid', 'a tensor has a name or a shape that the protocol does not allow');
   const header = new TextEncoder().encode(JSON.stringify({ message, tensors: described }));
   const payloadBytes = payloads.reduce((sum, { byteLength }) => sum + byteLength, 0);
   const frameBytes = lengthBytes + header.length + payloadBytes;
-  if (header.length > largestHeaderBytes || frameBytes > largestFrameBytes)
+  if (header.length > maxHeaderBytes || frameBytes > largestFrameBytes)
     throw new FrameError('too-large', `a frame of ${frameBytes} bytes is larger than the protocol allows`);
   const frame = new Uint8Array(frameBytes);
   new DataView(frame.buffer).setUint32(0, header.length, true);
@@ -125,12 +133,12 @@ function frameOf(
   return frame;
 }
 
-function splitFrame(bytes: Uint8Array): Header & { readonly payload: Uint8Array } {
+function splitFrame(bytes: Uint8Array, maxHeaderBytes = largestHeaderBytes): Header & { readonly payload: Uint8Array } {
   if (bytes.length > largestFrameBytes)
     throw new FrameError('too-large', `a frame of ${bytes.length} bytes exceeds the size limit`);
   if (bytes.length < lengthBytes) throw new FrameError('too-short', `a frame of ${bytes.length} bytes is too short`);
   const headerBytes = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getUint32(0, true);
-  if (headerBytes > largestHeaderBytes)
+  if (headerBytes > maxHeaderBytes)
     throw new FrameError('too-large', 'the declared header length exceeds the size limit');
   const payloadStart = lengthBytes + headerBytes;
   if (payloadStart > bytes.length) throw new FrameError('too-short', 'the header is longer than the frame');
@@ -152,11 +160,14 @@ export function readFrameHeader(bytes: Uint8Array): { readonly message: unknown;
 }
 
 /** Decodes a frame into new arrays, which may contain NaN and infinities. Throws FrameError and nothing else. */
-export function decodeTensorFrame(bytes: Uint8Array): {
+export function decodeTensorFrame(
+  bytes: Uint8Array,
+  maxHeaderBytes = largestHeaderBytes,
+): {
   readonly message: unknown;
   readonly tensors: NamedTensors | null;
 } {
-  const { message, tensors, payload } = splitFrame(bytes);
+  const { message, tensors, payload } = splitFrame(bytes, maxHeaderBytes);
   return { message, tensors: tensors && readTensors(tensors, payload) };
 }
 

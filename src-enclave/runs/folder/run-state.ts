@@ -7,7 +7,7 @@ import type { NamedTensor, NamedTensors } from '../../base/named-tensors.ts';
 import { coordinatorStateSchema, type CoordinatorSnapshot } from '../../federation/coordinator-snapshot.ts';
 import { decisionSchema, type Decision } from '../../protocol/results/decision.ts';
 import { epochScoreSchema, metricsSchema } from '../../protocol/results/metrics.ts';
-import { decodeTensorFrame, encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
+import { decodeTensorFrame, encodeTensorFrame, largestResultBytes } from '../../protocol/wire/tensor-frame.ts';
 import { initialSelection, type SelectionState } from '../../training/checkpoint-selection.ts';
 import { initialWatch, type WatchState } from '../../training/collapse-detection.ts';
 import type { TrainerSnapshot } from '../../training/trainer.ts';
@@ -151,13 +151,13 @@ export function encodeRunState(state: RunState): Uint8Array {
       ? { party: progress.party, step: progress.snapshot.step, lossSum: progress.snapshot.lossSum }
       : null,
   };
-  return encodeTensorFrame(header, tensors);
+  return encodeTensorFrame(header, tensors, false, largestResultBytes);
 }
 
 /** @throws Failure run-invalid if the bytes are not a state that this version can read. */
 export function decodeRunState(bytes: Uint8Array): RunState {
   try {
-    const { message, tensors } = decodeTensorFrame(bytes);
+    const { message, tensors } = decodeTensorFrame(bytes, largestResultBytes);
     const header = headerSchema.parse(message);
     const take = (prefix: string): NamedTensors =>
       new Map(
