@@ -2,6 +2,7 @@
 
 import { multiLabel, outcomeOf } from '../protocol/tasks/multi-label/index.ts';
 import { noteOf, type DataNote } from '../protocol/words/note-words.ts';
+import { withFields } from '../storage/row-store.ts';
 import type { Raw } from './task-rows.ts';
 
 const { labelsIn } = multiLabel.target;
@@ -20,10 +21,11 @@ export function restrictToLabels(
   const count = [...found].filter((label) => !known.has(label)).length;
   if (count === 0 || count === found.size) return read;
   return {
-    raws: read.raws.map((raw) => ({
-      ...raw,
-      outcome: outcomeOf(labelsIn(raw.outcome).filter((label) => known.has(label))),
-    })),
+    raws: read.raws.map((raw) =>
+      withFields(raw, {
+        outcome: outcomeOf(labelsIn(raw.outcome).filter((label) => known.has(label))),
+      }),
+    ),
     notes: [...read.notes, noteOf('labels-others', { count })],
   };
 }

@@ -14,6 +14,7 @@ import { checkLabels, distinctLabels } from './check-labels.ts';
 import { LabelSpelling, numberSpelling } from '../protocol/datasets/label-spelling.ts';
 import type { RowTarget, TargetSpec } from '../protocol/tasks/spec.ts';
 import { hasLabelSets, hasPair, hasTarget, writes, specOf } from '../protocol/tasks/index.ts';
+import { RowStore, withFields } from '../storage/row-store.ts';
 import { identifierCheckVersion } from './identifiers/identifier-class.ts';
 import { sha256OfSource } from './readers/source-digest.ts';
 import { readSplit, splitByPerson } from './split.ts';
@@ -46,6 +47,9 @@ export type Example = RowTarget & {
   /** The row's subgroup, such as a sex or a ward, if the data has a column for it. Results are reported for each subgroup. */
   readonly group?: string;
 };
+
+/** Returns a store that moves the texts of a large dataset to the disk. */
+export const exampleStore = (): RowStore<Example> => new RowStore(['first', 'second', 'answer']);
 
 export type DatasetOptions = RowOptions & {
   /** The column names. `pair` is used by the `pair` and `context` tasks, `answer` by `generation`, and `label` by all others. */
@@ -170,14 +174,17 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
   const isTrained = hasLabelSets(options.task) && options.isForEvaluation !== true;
   const rare = isTrained ? await rareLabels(parts.train, labels) : [];
   const numbers = new Map(labels.map((label, number) => [label, number]));
+  const store = exampleStore();
   const examples = mapParts(parts, (part) =>
-    part.map(({ row, first, second, outcome, person }): Example => ({
-      row,
-      first,
-      second,
-      ...target.numbered(outcome, (label) => expectDefined(numbers.get(label), 'label')),
-      ...(person === undefined ? {} : { person }),
-    })),
+    part.map(({ row, first, second, outcome, person }) =>
+      store.keep({
+        row,
+        first,
+        second,
+        ...target.numbered(outcome, (label) => expectDefined(numbers.get(label), 'label')),
+        ...(person === undefined ? {} : { person }),
+      }),
+    ),
   );
   return {
     name: basename(options.path),
@@ -227,7 +234,10 @@ function withExpectedNames(
 }
 
 const relabelled = (raws: readonly Raw[], target: TargetSpec, rename: (label: string) => string): readonly Raw[] =>
-  raws.map((raw) => ({ ...raw, outcome: target.renamed(raw.outcome, rename) }));
+  raws.map((raw) => {
+    const outcome = target.renamed(raw.outcome, rename);
+    return outcome === raw.outcome ? raw : withFields(raw, { outcome });
+  });
 
 function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptions): Columns {
   const needs = (column: string | undefined, option: string): string => {

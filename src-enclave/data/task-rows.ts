@@ -14,6 +14,7 @@ import type { Masked } from './identifiers/redact-text.ts';
 import { responseColumn } from './readers/chat-marks.ts';
 import { findColumn } from './readers/column-names.ts';
 import { readRecords } from './readers/read-records.ts';
+import { RowStore } from '../storage/row-store.ts';
 import type { ReadControls, ReadOptions } from './readers/source-types.ts';
 import { PlausibilityCheck } from './plausibility.ts';
 import { RowReservoir } from './row-draw.ts';
@@ -110,6 +111,7 @@ export async function readRows(
     // Span offsets must refer to the redacted text that `readAgain` will yield.
     outcome: hasAnswers ? '' : (hasOffsets(task) ? masked(raw) : raw).outcome,
   });
+  const store = new RowStore<Raw>(['first', 'second', ...(hasAnswers ? (['outcome'] as const) : [])]);
   let [last, characters, isHeld] = [-1, 0, true];
   const check = new PlausibilityCheck(task, {
     used: [columns.first, columns.second, columns.outcome],
@@ -125,7 +127,7 @@ export async function readRows(
     else if (outcome.trim() === '') dropped.withoutLabel++;
     else if (!isHeld) draw.add(bare(raw));
     else {
-      draw.add(raw);
+      draw.add(mostRows === null ? store.keep(raw) : raw);
       characters += first.length + (second?.length ?? 0) + outcome.length;
       // When rows are sampled, only a few are held, so the limit does not apply.
       if (mostRows !== null || characters <= maxCharacters) continue;
@@ -167,7 +169,12 @@ export async function readRows(
   const readAgain = async function* again(watching: Watching = {}): AsyncGenerator<Raw, void, void> {
     for await (const raw of rawsOf(options, columns, watching, [])) yield masked(raw);
   };
-  return { raws: isHeld ? drawn.map(masked) : drawn, dropped, notes, readAgain: isHeld ? null : readAgain };
+  return {
+    raws: isHeld ? drawn.map((raw) => store.keep(masked(raw))) : drawn,
+    dropped,
+    notes,
+    readAgain: isHeld ? null : readAgain,
+  };
 }
 
 async function* rawsOf(

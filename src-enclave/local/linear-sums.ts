@@ -8,15 +8,12 @@ import { sumRule, type SumTerms } from '../protocol/study/contributors.ts';
 import type { LinearProgress } from '../protocol/study/hospital-events.ts';
 import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
-import { maxHeldWindows } from '../recipe/resolve.ts';
+import { linearRows } from '../recipe/linear-rows.ts';
 import { fingerprintTexts, type EncodedText } from '../training/batching/encode.ts';
-import { windowCount } from '../training/batching/windows.ts';
-import { evenlySpread } from '../training/evaluation/evaluation.ts';
 import type { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { LinearSite } from '../training/linear/site.ts';
 import { labelCheck } from './label-check.ts';
 import type { Form } from '../protocol/tasks/fields/form.ts';
-import { rowsForExtractor } from '../training/fields/fit-at-site.ts';
 
 type Rows = SumTerms & { readonly texts: readonly EncodedText[] };
 
@@ -49,17 +46,6 @@ type Surroundings = {
 export const validationShare = <Row>(rows: readonly Row[], hospital: number, hospitals: number): Row[] =>
   rows.filter((_, row) => row % hospitals === hospital);
 
-/**
- * Returns an evenly spaced subset of the training rows, small enough for the study's row limit and for their encoder vectors or candidates to fit into
- * memory.
- */
-function rowsToUse({ texts, aggregation }: Rows, maxWindows: number, form: Form | undefined): readonly EncodedText[] {
-  const fitting = form
-    ? rowsForExtractor(form, texts).length
-    : Math.floor((texts.length * maxWindows) / windowCount(texts));
-  return evenlySpread(texts, Math.min(fitting, (aggregation !== 'fedavg' && aggregation.mostRows) || Infinity));
-}
-
 export function linearSums<Event>(
   rows: Rows,
   { terms, form, validation, journal, keyJournal, status, onSwapped, onProgress }: LinearHost<Event>,
@@ -88,10 +74,17 @@ export function linearSums<Event>(
       await surroundings.expectPermitted();
       const frozen = form ? null : await expectDefined(surroundings.frozen, 'frozen model')();
       if (site === null) {
-        const train = rowsToUse(rows, maxHeldWindows({ hiddenSize: frozen?.encoder.width ?? 0 }, terms), form);
-        const share = train.length < rows.texts.length ? ` of the ${rows.texts.length}` : '';
+        const maxRows = rows.aggregation === 'fedavg' ? undefined : rows.aggregation.mostRows;
+        const train = linearRows(rows.texts, terms, { width: frozen?.encoder.width ?? 0, form, maxRows });
+        const isSample = train.length < rows.texts.length;
+        const reason =
+          train.length === maxRows ? 'The study’s terms set this limit.' : 'More would not fit into memory.';
         if (question.query.kind === 'counts')
-          yield* status(`Reading ${train.length}${share} training texts to fit the linear models.`);
+          yield* status(
+            isSample
+              ? `Reading a sample of ${train.length} of the ${rows.texts.length} training texts to fit the linear models. ${reason}`
+              : `Reading ${train.length} training texts to fit the linear models.`,
+          );
         const termKey = Buffer.from(membership.shared, 'base64');
         const model = frozen
           ? { ...frozen.labelSpace, encoder: frozen.encoder }

@@ -13,7 +13,7 @@ import type { PrivacySpend } from '../protocol/dp/dp-plan.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import type { LinearTerms } from '../protocol/wire/linear-sums.ts';
 import type { Membership } from '../protocol/wire/masked-steps.ts';
-import { canHoldVectors } from '../recipe/resolve.ts';
+import { maxWindowsOf } from '../recipe/linear-rows.ts';
 import { trainerOptions, type TrainerNumbers } from '../recipe/schedule.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { windowCount } from '../training/batching/windows.ts';
@@ -119,10 +119,10 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
       await host.charge?.(noise && privacySpent(noise, stepsCharged(noise, part)));
       const batch = Math.max(question.batch, minBatch);
       const session = host.session();
-      // Choosing key passages keeps the vectors of every text in memory.
-      const readsKeyPassages = canHoldVectors(session.definition.config, windows)
-        ? question.readsKeyPassages
-        : undefined;
+      const readsKeyPassages =
+        windows <= maxWindowsOf(host.linear?.terms, session.definition.config.hiddenSize)
+          ? question.readsKeyPassages
+          : undefined;
       const { answer, told } = await gradients.answer(session, { ...question, batch, readsKeyPassages }, signal);
       const learningRate = rate * numbers.learningRate;
       const seconds = (performance.now() - startMs) / 1000;
@@ -171,7 +171,7 @@ async function afterLinearStage(
   return {
     ...(found.hasRandomHead ? slowed : options),
     roundRules: { ...offsets, ...options.roundRules },
-    passagesBy: model && canHoldVectors(model.session.definition.config, windowCount(texts)) ? model : undefined,
+    passagesBy: model && windowCount(texts) <= maxWindowsOf(terms, model.features.width) ? model : undefined,
   };
 }
 

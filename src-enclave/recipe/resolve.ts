@@ -9,12 +9,7 @@ import { tuningFactor, withTuningRate } from '../protocol/options/default-hyperp
 import type { TrainingNumber } from '../protocol/results/run-events.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import { isRobust, isSecure } from '../protocol/wire/aggregation-rule.ts';
-import {
-  recipeRevision as revision,
-  revisionFor,
-  type LinearTerms,
-  type Revised,
-} from '../protocol/wire/linear-sums.ts';
+import { recipeRevision as revision, revisionFor, type LinearTerms } from '../protocol/wire/linear-sums.ts';
 import { minOtherRowsInSum } from '../protocol/wire/masked-steps.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
@@ -80,6 +75,7 @@ function extractorOnly(recipe: Recipe, form: Form, federation: FederationOptions
   const linear = {
     words: true,
     revision,
+    usesAllRows: true,
     ...(hasChoices(form) && { countsCues: true as const }),
     isFinal: true,
     maxBytes: maxExtractorBytes(form),
@@ -95,25 +91,11 @@ function extractorOnly(recipe: Recipe, form: Form, federation: FederationOptions
 /** Returns the settings to adapt to the row count. A resumed run has none, because its options already hold the adapted values. */
 const openNumbers = ({ open, resume }: RecipeOptions): readonly TrainingNumber[] => (resume.kind === 'no' ? open : []);
 
-/**
- * The memory limit for the frozen model's vectors. With more rows than this allows, training the head together with the adapter works just
- * as well.
- */
-const maxVectorBytes = { current: 8e8, earlier: 4e8 };
-
-/** Returns the number of windows whose vectors the frozen model may keep in memory. */
-export const maxHeldWindows = ({ hiddenSize }: Pick<ModelFacts, 'hiddenSize'>, recipe: Revised): number =>
-  maxVectorBytes[recipe.revision ? 'current' : 'earlier'] / (Float32Array.BYTES_PER_ELEMENT * hiddenSize);
-
-export const canHoldVectors = (model: Pick<ModelFacts, 'hiddenSize'>, windows: number): boolean =>
-  windows <= maxHeldWindows(model, { revision });
-
 function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
   // Fitting the head first is not differentially private, so centralised DP-SGD skips it. A federation with differential privacy keeps the
   // setting only for its local-only comparison.
   if (options.epsilon !== null && options.federation === null) return null;
   if (!options.headFirst || !supports(options.task, 'head-first') || !model.hasLinearHead) return null;
-  if (data !== null && !canHoldVectors(model, data.windows)) return null;
   // If texts are truncated, the word-count model would see text that the language model does not.
   const words = options.words && options.reading.whole === true;
   return {
@@ -226,6 +208,7 @@ function linearStageOf(
   return {
     words,
     ...revised,
+    usesAllRows: true,
     ...(factor > 1 && { tuningFactor: factor }),
     ...(isFinal && { isFinal }),
     maxBytes: linearSumBytes(shape, revised),

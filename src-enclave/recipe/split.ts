@@ -43,6 +43,7 @@ export function splitWithLinearStage(given: Recipe, options: RecipeOptions, data
     // Exact words would undo the noise on the hidden states.
     words: headFirst.words && split.noise === 0,
     revision: revisionFor(recipe.labels),
+    usesAllRows: true,
     ...(factor > 1 && { tuningFactor: factor }),
     epochs,
     fitted: open.filter((name) => data === null || (name === 'epochs' && data.isLong)),

@@ -6,7 +6,7 @@ import { parseJsonBytes } from '../base/json.ts';
 import { expectMayReadRows } from '../confinement/row-guard.ts';
 import { linesOf } from '../data/import/staging.ts';
 import { PlausibilityCheck } from '../data/plausibility.ts';
-import type { Example, TaskDataset } from '../data/task-data.ts';
+import { exampleStore, type Example, type TaskDataset } from '../data/task-data.ts';
 import {
   datasetRowSchema,
   isActivelySampled,
@@ -71,6 +71,7 @@ export async function taskDatasetOf(
   const examples: Record<DatasetRow['part'], Example[]> = { train: [], validation: [], test: [] };
   // Earlier releases imported without the check. A signed dataset always opens, so its findings are only warnings here.
   const check = new PlausibilityCheck(card.task, { known: card.labelled && card.labels });
+  const store = exampleStore();
   let [row, withoutLabel] = [-1, 0];
   for await (const kept of rows) {
     row++;
@@ -81,14 +82,16 @@ export async function taskDatasetOf(
     }
     check.add(kept);
     const { part, first, second, outcome, person, group } = kept;
-    examples[part].push({
-      row,
-      first,
-      second,
-      ...target.numbered(outcome, (label) => numbers.get(label) ?? unknownLabel()),
-      ...(person === null ? {} : { person }),
-      ...(group === null ? {} : { group }),
-    });
+    examples[part].push(
+      store.keep({
+        row,
+        first,
+        second,
+        ...target.numbered(outcome, (label) => numbers.get(label) ?? unknownLabel()),
+        ...(person === null ? {} : { person }),
+        ...(group === null ? {} : { group }),
+      }),
+    );
   }
   if (examples.train.length === 0)
     throw new Failure(

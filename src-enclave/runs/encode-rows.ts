@@ -1,5 +1,5 @@
 // Tokenises the rows of a run in chunks, so that cancelling waits for one chunk at most. Texts that the dataset does not keep in memory are
-// read again from their source, one chunk at a time.
+// read again from their source, one chunk at a time. Tokens are packed, and overflow to an encrypted temporary file.
 
 import { setImmediate as turn } from 'node:timers/promises';
 import { throwIfCancelled } from '../base/failure.ts';
@@ -8,6 +8,8 @@ import type { Parts } from '../data/split.ts';
 import type { Example, TaskDataset } from '../data/task-data.ts';
 import type { ModelConfig } from '../model/config.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
+import { hasOffsets } from '../protocol/tasks/index.ts';
+import { RowStore } from '../storage/row-store.ts';
 import type { Reading } from '../protocol/options/reading.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { TokenPool } from '../training/batching/token-pool.ts';
@@ -29,6 +31,9 @@ export async function encodeRows(
 ): Promise<Parts<EncodedPart>> {
   const parts = [dataset.examples.train, dataset.examples.validation, dataset.examples.test];
   const pool = new TokenPool(config.vocabSize);
+  // The target of entity recognition has a tag for every token.
+  const tags = hasOffsets(dataset.task) ? (['target'] as const) : [];
+  const store = new RowStore<EncodedText>(['ids', 'typeIds', 'source', 'filled', ...tags]);
   const encoded = parts.map((part) => ({ texts: Array.from<EncodedText>({ length: part.length }), truncated: 0 }));
   const encode = async (piece: readonly Placed[]): Promise<void> => {
     // Encoding a chunk blocks the event loop, so yield to it first.
@@ -38,7 +43,7 @@ export async function encodeRows(
       const { texts, truncated } = encodeExamples([example], tokenizer, config, { ...reading, task: dataset.task });
       const into = expectDefined(encoded[part], 'part');
       const text = expectDefined(texts[0], 'text');
-      into.texts[place] = { ...text, ids: pool.keep(text.ids), typeIds: pool.keepTypes(text.typeIds) };
+      into.texts[place] = store.keep({ ...text, ids: pool.keep(text.ids), typeIds: pool.keepTypes(text.typeIds) });
       into.truncated += truncated;
     }
   };

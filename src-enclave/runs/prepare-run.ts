@@ -28,6 +28,7 @@ import type { OpenDataset, OpenDatasets } from '../registry/dataset-access.ts';
 import { FrozenModel } from '../training/head-first/frozen-model.ts';
 import { supports } from '../protocol/tasks/index.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
+import { expectRowSpace, sizesOf } from './plan/row-space.ts';
 import { promptNotes, reasoningLeftOut } from '../tasks/generation/reasoning.ts';
 import { evaluatorOf } from '../tasks/index.ts';
 import { chooseReading, expectMostlyUntruncated } from './plan/choose-reading.ts';
@@ -45,7 +46,7 @@ import { startingClassifier } from './plan/starting-classifier.ts';
 import { planOptions } from '../protocol/options/recorded.ts';
 import type { Recipe } from '../recipe/recipe.ts';
 import { dataFactsOf, type FederationOptions } from '../recipe/facts.ts';
-import { canHoldVectors, resolveRecipe } from '../recipe/resolve.ts';
+import { resolveRecipe } from '../recipe/resolve.ts';
 import { plannedFederation, plannedTraining, recipeOfRun } from '../recipe/stored.ts';
 import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } from './plan/model-facts.ts';
 import { earlierPlan } from './plan/chosen-options.ts';
@@ -181,17 +182,15 @@ function federationOf(options: SimulateOptions, config: ModelConfig): Federation
 }
 
 /** @throws Failure option-invalid if cross-validation was asked for and no head is fitted first. */
-function expectFolds({ headFirst }: Recipe, canHold: boolean): void {
+function expectFolds({ headFirst }: Recipe): void {
   if (headFirst !== null) return;
   throw new Failure(
     'option-invalid',
-    canHold
-      ? 'Cross-validation needs labelled data, a new classification head, and the default learning rate. Remove --folds, or change those settings.'
-      : 'Cross-validation is only for small datasets, and this dataset is large enough for a separate test set. Remove --folds.',
+    'Cross-validation needs labelled data, a new classification head, and the default learning rate. Remove --folds, or change those settings.',
   );
 }
 
-/** If the texts have more characters than this in total, only their tokens are kept in memory. */
+/** If the texts have more characters than this in total, they are read again from their file to be tokenised. */
 const maxCharactersInMemory = 16_000_000;
 
 async function prepareWith(
@@ -211,7 +210,7 @@ async function prepareWith(
     command,
     datasets,
     {},
-    { ...controls, maxCharacters: maxCharactersInMemory },
+    options.hashesTexts ? controls : { ...controls, maxCharacters: maxCharactersInMemory },
   );
   if (options.resume.kind === 'no') {
     const summary = summariseLabels(chosen.labels, Object.values(chosen.examples).flat());
@@ -271,7 +270,7 @@ async function prepareWith(
   const { recipe: resolved, proposal } = saved
     ? { recipe: recipeOfRun(saved, options), proposal: null }
     : resolveRecipe(open, await modelFactsOf(checkpoint, open, asked, computing.engine), data);
-  if (folds !== null) expectFolds(resolved, canHoldVectors(config, data.windows));
+  if (folds !== null) expectFolds(resolved);
   const labelled = { ...resolved, labels: [...dataset.labels] };
   const definition = defineRecipeModel(checkpoint, labelled, published ?? undefined);
   const initial = initialParameters(definition, options.seed, checkpoint);
@@ -283,7 +282,12 @@ async function prepareWith(
   const splitsByHash = options.splitsByHash === true;
   const privacy = planPrivacy(recipe, definition, { train: train.texts, hospitals: textsByHospital, splitsByHash });
   const ownNoise = isAlone ? privacy?.parties['train'] : undefined;
-  expectMemory(checkpoint, definition, [...train.texts, ...validation.texts, ...test.texts], computing.arithmetic);
+  const all = [...train.texts, ...validation.texts, ...test.texts];
+  const space = await expectRowSpace(
+    sizesOf(all),
+    recipe.headFirst && { ...recipe.headFirst, width: config.hiddenSize },
+  );
+  expectMemory(checkpoint, definition, all, computing.arithmetic, { rowBytes: space.memoryBytes });
   const toAnswer = await textsToAnswer(
     dataset,
     dataset.examples.test,
@@ -376,6 +380,7 @@ async function prepareWith(
       note,
       poolingNote(checkpoint),
       ofLabels,
+      ...space.notes,
       ...promptNotes(train.texts, reading),
       ...formNotes(train.texts, reading),
     ].filter((one) => one !== null),

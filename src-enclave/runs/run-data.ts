@@ -10,6 +10,7 @@ import { loadDataset, type DatasetOptions, type Example, type TaskDataset } from
 import type { MaskStyle } from '../protocol/datasets/masking.ts';
 import type { DataSplit } from '../protocol/options/option-values.ts';
 import type { Task } from '../protocol/results/run-events.ts';
+import { withFields } from '../storage/row-store.ts';
 import type { TrainOptions } from '../protocol/options/run-options.ts';
 import {
   formerLettersFile,
@@ -170,7 +171,8 @@ export function withLabels(
   const others = dataset.labels.filter((_, label) => numbers[label] === -1);
   const leavesOut = hasLabelSets(dataset.task) && others.length > 0 && others.length < numbers.length;
   const renumber = (examples: readonly Example[]): readonly Example[] =>
-    examples.map(({ label, annotations, ...rest }) => {
+    examples.map((example) => {
+      const { label, annotations } = example;
       const kept = annotations?.filter((one) => !leavesOut || numbers[one.label] !== -1);
       const named = kept?.map((one) => ({ ...one, label: numberOf(one.label) }));
       // Two spellings of one code in a row become one label.
@@ -179,7 +181,7 @@ export function withLabels(
           (one, at) => 'start' in one || named.findIndex((other) => other.label === one.label) === at,
         ),
       };
-      return { ...rest, label: label === null ? null : numberOf(label), ...several };
+      return withFields(example, { label: label === null ? null : numberOf(label), ...several });
     });
   const { train, validation, test } = dataset.examples;
   return {

@@ -64,9 +64,9 @@ it('finds too little memory before the run, and recognises the run’s own refus
     ).memoryBytes;
   expect(needed(8e9)).toBeGreaterThan(8e9);
   expect(needed(16e9)).toBeLessThan(16e9);
-  await expect(async () => expectMemory(checkpoint, session.definition, [], 'float32', 1e8)).rejects.toSatisfy(
-    ({ message }: Error) => unfitModelOf({ code: 'option-invalid', detail: message }) === 'memory',
-  );
+  await expect(async () =>
+    expectMemory(checkpoint, session.definition, [], 'float32', { memory: 1e8 }),
+  ).rejects.toSatisfy(({ message }: Error) => unfitModelOf({ code: 'option-invalid', detail: message }) === 'memory');
   await expect(expectGenerative(temporaryFolder(), checkpoint.path)).rejects.toMatchObject({ code: 'model-missing' });
 });
 

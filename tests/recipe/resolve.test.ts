@@ -118,6 +118,13 @@ describe('the linear stage', () => {
     expect(resolve(letters, { aggregation }).proposal).toMatchObject({ steps: 76, bytesEachWay: 22.8e6 });
   });
 
+  it('uses all rows of 500,000 letters', () => {
+    const letters = { ...dataOf([250_000, 250_000], true), windows: 1e7 };
+    expect(resolve(letters, null).recipe.headFirst).toEqual(resolve(dataOf([500], true), null).recipe.headFirst);
+    expect(resolve(letters, { together: 'steps' }).recipe.federation?.steps?.linear?.usesAllRows).toBe(true);
+    expect(resolve(letters, { together: 'rounds' }).recipe.federation?.linear?.usesAllRows).toBe(true);
+  });
+
   it('is left out with differential privacy or a chosen learning rate', () => {
     const others = [stageOf({}, { epsilon: '3' }), stageOf({}, { learningRate: '0.01' })];
     expect(others.map((federation) => federation?.steps?.linear)).toEqual([null, null]);

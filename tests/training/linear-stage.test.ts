@@ -130,7 +130,7 @@ describe.each(Object.entries(shapes))('%s', (_, shape) => {
 
   it('fits a decoder’s head as well without a bias, because its vectors share a large common part', async () => {
     const vectors: typeof toyEncoder.vectors = async (...given) =>
-      (await toyEncoder.vectors(...given)).map((all) =>
+      Array.from(await toyEncoder.vectors(...given), (all) =>
         all.map((value, at) => (at % width === width - 1 ? 50 : value)),
       );
     const fit = (...headTensors: string[]) =>

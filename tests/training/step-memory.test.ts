@@ -8,6 +8,7 @@ import {
 } from '../../src-enclave/training/batching/step-memory.ts';
 import { labelledCount } from '../../src-enclave/training/batching/collate.ts';
 import type { HeadConfig } from '../../src-enclave/model/model-definition.ts';
+import { expectRowSpace } from '../../src-enclave/runs/plan/row-space.ts';
 import { expectMemory, longRunMessage } from '../../src-enclave/runs/plan/resource-check.ts';
 import { openGolden } from '../support/golden-models.ts';
 import { languageModel, meanHead, someParameters, tinySession, tinyTexts } from './tiny-models.ts';
@@ -75,9 +76,9 @@ it('refuses what the memory cannot hold, with what would fit', () => {
   const tensors = new Map([['all', { name: 'all', shape: [80_000, 100_000], format: 'BF16', region: null } as const]]);
   const large = { name: 'large', parameters: 8e9, weights: { ...checkpoint.weights, tensors } };
   const fit =
-    (tokens: number, memory: number, arithmetic: 'float32' | 'int16' = 'float32') =>
+    (tokens: number, memory: number, arithmetic: 'float32' | 'int16' = 'float32', rowBytes = 0) =>
     () =>
-      expectMemory(large, definition, [textOf(tokens, tokens - 9)], arithmetic, memory);
+      expectMemory(large, definition, [textOf(tokens, tokens - 9)], arithmetic, { memory, rowBytes });
   expect(fit(128, 64e9)).not.toThrow();
   expect(fit(128, 16e9)).toThrow(
     /needs at least 32\.4 GB .* Only 16(\.0)? GB can be used here\. It would fit with --weights int8, or with a smaller/,
@@ -85,9 +86,23 @@ it('refuses what the memory cannot hold, with what would fit', () => {
   expect(fit(128, 20e9)).toThrow(/It would fit with --arithmetic int16, or with --weights int8/);
   expect(fit(128, 20e9, 'int16')).not.toThrow();
   expect(fit(128, 16e9, 'int16')).toThrow(/needs at least 16\.4 GB/);
+  expect(fit(128, 17e9, 'int16', 1e9)).toThrow(/at least 17\.4 GB .* GB for the rows .* or with fewer rows/);
   expect(fit(128, 8e9)).toThrow(/It would fit with --weights int4,/);
   expect(fit(128, 4e9)).toThrow(/It would fit with a smaller model/);
   expect(fit(60_000, 40e9)).toThrow(/It would fit with --max-tokens \d+,/);
+});
+
+it('counts the rows against the heap and the temporary folder', async () => {
+  const space = (rows: number, free: number) =>
+    expectRowSpace(
+      { rows, tokens: 500 * rows, windows: 20 * rows },
+      { width: 384, words: true },
+      { heapBytes: 4e9, freeBytes: () => Promise.resolve(free) },
+    );
+  expect((await space(500, 0)).notes).toEqual([]);
+  expect((await space(500_000, 30e9)).notes).toMatchObject([{ code: 'rows-on-disk', args: { gigabytes: 20 } }]);
+  await expect(space(500_000, 5e9)).rejects.toThrow(/For 500,000 rows, the temporary folder .* only 5\.0 GB free/);
+  await expect(space(5e6, 1e12)).rejects.toThrow(/has 5,000,000 rows, .* Use fewer rows/);
 });
 
 it('says the hours of a long training only', async () => {

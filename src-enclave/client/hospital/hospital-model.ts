@@ -20,6 +20,8 @@ import { loadChosenData, withLabels } from '../../runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../runs/run-model.ts';
 import { usualAnswers } from '../../protocol/results/generation-metrics.ts';
 import { textsToAnswer } from '../../runs/evaluation/score-generation.ts';
+import { expectRowSpace, sizesOf } from '../../runs/plan/row-space.ts';
+import { encodeRows } from '../../runs/encode-rows.ts';
 import { stepCost } from '../../runs/plan/expected-work.ts';
 import { truncatedTextsMessage, earlierAdapterPrivacyWarning } from '../../runs/plan/run-warnings.ts';
 import { expectMemory, longRunMessage } from '../../runs/plan/resource-check.ts';
@@ -27,7 +29,7 @@ import { textsSha256, type EncodedText } from '../../training/batching/encode.ts
 import { openSession } from '../../training/activations/activation-cache.ts';
 import type { ModelSession } from '../../training/model-session.ts';
 import { promptNotes } from '../../tasks/generation/reasoning.ts';
-import { encodeExamples, evaluatorOf } from '../../tasks/index.ts';
+import { evaluatorOf } from '../../tasks/index.ts';
 import type { Evaluator } from '../../training/evaluation/evaluation.ts';
 import { validationShare } from '../../local/linear-sums.ts';
 import { FrozenModel } from '../../training/head-first/frozen-model.ts';
@@ -230,15 +232,22 @@ async function rowsFor(
       'label-unknown',
       `The data’s labels do not match the study’s labels (${asked.join(', ')}). Check the label column.`,
     );
-  const encode = (examples: (typeof dataset.examples)['train']): readonly EncodedText[] =>
-    encodeExamples(examples, checkpoint.tokenizer(), checkpoint.config, recipe).texts;
   const { examples: parts } = dataset;
   const all = [...parts.train, ...parts.validation, ...parts.test];
   const examples = job.validates ? { train: [], validation: [], test: all } : parts;
   // A virtual hospital trains on the rows assigned to it, and leaves evaluation to the simulation run.
   const own = job.data.rows?.map((row) => expectDefined(examples.train[row], 'row')) ?? examples.train;
   const isFollowed = job.evaluatesShared || (job.ownRows > 0 && steps === undefined);
-  const { texts: train, truncated } = encodeExamples(own, checkpoint.tokenizer(), checkpoint.config, recipe);
+  const encode = (wanted: Partial<typeof parts>) => {
+    const chosen = { ...dataset, examples: { train: [], validation: [], test: [], ...wanted } };
+    return encodeRows(chosen, checkpoint.tokenizer(), checkpoint.config, recipe);
+  };
+  const encoded = await encode({
+    train: own,
+    validation: isFollowed ? examples.validation : [],
+    test: job.evaluatesShared ? examples.test : [],
+  });
+  const { texts: train, truncated } = encoded.train;
   if (train.length === 0 && !job.validates)
     throw new Failure('data-empty', 'The training set is empty. Check the data file and its split.');
   const inputsSha256 = await textsSha256(train);
@@ -246,8 +255,15 @@ async function rowsFor(
     throw new Failure('run-invalid', 'The data file has changed since this run began. Start a new run.');
   // A virtual hospital uses its run's engine, and the run has already checked the memory.
   const isOwnEngine = job.lender === undefined && !job.validates;
-  if (isOwnEngine)
-    expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'));
+  const ownStage = recipe.form ? undefined : (steps?.linear ?? linear);
+  const sizes = sizesOf(Object.values(encoded).flatMap(({ texts }) => texts));
+  const space = isOwnEngine
+    ? await expectRowSpace(sizes, ownStage ? { ...ownStage, width: checkpoint.config.hiddenSize } : null)
+    : null;
+  if (space !== null)
+    expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'), {
+      rowBytes: space.memoryBytes,
+    });
   const passes = stepCost * (steps?.passes ?? rounds * recipe.epochs);
   expectLabelMemory(definition, [examples.validation, examples.test], null);
   const computer = { ...job, engine: job.engine ?? 'auto', arithmetic: job.arithmetic ?? 'float32' } as const;
@@ -255,7 +271,7 @@ async function rowsFor(
     isOwnEngine && !recipe.split && !linearForm(recipe)
       ? await longRunMessage(definition, train, passes, computer)
       : null;
-  const validation = isFollowed ? encode(examples.validation) : [];
+  const validation = encoded.validation.texts;
   const place = hospitals.indexOf(job.hospital ?? '');
   const stage = steps?.linear ?? linear ?? recipe.split?.linear;
   // Virtual hospitals share one validation set. Release 0.2.0 also divided that of a real hospital, and its running studies must keep
@@ -263,11 +279,13 @@ async function rowsFor(
   const isDealt = stage !== undefined && (job.data.rows !== null || stage.revision === undefined);
   return {
     train,
-    heldOut: isDealt ? encode(validationShare(examples.validation, place, hospitals.length)) : validation,
+    heldOut: isDealt
+      ? (await encode({ validation: validationShare(examples.validation, place, hospitals.length) })).validation.texts
+      : validation,
     toAnswer: await textsToAnswer(dataset, examples.test, model, recipe, job.evaluatesShared ? usualAnswers : 0),
     jsonFields: counts?.jsonFields ?? [],
     validation,
-    test: job.evaluatesShared ? encode(examples.test) : [],
+    test: encoded.test.texts,
     labels: dataset.labels,
     evaluator: evaluatorOf(dataset),
     rowCounts: rowCounts(examples, asked.length),
@@ -276,6 +294,7 @@ async function rowsFor(
     notes: [
       ...describeLabelCounts(suppressed(summariseLabels(dataset.labels, all))),
       ...[...dataset.notes, ...promptNotes(train, recipe), ...formNotes(train, recipe)].map(({ message }) => message),
+      ...(space?.notes ?? []).map(({ message }) => message),
       ...(truncated === 0
         ? []
         : [

@@ -4,6 +4,7 @@
 import { cellReader } from '../../protocol/tasks/fields/cells.ts';
 import { fieldFailure, type Field, type FieldValue, type Form } from '../../protocol/tasks/fields/form.ts';
 import { findColumn } from '../readers/column-names.ts';
+import { withFields } from '../../storage/row-store.ts';
 import type { Example, TaskDataset } from '../task-data.ts';
 
 /** Writes a value as a table would. Yes and no become 1 and 0, which a form may also use as codes or numbers. */
@@ -53,12 +54,13 @@ export function inForm(dataset: TaskDataset, form: Form | undefined = dataset.fo
     };
   });
   const converted = (part: readonly Example[]): readonly Example[] =>
-    part.map((example) => ({
-      ...example,
-      annotations: readers
-        .map((read, label) => ({ label, value: read(example) }))
-        .filter(({ value }) => value !== null),
-    }));
+    part.map((example) =>
+      withFields(example, {
+        annotations: readers
+          .map((read, label) => ({ label, value: read(example) }))
+          .filter(({ value }) => value !== null),
+      }),
+    );
   return {
     ...dataset,
     form,

@@ -7,17 +7,17 @@ export class BinaryStore {
   readonly #texts = new TextStore();
   readonly #byId = new Map<string, { readonly contentType: string; readonly number: number }>();
 
-  async add(id: string, contentType: string, data: string): Promise<void> {
-    this.#byId.set(id, { contentType, number: await this.#texts.add(data) });
+  add(id: string, contentType: string, data: string): void {
+    this.#byId.set(id, { contentType, number: this.#texts.add(data) });
   }
 
-  async get(id: string): Promise<Attachment | null> {
+  get(id: string): Attachment | null {
     const found = this.#byId.get(id);
     if (found === undefined) return null;
-    return { contentType: found.contentType, data: (await this.#texts.get(found.number)) ?? '', url: '' };
+    return { contentType: found.contentType, data: this.#texts.get(found.number) ?? '', url: '' };
   }
 
-  async close(): Promise<void> {
-    await this.#texts.close();
+  close(): void {
+    this.#texts.close();
   }
 }

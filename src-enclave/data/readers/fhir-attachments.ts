@@ -61,7 +61,7 @@ export async function textOfAttachment(
   if (attachment.data !== null) return await decodeAttachment(attachment.contentType, attachment.data, places);
   const { url } = attachment;
   if (url === '') return { kind: 'other' };
-  const binary = await places.binaries.get(idInReference(url, 'Binary'));
+  const binary = places.binaries.get(idInReference(url, 'Binary'));
   if (binary !== null)
     return await decodeAttachment(binary.contentType || attachment.contentType, binary.data ?? '', places);
   if (/^(?:https?|ftp|urn|data|mailto|s3|gs|cid):/i.test(url) || idInReference(url, 'Binary') !== '')

@@ -61,7 +61,7 @@ export async function* readFhir(source: FhirSource, context: ReadContext): Recor
     const index = await indexOf(source, binaries, context);
     yield* readWords(source, index, { root: source.root, binaries, documents }, context);
   } finally {
-    await binaries.close();
+    binaries.close();
     await documents.close();
   }
 }
@@ -142,7 +142,7 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
             index.conditions.add(personOf(value), conceptOf(member(value, 'code')));
           break;
         case 'Binary':
-          if (id !== '') await binaries.add(id, textAt(value, 'contentType').toLowerCase(), textAt(value, 'data'));
+          if (id !== '') binaries.add(id, textAt(value, 'contentType').toLowerCase(), textAt(value, 'data'));
           break;
         default:
           for (const reference of deletedBy(value) ?? []) index.versions.delete(reference);

@@ -157,11 +157,11 @@ export async function* joinLines(records: Records, again: Records, lines: Lines,
     key !== null && !pieces.some((piece) => numberOf(piece, lines) === lines.firstLine);
   const store = new TextStore();
   const strays = new Map<string | null, number[]>();
-  const takeStrays = async (key: string | null): Promise<readonly SourceRecord[]> => {
+  const takeStrays = (key: string | null): readonly SourceRecord[] => {
     const taken: SourceRecord[] = [];
     let length = 0;
     for (const number of strays.get(key) ?? []) {
-      const [file, line, fields]: Stored = JSON.parse((await store.get(number)) ?? '');
+      const [file, line, fields]: Stored = JSON.parse(store.get(number) ?? '');
       const piece = { file, line, fields: new Map(fields) };
       taken.push(piece);
       length += weightOf(piece, lines);
@@ -174,14 +174,14 @@ export async function* joinLines(records: Records, again: Records, lines: Lines,
     for await (const run of runsOf(again, lines))
       for (const { file, line, fields } of isStray(run) ? run.pieces : []) {
         const numbers = strays.get(run.key) ?? [];
-        numbers.push(await store.add(JSON.stringify([file, line, [...fields]] satisfies Stored)));
+        numbers.push(store.add(JSON.stringify([file, line, [...fields]] satisfies Stored)));
         strays.set(run.key, numbers);
       }
     for await (const run of runsOf(records, lines))
-      if (!isStray(run)) yield* joined([...run.pieces, ...(await takeStrays(run.key))], lines, context);
-    for (const key of strays.keys()) yield* joined(await takeStrays(key), lines, context);
+      if (!isStray(run)) yield* joined([...run.pieces, ...takeStrays(run.key)], lines, context);
+    for (const key of strays.keys()) yield* joined(takeStrays(key), lines, context);
   } finally {
-    await store.close();
+    store.close();
   }
 }
 

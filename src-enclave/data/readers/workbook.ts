@@ -165,7 +165,7 @@ export async function* readWorkbook(file: SourceFile, form: WorkbookForm, contex
     await checkUnchanged(file);
   } finally {
     zip.close();
-    await texts.close();
+    texts.close();
   }
 }
 
@@ -179,7 +179,7 @@ async function withSheets<T>(file: SourceFile, use: (sheets: readonly Sheet[]) =
     return await use(await openSheets(zip, texts));
   } finally {
     zip.close();
-    await texts.close();
+    texts.close();
   }
 }
 

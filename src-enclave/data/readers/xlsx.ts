@@ -115,9 +115,9 @@ class SharedTexts {
     while (this.#store.size <= number) {
       const next = await this.#source.next();
       if (next.done === true) break;
-      for (const text of next.value) await this.#store.add(text);
+      for (const text of next.value) this.#store.add(text);
     }
-    return (await this.#store.get(number)) ?? '';
+    return this.#store.get(number) ?? '';
   }
 }
 

@@ -85,7 +85,8 @@ async function openState(machine: Machine): Promise<void> {
 async function cloister(args: readonly string[], home: string): Promise<number | null> {
   const child = spawn(process.execPath, [join(import.meta.dirname, 'cloister.js'), ...args], {
     cwd: '/study',
-    env: { CLOISTER_HOME: home, HOME: '/tmp' },
+    // A split server's temporary files can exceed its memory, in which /tmp is kept.
+    env: { CLOISTER_HOME: home, HOME: '/tmp', ...(args[0] === 'serve' && { TMPDIR: '/state' }) },
     uid: nobody,
     gid: nobody,
     stdio: ['ignore', 'inherit', 'inherit'],

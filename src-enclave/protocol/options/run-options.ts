@@ -97,6 +97,8 @@ type ResolvedTrainingOptions = {
   readonly keepsPeople: boolean;
   /** True if a DP-SGD run assigns people to the split by hash (see data/by-hash.ts). Absent in runs from versions that shuffled. */
   readonly splitsByHash?: true;
+  /** True if that hash always covers the text of a row without a person. Earlier runs hashed the row numbers of a large file. */
+  readonly hashesTexts?: true;
   /** The DP-SGD schedule that recipe/resolve.ts chose. */
   readonly dpSgd?: DpSchedule;
   /** The placeholder style that `maskIdentifiers` uses. */

@@ -54,6 +54,7 @@ export const sparseSchema = z.strictObject({
   ranking: z.enum(adapterOptions.spfRanking.values),
 });
 const splitLinearSchema = linearTermsSchema.pick({ words: true, revision: true, tuningFactor: true }).extend({
+  usesAllRows: linearTermsSchema.shape.usesAllRows,
   /** The planned epochs of fine-tuning, divided by the number of rounds. */
   epochs: z.number().positive().max(1e6),
   /** The hyperparameters that the server adapts to the rows and to the result of the linear stage. */

@@ -32,7 +32,7 @@ type Options = SimulateOptions | TrainOptions;
 export async function chosenOptions<T extends Options>(options: T): Promise<{ options: T; resumed: string | null }> {
   const command = 'hospitals' in options ? 'simulate' : 'train';
   if (options.resume.kind === 'no') {
-    const drawn = options.epsilon === null ? options : { ...options, splitsByHash: true };
+    const drawn = options.epsilon === null ? options : { ...options, splitsByHash: true, hashesTexts: true };
     return { options: withPlace(drawn, command), resumed: null };
   }
   const path = await earlierFolder(options.resume);

@@ -7,6 +7,7 @@ import type { Checkpoint } from '../../model/checkpoint.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { weightBytes } from '../../model/weights/weight-bytes.ts';
 import type { Arithmetic } from '../../protocol/results/run-events.ts';
+import { sumBy } from '../../base/sums.ts';
 import { bytesPerParameter } from '../../protocol/results/suggested-models.ts';
 import { formatBytes, formatCount, formatDuration } from '../../report/format.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
@@ -18,18 +19,18 @@ const maxInt16StepBytes = 2 ** 32;
 /** Each trained parameter needs five floats: its value, its gradient, the accumulated gradient and AdamW's two moments. */
 const bytesPerTrained = 5 * Float32Array.BYTES_PER_ELEMENT;
 
-/** @throws Failure option-invalid if the weights, the adapter and a step on the longest text alone need more memory than is available. */
+/** @throws Failure option-invalid if the weights, the adapter, the rows and a step on the longest text need more memory than is available. */
 export function expectMemory(
   { weights, parameters, name }: Pick<Checkpoint, 'weights' | 'parameters' | 'name'>,
   definition: ModelDefinition,
   texts: readonly EncodedText[],
   arithmetic: Arithmetic,
-  memory = bufferBytes(),
+  { memory = bufferBytes(), rowBytes = 0 } = {},
 ): void {
   const step = largestBytes(definition, texts);
   const heldIn = (way: Arithmetic): number => weightBytes(weights, step < maxInt16StepBytes ? way : 'float32');
   const held = heldIn(arithmetic);
-  const room = memory - programBytes - bytesPerTrained * definition.layout.length;
+  const room = memory - programBytes - rowBytes - bytesPerTrained * definition.layout.length;
   if (held + step <= room) return;
   const [form] = bytesPerParameter.find(([, bytes]) => parameters * bytes + step <= room) ?? [];
   const ofShort = weightBytes(weights, arithmetic);
@@ -39,11 +40,12 @@ export function expectMemory(
     ...(heldIn('int16') + step <= room ? ['--arithmetic int16'] : []),
     ...(form === undefined ? [] : [`--weights ${form}`]),
     ...(stepBytes(definition.config, tokens, tokens) <= left ? [`--max-tokens ${tokens}`] : []),
+    ...(held + step <= room + rowBytes ? ['fewer rows (--most-rows)'] : []),
     'a smaller model (cloister model suggest)',
   ];
   throw new Failure(
     'option-invalid',
-    `Training ${name} needs at least ${formatBytes(held + step + memory - room)} of memory, ${formatBytes(held)} of it for the weights and ${formatBytes(step)} for the longest text. ` +
+    `Training ${name} needs at least ${formatBytes(held + step + memory - room)} of memory, ${formatBytes(held)} of it for the weights, ${formatBytes(rowBytes)} for the rows and ${formatBytes(step)} for the longest text. ` +
       `Only ${formatBytes(memory)} can be used here. It would fit with ${ways.join(', or with ')}.`,
   );
 }
@@ -65,9 +67,8 @@ export async function longRunMessage(
 ): Promise<string | null> {
   const tokens = texts.reduce((sum, { ids }) => sum + ids.length, 0);
   const logits = head.kind === 'languageModel' ? (config.vocabSize * config.hiddenSize) / 2 : 0;
-  const sequences = texts.flatMap(({ ids, windows }) => windows ?? ids.length);
-  const products =
-    passes * sequences.reduce((sum, length) => sum + length * (tokenProducts(config, length) + logits), 0);
+  const productsOf = (length: number): number => length * (tokenProducts(config, length) + logits);
+  const products = passes * sumBy(texts, (text) => sumBy(text.windows ?? [text.ids.length], productsOf));
   if (products < fewProducts) return null;
   const seconds = products * (await paceOf(computer));
   if (seconds < longSeconds) return null;

@@ -8,13 +8,13 @@ import type { TrainingResult } from '../../federation/participant.ts';
 import { withoutDetails } from '../../protocol/results/case-figures.ts';
 import type { SplitLinear } from '../../protocol/results/run-events.ts';
 import type { Recipe } from '../../recipe/recipe.ts';
-import { maxHeldWindows } from '../../recipe/resolve.ts';
+import { linearRows } from '../../recipe/linear-rows.ts';
 import { trainerNumbers, trainerOptions } from '../../recipe/schedule.ts';
 import { splitNumbers } from '../../recipe/split.ts';
 import type { CutExamples } from '../../server/hidden-states.ts';
 import { evaluatorOf } from '../../tasks/index.ts';
-import { areLong, windowCount } from '../../training/batching/windows.ts';
-import { evenlySpread, type Evaluation } from '../../training/evaluation/evaluation.ts';
+import { areLong } from '../../training/batching/windows.ts';
+import type { Evaluation } from '../../training/evaluation/evaluation.ts';
 import type { FrozenModel } from '../../training/head-first/frozen-model.ts';
 import { asLearned } from '../../training/head-first/head-first.ts';
 import { chooseModel } from '../../training/linear/choose-model.ts';
@@ -54,7 +54,7 @@ export async function linearCourse(
   const { layout, config, headParameterNames } = frozen.session.definition;
   const [{ labelSpace, encoder }, { revision }, rows] = [frozen, linear, texts.length];
   const task = { ...evaluatorOf(recipe), ...labelSpace, headTensors: [...headParameterNames], revision };
-  const train = evenlySpread(texts, Math.floor((rows * maxHeldWindows(config, linear)) / windowCount(texts)));
+  const train = linearRows(texts, linear, { width: config.hiddenSize });
   const site = new LinearSite({ ...labelSpace, train, validation: heldOut, encoder, revision });
   const fit = fitLinearStage(task, splitParameters(layout, frozen.initial), linear.words);
   const stage = await site.run(fit, whileFitting);
@@ -76,7 +76,6 @@ export async function linearCourse(
     options: {
       ...trainerOptions({ ...trainerNumbers(recipe), ...numbers, epochs, learningRate }, steps),
       roundRules: { labelOffsets: priorOffsets(mixOf(texts, labelSpace.classes).prior, 'plain') },
-      // Choosing key passages keeps the vectors of every text in memory.
       passagesBy: readsKeyPassages && train.length === rows ? frozen : undefined,
     },
     steps,

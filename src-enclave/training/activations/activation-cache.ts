@@ -107,5 +107,5 @@ export function executorToLend(
   if (!canCache(definition, kept)) return executor;
   // The lender may have too many texts to cache although a borrower does not. In that case, only the requested texts are cached.
   const lent = states?.read ? states : new CachedStates(new ModelSession(definition, executor), kept, []);
-  return withStates(executor, lent, parts.flat().flatMap(windowsOf), definition.config.hiddenSize);
+  return withStates(executor, lent, parts.flat(), definition.config.hiddenSize);
 }

@@ -17,7 +17,12 @@ import type { FieldValue, Form } from '../../protocol/tasks/fields/form.ts';
 import type { WordBag } from '../../model/heads/word-scopes.ts';
 
 /** A letter with the value of each field of its form. */
-export type FilledForm = { readonly text: string; readonly values: readonly FieldValue[] };
+export type FilledForm = {
+  readonly text: string;
+  readonly values: readonly FieldValue[];
+  /** The letter's weight in the loss, if it was sampled (./stratified-sample.ts). */
+  readonly weight?: number;
+};
 
 /** How a generative extractor is asked to fill a form. */
 export type Prompting = {
@@ -40,8 +45,8 @@ export type EncodedText = {
    * proportional to it, so the backward pass can skip more windows.
    */
   readonly headNorms?: readonly number[];
-  /** Set on a window: the text that it belongs to, and its offset in that text's ids. */
-  readonly within?: { readonly text: EncodedText; readonly start: number };
+  /** Set on a window: the text that it belongs to, its offset in that text's ids, and all windows of that text. */
+  readonly within?: { readonly text: EncodedText; readonly start: number; readonly all: readonly EncodedText[] };
   /**
    * The whole text, or both texts of a pair, for the word-count models. It is absent for generative tasks and on the server's side of a
    * split model.

@@ -1,8 +1,10 @@
 // Splits an encoded text into the windows that the model processes as separate sequences.
 
 import type { EncodedText } from './encode.ts';
+import { isStored } from '../../storage/row-store.ts';
 
-const known = new WeakMap<EncodedText, readonly EncodedText[]>();
+/** The windows of a text on disk would keep its tokens in memory, so they are remembered only while one of them is in use. */
+const known = new WeakMap<EncodedText, readonly EncodedText[] | WeakRef<readonly EncodedText[]>>();
 
 const part = (ids: EncodedText['ids'], start: number, end: number): EncodedText['ids'] =>
   ids instanceof Uint16Array || ids instanceof Int32Array
@@ -22,19 +24,21 @@ function targetWithin(target: EncodedText['target'], start: number, end: number)
  * map keys.
  */
 export function windowsOf(text: EncodedText): readonly EncodedText[] {
-  const { ids, typeIds, target, windows: lengths } = text;
-  if (lengths === undefined) return [text];
+  if (text.windows === undefined) return [text];
+  const entry = known.get(text);
+  const found = entry instanceof WeakRef ? entry.deref() : entry;
+  if (found !== undefined) return found;
+  const { ids, typeIds, target } = text;
+  const all: EncodedText[] = [];
   let end = 0;
-  const windows =
-    known.get(text) ??
-    lengths.map((length) => {
-      const within = { text, start: end };
-      end += length;
-      const [own, types] = [part(ids, within.start, end), part(typeIds, within.start, end)];
-      return { ids: own, typeIds: types, target: targetWithin(target, within.start, end), within };
-    });
-  known.set(text, windows);
-  return windows;
+  for (const length of text.windows) {
+    const within = { text, start: end, all };
+    end += length;
+    const [own, types] = [part(ids, within.start, end), part(typeIds, within.start, end)];
+    all.push({ ids: own, typeIds: types, target: targetWithin(target, within.start, end), within });
+  }
+  known.set(text, isStored(text) ? new WeakRef(all) : all);
+  return all;
 }
 
 /** Returns the text with only some of its windows. They remain the same objects, so their cached hidden states are found. */

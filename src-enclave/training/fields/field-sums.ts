@@ -28,6 +28,8 @@ export function featuresIn({ fields }: Form, text: string, hidden: readonly Text
   return [...features];
 }
 
+type WeightedField = TrainingField & { readonly rowWeight: number };
+
 type SmallCounts = {
   /** Is 1 for each value of the tally (./rare-values.ts) that too few people have. */
   readonly rare: Float32Array | null;
@@ -37,10 +39,10 @@ type SmallCounts = {
 
 export function trainingFields(
   form: Form,
-  { text, values }: FilledForm,
+  { text, values, weight = 1 }: FilledForm,
   terms: Float32Array,
   { rare, cues }: SmallCounts,
-): readonly TrainingField[] {
+): readonly WeightedField[] {
   const [letter, places] = [new Letter(text), tallyPlaces(form, values)];
   return form.fields.map((field, at) => {
     const offered = candidatesOf(field, letter);
@@ -48,6 +50,7 @@ export function trainingFields(
     const candidates = rare?.[places[at] ?? -1] === 1 ? withoutWords(offered) : common;
     return {
       ...scorable(candidates, terms),
+      rowWeight: weight,
       firstWord: candidates.firstWord,
       right: placesOfValue(field, candidates, values[at] ?? null),
     };
@@ -76,15 +79,15 @@ export class FieldSums {
     ];
   }
 
-  add(fields: readonly TrainingField[]): void {
+  add(fields: readonly WeightedField[]): void {
     for (const [at, field] of fields.entries())
       if (field.right.length > 0)
         this.losses[at] =
           (this.losses[at] ?? 0) + toWide(this.#addField(field, expectDefined(this.#weights[at], 'weights')));
   }
 
-  #addField(field: TrainingField, weights: FieldWeights): number {
-    const { groups, candidates, columns: own, right } = field;
+  #addField(field: WeightedField, weights: FieldWeights): number {
+    const { groups, candidates, columns: own, right, rowWeight } = field;
     const { width, first, columns } = weights;
     const slopes = probabilitiesOf(field, weights);
     const loss = lossOf(slopes, right);
@@ -109,9 +112,9 @@ export class FieldSums {
       }
     }
     for (const weight of touched) {
-      this.gradient[weight] = (this.gradient[weight] ?? 0) + Math.round((row[weight] ?? 0) * this.#units);
+      this.gradient[weight] = (this.gradient[weight] ?? 0) + Math.round((row[weight] ?? 0) * this.#units * rowWeight);
       row[weight] = 0;
     }
-    return loss;
+    return loss * rowWeight;
   }
 }

@@ -8,6 +8,8 @@ import { poolWindows } from '../../model/heads/window-pooling.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { DpSchedule } from '../../protocol/dp/dp-plan.ts';
 import { clearLabel } from '../../protocol/dp/fixed-label.ts';
+import { lazyMap } from '../../base/lazy-list.ts';
+import { maxHeldBytes, RowStore } from '../../storage/row-store.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { LabelSpace } from '../linear/outputs.ts';
 import type { Encoder, ProgressOptions } from '../linear/site.ts';
@@ -36,7 +38,31 @@ export function shifted(head: Float64Array, by: ArrayLike<number>): Float64Array
 
 const textsAtOnce = 64;
 
-type Reading = { readonly parameters: Float32Array; readonly vectors: WeakMap<EncodedText, Float32Array> };
+/** Vectors are read most often, so they get more memory than other stores before they overflow to the disk. */
+export const maxHeldVectorBytes = 3 * maxHeldBytes;
+
+/** The vectors of texts under one set of parameters. */
+class Reading {
+  readonly parameters: Float32Array;
+  readonly #store = new RowStore<{ readonly values: Float32Array }>(['values'], maxHeldVectorBytes);
+  readonly #rows = new WeakMap<EncodedText, { readonly values: Float32Array }>();
+
+  constructor(parameters: Float32Array) {
+    this.parameters = parameters;
+  }
+
+  has(text: EncodedText): boolean {
+    return this.#rows.has(text);
+  }
+
+  get(text: EncodedText): Float32Array {
+    return expectDefined(this.#rows.get(text), 'vectors').values;
+  }
+
+  set(text: EncodedText, values: Float32Array): void {
+    this.#rows.set(text, this.#store.keep({ values }));
+  }
+}
 
 export class FrozenModel {
   readonly session: ModelSession;
@@ -47,7 +73,7 @@ export class FrozenModel {
   readonly lacksBias: boolean;
   /** The interface through which the linear stage uses this model. */
   readonly encoder: Encoder;
-  readonly #vectors = new WeakMap<EncodedText, Float32Array>();
+  readonly #vectors: Reading;
   /** The cached vectors of the most recently requested fine-tuned adapter. */
   #tuned: Reading | null = null;
 
@@ -61,6 +87,7 @@ export class FrozenModel {
     if (head.kind !== 'classification' || !hasLinearHead(session.definition)) throw new TypeError('no linear head');
     this.session = session;
     this.initial = initial;
+    this.#vectors = new Reading(initial);
     this.lacksBias = head.module === 'score';
     this.features = { width: config.hiddenSize, classes: head.classes };
     this.labelSpace = { classes: head.classes, isMultiLabel: head.isMultiLabel === true };
@@ -68,7 +95,7 @@ export class FrozenModel {
       width: config.hiddenSize,
       vectors: async (texts, progress) => {
         await this.read(texts, progress);
-        return texts.map((text) => this.vectorsOf(text));
+        return lazyMap(texts, (text) => this.vectorsOf(text));
       },
       logits: (adapter, ...rest) => this.logitsAt(flatParameters(session.definition.layout, adapter), ...rest),
     };
@@ -80,14 +107,14 @@ export class FrozenModel {
 
   /** Encodes and caches the texts that are not cached yet. @throws Failure cancelled, engine-failed. */
   async read(texts: readonly EncodedText[], progress: ProgressOptions = {}): Promise<void> {
-    await this.#read({ parameters: this.initial, vectors: this.#vectors }, texts, progress);
+    await this.#read(this.#vectors, texts, progress);
   }
 
-  async #read({ parameters, vectors }: Reading, texts: readonly EncodedText[], progress: ProgressOptions) {
+  async #read(vectors: Reading, texts: readonly EncodedText[], progress: ProgressOptions) {
     const missing = [...new Set(texts)].filter((text) => !vectors.has(text));
     for (let start = 0; start < missing.length; start += textsAtOnce) {
       const some = missing.slice(start, start + textsAtOnce);
-      const read = await this.session.vectors(some, parameters, progress.signal);
+      const read = await this.session.vectors(some, vectors.parameters, progress.signal);
       for (const [place, text] of some.entries()) vectors.set(text, expectDefined(read[place], 'vectors'));
       progress.onHeartbeat?.();
       progress.onRead?.(start + some.length, missing.length);
@@ -102,14 +129,12 @@ export class FrozenModel {
     parameters: Float32Array,
     texts: readonly EncodedText[],
     progress: ProgressOptions = {},
-  ): Promise<readonly Float32Array[]> {
+  ): Promise<Pick<Reading, 'get'>> {
     const body = parameters.subarray(0, this.#headStart);
     const fits = (reading: Reading | null) => body.every((value, at) => value === reading?.parameters[at]);
-    const reading =
-      [{ parameters: this.initial, vectors: this.#vectors }, this.#tuned].find(fits) ??
-      (this.#tuned = { parameters: parameters.slice(), vectors: new WeakMap() });
+    const reading = [this.#vectors, this.#tuned].find(fits) ?? (this.#tuned = new Reading(parameters.slice()));
     await this.#read(reading, texts, progress);
-    return texts.map((text) => expectDefined(reading.vectors.get(text), 'vectors'));
+    return reading;
   }
 
   /** Returns the logits of texts under any parameters. @throws Failure cancelled, engine-failed. */
@@ -119,13 +144,13 @@ export class FrozenModel {
     progress: ProgressOptions = {},
   ): Promise<readonly Float64Array[]> {
     const [head, { features }] = [this.headOf(parameters), this];
-    const all = await this.vectorsAt(parameters, texts, progress);
-    return all.map((vectors) => poolWindows(windowLogits(features, vectors, head), features.classes).logits);
+    const vectors = await this.vectorsAt(parameters, texts, progress);
+    return texts.map((text) => poolWindows(windowLogits(features, vectors.get(text), head), features.classes).logits);
   }
 
   /** Returns the cached vectors of a text. `read` must have been called for it. */
   vectorsOf(text: EncodedText): Float32Array {
-    return expectDefined(this.#vectors.get(text), 'vectors');
+    return this.#vectors.get(text);
   }
 
   get #headStart(): number {

@@ -16,6 +16,8 @@ import { windowCount } from '../batching/windows.ts';
 import { countLabels } from '../collapse-detection.ts';
 import { ManyLabelSums } from './many-labels/site-sums.ts';
 import { malformed, tensorIn } from './request-tensors.ts';
+import { lazyMap, type LazyList } from '../../base/lazy-list.ts';
+import { RowStore } from '../../storage/row-store.ts';
 import { outputCount, targetsOf, toOutputs, type LabelSpace, type Outputs } from './outputs.ts';
 import { addRowGradient, blendSums, histogramSums, pooledLogits } from './site-gradients.ts';
 import type { PartWeights, ScoredRow } from './site-gradients.ts';
@@ -40,7 +42,7 @@ type Texts = readonly EncodedText[];
 export type Encoder = {
   readonly width: number;
   /** Returns the frozen model's vectors of each text, with the shape [windows, width]. */
-  readonly vectors: (texts: Texts, progress: ProgressOptions) => Promise<readonly Float32Array[]>;
+  readonly vectors: (texts: Texts, progress: ProgressOptions) => Promise<LazyList<Float32Array>>;
   /** Returns each text's logits under an adapter. It is needed only if there are validation rows. */
   readonly logits?: (
     adapter: NamedTensors,
@@ -209,13 +211,13 @@ export class LinearSite {
     for (const kind of kinds) {
       const { rows, width } = await this.#features(kind, tensors);
       const counts = new LabelTerms(width, outputCount(outputs));
-      const counted = train.map((text, row) => ({
-        person: text.person,
+      const counted = ({ text, row }: { readonly text: EncodedText; readonly row: number }) => ({
         fold: this.#folds[row] ?? 0,
         targets: targetsOf(outputs, text),
-        ...expectDefined(rows[row]?.[0], 'features'),
-      }));
-      await this.#each(byPerson(counted), (own) => counts.addPerson(own));
+        ...expectDefined(rows.at(row)?.[0], 'features'),
+      });
+      const people = byPerson(train.map((text, row) => ({ person: text.person, text, row })));
+      await this.#each(people, (own) => counts.addPerson(own.map(counted)));
       wide.push(counts.squares);
       narrow.push(counts.rows, ...(revision ? [counts.people] : []));
     }
@@ -233,7 +235,7 @@ export class LinearSite {
       const [losses, gradient] = [new Float64Array(weights.columns / count), new Float64Array(weights.matrix.length)];
       await this.#each(this.#options.train, (text, row) => {
         const own = { targets: targetsOf(outputs, text), fold: this.#folds[row] ?? 0 };
-        addRowGradient(outputs, own, rows[row] ?? [], weights, { labelWeights, units, losses, gradient });
+        addRowGradient(outputs, own, rows.at(row) ?? [], weights, { labelWeights, units, losses, gradient });
       });
       wide.push(losses);
       narrow.push(gradient);
@@ -300,7 +302,7 @@ export class LinearSite {
     return await this.#each(this.#options.train, (text, row): ScoredRow => {
       const start = ((this.#folds[row] ?? 0) + 1) * count;
       const logits = models.map(({ rows, weights }) =>
-        pooledLogits(rows[row] ?? [], weights).logits.subarray(start, start + count),
+        pooledLogits(rows.at(row) ?? [], weights).logits.subarray(start, start + count),
       );
       return { targets: targetsOf(outputs, text), scores: joined([...logits, new Float64Array(count).fill(1)]) };
     });
@@ -332,7 +334,7 @@ export class LinearSite {
   async #features(
     part: LinearPart,
     tensors: NamedTensors,
-  ): Promise<{ readonly rows: readonly (readonly SparseRow[])[]; readonly width: number }> {
+  ): Promise<{ readonly rows: LazyList<readonly SparseRow[]>; readonly width: number }> {
     const { train, encoder } = this.#options;
     const [kind, isScoped] = [part === 'baseline' ? 'words' : part, tensors.has(`${part}/scoped`)];
     if (kind === 'head') {
@@ -343,13 +345,14 @@ export class LinearSite {
           places,
           values: all.subarray(at * width, (at + 1) * width),
         }));
-      const rows = await this.#remembered(kind, [], async () => (await vectors(train, this.#progress)).map(windowsIn));
-      return { rows, width };
+      const rows = await this.#remembered(kind, [], () => vectors(train, this.#progress));
+      return { rows: lazyMap(rows, windowsIn), width };
     }
     const terms = tensorIn(tensors, `${kind}/terms`).values;
     const idf = tensorIn(tensors, `${kind}/idf`, terms.length).values;
+    const store = new RowStore<SparseRow>(['places', 'values']);
     const rows = await this.#remembered(part, [terms, idf, isScoped], () =>
-      this.#each(train, (text) => [tfIdf({ terms, idf }, countTerms(kind, sourceOf(text), isScoped))]),
+      this.#each(train, (text) => [store.keep(tfIdf({ terms, idf }, countTerms(kind, sourceOf(text), isScoped)))]),
     );
     return { rows, width: terms.length };
   }

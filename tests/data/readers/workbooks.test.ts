@@ -214,9 +214,9 @@ describe('a workbook', () => {
     const { TextStore } = await import('../../../src-enclave/data/readers/text-store.ts');
     const store = new TextStore(10_000);
     const texts = Array.from({ length: 20_000 }, (_, index) => `Letter ${index} ${'ü'.repeat(index % 90)}`);
-    for (const [index, text] of texts.entries()) expect(await store.add(text)).toBe(index);
-    for (const index of [0, 19_999, 7, 8, 12_345, 12_344]) expect(await store.get(index)).toBe(texts[index]);
-    await store.close();
+    for (const [index, text] of texts.entries()) expect(store.add(text)).toBe(index);
+    for (const index of [0, 19_999, 7, 8, 12_345, 12_344]) expect(store.get(index)).toBe(texts[index]);
+    store.close();
   });
 });
 

@@ -245,6 +245,8 @@ export const notes = {
   'row-errors_other': '{{count}} Zeilen sind nicht lesbar und werden weggelassen.',
   'rows-incomplete':
     '{{left}} von {{rows}} Zeilen werden weggelassen: {{withoutText}} ohne Text, {{withoutAnswer}} ohne Label oder Antwort.',
+  'rows-on-disk':
+    'Um Arbeitsspeicher zu sparen, belegt die lineare Stufe etwa {{gigabytes}} GB in verschlüsselten temporären Dateien.',
   'rows-drawn': '{{drawn}} von {{rows}} Zeilen wurden zufällig gezogen.',
   'answers-alike':
     '{{others}} von {{answers}} Labels unterscheiden sich von einem anderen nur durch Groß- und Kleinschreibung und gelten als eigene Labels.',

@@ -220,6 +220,7 @@ export const notes = {
   'row-errors_other': '{{count}} rows cannot be read and are left out.',
   'rows-incomplete':
     '{{left}} of {{rows}} rows are left out: {{withoutText}} without text, {{withoutAnswer}} without a label or response.',
+  'rows-on-disk': 'To save memory, the linear stage uses about {{gigabytes}} GB of encrypted temporary files.',
   'rows-drawn': '{{drawn}} of {{rows}} rows were sampled at random.',
   'answers-alike':
     '{{others}} of {{answers}} labels differ from another label only in capitalisation, and are treated as separate labels.',
