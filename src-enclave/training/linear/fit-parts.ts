@@ -4,6 +4,7 @@
 import { expectDefined } from '../../base/expect.ts';
 import type { NamedTensor } from '../../base/named-tensors.ts';
 import { isForManyLabels } from '../../protocol/wire/linear-sums.ts';
+import { finerRounding } from './finer-rounding.ts';
 import { fitRatios, informationOf, withCounting } from './fit-ratios.ts';
 import { reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from './lbfgs.ts';
@@ -90,6 +91,7 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
       { kind: 'gradient', positive: outputs.positive, parts: open.map(({ name }) => name) },
       [
         ['labelWeights', labelWeights],
+        ...finerRounding(counts.rows),
         ...open.flatMap((part) => [...tensorsOf(part, pointsOf(part)), [`${part.name}/units`, part.units] as const]),
       ],
       { wide: open.length * models, narrow: open.reduce((total, part) => total + sizeOf(part), 0) },

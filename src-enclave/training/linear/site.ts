@@ -21,6 +21,7 @@ import { RowStore } from '../../storage/row-store.ts';
 import { outputCount, targetsOf, toOutputs, type LabelSpace, type Outputs } from './outputs.ts';
 import { addRowGradient, blendSums, histogramSums, pooledLogits } from './site-gradients.ts';
 import type { PartWeights, ScoredRow } from './site-gradients.ts';
+import { roundingOf } from './finer-rounding.ts';
 import { LabelTerms, SiteTerms } from './site-terms.ts';
 import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type Sums } from './sums.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
@@ -231,14 +232,14 @@ export class LinearSite {
     const [wide, narrow]: [Float64Array[], Float64Array[]] = [[], []];
     for (const part of query.parts) {
       const { rows, weights } = await this.#model(part, tensors, count);
-      const [units = 0] = tensorIn(tensors, `${part}/units`, 1).values;
+      const { units, rounded } = roundingOf(tensors, tensorIn(tensors, `${part}/units`, 1).values[0] ?? 0);
       const [losses, gradient] = [new Float64Array(weights.columns / count), new Float64Array(weights.matrix.length)];
       await this.#each(this.#options.train, (text, row) => {
         const own = { targets: targetsOf(outputs, text), fold: this.#folds[row] ?? 0 };
         addRowGradient(outputs, own, rows.at(row) ?? [], weights, { labelWeights, units, losses, gradient });
       });
       wide.push(losses);
-      narrow.push(gradient);
+      narrow.push(rounded(gradient));
     }
     return { wide, narrow };
   }
