@@ -2,7 +2,7 @@
 
 import { setFlagsFromString } from 'node:v8';
 
-const slowGrowth = '--heap-growing-percent=30';
+export const slowGrowth = '--heap-growing-percent=30';
 
 /** The Node options that must precede the name of a TypeScript source file. */
 export const sourceOptions: readonly string[] = import.meta.url.endsWith('.ts')

@@ -2,8 +2,9 @@
 // replaced by objects with the same fields, whose getters read from an encrypted temporary file, so results do not depend on where a row is
 // (docs/decisions/0035-rows-overflow-to-disk.md). Spreading a stored row reads it into memory: use `withFields` for a copy that is kept.
 
-import { deserialize, serialize } from 'node:v8';
+import { deserialize, serialize, setFlagsFromString } from 'node:v8';
 import { roundUp } from '../base/round-up.ts';
+import { slowGrowth } from '../base/source-program.ts';
 import { sumBy } from '../base/sums.ts';
 import { ScratchFile } from './scratch-file.ts';
 
@@ -96,6 +97,8 @@ export class RowStore<Row extends object> {
     const { fields } = this;
     if (this.#room >= 0) this.#room -= sumBy(fields, (field) => bytesOf(row[field]));
     if (this.#room >= 0 || isStored(row)) return row;
+    // V8 lets its heap grow to several times the live objects, which would undo much of the saving.
+    if (this.#file === null) setFlagsFromString(slowGrowth);
     const file = (this.#file ??= new ScratchFile());
     const start = file.size;
     for (const field of fields) file.append(encodeField(row[field]));
