@@ -8,7 +8,7 @@ import type { AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import { dequantise, quantise, toNearest, type Grid } from '../secagg/quantise.ts';
 
 /** The maximum number of rows that a hospital is weighted by in the first round, unless the terms set a lower limit. */
-const firstRoundMaxRows = 100_000;
+export const firstRoundMaxRows = 100_000;
 
 /**
  * The parameters of every round on an unattested server. If it could choose them, it could cap or clip a single hospital, and learn that

@@ -93,7 +93,7 @@ async function measure(command: string, letters: number) {
     await cloister(party, 'model add ./small').ended;
   if (command === 'train')
     return await usageOf(cloister('large', `train --task classification --model small ${dataOf('large')} --out run`));
-  const design = `study pilot --title Letters --office Office --purpose Benchmark --model small --task classification --labels no,yes --hospitals ${names.join()} --together steps --secure-aggregation --server ws://127.0.0.1:${await freePort()} --simulated`;
+  const design = `study pilot --title Letters --office Office --purpose Benchmark --model small --licence MIT --task classification --labels no,yes --hospitals ${names.join()} --together steps --secure-aggregation --server ws://127.0.0.1:${await freePort()} --simulated`;
   const { termsHash } = z.object({ termsHash: z.string() }).parse((await cloister('office', design).ended).at(-1));
   await cloister('operator', 'serve pilot/send/letters.cloister-server').first;
   const joins = names.map((name) =>

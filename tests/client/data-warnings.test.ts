@@ -2,12 +2,13 @@
 
 import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../src-enclave/base/random.ts';
-import { deltaWarnings } from '../../src-enclave/client/hospital/describe-rows.ts';
+import { deltaWarnings, weightNote } from '../../src-enclave/client/hospital/describe-rows.ts';
 import { swappedLabels } from '../../src-enclave/training/evaluation/swapped-labels.ts';
 import { classTarget, labelsOf } from '../../src-enclave/model/objectives/objective.ts';
 import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
 import { checkedLabels } from '../support/label-checks.ts';
 import { linearRows, shapes, toyEncoder } from '../support/linear-rows.ts';
+import { sampleTerms } from '../support/federation/sample-terms.ts';
 
 const rows = Array.from({ length: 30 }, (_, row) => row);
 const binary = (scoresOf: (row: number) => number[], positives: number, shares?: number[]) =>
@@ -24,6 +25,19 @@ it('suspects a swap from a reversed ranking, which may be weaker if the share of
   expect(binary((row) => [row / 1000], 15)).toEqual([0, 1]);
   const given = (shares: number[]) => binary((row) => [row < 4 ? 99 : row], 25, shares);
   expect([given([0.7, 0.3]), given([0.3, 0.7])]).toEqual([[0, 1], []]);
+});
+
+it('tells a hospital if secure rounds cap its weight', () => {
+  const secure = sampleTerms({
+    hospitals: ['ash', 'birch', 'cedar'],
+    minimumHospitals: 3,
+    aggregation: { rule: 'mean', secure: true },
+  });
+  expect(weightNote(secure, 100_001)).toMatch(/in the first round .* capped at 100,000 rows/);
+  expect([weightNote(secure, 100_000), weightNote(sampleTerms({ aggregation: 'fedavg' }), 500_000)]).toEqual([
+    null,
+    null,
+  ]);
 });
 
 it('does not suspect a hospital for its share of positives, or if a better model ranks its rows well', () => {

@@ -7,6 +7,9 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '../../base/atomic-file.ts';
 import { expectDefined } from '../../base/expect.ts';
 import { readTextIfThere } from '../../base/read-if-exists.ts';
+import { Failure } from '../../base/failure.ts';
+import { maxStateParts } from '../../protocol/wire/split-messages.ts';
+import { describeBytes, expectRoom } from '../../base/disk-space.ts';
 import type { StatesProgress } from '../../protocol/results/run-events.ts';
 import { nameOfSealed, sealRecords } from '../../storage/sealed-records.ts';
 import { areVoided, maybeAtServer, removeParts, statesFiles } from '../../storage/sent-states.ts';
@@ -80,7 +83,7 @@ export class CutFolder {
     return await Promise.all((await this.#files()).map(async (name) => (await stat(join(this.#folder, name))).size));
   }
 
-  /** Computes the missing parts, yielding progress after each one. @throws Failure cancelled, engine-failed, disk-full. */
+  /** Computes the missing parts, yielding progress after each one. @throws Failure cancelled, engine-failed, disk-full, data-invalid. */
   async *fill(
     session: ModelSession,
     { trained, heldOut }: CutTexts,
@@ -95,6 +98,12 @@ export class CutFolder {
     const totalBytes = bytesOfStates([...trained, ...heldOut], width, format);
     const first = (await this.#files()).length;
     let doneBytes = plan.slice(0, first).reduce((sum, { texts }) => sum + bytesOfStates(texts, width, format), 0);
+    if (plan.length > maxStateParts)
+      throw new Failure(
+        'data-invalid',
+        `The hidden states of these rows take ${describeBytes(totalBytes)}, but a split study accepts about ${describeBytes((totalBytes * maxStateParts) / plan.length)} from a hospital. Join with fewer rows.`,
+      );
+    await expectRoom(this.#folder, totalBytes - doneBytes, 'Storing the hidden states');
     if (first < plan.length) yield { done: first, parts: plan.length, doneBytes, totalBytes };
     for (let index = first; index < plan.length; index++) {
       const { texts, isHeldOut } = expectDefined(plan[index], 'part');

@@ -6,6 +6,10 @@ import { isByPerson } from '../../runs/plan/plan-dp-sgd.ts';
 import { fewCasesIn, type RunWarning } from '../../runs/plan/run-warnings.ts';
 import { effectivePrivacy } from './hospital-site.ts';
 import type { Opened } from './open-study-resources.ts';
+import { firstRoundMaxRows } from '../../federation/summand.ts';
+import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
+import type { StudyTerms } from '../../protocol/study/study.ts';
+import { isUnattested } from '../../protocol/study/unattested.ts';
 import { leakageWarnings } from '../../runs/plan/test-leakage.ts';
 import { textsByPerson } from '../../training/dp/dp-sgd.ts';
 import { formatCount } from '../../report/format.ts';
@@ -20,8 +24,8 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
   const privacy = validates ? null : effectivePrivacy(terms, job);
   const rows = validates ? `${test.length} for testing` : `${train.length} for training, ${held}`;
   const noise = privacy && describeHospitalPrivacy(privacy, isByPerson(train));
-  const lines = [`Rows: ${rows}.`, ...notes, cases, noise].flatMap<HospitalEvent>((message) =>
-    message === null ? [] : { kind: 'status', message },
+  const lines = [`Rows: ${rows}.`, ...notes, weightNote(terms, train.length), cases, noise].flatMap<HospitalEvent>(
+    (message) => (message === null ? [] : { kind: 'status', message }),
   );
   // An ε of the hospital's own covers only its own patients.
   const hospitals = terms.recipe.privacy ? terms.hospitals.length : 1;
@@ -30,6 +34,15 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
     ...(privacy ? deltaWarnings(privacy.delta, textsByPerson(train).length, hospitals) : []),
   ];
   return [...lines, ...warnings.map(({ code, message }) => ({ kind: 'warning', code, message }) as const)];
+}
+
+/** Tells a very large hospital that secure aggregation in rounds caps its weight. A cap that the office chose is in the terms. */
+export function weightNote(terms: StudyTerms, rows: number): string | null {
+  const { aggregation, steps } = terms;
+  if (steps !== undefined || aggregation === 'fedavg' || !isSecure(aggregation)) return null;
+  if (Math.min(rows, aggregation.mostRows ?? rows) <= firstRoundMaxRows) return null;
+  const rounds = isUnattested(terms) ? 'every round' : 'the first round';
+  return `Training uses all rows, but in ${rounds} this hospital’s weight in an average is capped at ${formatCount(firstRoundMaxRows)} rows.`;
 }
 
 /** Warns if δ exceeds 1/(10n). The terms fix δ before anybody knows n, and a hospital can only estimate n from its own size. */

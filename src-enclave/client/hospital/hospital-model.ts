@@ -258,7 +258,7 @@ async function rowsFor(
   const ownStage = recipe.form ? undefined : (steps?.linear ?? linear);
   const sizes = sizesOf(Object.values(encoded).flatMap(({ texts }) => texts));
   const space = isOwnEngine
-    ? await expectRowSpace(sizes, ownStage ? { ...ownStage, width: checkpoint.config.hiddenSize } : null)
+    ? await expectRowSpace(sizes, ownStage?.usesAllRows ? { ...ownStage, width: checkpoint.config.hiddenSize } : null)
     : null;
   if (space !== null)
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'), {

@@ -9,6 +9,9 @@ import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame
 import { maxLabels } from '../tasks/max-labels.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
+/** The number of parts in which a hospital can send its hidden states. */
+export const maxStateParts = 60_000;
+
 const round = z.int().positive().max(1e6);
 
 /** What the server's layers need to know about a text besides its hidden states. It never includes the input's tokens. */
@@ -52,10 +55,10 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
     /** The 32-byte key that decrypts this hospital's parts. */
     key: z.base64().length(44),
     /** The names of the parts, in order. Each name is a keyed hash of the part's bytes. */
-    parts: z.array(hash).min(1).max(60_000),
+    parts: z.array(hash).min(1).max(maxStateParts),
   }),
   /** Server → hospital: requests the parts that are still missing, by their index in the offer. */
-  z.strictObject({ kind: z.literal('want'), parts: z.array(z.int().nonnegative()).max(60_000) }),
+  z.strictObject({ kind: z.literal('want'), parts: z.array(z.int().nonnegative()).max(maxStateParts) }),
   /** Hospital → server: delete this hospital's hidden states and stop training on them. */
   z.strictObject({ kind: z.literal('withdraw') }),
   /** Server → hospital: confirms that this hospital's hidden states have been deleted. */
