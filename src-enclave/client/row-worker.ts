@@ -14,10 +14,20 @@ import {
 } from '../base/parallel/job.ts';
 import { createSerialQueue } from '../base/serial-queue.ts';
 
+const linear = () => import('../training/linear/site-jobs.ts');
+const manyLabels = () => import('../training/linear/many-labels/site-sums.ts');
 const jobs: Readonly<Record<JobName, () => Promise<Job<unknown, unknown, unknown>>>> = {
   encode: async () => (await import('../tasks/encode-job.ts')).encodeJob,
   findings: async () => (await import('../data/import/findings-job.ts')).findingsJob,
   redact: async () => (await import('../data/redact-job.ts')).redactJob,
+  terms: async () => (await linear()).termsJob,
+  features: async () => (await linear()).featuresJob,
+  candidates: async () => (await linear()).candidatesJob,
+  ratios: async () => (await linear()).ratiosJob,
+  gradient: async () => (await linear()).gradientJob,
+  'word-logits': async () => (await linear()).wordLogitsJob,
+  'column-gradient': async () => (await manyLabels()).columnGradientJob,
+  'column-blend': async () => (await manyLabels()).columnBlendJob,
 };
 
 const port = expectDefined(parentPort, 'parent port');

@@ -10,7 +10,8 @@ import type { MaskStyle } from '../protocol/datasets/masking.ts';
 import type { DataNote } from '../protocol/words/note-words.ts';
 import type { Task } from '../protocol/results/run-events.ts';
 import { hasOffsets, writes, specOf, hasLabelSets } from '../protocol/tasks/index.ts';
-import type { Masked } from './identifiers/redact-text.ts';
+import { mapInParallel } from '../base/parallel/in-parallel.ts';
+import { redactJob } from './redact-job.ts';
 import { responseColumn } from './readers/chat-marks.ts';
 import { findColumn } from './readers/column-names.ts';
 import { readRecords } from './readers/read-records.ts';
@@ -96,20 +97,22 @@ export async function readRows(
   const dropped = { withoutText: 0, withoutLabel: 0, outsideSplit: 0 };
   const notes: DataNote[] = [];
   const hasAnswers = writes(task);
-  // Imported lazily because its word lists take as long to load as all the other code that reads rows.
-  const mask =
-    masks &&
-    (await import('./identifiers/default-redaction.ts')).editedAs.bind(
-      null,
-      maskingFor(options.tableForm?.form, { style: masks }),
-    );
-  const masked = (raw: Raw): Raw => (mask === null ? raw : redactRow(raw, mask, task));
+  const redaction = masks && { masking: maskingFor(options.tableForm?.form, { style: masks }), task };
+  const redactor = redaction && hasOffsets(task) ? await redactJob.open(redaction) : null;
+  async function* masked(
+    items: readonly Raw[] | AsyncIterable<Raw>,
+    { signal }: Watching,
+  ): AsyncGenerator<Raw, void, void> {
+    if (redaction === null) return yield* items;
+    for await (const [raw, texts] of mapInParallel(redactJob, redaction, { items, inputOf: (one) => one, signal }))
+      yield { ...raw, ...texts };
+  }
   const bare = (raw: Raw): Raw => ({
     ...raw,
     first: '',
     second: raw.second === null ? null : '',
     // Span offsets must refer to the redacted text that `readAgain` will yield.
-    outcome: hasAnswers ? '' : (hasOffsets(task) ? masked(raw) : raw).outcome,
+    outcome: hasAnswers ? '' : (redactor?.each(raw) ?? raw).outcome,
   });
   const store = new RowStore<Raw>(['first', 'second', ...(hasAnswers ? (['outcome'] as const) : [])]);
   let [last, characters, isHeld] = [-1, 0, true];
@@ -166,15 +169,11 @@ export async function readRows(
   notes.push(...findings);
   const drawn = draw.rows;
   if (drawn.length < draw.seen) notes.push(noteOf('rows-drawn', { drawn: drawn.length, rows: draw.seen }));
-  const readAgain = async function* again(watching: Watching = {}): AsyncGenerator<Raw, void, void> {
-    for await (const raw of rawsOf(options, columns, watching, [])) yield masked(raw);
-  };
-  return {
-    raws: isHeld ? drawn.map((raw) => store.keep(masked(raw))) : drawn,
-    dropped,
-    notes,
-    readAgain: isHeld ? null : readAgain,
-  };
+  const readAgain = (watching: Watching = {}) => masked(rawsOf(options, columns, watching, []), watching);
+  if (!isHeld) return { raws: drawn, dropped, notes, readAgain };
+  const raws: Raw[] = [];
+  for await (const raw of masked(drawn, controls)) raws.push(store.keep(raw));
+  return { raws, dropped, notes, readAgain: null };
 }
 
 async function* rawsOf(
@@ -218,17 +217,6 @@ async function* rawsOf(
   }
   await columnOf.end();
   notes.push(...outcomes.notes);
-}
-
-/** Redacts a row's texts. Class labels are left as they are, and span offsets are adjusted. */
-function redactRow({ first, second, outcome, ...rest }: Raw, mask: (text: string) => Masked, task: Task): Raw {
-  const { text, edits } = mask(first);
-  return {
-    ...rest,
-    first: text,
-    second: second === null ? null : mask(second).text,
-    outcome: writes(task) ? mask(outcome).text : (specOf(task).target.offsets?.moved(outcome, edits) ?? outcome),
-  };
 }
 
 /** Resolves the column names that a user typed. Individual JSON rows may lack a column, so it counts as missing only if no row has it. */

@@ -1,8 +1,7 @@
 // Tokenises the rows of a run in chunks, so that cancelling waits for one chunk at most. Texts that the dataset does not keep in memory are
 // read again from their source, one chunk at a time. Tokens are packed, and overflow to an encrypted temporary file.
 
-import { setImmediate as turn } from 'node:timers/promises';
-import { throwIfCancelled } from '../base/failure.ts';
+import { mapInParallel } from '../base/parallel/in-parallel.ts';
 import { expectDefined } from '../base/expect.ts';
 import type { Parts } from '../data/split.ts';
 import type { Example, TaskDataset } from '../data/task-data.ts';
@@ -13,10 +12,8 @@ import { RowStore } from '../storage/row-store.ts';
 import type { Reading } from '../protocol/options/reading.ts';
 import type { EncodedText } from '../training/batching/encode.ts';
 import { TokenPool } from '../training/batching/token-pool.ts';
-import { encodeExamples } from '../tasks/index.ts';
+import { encodeJob } from '../tasks/encode-job.ts';
 import type { DataControls } from './run-data.ts';
-
-const rowsPerChunk = 128;
 
 /** The encoded texts of one part of the split, in their original order, and the number that were truncated. */
 type EncodedPart = { readonly texts: readonly EncodedText[]; readonly truncated: number };
@@ -35,28 +32,15 @@ export async function encodeRows(
   const tags = hasOffsets(dataset.task) ? (['target'] as const) : [];
   const store = new RowStore<EncodedText>(['ids', 'typeIds', 'source', 'filled', ...tags]);
   const encoded = parts.map((part) => ({ texts: Array.from<EncodedText>({ length: part.length }), truncated: 0 }));
-  const encode = async (piece: readonly Placed[]): Promise<void> => {
-    // Encoding a chunk blocks the event loop, so yield to it first.
-    await turn();
-    throwIfCancelled(signal);
-    for (const { part, place, example } of piece) {
-      const { texts, truncated } = encodeExamples([example], tokenizer, config, { ...reading, task: dataset.task });
-      const into = expectDefined(encoded[part], 'part');
-      const text = expectDefined(texts[0], 'text');
-      into.texts[place] = store.keep({ ...text, ids: pool.keep(text.ids), typeIds: pool.keepTypes(text.typeIds) });
-      into.truncated += truncated;
-    }
-  };
-  let piece: Placed[] = [];
-  for await (const placed of dataset.readAgain === undefined
-    ? placesOf(parts)
-    : readPlaces(parts, dataset.readAgain, { signal, onReading })) {
-    piece.push(placed);
-    if (piece.length < rowsPerChunk) continue;
-    await encode(piece);
-    piece = [];
+  const { task, readAgain } = dataset;
+  const items = readAgain === undefined ? [...placesOf(parts)] : readPlaces(parts, readAgain, { signal, onReading });
+  const context = { tokenizer, config, options: { ...reading, task } };
+  const rows = { items, inputOf: ({ example }: Placed) => example, signal };
+  for await (const [{ part, place }, text] of mapInParallel(encodeJob, context, rows)) {
+    const into = expectDefined(encoded[part], 'part');
+    into.texts[place] = store.keep({ ...text, ids: pool.keep(text.ids), typeIds: pool.keepTypes(text.typeIds) });
+    if (text.unread !== undefined) into.truncated++;
   }
-  await encode(piece);
   const [train, validation, test] = encoded;
   return {
     train: expectDefined(train, 'train'),

@@ -1,6 +1,7 @@
 // Turns the user's options into everything that a run needs: the model, the tokenised data, the adapter, the engine, and the plan that
 // describes them. Anything that cannot work is refused here, before a run folder is created.
 
+import { workerPool } from '../base/parallel/worker-pool.ts';
 import { createHash } from 'node:crypto';
 import { expectDefined } from '../base/expect.ts';
 import { Failure } from '../base/failure.ts';
@@ -158,6 +159,7 @@ export async function prepareRun(
   openEngine: OpenEngine = openPlainEngine,
   controls: DataControls = {},
 ): Promise<PreparedRun> {
+  workerPool.threads = options.threads;
   const checkpoint = await openNamedModel(options.storeRoot, options.model, options.weights);
   let engine: Awaited<ReturnType<OpenEngine>> | undefined;
   const dispose = async (): Promise<void> => {

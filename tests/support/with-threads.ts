@@ -9,6 +9,7 @@ export async function withWorkers<Result>(
   jobs: readonly string[],
   work: () => Promise<Result>,
 ): Promise<Result> {
+  // As in the product, the calling thread does the first rows.
   const size = vi.spyOn(workerPool, 'sizeFor').mockImplementation((doneMs) => (doneMs > 0 ? count : 0));
   const asked = vi.spyOn(RowWorker.prototype, 'ask');
   try {
@@ -22,12 +23,12 @@ export async function withWorkers<Result>(
   }
 }
 
-/** Checks that `work` has the same result with three workers as with none, and returns it. */
+/** Checks that `work` has the same result with two workers as with none, and returns it. */
 export async function expectSameWithWorkers<Result>(
   jobs: readonly string[],
   work: () => Promise<Result>,
 ): Promise<Result> {
   const alone = await withWorkers(0, [], work);
-  expect(await withWorkers(3, jobs, work)).toEqual(alone);
+  expect(await withWorkers(2, jobs, work)).toEqual(alone);
   return alone;
 }

@@ -8,12 +8,15 @@ import { throwIfCancelled } from '../failure.ts';
 import { doChunk, type ChunkAnswer, type IntegerSums, type Job, type OpenJob } from './job.ts';
 import { workerPool, type RowWorker } from './worker-pool.ts';
 
-export type Items<Item, Input> = {
+export type JobControls = {
+  readonly signal?: AbortSignal | undefined;
+  readonly onHeartbeat?: (() => void) | undefined;
+};
+
+type Items<Item, Input> = JobControls & {
   readonly items: readonly Item[] | AsyncIterable<Item>;
   /** Returns the part of an item that the job needs. */
   readonly inputOf: (item: Item, index: number) => Input;
-  readonly signal?: AbortSignal | undefined;
-  readonly onHeartbeat?: (() => void) | undefined;
 };
 
 const [chunkMs, firstChunk, maxChunk, chunksPerWorker] = [20, 4, 256, 3];
@@ -148,10 +151,10 @@ export async function listInParallel<Context, Item, Input, Result, Kept>(
   job: Job<Context, Input, Result>,
   context: NoInfer<Context>,
   items: Items<Item, NoInfer<Input>>,
-  keep: (result: Result, item: Item, index: number) => Kept,
+  keep: (result: Result) => Kept,
 ): Promise<Kept[]> {
   const kept: Kept[] = [];
-  for await (const [item, result] of mapInParallel(job, context, items)) kept.push(keep(result, item, kept.length));
+  for await (const [, result] of mapInParallel(job, context, items)) kept.push(keep(result));
   return kept;
 }
 

@@ -2,14 +2,25 @@
 
 import type { FailureCode } from '../failure.ts';
 
-export type JobName = 'encode' | 'findings' | 'redact';
+export type JobName =
+  | 'encode'
+  | 'findings'
+  | 'redact'
+  | 'terms'
+  | 'features'
+  | 'candidates'
+  | 'ratios'
+  | 'gradient'
+  | 'word-logits'
+  | 'column-gradient'
+  | 'column-blend';
 
 export type IntegerSums = readonly (Float64Array | Int32Array)[];
 
 export type OpenJob<Input, Result, Sums extends IntegerSums = IntegerSums> = {
   /** The result must depend only on the input and the context. */
   each(input: Input): Result;
-  /** Returns what `each` has added up on this thread. Sums must be whole numbers, so that the order of additions does not matter. */
+  /** Ends the job and returns what `each` has added up on this thread. Sums must be whole numbers, so that their order does not matter. */
   sums?(): Sums;
 };
 

@@ -3,7 +3,7 @@
 // it again.
 
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
-import { plusWords, type WordHead } from '../../model/heads/word-head.ts';
+import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import type { Revised } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
@@ -13,6 +13,7 @@ import { canImprove, chooseModel } from '../linear/choose-model.ts';
 import { fitLinearStage, type Baseline, type KeptModel } from '../linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../linear/label-prior.ts';
 import { LinearSite, type ProgressOptions } from '../linear/site.ts';
+import { wordLogitsOf } from '../linear/site-jobs.ts';
 import { tuningPlan, type TuningPlan } from '../linear/tuning-plan.ts';
 import type { TrainerOptions } from '../trainer.ts';
 import type { FrozenModel } from './frozen-model.ts';
@@ -72,10 +73,12 @@ export function asLearned(
   progress: ProgressOptions,
 ): Omit<Learned, 'isTuned'> {
   const parameters = flatParameters(frozen.session.definition.layout, adapter);
-  const logits: Learned['logits'] = async (texts) =>
-    (await frozen.logitsAt(parameters, texts, progress)).map((row, at) =>
-      plusWords(row, words, texts[at]?.source ?? texts[at]?.bags),
-    );
+  const logits: Learned['logits'] = async (texts) => {
+    const ofModel = await frozen.logitsAt(parameters, texts, progress);
+    if (words === null) return ofModel;
+    const ofWords = await wordLogitsOf(words, texts, progress);
+    return ofWords.map((row, at) => row.map((logit, label) => logit + (ofModel[at]?.[label] ?? 0)));
+  };
   return { parameters, words, decision, baseline, logits };
 }
 

@@ -3,11 +3,9 @@
 // word, and it learns the real hashes only for the final vocabulary.
 
 import { createCipheriv, createHmac } from 'node:crypto';
-import { countTerms, termBits, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
-import type { Revised } from '../../protocol/wire/linear-sums.ts';
+import { termBits, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
 import type { SiteRow } from './site-gradients.ts';
 import { bucketCount, folds, termsInBucket, toWide } from './sums.ts';
-import type { WordSource } from '../../model/heads/word-scopes.ts';
 
 const halfBits = termBits / 2;
 const halfMask = 2 ** halfBits - 1;
@@ -41,21 +39,10 @@ export class SiteTerms {
     this.#permutation = keyedPermutation(key);
   }
 
-  /** Counts each of one person's terms once. @param rows The texts of each of that person's rows. */
-  addPerson(rows: readonly (readonly WordSource[])[], kinds: readonly TermKind[], { revision }: Revised): void {
-    // One vocabulary serves both ways of counting, between which the fit chooses later.
-    const ways = revision ? [false, true] : [false];
-    for (const kind of kinds)
-      this.addTerms(
-        kind,
-        rows.flatMap((texts) => ways.flatMap((isScoped) => [...countTerms(kind, texts, isScoped).keys()])),
-      );
-  }
-
-  /** Counts each of these terms, which all belong to one person, once. */
-  addTerms(kind: TermKind, terms: readonly number[]): void {
+  /** Counts the distinct terms of one person. */
+  addTerms(kind: TermKind, terms: Int32Array): void {
     const people = this.#people[kind];
-    for (const term of new Set(terms)) people.set(term, (people.get(term) ?? 0) + 1);
+    for (const term of terms) people.set(term, (people.get(term) ?? 0) + 1);
   }
 
   byBucket(kind: TermKind): Int32Array {

@@ -7,8 +7,9 @@ import { assertNever, expectDefined } from '../../base/expect.ts';
 import { throwIfCancelled } from '../../base/failure.ts';
 import { groupBy } from '../../base/group-by.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
+import { listInParallel, mapInParallel, sumInParallel } from '../../base/parallel/in-parallel.ts';
 import { wordHeadOf } from '../../model/adapters/word-file.ts';
-import { countTerms, tfIdf, wordLogits, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
+import type { SparseRow, TermKind } from '../../model/heads/word-head.ts';
 import { isForManyLabels, isOfExtractor } from '../../protocol/wire/linear-sums.ts';
 import type { LinearPart, LinearQuery, Revised } from '../../protocol/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
@@ -19,15 +20,16 @@ import { malformed, tensorIn } from './request-tensors.ts';
 import { lazyMap, type LazyList } from '../../base/lazy-list.ts';
 import { RowStore } from '../../storage/row-store.ts';
 import { outputCount, targetsOf, toOutputs, type LabelSpace, type Outputs } from './outputs.ts';
-import { addRowGradient, blendSums, histogramSums, pooledLogits } from './site-gradients.ts';
+import { blendSums, histogramSums, pooledLogits } from './site-gradients.ts';
 import type { PartWeights, ScoredRow } from './site-gradients.ts';
 import { roundingOf } from './finer-rounding.ts';
-import { LabelTerms, SiteTerms } from './site-terms.ts';
+import * as jobs from './site-jobs.ts';
+import { SiteTerms } from './site-terms.ts';
 import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type Sums } from './sums.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
 import { weightsByField, widthOf } from '../fields/extractor.ts';
 import { countCues } from '../fields/cues.ts';
-import { featuresIn, FieldSums, trainingFields } from '../fields/field-sums.ts';
+import { FieldSums } from '../fields/field-sums.ts';
 import { tallyLength, tallyOf } from '../fields/rare-values.ts';
 
 export type ProgressOptions = {
@@ -80,7 +82,6 @@ export const foldOf = ({ fold, person, ids }: EncodedText): number =>
 const byPerson = <Row extends { readonly person?: string | undefined }>(rows: readonly Row[]) => [
   ...groupBy(rows, (row) => row.person ?? row).values(),
 ];
-const sourceOf = ({ source, bags }: EncodedText) => expectDefined(source ?? bags, 'source text');
 const filledOf = ({ filled }: EncodedText) => expectDefined(filled, 'filled form');
 
 function joined(parts: readonly ArrayLike<number>[]): Float64Array {
@@ -109,7 +110,7 @@ export class LinearSite {
       targets: targetsOf(outputs, text),
     }));
     const [features, each] = [this.#features.bind(this), this.#each.bind(this)];
-    this.#many = new ManyLabelSums({ outputs, people: byPerson(rows), features, each });
+    this.#many = new ManyLabelSums({ outputs, people: byPerson(rows), features, each, progress: () => this.#progress });
   }
 
   /** Runs a fit on this site's rows alone. @throws Failure cancelled. */
@@ -186,21 +187,13 @@ export class LinearSite {
 
   #terms(kinds: readonly TermKind[]): Promise<SiteTerms> {
     return this.#remembered('terms', kinds, async () => {
-      const { train, termKey = null, keepsIdentifiers = false, form } = this.#options;
-      // The redaction module is slow to load, so it is imported only when it is needed.
-      const redaction = keepsIdentifiers ? null : await import('../../data/identifiers/default-redaction.ts');
+      const { train, termKey = null, keepsIdentifiers = false, form, revision } = this.#options;
       const terms = new SiteTerms(termKey);
-      await this.#each(byPerson(train), (own) => {
-        if (form !== undefined) {
-          const features = own
-            .map(filledOf)
-            .flatMap(({ text }) => featuresIn(form, text, redaction?.findIdentifiers(text) ?? []));
-          return terms.addTerms('words', features);
-        }
-        // A bag of words has no source text, and was redacted by the hospital that sent it.
-        const rows = own.map((text) => (redaction && text.source?.map(redaction.withoutIdentifiers)) ?? sourceOf(text));
-        terms.addPerson(rows, kinds, this.#options);
-      });
+      const inputOf = (own: Texts) => own.map((text) => (form ? [filledOf(text).text] : jobs.sourceOf(text)));
+      const counted = { kinds, hasScopes: Boolean(revision), keepsIdentifiers, form };
+      const people = { ...this.#progress, items: byPerson(train), inputOf };
+      for await (const [, found] of mapInParallel(jobs.termsJob, counted, people))
+        for (const [kind, own] of found) terms.addTerms(kind, own);
       return terms;
     });
   }
@@ -211,16 +204,16 @@ export class LinearSite {
     const [wide, narrow]: [Float64Array[], Int32Array[]] = [[], []];
     for (const kind of kinds) {
       const { rows, width } = await this.#features(kind, tensors);
-      const counts = new LabelTerms(width, outputCount(outputs));
       const counted = ({ text, row }: { readonly text: EncodedText; readonly row: number }) => ({
         fold: this.#folds[row] ?? 0,
         targets: targetsOf(outputs, text),
         ...expectDefined(rows.at(row)?.[0], 'features'),
       });
       const people = byPerson(train.map((text, row) => ({ person: text.person, text, row })));
-      await this.#each(people, (own) => counts.addPerson(own.map(counted)));
-      wide.push(counts.squares);
-      narrow.push(counts.rows, ...(revision ? [counts.people] : []));
+      const all = { ...this.#progress, items: people, inputOf: (own: (typeof people)[0]) => own.map(counted) };
+      const [squares, ofRows, ofPeople] = await sumInParallel(jobs.ratiosJob, { width, outputs }, all);
+      wide.push(squares);
+      narrow.push(ofRows, ...(revision ? [ofPeople] : []));
     }
     return { wide, narrow };
   }
@@ -233,11 +226,13 @@ export class LinearSite {
     for (const part of query.parts) {
       const { rows, weights } = await this.#model(part, tensors, count);
       const { units, rounded } = roundingOf(tensors, tensorIn(tensors, `${part}/units`, 1).values[0] ?? 0);
-      const [losses, gradient] = [new Float64Array(weights.columns / count), new Float64Array(weights.matrix.length)];
-      await this.#each(this.#options.train, (text, row) => {
-        const own = { targets: targetsOf(outputs, text), fold: this.#folds[row] ?? 0 };
-        addRowGradient(outputs, own, rows.at(row) ?? [], weights, { labelWeights, units, losses, gradient });
+      const inputOf = (text: EncodedText, row: number) => ({
+        targets: targetsOf(outputs, text),
+        fold: this.#folds[row] ?? 0,
+        windows: rows.at(row) ?? [],
       });
+      const all = { ...this.#progress, items: this.#options.train, inputOf };
+      const [losses, gradient] = await sumInParallel(jobs.gradientJob, { outputs, weights, labelWeights, units }, all);
       wide.push(losses);
       narrow.push(rounded(gradient));
     }
@@ -252,8 +247,9 @@ export class LinearSite {
     const rare = this.#options.revision ? tensorIn(tensors, 'fields/rare', tallyLength(form)).values : null;
     const cells = terms.length * form.fields.length;
     const cues = tensors.has('fields/cues') ? tensorIn(tensors, 'fields/cues', cells).values : null;
+    const letters = { ...this.#progress, items: this.#options.train, inputOf: filledOf };
     const rows = await this.#remembered('fields', [terms, rare, cues], () =>
-      this.#each(this.#options.train, (text) => trainingFields(form, filledOf(text), terms, { rare, cues })),
+      listInParallel(jobs.candidatesJob, { form, terms, rare, cues }, letters, (fields) => fields),
     );
     const weights = weightsByField(form, matrix);
     if (kind === 'cues') {
@@ -316,8 +312,9 @@ export class LinearSite {
     this.#cache.clear();
     const words = wordHeadOf(underPrefix('words', tensors), classes);
     const logits = await encoder?.logits?.(underPrefix('adapter', tensors), validation, this.#progress);
+    const byWords = words && (await jobs.wordLogitsOf(words, validation, this.#progress));
     return await this.#each(validation, (text, row): ScoredRow => {
-      const ofWords = words ? toOutputs(outputs, wordLogits(words, sourceOf(text))) : new Float64Array(count);
+      const ofWords = byWords ? toOutputs(outputs, expectDefined(byWords[row], 'logits')) : new Float64Array(count);
       const ofModel = toOutputs(outputs, expectDefined(logits?.[row], 'logits'));
       return { targets: targetsOf(outputs, text), scores: joined([ofModel, ofWords, new Float64Array(count).fill(1)]) };
     });
@@ -352,8 +349,9 @@ export class LinearSite {
     const terms = tensorIn(tensors, `${kind}/terms`).values;
     const idf = tensorIn(tensors, `${kind}/idf`, terms.length).values;
     const store = new RowStore<SparseRow>(['places', 'values']);
+    const texts = { ...this.#progress, items: train, inputOf: jobs.sourceOf };
     const rows = await this.#remembered(part, [terms, idf, isScoped], () =>
-      this.#each(train, (text) => [store.keep(tfIdf({ terms, idf }, countTerms(kind, sourceOf(text), isScoped)))]),
+      listInParallel(jobs.featuresJob, { kind, terms, idf, isScoped }, texts, (row) => [store.keep(row)]),
     );
     return { rows, width: terms.length };
   }

@@ -3,16 +3,18 @@
 
 import { expectDefined } from '../../../base/expect.ts';
 import type { NamedTensors } from '../../../base/named-tensors.ts';
+import { sumInParallel, type JobControls } from '../../../base/parallel/in-parallel.ts';
+import type { IntegerSums, Job } from '../../../base/parallel/job.ts';
 import { sumBy } from '../../../base/sums.ts';
 import { areStarts, arePlaces, type SparseRow, type TermKind } from '../../../model/heads/word-head.ts';
 import type { LinearPart } from '../../../protocol/wire/linear-sums.ts';
 import { crossEntropy, isSoftmax, type Outputs } from '../outputs.ts';
 import { malformed, tensorIn } from '../request-tensors.ts';
 import { blendSums, histogramSums, type ScoredRow, type SiteRow } from '../site-gradients.ts';
+import type { Loss } from '../site-jobs.ts';
 import { folds, toWide, type Sums } from '../sums.ts';
-import { openHeadKernel } from './head-kernel.ts';
 import { countsOfLabel, maxBlockWords, pack, packedLength } from './packed-counts.ts';
-import { termModel, type SiteModel } from './site-model.ts';
+import { loadModel, portableTermModel, type PortableModel } from './portable-model.ts';
 
 type Site = {
   readonly outputs: Outputs;
@@ -24,6 +26,7 @@ type Site = {
   ) => Promise<{ readonly rows: Pick<(readonly SparseRow[])[], 'at'>; readonly width: number }>;
   /** Maps items, with pauses for the event loop. */
   readonly each: <Item, Result>(items: readonly Item[], work: (item: Item) => Result) => Promise<Result[]>;
+  readonly progress: () => JobControls;
 };
 
 const rowsScoredAtOnce = 256;
@@ -47,10 +50,83 @@ function addLabelLosses(
   }
 }
 
+export const columnGradientJob: Job<
+  Loss & { readonly model: PortableModel },
+  Pick<SiteRow, 'targets'> & { readonly windows: readonly SparseRow[] },
+  void,
+  readonly [losses: Float64Array, gradient: Int32Array]
+> = {
+  name: 'column-gradient',
+  open: async ({ outputs, labelWeights, units, model: given }) => {
+    const [model, losses] = [await loadModel(given), new Float64Array(isSoftmax(outputs) ? 1 : outputs.classes)];
+    return {
+      each: ({ targets, windows }) => {
+        const { logits: slopes, addGradient } = model.score(windows);
+        if (isSoftmax(outputs))
+          losses[0] = (losses[0] ?? 0) + toWide(crossEntropy(outputs, slopes, targets, labelWeights));
+        else addLabelLosses(slopes, targets, labelWeights, losses);
+        for (let label = 0; label < slopes.length; label++) slopes[label] = units * (slopes[label] ?? 0);
+        addGradient(slopes);
+      },
+      sums: () => {
+        const gradient = model.gradient();
+        model.release?.();
+        return [losses, gradient];
+      },
+    };
+  },
+};
+
+/** Adds `earlier`, which may be empty, to `sums`, and returns `sums`. */
+function plus(sums: IntegerSums, earlier: IntegerSums): IntegerSums {
+  for (const [blend, part] of earlier.entries()) {
+    const total = expectDefined(sums[blend], 'total');
+    for (let at = 0; at < part.length; at++) total[at] = (total[at] ?? 0) + (part[at] ?? 0);
+  }
+  return sums;
+}
+
+export const columnBlendJob: Job<
+  {
+    readonly kind: 'blend' | 'histogram';
+    readonly outputs: Outputs;
+    readonly coefficients: Float32Array;
+    readonly models: readonly PortableModel[];
+  },
+  Pick<SiteRow, 'targets'> & { readonly parts: readonly (readonly SparseRow[])[] },
+  void
+> = {
+  name: 'column-blend',
+  open: async ({ kind, outputs, coefficients, models: given }) => {
+    const [models, size] = [await Promise.all(given.map(loadModel)), (given.length + 1) * outputs.classes];
+    const sumsOf = (rows: readonly ScoredRow[]) =>
+      Array.from({ length: coefficients.length / size }, (_, at) =>
+        (kind === 'blend' ? blendSums : histogramSums)(
+          outputs,
+          rows,
+          coefficients.subarray(at * size, (at + 1) * size),
+        ),
+      );
+    const scored: ScoredRow[] = [];
+    let totals: IntegerSums = [];
+    return {
+      each: ({ targets, parts }) => {
+        const scores = new Float64Array(size).fill(1);
+        for (const [at, model] of models.entries())
+          scores.set(model.score(parts[at] ?? []).logits, at * outputs.classes);
+        if (scored.push({ targets, scores }) === rowsScoredAtOnce) totals = plus(sumsOf(scored.splice(0)), totals);
+      },
+      sums: () => {
+        for (const model of models) model.release?.();
+        return plus(sumsOf(scored), totals);
+      },
+    };
+  },
+};
+
 export class ManyLabelSums {
   readonly #site: Site;
   readonly #rows;
-  #head: ReturnType<typeof openHeadKernel> | null = null;
 
   constructor(site: Site) {
     this.#site = site;
@@ -102,25 +178,21 @@ export class ManyLabelSums {
 
   /** Returns the loss of each search and the gradient of each column. */
   async gradients(parts: readonly LinearPart[], tensors: NamedTensors): Promise<Sums> {
-    const { outputs, each } = this.#site;
+    const { outputs, progress } = this.#site;
     const labelWeights = tensorIn(tensors, 'labelWeights', 2 * outputs.classes).values;
     const [wide, narrow]: [Float64Array[], Int32Array[]] = [[], []];
     for (const part of parts) {
       const { rows, models, load } = await this.#models(part, tensors);
       const [units = 0] = tensorIn(tensors, `${part}/units`, 1).values;
       for (let at = 0; at < models; at++) {
-        const [model, losses] = [load(at), new Float64Array(isSoftmax(outputs) ? 1 : outputs.classes)];
-        await each(this.#rows, ({ index, fold, targets }) => {
-          if (at === fold + 1) return;
-          const { logits: slopes, addGradient } = model.score(rows.at(index) ?? []);
-          if (isSoftmax(outputs))
-            losses[0] = (losses[0] ?? 0) + toWide(crossEntropy(outputs, slopes, targets, labelWeights));
-          else addLabelLosses(slopes, targets, labelWeights, losses);
-          for (let label = 0; label < slopes.length; label++) slopes[label] = units * (slopes[label] ?? 0);
-          addGradient(slopes);
+        const context = { outputs, labelWeights, units, model: load(at) };
+        const [losses, gradient] = await sumInParallel(columnGradientJob, context, {
+          ...progress(),
+          items: this.#rows.filter(({ fold }) => at !== fold + 1),
+          inputOf: ({ index, targets }) => ({ targets, windows: rows.at(index) ?? [] }),
         });
         wide.push(losses);
-        narrow.push(model.gradient());
+        narrow.push(gradient);
       }
     }
     return { wide, narrow };
@@ -128,29 +200,19 @@ export class ManyLabelSums {
 
   /** Scores the rows out of fold, a few at a time, and returns the gradient or the histograms of each blend. */
   async blends(kind: 'blend' | 'histogram', parts: readonly LinearPart[], tensors: NamedTensors): Promise<Sums> {
-    const { outputs, each } = this.#site;
-    const [{ values }, size] = [tensorIn(tensors, 'coefficients'), (parts.length + 1) * outputs.classes];
-    const sumsOf = (rows: readonly ScoredRow[]) =>
-      Array.from({ length: values.length / size }, (_, at) =>
-        (kind === 'blend' ? blendSums : histogramSums)(outputs, rows, values.subarray(at * size, (at + 1) * size)),
-      );
+    const { outputs, progress } = this.#site;
+    const { values: coefficients } = tensorIn(tensors, 'coefficients');
     const all = await Promise.all(parts.map((part) => this.#models(part, tensors)));
     if (all.some(({ models }) => models !== folds + 1)) throw malformed();
-    const totals = sumsOf([]);
+    let totals: IntegerSums = [];
     for (let fold = 0; fold < folds; fold++) {
-      const loaded = all.map(({ rows, load }) => ({ rows, model: load(fold + 1) }));
-      for (const waiting = this.#rows.filter((row) => row.fold === fold); waiting.length > 0;) {
-        const scored = await each(waiting.splice(0, rowsScoredAtOnce), ({ index, targets }): ScoredRow => {
-          const scores = new Float64Array(size).fill(1);
-          for (const [at, { rows, model }] of loaded.entries())
-            scores.set(model.score(rows.at(index) ?? []).logits, at * outputs.classes);
-          return { targets, scores };
-        });
-        for (const [blend, sums] of sumsOf(scored).entries()) {
-          const total = expectDefined(totals[blend], 'total');
-          for (let at = 0; at < sums.length; at++) total[at] = (total[at] ?? 0) + (sums[at] ?? 0);
-        }
-      }
+      const context = { kind, outputs, coefficients, models: all.map(({ load }) => load(fold + 1)) };
+      const ofFold = await sumInParallel(columnBlendJob, context, {
+        ...progress(),
+        items: this.#rows.filter((row) => row.fold === fold),
+        inputOf: ({ index, targets }) => ({ targets, parts: all.map(({ rows }) => rows.at(index) ?? []) }),
+      });
+      totals = plus(ofFold, totals);
     }
     return kind === 'blend' ? { wide: totals } : { narrow: totals };
   }
@@ -159,19 +221,23 @@ export class ManyLabelSums {
     const count = this.#site.outputs.classes;
     const { rows, width } = await this.#site.features(part, tensors);
     const weights = tensorIn(tensors, `${part}/weights`).values;
-    const checked = (models: number, load: (model: number) => SiteModel) => {
+    const checked = (models: number, load: (model: number) => PortableModel) => {
       if (models !== 1 && models !== folds + 1) throw malformed();
       return { rows, models, load };
     };
     if (part === 'head') {
-      const [load, size] = [await (this.#head ??= openHeadKernel(width, count)), count * (width + 1)];
-      return checked(weights.length / size, (model) => load(weights.subarray(model * size, (model + 1) * size)));
+      const size = count * (width + 1);
+      return checked(weights.length / size, (model) => ({
+        kind: 'head',
+        width,
+        weights: weights.slice(model * size, (model + 1) * size),
+      }));
     }
     const starts = tensorIn(tensors, `${part}/starts`).values;
     const places = tensorIn(tensors, `${part}/places`, weights.length).values;
     if (!areStarts(starts, weights.length) || !arePlaces(places, width + 1)) throw malformed();
     return checked((starts.length - 1) / count, (model) =>
-      termModel(starts.subarray(model * count, (model + 1) * count + 1), places, weights, width),
+      portableTermModel(starts.subarray(model * count, (model + 1) * count + 1), places, weights, width),
     );
   }
 }
