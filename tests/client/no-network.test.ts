@@ -15,8 +15,8 @@ const entries = [
 ];
 const forbidden =
   /^(node:)?(net|http|https|http2|tls|dgram|dns|dns\/promises|cluster|inspector|child_process)$|^(undici|ws|node-fetch|axios|got|electron)$/;
-// `Buffer.from('…')` is no import.
-const specifiers = /(?<!\.)\b(?:from|import|require)\s*\(?\s*(['"])([^'"\n]+)\1/g;
+// `Buffer.from('…')` is no import, and neither is that of a WebAssembly module's memory.
+const specifiers = /(?<!\.|\(module \()\b(?:from|import|require)\s*\(?\s*(['"])([^'"\n]+)\1/g;
 
 /** The keystore's loader runs `ldd --version` where it cannot tell otherwise which C library the system has. */
 const allowed: ReadonlySet<string> = new Set(['@napi-rs/keyring child_process']);
