@@ -4,8 +4,10 @@ import { listInParallel, mapInParallel } from '../../src-enclave/base/parallel/i
 import { workerPool } from '../../src-enclave/base/parallel/worker-pool.ts';
 import { findingsJob } from '../../src-enclave/data/import/findings-job.ts';
 import { redactJob } from '../../src-enclave/data/redact-job.ts';
+import type { Example } from '../../src-enclave/data/task-data.ts';
 import { embeddedModels } from '../../src-enclave/model/built-in.ts';
 import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
+import { RowStore } from '../../src-enclave/storage/row-store.ts';
 import { encodeJob } from '../../src-enclave/tasks/encode-job.ts';
 import { expectSameWithWorkers, withWorkers } from '../support/with-threads.ts';
 
@@ -28,7 +30,8 @@ it('finds and redacts the same identifiers, in the order of the rows', async () 
 it('gives the same tokens, and names the same row if a text is too long', async () => {
   const checkpoint = openCheckpoint(embeddedModels()['minilm-med']);
   onTestFinished(() => checkpoint.close());
-  const inputOf = (first: string, row: number) => ({ row, first, second: null, label: 0, answer: null });
+  const onDisk = new RowStore<Example>(['first'], 0);
+  const inputOf = (first: string, row: number) => onDisk.keep({ row, first, second: null, label: 0, answer: null });
   const encode = (maxTokens: number) => {
     const options = { task: 'classification', maxTokens, window: 64, whole: true } as const;
     const context = { tokenizer: checkpoint.tokenizer(), config: checkpoint.config, options };
