@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { savedSchema } from '../../src-enclave/protocol/contracts/app-records.ts';
-import { invoke, notify } from '../../src-enclave/protocol/contracts/contract.ts';
+import { invoke, notify, withLongInput } from '../../src-enclave/protocol/contracts/contract.ts';
 import {
   officeIdSchema,
   officeRecordSchema,
@@ -102,9 +102,9 @@ export const officeCalls = {
   choose: invoke(z.void(), chosenFileSchema.nullable()),
   open: invoke(z.object({ ticket }), officeRecordSchema),
   /** Previews the terms that the form would produce, without writing anything. */
-  draft: invoke(studyFormSchema, studyDraftSchema),
+  draft: withLongInput(invoke(studyFormSchema, studyDraftSchema)),
   /** Creates the study and its files, and starts its server if the form asks for that. */
-  make: invoke(studyFormSchema, officeRecordSchema),
+  make: withLongInput(invoke(studyFormSchema, officeRecordSchema)),
   /** Sets whether this computer runs the study's server. If so, the server runs whenever the app is open. */
   serve: invoke(office.extend({ isOn: z.boolean() }), z.void()),
   /** Copies one file to be sent, all such files or the results to a folder that the user chooses. Returns null if the user cancels. */

@@ -46,7 +46,7 @@ it('journals the results of forty hospitals for 2,000 labels', () => {
     cases: 9,
     found: 5,
     falseAlarms: 2,
-    threshold: 0.5,
+    f1: 0.625,
   }));
   const localOnly = Array.from({ length: 40 }, () => ({ examples: 100, loss: 1, byLabel }));
   const state = { ...initialRunState('0'.repeat(64)), results: { federated: null, centralised: null, localOnly } };

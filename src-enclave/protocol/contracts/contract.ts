@@ -8,6 +8,8 @@ type InvokeCall<Input extends z.ZodType = z.ZodType, Output extends z.ZodType = 
   readonly kind: 'invoke';
   readonly input: Input;
   readonly output: Output;
+  /** Replaces the dispatcher's limit on the length of the input. */
+  readonly maxInputCharacters?: number;
 };
 
 /** A notification from the serving side to all listeners. It has no reply. */
@@ -24,6 +26,12 @@ export function invoke<Input extends z.ZodType, Output extends z.ZodType>(
 ): InvokeCall<Input, Output> {
   return { kind: 'invoke', input, output };
 }
+
+/** Allows a call's input to hold 2,000 labels with their meanings. */
+export const withLongInput = <Call extends InvokeCall>(call: Call): Call => ({
+  ...call,
+  maxInputCharacters: 1_000_000,
+});
 
 export function notify<Payload extends z.ZodType>(payload: Payload): NotifyCall<Payload> {
   return { kind: 'notify', payload };
@@ -128,7 +136,7 @@ export function createDispatch<C extends Contract>(
     const call = typeof name === 'string' ? findCall(contract, name) : null;
     if (typeof name !== 'string' || call?.kind !== 'invoke')
       return { ok: false, code: 'call-unknown', detail: 'The requested call does not exist.' };
-    if (!isBounded(input, maxInputCharacters))
+    if (!isBounded(input, call.maxInputCharacters ?? maxInputCharacters))
       return { ok: false, code: 'call-too-large', detail: `The input of ${name} is too large.` };
     const parsed = call.input.safeParse(input);
     if (!parsed.success)

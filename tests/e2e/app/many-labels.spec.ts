@@ -6,6 +6,12 @@ test('a study takes a pasted list of up to 2,000 labels', async () =>
   await withApp(async ({ page }) => {
     const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
     const fill = (label: string, text: string) => page.getByLabel(label, { exact: true }).fill(text);
+    // `fill` would insert the lines one by one.
+    const paste = (text: string) =>
+      page.getByLabel('Labels', { exact: true }).evaluate((area: HTMLTextAreaElement, value) => {
+        area.setRangeText(value, 0, area.value.length);
+        area.dispatchEvent(new Event('input', { bubbles: true }));
+      }, text);
     await page.evaluate(() => (window.location.hash = '#/new-study'));
     const typed = {
       Title: 'Codes',
@@ -15,10 +21,10 @@ test('a study takes a pasted list of up to 2,000 labels', async () =>
     };
     for (const [label, text] of Object.entries(typed)) await fill(label, text);
     await press('Paste a list');
-    await fill('Labels', codes(2001));
+    await paste(codes(2001));
     await press('Review terms');
-    await expect(page.getByText('A study can have at most 2,000 labels.')).toBeVisible();
-    await fill('Labels', codes(2000));
+    await expect(page.getByRole('alert').getByText('A study can have at most 2,000 labels.')).toBeVisible();
+    await paste(codes(2000));
     await press('Review terms');
     await expect(page.getByRole('button', { name: 'Create study' })).toBeVisible();
     await expect(page.getByText('Finding 1999').first()).toBeAttached();
