@@ -173,7 +173,7 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
     case 'left':
       return 'This hospital has left the study. Future rounds will not wait for it or train on its data.';
     case 'finished':
-      return `${allRoundsAreComplete(event.rounds)}. ${event.folder === null ? 'The model stays on the server; query it with cloister ask.' : `The adapter is in ${event.folder}.`}`;
+      return `${allRoundsAreComplete(event.rounds, terms?.rounds)}. ${event.folder === null ? 'The model stays on the server; query it with cloister ask.' : `The adapter is in ${event.folder}.`}`;
   }
 }
 

@@ -45,6 +45,8 @@ import { isBuiltInModel } from '../protocol/options/built-in-models.ts';
 
 /** The default deadlines in seconds. A synchronous step has a shorter deadline than a round, except for the first step (`start`). */
 const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as const;
+/** A default deadline grows to this multiple of the slowest hospital's measured time. */
+const deadlineFactor = 4;
 
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'>;
 type Chosen = z.output<typeof studySchema>;
@@ -215,9 +217,11 @@ export async function planStudy(
   const together = recipe.federation?.steps ? 'steps' : 'rounds';
   const deadlineSeconds = deadline === 'none' ? null : (deadline ?? (cut === null ? defaultDeadline[together] : null));
   const start = together === 'steps' && deadlineSeconds !== null && { startSeconds: defaultDeadline.start };
+  const isTimed = cut === null && (together === 'steps' || !('flower' in study));
+  const measured = deadline === null && isTimed && { deadlineFactor };
   const keys = isSecure(recipe.federation?.aggregation ?? 'fedavg') && { ownKeys: true as const };
   return {
-    choices: { ...study, recipe, deadlineSeconds, ...start, ...keys },
+    choices: { ...study, recipe, deadlineSeconds, ...start, ...measured, ...keys },
     proposal: proposal && { ...proposal, line },
     like,
   };

@@ -8,12 +8,14 @@ import type { AggregationRule } from '../protocol/wire/aggregation-rule.ts';
 import type { FederationMessage, RefusalCode } from '../protocol/wire/federation-messages.ts';
 import { adapterHash } from './adapter-hash.ts';
 import type { CoordinatorOptions } from './coordinator-options.ts';
-import type {
-  CompletedRound,
-  CoordinatorSnapshot,
-  CoordinatorState,
-  Outlier,
-  RoundOutcome,
+import {
+  hasModel,
+  remainingOf,
+  type CompletedRound,
+  type CoordinatorSnapshot,
+  type CoordinatorState,
+  type Outlier,
+  type RoundOutcome,
 } from './coordinator-snapshot.ts';
 import type { CoordinatorStep } from './coordinator-step.ts';
 import { announcementOf, Outbox, publicationOf } from './outbox.ts';
@@ -62,15 +64,37 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   /** Applies an order from the study office. @throws Failure option-invalid, in which case nothing has changed. */
   steer(order: SteeringOrder): CoordinatorStep {
     this.state = steered(this.state, order, this.clock.now());
+    if (order.kind === 'end') this.discardRound();
     this.outbox.announceOrder(order, this.state, this.everyone());
     return this.outbox.take();
   }
 
   /** Advances the state machine if it is not waiting for anything. Call it after each `receive`, after `restore` and at each deadline. */
   tick(): CoordinatorStep {
+    this.#endIfTooFewRemain();
     this.goOn();
     return this.outbox.take();
   }
+
+  /**
+   * Ends training with the best model so far, so that the remaining hospitals evaluate it. It asks for no further sum. A paused study does
+   * not end, which lets the study office replace a hospital.
+   */
+  #endIfTooFewRemain(): void {
+    const { round, rounds, quorum, previous, steering } = this.state;
+    if (round > rounds || steering.isPaused || remainingOf(this.state).length >= quorum || !hasModel(this.state))
+      return;
+    this.discardRound();
+    this.state = { ...this.state, rounds: previous?.round ?? round, receipts: [], isCutShort: true };
+    if (previous === null) this.publishFirstModel();
+    else this.outbox.send(this.everyone(), { kind: 'finished', rounds: previous.round }, null);
+  }
+
+  /** Ends the first round before its time, with the model that exists so far. */
+  protected abstract publishFirstModel(): void;
+
+  /** Erases the updates that are stored for the current round, which will not be completed. */
+  protected discardRound(): void {}
 
   /** Returns a sentence that says whom the coordinator is waiting for, since when, and what happens at the deadline. */
   abstract status(terms?: StatusTerms): string;

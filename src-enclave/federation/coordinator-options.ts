@@ -26,6 +26,8 @@ export type CoordinatorOptions = {
   readonly initialAdapter: NamedTensors;
   /** The time allowed for a round, from its announcement. If null, a round ends only when all have contributed. */
   readonly deadlineMs: number | null;
+  /** If given, the time allowed grows to this multiple of the slowest hospital's measured time. */
+  readonly deadlineFactor?: number | undefined;
   /** The coordinator uses the wall-clock time, because deadlines outlive the process. */
   readonly clock: Clock;
   /** The aggregation rule. The default is FedAvg, weighted by example count. */

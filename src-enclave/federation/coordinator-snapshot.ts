@@ -7,6 +7,7 @@ import { Failure } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { closedSumSchema } from '../secagg/sum-server.ts';
 import { shareSchema } from './batch-schedule.ts';
+import { timingSchema } from './response-times.ts';
 
 const steeringSchema = z.object({
   isPaused: z.boolean(),
@@ -119,6 +120,8 @@ export const linearStateSchema = z.object({
   stage: z.enum(['fitting', 'fitted', 'choosing', 'abandoned']),
   /** The hospitals that take part in the latest secure aggregation of the linear stage or of model selection, sorted by name. */
   members: z.array(z.string()),
+  /** The hospitals that the linear models were fitted with. Earlier releases did not store them. */
+  fittedWith: z.array(z.string()).optional(),
   /** Facts about the model that the coordinator's adapter holds. Null until the model is fitted. */
   facts: factsSchema.nullable(),
   /** Facts about the linear stage itself. Earlier releases did not store them. */
@@ -188,6 +191,12 @@ export const coordinatorStateSchema = z.object({
   rounds: z.int().positive(),
   quorum: z.int().positive(),
   deadlineMs: z.number().positive().nullable(),
+  /** Present if deadlines follow measured times. `limitMs` then replaces `deadlineMs`, which is its minimum. */
+  deadlineFactor: z.number().positive().optional(),
+  limitMs: z.number().positive().optional(),
+  timings: z.array(timingSchema).optional(),
+  /** Set if training ended early because too few hospitals remained. */
+  isCutShort: z.literal(true).optional(),
   /** The current round, counted from 1. It is `rounds` + 1 once the study has finished. */
   round: z.int().positive(),
   /**
@@ -225,6 +234,11 @@ export function remainingOf({
   left,
 }: Pick<CoordinatorState, 'participants' | 'left'>): readonly string[] {
   return participants.filter((participant) => !left.includes(participant));
+}
+
+/** True if training has produced a model that the study could end with. */
+export function hasModel(state: CoordinatorState): boolean {
+  return state.previous !== null || Boolean(linearStateOf(state)?.facts) || (state.stepping?.step ?? 1) > 1;
 }
 
 /** Returns the row count that each hospital has reported. Hospitals that have not reported one are omitted. */

@@ -1,11 +1,12 @@
 // Builds the coordinator's status message: whom it is waiting for, since when, and what happens at the deadline.
 
 import { needsAllHospitals, type SumTerms } from '../protocol/study/contributors.ts';
+import { ownLatenessSentence } from '../protocol/study/lateness.ts';
 import { leftSentence, shortageSentences, type Shortage } from '../protocol/study/shortage.ts';
 import type { WaitNote } from '../protocol/study/study.ts';
 import type { SumQuestion } from '../protocol/wire/secure-sum.ts';
 import { inWords, sentences } from '../protocol/words/sentence.ts';
-import { linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
+import { hasModel, linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf, shortageOf } from './office-orders.ts';
 import { membersOf, tuningRounds } from './adaptive-schedule.ts';
 import { hospitalNameIn, withHospitalNames, type NamingTerms } from '../protocol/words/hospital-names.ts';
@@ -13,8 +14,12 @@ import { hospitalNameIn, withHospitalNames, type NamingTerms } from '../protocol
 const maxNamesListed = 5;
 
 /** Returns the first clause of a sentence, without final punctuation. */
-export const allRoundsAreComplete = (rounds: number): string =>
-  rounds === 1 ? 'The only round is complete' : `All ${rounds} rounds are complete`;
+export const allRoundsAreComplete = (rounds: number, planned = rounds): string =>
+  rounds < planned
+    ? `The study ended early, after round ${rounds} of ${planned}`
+    : rounds === 1
+      ? 'The only round is complete'
+      : `All ${rounds} rounds are complete`;
 
 export const describeShortage = (shortage: Shortage): string =>
   `${inWords(sentences(...shortageSentences(shortage)))}.`;
@@ -45,8 +50,12 @@ function describe(
   open: (words: StatusParts) => string,
 ): string {
   const { round, rounds, quorum, waitingSinceMs } = state;
+  if (state.isCutShort)
+    return `Training ended early, because fewer than ${quorum} hospitals remained. The result is the model from round ${rounds}.`;
   if (round > rounds) return `${allRoundsAreComplete(rounds)}; training has finished.`;
   const remaining = remainingOf(state).length;
+  if (remaining < quorum && hasModel(state))
+    return `Fewer than ${quorum} hospitals remain. Unless another joins first, training ends with the best model so far when the study resumes.`;
   if (remaining < quorum)
     return `Only ${remaining} ${remaining === 1 ? 'hospital remains' : 'hospitals remain'} and the study needs ${quorum}, so round ${round} of ${rounds} is cancelled and training has stopped.`;
   const shortage = shortageOf(state);
@@ -90,11 +99,15 @@ export function describeDeadline(
 }
 
 /** Returns the status of training in rounds without secure aggregation. */
-export function describeRounds(state: CoordinatorState, nowMs: number, terms: StatusTerms): string {
+export function describeRounds(
+  state: CoordinatorState,
+  awaited: readonly string[],
+  nowMs: number,
+  terms: StatusTerms,
+): string {
   return describe(state, nowMs, terms, ({ place, since, remaining, list }) => {
     const { rounds, receipts, quorum, steering } = state;
-    const contributed = new Set(receipts.map(({ participant }) => participant));
-    const missing = list(awaitedIn(state).filter((participant) => !contributed.has(participant)));
+    const missing = list(awaited);
     if (!state.isStarted) return nobodyYet(rounds, missing, since);
     if (steering.isPaused)
       return `${place}: paused by the study office; ${receipts.length} of ${remaining} hospitals have contributed, and the round can end only after the study resumes.`;
@@ -112,23 +125,23 @@ export function describeRounds(state: CoordinatorState, nowMs: number, terms: St
 
 /**
  * Returns the status of training in rounds with secure aggregation. `ready` holds the hospitals that have finished training. `adding` gives
- * the protocol's stage and the hospitals that it waits for, and is null before the protocol starts.
+ * the hospitals that are awaited, and the protocol's stage, which is undefined before the protocol starts.
  */
 export function describeSums(
   state: CoordinatorState,
   ready: ReadonlySet<string>,
-  adding: { readonly stage: SumQuestion['kind']; readonly awaited: readonly string[] } | null,
+  adding: { readonly stage: SumQuestion['kind'] | undefined; readonly awaited: readonly string[] },
   nowMs: number,
   terms: StatusTerms,
 ): string {
   return describe(state, nowMs, terms, ({ place, since, patience, remaining, list }) => {
     if (state.steering.isPaused) return `${place}: paused until the study office resumes the study.`;
-    if (adding?.stage === 'agree' || adding?.stage === 'open')
+    if (adding.stage === 'agree' || adding.stage === 'open')
       return `${place}: secure aggregation has received the masked updates; waiting since ${since} for enough hospitals to help unmask the total, including ${list(adding.awaited)}.`;
-    const names = list(adding?.awaited ?? awaitedIn(state).filter((id) => !ready.has(id)));
+    const names = list(adding.awaited);
     if (!state.isStarted) return nobodyYet(state.rounds, names, since);
     const what =
-      adding === null
+      adding.stage === undefined
         ? `${ready.size} of ${remaining} hospitals have finished local training`
         : 'combining the hospitals’ updates with secure aggregation';
     return `${place}: ${what}; waiting for ${names} since ${since}; ${patience}.`;
@@ -206,11 +219,13 @@ export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNot
   return `for ${names} since ${isoTime(sinceMs)}; ${then}.`;
 }
 
-/** Turns the server's notice about awaited or departed hospitals into sentences. Returns null if it only says that a wait is over. */
+/** Turns the server's notice about late, awaited or departed hospitals into sentences. Returns null if it only says that a wait is over. */
 export function describeWaitNote(note: WaitNote, terms?: SumTerms): string | null {
-  const { hospitals, shortage, left = [] } = note;
-  if (shortage) return describeShortage(shortage);
+  const { hospitals, shortage, left = [], late } = note;
+  const own = late ? [`${late.state === 'back' ? '' : 'warning: '}${inWords(ownLatenessSentence(late))}.`] : [];
+  if (shortage) return [...own, describeShortage(shortage)].join(' ');
   const said = [
+    ...own,
     ...(left.length > 0 ? [`${inWords(leftSentence(left))}.`] : []),
     ...(hospitals.length > 0 ? [`Waiting ${describeWait(note, terms)}`] : []),
   ];

@@ -27,7 +27,7 @@ import { publicationOf } from './outbox.ts';
 import { RoundCoordinator } from './round-coordinator.ts';
 import { readSent } from './decode-participant-frame.ts';
 import { describeOutliers } from './outliers.ts';
-import { awaitedIn, heardFrom, isOverdue, type SteeringOrder } from './office-orders.ts';
+import { awaitedIn, heardFrom, isOverdue } from './office-orders.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf, type ExpectedShapes } from './tensor-checks.ts';
 import type { NamingTerms } from '../protocol/words/hospital-names.ts';
 import { adapterIn } from '../training/linear/published-model.ts';
@@ -74,18 +74,16 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
     return super.receive(participant, frame);
   }
 
-  override steer(order: SteeringOrder): CoordinatorStep {
-    const step = super.steer(order);
-    if (order.kind === 'end') this.#contributions.clear();
-    return step;
+  protected override discardRound(): void {
+    this.#contributions.clear();
   }
 
   protected describeRound(terms: NamingTerms): string {
-    return `${describeRounds(this.state, this.clock.now(), terms)}${describeOutliers(this.state, terms)}`;
+    return `${describeRounds(this.state, this.missingUpdates(), this.clock.now(), terms)}${describeOutliers(this.state, terms)}`;
   }
 
   protected missingUpdates(): readonly string[] {
-    return awaitedIn(this.state).filter((participant) => !this.#contributions.has(participant));
+    return this.punctual(awaitedIn(this.state)).filter((participant) => !this.#contributions.has(participant));
   }
 
   override snapshot(): CoordinatorSnapshot {
@@ -121,8 +119,7 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
   }
 
   #join(participant: string): void {
-    this.joined.add(participant);
-    this.state = heardFrom(this.state, participant);
+    this.connect(participant);
     const { round, rounds, previous } = this.state;
     if (previous !== null && round > rounds) {
       this.outbox.send([participant], publicationOf(previous), this.adapter);
@@ -157,6 +154,7 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
     const digest = digestOf(examples, loss, tensors);
     const isCounted = (list: readonly Receipt[] | undefined): boolean =>
       list?.some((receipt) => receipt.participant === participant && receipt.digest === digest) ?? false;
+    if (message.round < round || aggregated) this.noteTrained(participant, message.round, false);
     if (message.round < round) {
       if (previous?.round === message.round && isCounted(previous.receipts)) return;
       return this.refuse(participant, 'late', message.round);
@@ -181,14 +179,17 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
       receipts: [...receipts, { participant, examples, loss, digest }],
       labels: withLabels(this.state.labels, participant, labels),
     };
+    this.noteTrained(participant, round, true);
     const { bytesUp, bytesDown } = this.outbox.exchangeOf(participant);
     this.outbox.tell({ kind: 'contribution-accepted', round, participant, examples, loss, bytesUp, bytesDown });
   }
 
   protected advanceRound(): void {
     const { quorum } = this.state;
-    const wanted = isOverdue(this.state, this.clock.now()) ? quorum : Math.max(quorum, this.#awaited());
-    if (this.#contributions.size >= wanted) this.#completeRound();
+    const awaited = this.#awaited();
+    if (this.#contributions.size < quorum || (awaited.length > 0 && !isOverdue(this.state, this.clock.now()))) return;
+    this.noteMissed(awaited);
+    this.#completeRound();
   }
 
   #completeRound(): void {
@@ -225,16 +226,12 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
     return combineRound(this.values, contributions, this.aggregation, stateOf(this.optimiser, this.state.round - 1));
   }
 
-  /**
-   * Returns the number of contributions that the current round expects. A hospital that sent non-finite values is excluded unless it has
-   * since sent valid ones.
-   */
-  #awaited(): number {
+  /** Returns the hospitals that the current round still expects, which excludes those that sent non-finite values. */
+  #awaited(): readonly string[] {
     const { round, standouts } = this.state;
     const isBroken = (participant: string): boolean =>
       standouts.some((found) => found.participant === participant && found.round === round);
-    const missing = awaitedIn(this.state).filter((id) => !this.#contributions.has(id) && !isBroken(id));
-    return missing.length + this.#contributions.size;
+    return this.missingUpdates().filter((id) => !isBroken(id));
   }
 }
 

@@ -9,7 +9,7 @@ import { unsteered } from './coordinator-snapshot.ts';
 
 /** @throws RangeError if the options are invalid. */
 export function initialState(options: Omit<CoordinatorOptions, 'aggregation' | 'contributions'>): CoordinatorState {
-  const { planHash, initialAdapter, deadlineMs, clock, quorum } = options;
+  const { planHash, initialAdapter, deadlineMs, deadlineFactor, clock, quorum } = options;
   const participants = [...new Set(options.participants)].sort();
   if (participants.length === 0 || participants.length !== options.participants.length)
     throw new RangeError('participants must contain at least one id and no duplicates');
@@ -26,6 +26,7 @@ export function initialState(options: Omit<CoordinatorOptions, 'aggregation' | '
     rounds: expectPositiveInteger(options.rounds, 'rounds'),
     quorum,
     deadlineMs,
+    ...(deadlineMs !== null && deadlineFactor !== undefined && { deadlineFactor }),
     round: (options.completed ?? 0) + 1,
     waitingSinceMs: clock.now(),
     isStarted: false,

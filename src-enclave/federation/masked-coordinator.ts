@@ -11,7 +11,7 @@ import type { MessageOf } from './common-coordinator.ts';
 import type { Pool } from './coordinator-snapshot.ts';
 import { layoutOfSum, sumId } from './masked-part.ts';
 import { readSent } from './decode-participant-frame.ts';
-import { heardFrom, openedAt } from './office-orders.ts';
+import { heardFrom } from './office-orders.ts';
 import { withAway } from './adaptive-schedule.ts';
 import { SteppingCoordinator, type RoundTotals } from './stepping-coordinator.ts';
 import { sumTensor, wordsOf } from './sum-tensor.ts';
@@ -63,12 +63,11 @@ export class MaskedCoordinator extends SteppingCoordinator {
   #join(message: MessageOf<'join'>): void {
     const { participant, member } = message;
     if (member === undefined || !this.joinSums(message)) return this.refuse(participant, 'malformed');
-    this.joined.add(participant);
+    this.connect(participant);
     this.#keys.set(participant, member);
     const others = this.#pool.members.filter((known) => known.participant !== participant);
     const members = [...others, { participant, isAway: false }];
     this.#changePool({ members: members.toSorted((left, right) => (left.participant < right.participant ? -1 : 1)) });
-    this.state = heardFrom(this.state, participant);
     // A new key changes the pairwise masks, so the step is requested again from all its hospitals.
     if (this.welcome(participant) && this.state.stepping.asked.includes(participant)) this.#ask();
   }
@@ -79,6 +78,7 @@ export class MaskedCoordinator extends SteppingCoordinator {
     this.state = heardFrom(this.state, participant);
     this.#changePool({ members: withAway(this.#pool.members, [participant], false) });
     const { steps, asked } = this.state.stepping;
+    this.noteResponse(participant, id, sum?.id === id);
     if (sum?.id !== id || sum.answered.has(participant) || !asked.includes(participant)) return;
     if (words === null && this.plan.hasNoise === true) sum.isSpent = true;
     else if (words === null || words.length !== (steps === 0 ? (sum.words ?? words).length : this.#layout.length + 1))
@@ -108,7 +108,8 @@ export class MaskedCoordinator extends SteppingCoordinator {
     const present = this.present();
     const isShort =
       stepping.asked.length < quorum || stepping.asked.some((id) => !present.has(id) && !this.hasAnswered(id));
-    if ((late.length === 0 && !isShort) || present.size - late.length < quorum) return;
+    if ((late.length === 0 && !isShort) || !this.hasQuorumWithout(late)) return;
+    this.noteMissed(late);
     this.#changePool({ members: withAway(this.#pool.members, late, true) });
     this.openStep(stepping.step);
   }
@@ -154,8 +155,7 @@ export class MaskedCoordinator extends SteppingCoordinator {
   }
 
   protected openStep(step: number): void {
-    this.state = openedAt(this.state, this.clock.now());
-    this.change({ step, asked: [...this.present()] });
+    this.change({ step, asked: [...this.startStepClock(step)] });
     this.#ask();
   }
 
@@ -171,6 +171,7 @@ export class MaskedCoordinator extends SteppingCoordinator {
     const sum = { members, ...(steps === 0 && { isCount: true as const }) };
     const question = { ...this.question(), part: before + step - 1, batch, sum };
     this.#sum = { id: sumId(question), answered: new Set(), words: null, isSpent: false };
+    this.noteRequest(asked, this.#sum.id);
     this.outbox.send(asked, question, this.values);
   }
 

@@ -9,20 +9,21 @@ import type { Shortage } from '../protocol/study/shortage.ts';
 import type { FederationMessage } from '../protocol/wire/federation-messages.ts';
 import { remainingOf, type CoordinatorState, type Steering, unsteered } from './coordinator-snapshot.ts';
 import { membersOf } from './adaptive-schedule.ts';
+import { withTiming } from './response-times.ts';
 
 export type SteeringOrder =
   | { readonly kind: 'pause' | 'resume' | 'end' }
   | { readonly kind: 'without' | 'free' | 'add'; readonly hospital: string }
   | { readonly kind: 'wait'; readonly untilMs: number };
 
-type Steered = Pick<CoordinatorState, 'steering' | 'waitingSinceMs' | 'deadlineMs' | 'isStarted'>;
+type Steered = Pick<CoordinatorState, 'steering' | 'waitingSinceMs' | 'deadlineMs' | 'limitMs' | 'isStarted'>;
 
 /**
  * Returns the time at which the current round stops waiting for missing hospitals. Null if there is no deadline or no hospital has joined
  * yet.
  */
-export function deadlineOf({ steering, waitingSinceMs, deadlineMs, isStarted }: Steered): number | null {
-  return steering.waitUntilMs ?? (deadlineMs === null || !isStarted ? null : waitingSinceMs + deadlineMs);
+export function deadlineOf({ steering, waitingSinceMs, deadlineMs, limitMs, isStarted }: Steered): number | null {
+  return steering.waitUntilMs ?? (deadlineMs === null || !isStarted ? null : waitingSinceMs + (limitMs ?? deadlineMs));
 }
 
 export function isOverdue(state: Steered, nowMs: number): boolean {
@@ -65,11 +66,15 @@ export function openedAt<State extends CoordinatorState>(
   return { ...state, isStarted: true, waitingSinceMs: nowMs, steering: { ...state.steering, waitUntilMs } };
 }
 
-/** Records that a participant is active again, so that it is no longer excused. */
+/** Records that a participant is active again, so that it is no longer excused or taken to be absent. */
 export function heardFrom<State extends CoordinatorState>(state: State, participant: string): State {
-  const { steering } = state;
-  if (!steering.excused.includes(participant)) return state;
-  return { ...state, steering: { ...steering, excused: steering.excused.filter((id) => id !== participant) } };
+  const { steering, timings = [] } = state;
+  const wasSilent = timings.some((one) => one.isSilent && one.participant === participant);
+  const heard = wasSilent
+    ? { ...state, timings: withTiming(timings, participant, () => ({ isSilent: false })) }
+    : state;
+  if (!steering.excused.includes(participant)) return heard;
+  return { ...heard, steering: { ...steering, excused: steering.excused.filter((id) => id !== participant) } };
 }
 
 const refused = (message: string): Failure => new Failure('option-invalid', message);

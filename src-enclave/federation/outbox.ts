@@ -8,7 +8,13 @@ import {
   type RefusalCode,
 } from '../protocol/wire/federation-messages.ts';
 import { refusalReason } from '../protocol/words/refusal-words.ts';
-import { remainingOf, type CompletedRound, type CoordinatorState, type Exchange } from './coordinator-snapshot.ts';
+import {
+  hasModel,
+  remainingOf,
+  type CompletedRound,
+  type CoordinatorState,
+  type Exchange,
+} from './coordinator-snapshot.ts';
 import type { CoordinatorEvent, CoordinatorStep, OutgoingFrame } from './coordinator-step.ts';
 import { isoTime } from './coordinator-status.ts';
 import { ExchangeCount } from './exchange-count.ts';
@@ -68,11 +74,11 @@ export class Outbox {
     }
   }
 
-  /** Returns true, and notifies the recipients, if so many participants have left that no further round can be completed. */
+  /** Returns true, and notifies the recipients, if so many participants have left that the study stops without a model. */
   reportIfTooFew(recipients: readonly string[], state: CoordinatorState): boolean {
     const { round, rounds, quorum } = state;
     const remaining = remainingOf(state).length;
-    if (round > rounds || remaining >= quorum) return false;
+    if (round > rounds || remaining >= quorum || hasModel(state)) return false;
     this.send(recipients, { kind: 'too-few', round, remaining, quorum }, null);
     return true;
   }

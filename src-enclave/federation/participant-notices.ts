@@ -77,5 +77,5 @@ export function invalid(what: string, options?: ErrorOptions): Failure {
 export const tooFewRemain = (message: MessageOf<'too-few'>): Failure =>
   new Failure(
     'study-too-small',
-    `Other hospitals have left: ${message.remaining} remain and the study needs ${message.quorum}. Round ${message.round} is cancelled, and its updates were not aggregated. This hospital keeps the adapter from the last completed round.`,
+    `Other hospitals have left: ${message.remaining} remain and the study needs ${message.quorum}. Round ${message.round} is cancelled, and its updates were not aggregated. ${message.round === 1 ? 'No model has been trained. Ask the study office how to proceed.' : 'This hospital keeps the adapter from the last completed round.'}`,
   );

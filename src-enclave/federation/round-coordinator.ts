@@ -79,6 +79,17 @@ export abstract class RoundCoordinator<State extends CoordinatorState> extends L
     if (present.length >= this.state.quorum && !isWaiting) this.beginFit(present);
   }
 
+  /** Records that a hospital has trained a round. Its time can extend the deadline of the current round. */
+  protected noteTrained(participant: string, round: number, isInTime: boolean): void {
+    this.noteResponse(participant, `${round}`, isInTime);
+    this.adaptLimit(this.state.limitMs);
+  }
+
+  protected override openRound(): void {
+    this.adaptLimit();
+    super.openRound();
+  }
+
   protected storeLinear(linear: LinearState): void {
     this.state = { ...this.state, linearStage: linear };
   }
@@ -123,6 +134,7 @@ export abstract class RoundCoordinator<State extends CoordinatorState> extends L
         afterLinear: { ...this.tuningRules, hasRandomHead: facts.hasRandomHead === true },
       }),
     };
+    this.noteRequest(hospitals, `${message.round}`);
     this.outbox.send(hospitals, message, facts || this.state.previous === null ? values : null);
   }
 }

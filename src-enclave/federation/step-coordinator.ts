@@ -10,7 +10,7 @@ import { combineHeadStep, isHeadStep } from './head-steps.ts';
 import { describeOutliers } from './outliers.ts';
 import { readSent } from './decode-participant-frame.ts';
 import { beginShares, minHospitalsInStep, nextTurn, withRows } from './batch-schedule.ts';
-import { heardFrom, openedAt } from './office-orders.ts';
+import { heardFrom } from './office-orders.ts';
 import { withAway } from './adaptive-schedule.ts';
 import { SteppingCoordinator, type RoundTotals } from './stepping-coordinator.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf } from './tensor-checks.ts';
@@ -49,7 +49,7 @@ export class StepCoordinator extends SteppingCoordinator {
   #join(message: MessageOf<'join'>): void {
     const { participant, rows, labels } = message;
     if (rows === undefined || !this.joinSums(message)) return this.refuse(participant, 'malformed');
-    this.joined.add(participant);
+    this.connect(participant);
     this.#setAway([participant], false);
     if (!this.welcome(participant)) return;
     const { stepping } = this.state;
@@ -79,7 +79,9 @@ export class StepCoordinator extends SteppingCoordinator {
     this.#setAway([participant], false);
     if (ahead > 0) return this.refuse(participant, 'wrong-round', round);
     // The current step may have been restarted with other hospitals.
-    if (ahead < 0 || !stepping.asked.includes(participant)) return this.refuse(participant, 'late', round);
+    const isInTime = ahead === 0 && stepping.asked.includes(participant);
+    this.noteResponse(participant, `${round} ${step}`, isInTime);
+    if (!isInTime) return this.refuse(participant, 'late', round);
     if (!hasShapes(tensors, this.#shapes)) return this.refuse(participant, 'malformed');
     if (!hasOnlyFiniteValues(tensors)) {
       // Stop waiting for this hospital until it is heard from again.
@@ -102,7 +104,8 @@ export class StepCoordinator extends SteppingCoordinator {
   protected endStep(): void {
     const { round, stepping, quorum } = this.state;
     const missing = this.missing();
-    if (this.present().size - missing.length < quorum || (missing.length > 0 && !this.isOverdue)) return;
+    if ((missing.length > 0 && !this.isOverdue) || !this.hasQuorumWithout(missing)) return;
+    this.noteMissed(missing);
     this.#setAway(missing, true);
     if (this.#gradients.size < Math.min(minHospitalsInStep, quorum)) return this.openStep(stepping.step);
     const combine = isHeadStep(stepping, round) ? combineHeadStep : combineStep;
@@ -139,9 +142,8 @@ export class StepCoordinator extends SteppingCoordinator {
 
   protected openStep(step: number): void {
     const { stepping } = this.state;
-    this.state = openedAt(this.state, this.clock.now());
     this.#gradients.clear();
-    const present = this.present();
+    const present = new Set(this.startStepClock(step));
     const isOfAll = isHeadStep({ ...stepping, step }, this.state.round);
     const turn = isOfAll ? { asked: [...present] } : nextTurn(stepping.shares, present, stepping.batch);
     this.change({ step, ...turn });
@@ -155,6 +157,7 @@ export class StepCoordinator extends SteppingCoordinator {
     const taken = question.isHeadOnly
       ? { part: question.step - 1, batch: Math.min(rows, maxHeadRows) }
       : { part: parts, batch };
+    this.noteRequest([participant], `${question.round} ${question.step}`);
     this.outbox.send([participant], { ...question, ...taken }, this.values);
   }
 

@@ -141,6 +141,26 @@ export abstract class SteppingCoordinator extends LinearCoordinator<
     this.#endSteps(this.adapter);
   }
 
+  protected override publishFirstModel(): void {
+    const { fittedWith = this.state.participants, facts } = this.linear ?? {};
+    if (!facts) return this.#endSteps(this.#optimiser.copy());
+    this.countSums(fittedWith, facts.loss);
+    super.publishFirstModel();
+  }
+
+  /**
+   * Starts a step's deadline, and returns the hospitals that can be asked. No measured time applies to the first step of fine-tuning, or to
+   * that of a later round, before which the hospitals evaluate the previous round's model.
+   */
+  protected startStepClock(step: number): readonly string[] {
+    const { round, stepping } = this.state;
+    const isFirst = round === 1 && step === stepping.headSteps + 1;
+    if (isFirst) this.forgetTimes();
+    this.adaptLimit(isFirst || step === 1 ? this.plan.startMs : 0);
+    this.state = openedAt(this.state, this.clock.now());
+    return this.punctual([...this.present()]);
+  }
+
   get #isGathering(): boolean {
     const { steps, asked } = this.state.stepping;
     return steps === 0 && asked.length === 0;
@@ -165,6 +185,15 @@ export abstract class SteppingCoordinator extends LinearCoordinator<
         isAway || !awaited.includes(participant) ? [] : [participant],
       ),
     );
+  }
+
+  /** True if enough hospitals are present without the late ones. A hospital that has been silent since a sum cannot replace them. */
+  protected hasQuorumWithout(late: readonly string[]): boolean {
+    const { timings = [], quorum } = this.state;
+    const silent =
+      late.length === 0 ? [] : timings.flatMap(({ participant, isSilent }) => (isSilent ? participant : []));
+    const gone = new Set([...late, ...silent]);
+    return [...this.present()].filter((id) => !gone.has(id)).length >= quorum;
   }
 
   /** Plans the batch size and the number of steps. Call it once the row counts are known. */
@@ -237,7 +266,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator<
     if (step < steps) return this.openStep(step + 1);
     if (!this.linear?.facts) return this.#endSteps(this.#optimiser.copy());
     this.change({ asked: [] });
-    this.beginChoice([...this.present()]);
+    this.beginChoice(this.punctual([...this.present()]));
   }
 
   #endSteps(result: NamedTensors): void {

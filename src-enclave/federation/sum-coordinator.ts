@@ -17,12 +17,11 @@ import {
   type CoordinatorState,
   type Summing,
 } from './coordinator-snapshot.ts';
-import type { CoordinatorStep } from './coordinator-step.ts';
 import { describeSums, type StatusTerms } from './coordinator-status.ts';
 import { initialState } from './initial-state.ts';
 import { RoundCoordinator } from './round-coordinator.ts';
 import { readSent } from './decode-participant-frame.ts';
-import { awaitedIn, heardFrom, isOverdue, openedAt, type SteeringOrder } from './office-orders.ts';
+import { awaitedIn, heardFrom, isOverdue, openedAt } from './office-orders.ts';
 import { sumTensor, tensorOf, wordsOf } from './sum-tensor.ts';
 import { readTotals, summandLength, maxRowsOf, unattestedParameters, type Totals } from './summand.ts';
 import { hasOnlyFiniteValues } from './tensor-checks.ts';
@@ -66,13 +65,9 @@ export class SumCoordinator extends RoundCoordinator<State> {
     return coordinator;
   }
 
-  override steer(order: SteeringOrder): CoordinatorStep {
-    const step = super.steer(order);
-    if (order.kind === 'end') {
-      this.#sum = null;
-      this.#change({ isAdding: false, closed: null });
-    }
-    return step;
+  protected override discardRound(): void {
+    this.#sum = null;
+    this.#change({ isAdding: false, closed: null });
   }
 
   protected advanceRound(): void {
@@ -80,13 +75,13 @@ export class SumCoordinator extends RoundCoordinator<State> {
   }
 
   protected describeRound(terms: StatusTerms): string {
-    const adding = this.#sum && { stage: this.#sum.stage, awaited: this.awaited() };
+    const adding = { stage: this.#sum?.stage, awaited: this.awaited() };
     return describeSums(this.state, this.#ready, adding, this.clock.now(), terms);
   }
 
   protected missingUpdates(): readonly string[] {
     if (this.#sum !== null) return this.#sum.awaited();
-    return awaitedIn(this.state).filter((id) => !this.#ready.has(id));
+    return this.punctual(awaitedIn(this.state)).filter((id) => !this.#ready.has(id));
   }
 
   /** Includes the masked sum if it is waiting to be unmasked. */
@@ -127,9 +122,8 @@ export class SumCoordinator extends RoundCoordinator<State> {
   }
 
   #join(participant: string): void {
-    this.joined.add(participant);
+    this.connect(participant);
     this.#ready.delete(participant);
-    this.state = heardFrom(this.state, participant);
     if (!this.welcome(participant)) return;
     // Announce the round even to a hospital that has sent its masked update. It still has its result, and may be needed to unmask the sum.
     this.announce([participant]);
@@ -137,6 +131,7 @@ export class SumCoordinator extends RoundCoordinator<State> {
 
   #trained({ participant, round }: MessageOf<'trained'>): void {
     const { round: openRound, aggregated } = this.state;
+    this.noteTrained(participant, round, round === openRound && !aggregated && this.#sum?.has(participant) !== false);
     if (round < openRound || (round === openRound && aggregated)) return this.refuse(participant, 'late', round);
     if (round > openRound || !this.isTraining) return this.refuse(participant, 'wrong-round', round);
     this.#ready.add(participant);
@@ -171,6 +166,7 @@ export class SumCoordinator extends RoundCoordinator<State> {
     const { quorum, round, planHash, summing } = this.state;
     const isWhole = this.awaited().length === 0;
     if (this.#ready.size < quorum || !(isWhole || isOverdue(this.state, this.clock.now()))) return false;
+    this.noteMissed(this.awaited());
     const attempt = summing.attempt + 1;
     this.#sum = new SecureSum({
       context: contextOf(planHash, { round, attempt }),
@@ -205,6 +201,7 @@ export class SumCoordinator extends RoundCoordinator<State> {
     if (isWaiting && sum.canStillComplete()) return false;
     if (!sum.canProceed()) this.#giveUp(sum);
     else {
+      if (sum.stage !== 'agree') this.noteMissed(sum.awaited().filter((id) => awaited.has(id)));
       sum.goOn();
       this.#change({ closed: sum.closed });
       this.#askNext();

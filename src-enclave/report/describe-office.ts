@@ -7,6 +7,8 @@ import { localTime } from './local-time.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { countLines } from './describe-counts.ts';
 import { pendingCount } from '../protocol/study/counts.ts';
+import { latenessPhrase } from '../protocol/study/lateness.ts';
+import { inWords } from '../protocol/words/sentence.ts';
 
 const states: Readonly<Record<OfficeHospital['state'], string>> = {
   invited: 'invited, has not joined yet',
@@ -16,10 +18,19 @@ const states: Readonly<Record<OfficeHospital['state'], string>> = {
   connected: 'connected',
 };
 
-function describeHospital({ hospital, state, isAwaited, lastHeard, progress, validates }: OfficeHospital): string {
+function describeHospital({
+  hospital,
+  state,
+  isAwaited,
+  late,
+  lastHeard,
+  progress,
+  validates,
+}: OfficeHospital): string {
   return [
     `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but required for the minimum' : states[state]}`,
     ...(validates ? ['validation only'] : []),
+    ...(late ? [inWords(latenessPhrase(late))] : []),
     ...(isAwaited
       ? [validates ? 'the study is waiting for this hospital' : 'the round is waiting for this hospital']
       : []),
@@ -42,6 +53,9 @@ const quietMs = 600_000;
 
 const isLong = ({ waitingSince, hospitals }: OfficeView, nowMs: number): boolean =>
   hospitals.some(({ isAwaited }) => isAwaited) && nowMs - Date.parse(waitingSince) >= longWaitMs;
+
+const lateLines = ({ hospitals }: OfficeView): readonly string[] =>
+  hospitals.flatMap(({ hospital, late }) => (late ? `${hospital}: ${inWords(latenessPhrase(late))}.` : []));
 
 /** Reports the notable changes between successive views of a study, rather than every step. */
 export class StudyNews {
@@ -79,14 +93,16 @@ export class StudyNews {
       (last.trouble === null) !== (view.trouble === null);
     const isLongWait = isLong(view, nowMs) && this.#reportedWait !== view.waitingSince;
     if (isLongWait || isNews) this.#reportedWait = view.waitingSince;
-    if (last === null) return [view.sentence];
+    if (last === null) return [view.sentence, ...lateLines(view)];
     const known = new Map(last.hospitals.map(({ hospital, state }) => [hospital, state]));
+    const knownLate = new Set(lateLines(last));
     const [newest] = last.refusals;
     const seen = view.refusals.findIndex((refusal) => JSON.stringify(refusal) === JSON.stringify(newest));
     return [
       ...view.hospitals
         .filter(({ hospital, state }) => known.get(hospital) !== state)
         .map(({ hospital, state }) => `${hospital}: ${states[state]}.`),
+      ...lateLines(view).filter((line) => !knownLate.has(line)),
       ...view.refusals
         .slice(0, seen === -1 ? undefined : seen)
         .toReversed()

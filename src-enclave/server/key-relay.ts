@@ -2,7 +2,7 @@
 // hospitals need not be online together. It cannot open a box, and hospitals check all that it sends (client/hospital/key-exchange.ts).
 
 import { z } from 'zod';
-import { remainingOf } from '../federation/coordinator-snapshot.ts';
+import { hasModel, remainingOf } from '../federation/coordinator-snapshot.ts';
 import { keyGroupOf, type KeyGroup } from '../protocol/study/members.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { encodeFrame } from '../protocol/wire/federation-messages.ts';
@@ -156,7 +156,7 @@ export class KeyRelay {
       const [box, isOver] = [boxOf.get(listener.seal) ?? null, !hasSums || left.includes(hospital)];
       listener.isWaiting = box === null && !isOver;
       // The coordinator reports this only to the hospitals that have joined it.
-      if (listener.isWaiting && !rounds.isFinished && group.name === 'training' && remaining < group.fewest)
+      if (listener.isWaiting && !hasModel(rounds.state) && group.name === 'training' && remaining < group.fewest)
         send(hospital, encodeFrame({ kind: 'too-few', round, remaining, quorum }, null));
       const update = { box, wanted: box !== null || boxes.length === 0 ? wanted : [], isOver };
       const [added, text] = [keys.slice(listener.sentKeys), JSON.stringify(update)];

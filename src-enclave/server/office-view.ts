@@ -2,6 +2,7 @@
 
 import type { AnyCoordinator } from '../federation/open-coordinator.ts';
 import { deadlineOf, shortageOf } from '../federation/office-orders.ts';
+import { lateIn } from '../federation/response-times.ts';
 import type { OfficeHospital, OfficeView } from '../protocol/study/office.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import type { Presence } from './presence.ts';
@@ -34,6 +35,7 @@ export function officeView(parts: OfficeViewParts): OfficeView {
   const completed = [...history.rounds()];
   const fineTuning = isFinished && completed.length > 0 && fineTuningIn(terms, coordinator.adapter);
   const waited = new Set(awaited);
+  const lateness = lateIn(state.timings);
   const stateOf = ({ hospital, isTaken, hasLeft }: (typeof places)[number]): OfficeHospital['state'] => {
     if (hasLeft) return 'left';
     if (presence.of(hospital) !== undefined) return 'connected';
@@ -54,10 +56,12 @@ export function officeView(parts: OfficeViewParts): OfficeView {
     trouble: trouble && { code: trouble.code, since: timeOf(trouble.sinceMs) },
     hospitals: places.map((place) => {
       const heard = presence.heard(place.hospital);
+      const late = place.hasLeft ? undefined : lateness.get(place.hospital);
       return {
         hospital: place.hospital,
         state: stateOf(place),
         isAwaited: waited.has(place.hospital),
+        ...(late && { late: { missed: late.missed, state: late.state } }),
         lastHeard: heard === undefined ? null : timeOf(heard.atMs),
         progress: heard?.progress ?? null,
       };

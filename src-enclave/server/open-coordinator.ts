@@ -50,6 +50,7 @@ export function openStudyCoordinator(
     initialAdapter,
     isSplit,
     deadlineMs: terms.deadlineSeconds === null || isSplit ? null : terms.deadlineSeconds * 1000,
+    deadlineFactor: terms.deadlineFactor,
     clock,
     contributions,
     aggregation: terms.aggregation === 'fedavg' ? undefined : terms.aggregation,

@@ -8,6 +8,7 @@ import { progressNoteSchema, type ProgressNote, type WaitNote } from '../protoco
 import { ChannelError } from '../channel/errors.ts';
 import type { CoordinatorState } from '../federation/coordinator-snapshot.ts';
 import { deadlineOf, shortageOf } from '../federation/office-orders.ts';
+import { lateIn } from '../federation/response-times.ts';
 
 /** The shortest wait that is reported to hospitals. Shorter waits occur in every step. */
 const longWaitMs = 3000;
@@ -37,6 +38,8 @@ export class Presence {
   readonly #lastWaitNotice = new WeakMap<Connection, string>();
   /** The departed hospitals that each connection has already been told about. */
   readonly #notifiedDepartures = new WeakMap<Connection, readonly string[]>();
+  /** What each connection was last told about its own lateness. */
+  readonly #notifiedLateness = new WeakMap<Connection, string>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -89,7 +92,8 @@ export class Presence {
   }
 
   /**
-   * Tells each hospital which hospitals it is waiting for, when that wait is over, and which hospitals have left. Each notice is sent once.
+   * Tells each hospital which hospitals it is waiting for, when that wait is over, which hospitals have left, and whether it is late
+   * itself. Each notice is sent once.
    */
   announceWaiting(state: CoordinatorState, awaited: readonly string[]): void {
     const sinceMs = Math.floor(state.waitingSinceMs);
@@ -104,17 +108,25 @@ export class Presence {
     const wait = isLong && awaited.length > 0 ? { hospitals, others, sinceMs, ...outlook } : over;
     const [waitText, overText] = [JSON.stringify(wait), JSON.stringify(over)];
     const atWork = new Set(awaited);
+    const lateness = lateIn(state.timings);
     for (const [hospital, connection] of this.#connected) {
       const [note, text] = atWork.has(hospital) ? [over, overText] : [wait, waitText];
       const known = this.#notifiedDepartures.get(connection) ?? [];
       const left = state.left.filter((other) => other !== hospital && !known.includes(other)).slice(0, maxNamed);
-      if (connection.suite === 1 || (left.length === 0 && text === (this.#lastWaitNotice.get(connection) ?? overText)))
+      const own = lateness.get(hospital);
+      const news = `${own?.missed} ${own?.state}`;
+      const late = news === this.#notifiedLateness.get(connection) ? undefined : own;
+      if (
+        connection.suite === 1 ||
+        (left.length === 0 && !late && text === (this.#lastWaitNotice.get(connection) ?? overText))
+      )
         continue;
       this.#lastWaitNotice.set(connection, text);
       this.#notifiedDepartures.set(connection, [...known, ...left]);
+      if (late) this.#notifiedLateness.set(connection, news);
       // A failed send is ignored, because a hospital that lost its connection gets the notice again when it rejoins.
       connection.transport
-        .note(Buffer.from(JSON.stringify({ ...note, ...(left.length > 0 && { left }) })))
+        .note(Buffer.from(JSON.stringify({ ...note, late, ...(left.length > 0 && { left }) })))
         .catch(() => {});
     }
   }

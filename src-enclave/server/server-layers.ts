@@ -61,6 +61,8 @@ type ServerLayersOptions = {
   readonly rounds: () => Pick<Coordinator, 'state' | 'adapter'>;
   /** Delivers a frame to the coordinator of the rounds. */
   readonly deliver: (frame: Uint8Array) => void;
+  /** Ends the study with its last completed round. */
+  readonly endRounds: () => void;
   readonly withdrawn: readonly string[];
   /** Durably records that a hospital has withdrawn its hidden states, or is sending them again. */
   readonly onWithdrawal: (hospital: string, hasWithdrawn: boolean) => void;
@@ -159,7 +161,7 @@ export class ServerLayers {
         await cache.remove(hospital);
         send(hospital, encodeSplitMessage({ kind: 'withdrawn' }));
         this.#notifyIfTooFew();
-        return this.#trainWhenReady();
+        return this.recheck();
       case 'predict':
       case 'write':
       case 'go-on':
@@ -238,8 +240,17 @@ export class ServerLayers {
     return [...(this.#chosen?.examples.counts ?? [])].map(([hospital, examples]) => ({ hospital, examples, loss }));
   }
 
+  /** Starts training if it can. If the study office has ended the study or too few hospitals remain, the last result becomes final. */
   recheck(): void {
-    this.#trainWhenReady();
+    const { terms, rounds, endRounds, send, onFault } = this.#options;
+    const { round, rounds: last, previous, steering } = rounds().state;
+    const isShort = this.#partners().length < terms.minimumHospitals && previous !== null && !steering.isPaused;
+    if (this.#isFinished || (round <= last && !isShort)) return this.#trainWhenReady();
+    if (round <= last) endRounds();
+    const result = this.lastResult();
+    this.#stopTraining();
+    this.finish().catch(onFault);
+    if (result !== null) for (const hospital of this.#partners()) send(hospital, result);
   }
 
   #partners(): readonly string[] {
@@ -303,7 +314,7 @@ export class ServerLayers {
   #notifyIfTooFew(): void {
     const { minimumHospitals } = this.#options.terms;
     const { length } = this.#partners();
-    if (length < minimumHospitals && !this.#isFinished)
+    if (length < minimumHospitals && this.#options.rounds().state.previous === null)
       this.#notifyFailure(`Other hospitals have left: ${length} remain and the study needs ${minimumHospitals}.`);
   }
 

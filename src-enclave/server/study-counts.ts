@@ -8,6 +8,7 @@ import { Failure } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
 import { CountSum, keptSumSchema, unopened } from '../federation/counts/count-sum.ts';
 import { sumTensor, wordsOf } from '../federation/sum-tensor.ts';
+import { minContributors } from '../protocol/study/contributors.ts';
 import { countTopics, namedFor, resultsWaitSeconds, type CountTopic } from '../protocol/study/count-terms.ts';
 import { isCalledOff, pendingCount, type CountView } from '../protocol/study/counts.ts';
 import type { KeyGroup } from '../protocol/study/members.ts';
@@ -76,6 +77,7 @@ export class StudyCounts {
         kept: () => this.#kept.sums[topic] ?? unopened,
         keep: (kept) => this.#keep({ sums: { ...this.#kept.sums, [topic]: kept } }),
         expected: () => this.#expected(topic),
+        isPossible: () => topic !== 'results' || this.#remaining >= minContributors(terms, topic),
         send: (hospital, message) => this.#send(hospital, message),
       });
     this.#sums = new Map(countTopics.filter(isOfStudy).map((topic) => [topic, sumOf(topic)]));
@@ -208,6 +210,10 @@ export class StudyCounts {
     const { terms, rounds } = this.#options;
     const isThere = rounds.isFinished || terms.counts?.given !== undefined;
     return isThere ? { round: rounds.state.rounds, adapter: rounds.coordinator.adapter } : null;
+  }
+
+  get #remaining(): number {
+    return this.#options.places().filter(({ hospital, hasLeft }) => !hasLeft && !this.validates(hospital)).length;
   }
 
   #isDue(topic: CountTopic): boolean {

@@ -277,6 +277,7 @@ export class StudyServer {
         send: (hospital, frame) => this.#sendTo(hospital, frame),
         rounds: () => this.#rounds.coordinator,
         deliver: (frame) => this.#rounds.receive(serverLayersId, frame),
+        endRounds: () => this.#rounds.take((coordinator) => coordinator.steer({ kind: 'end' })),
         onFault: (error) => log('training-failed', { code: error instanceof Failure ? error.code : 'internal' }),
       },
       this.isFinished,
@@ -363,6 +364,7 @@ export class StudyServer {
 
   /** Sends the frames and logs the events of a coordinator transition, after any necessary save. */
   #dispatch({ frames, events }: CoordinatorStep): void {
+    if (events.some(({ kind }) => kind === 'participant-left' || kind === 'round-completed')) this.announceWaiting();
     for (const frame of frames) this.#send(frame);
     this.#keys.recheck();
     for (const event of events) {

@@ -163,5 +163,6 @@ export { limitParagraphs } from '../../src-enclave/protocol/study/schedule-sente
 export { describeCount, sayCountStatus } from '../../src-enclave/protocol/words/count-words.ts';
 export { neededFor, needsAllHospitals } from '../../src-enclave/protocol/study/contributors.ts';
 export { countsAlone } from '../../src-enclave/protocol/study/count-terms.ts';
+export { latenessPhrase, ownLatenessSentence } from '../../src-enclave/protocol/study/lateness.ts';
 export { shortageSentences, type Shortage } from '../../src-enclave/protocol/study/shortage.ts';
 export { countsOutsideOwnEpsilon, hospitalWarnings } from '../../src-enclave/protocol/study/sum-cautions.ts';

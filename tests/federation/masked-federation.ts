@@ -71,6 +71,7 @@ export class ToyHospital {
 type Setting = {
   readonly rows?: readonly number[];
   readonly noise?: (id: string) => DistributedDpSgd;
+  readonly deadlineFactor?: number;
   readonly plan?: Partial<SteppingPlan>;
 };
 
@@ -83,7 +84,7 @@ export class MaskedFederation {
   coordinator: MaskedCoordinator;
   readonly #stepping: SteppingPlan;
 
-  constructor({ rows = [40, 40, 40, 40], noise, plan }: Setting = {}) {
+  constructor({ rows = [40, 40, 40, 40], noise, plan, deadlineFactor }: Setting = {}) {
     const ids = rows.map((_, place) => `h${String(place).padStart(2, '0')}`);
     const masking = { hospitals: ids, fewest: 3, mostRows: undefined };
     this.hospitals = ids.map(
@@ -99,7 +100,7 @@ export class MaskedFederation {
       ...plan,
     };
     const study = { participants: ids, rounds: 2, quorum: 3, planHash, initialAdapter: adapterOf(1), deadlineMs };
-    this.coordinator = new MaskedCoordinator({ ...study, clock: this.clock, stepping: this.#stepping });
+    this.coordinator = new MaskedCoordinator({ ...study, deadlineFactor, clock: this.clock, stepping: this.#stepping });
     for (const hospital of this.hospitals) this.join(hospital);
   }
 
@@ -121,7 +122,11 @@ export class MaskedFederation {
   }
 
   passDeadline(): void {
-    this.clock.advance(deadlineMs + 1);
+    this.wait(deadlineMs + 1);
+  }
+
+  wait(milliseconds: number): void {
+    this.clock.advance(milliseconds);
     this.#take(this.coordinator.tick());
   }
 

@@ -75,6 +75,22 @@ it('tells hospitals once that another has left, also if the study continues', ()
   expect(lines()).toEqual(['h03 has left the study.']);
 });
 
+it('tells a hospital once that it is missing, that it is too slow, and that it is back', async () => {
+  const federation = new MaskedFederation();
+  const lines = listen(federation);
+  await federation.answer(federation.hospitals.slice(1));
+  federation.passDeadline();
+  for (let step = 0; step < 3; step++) {
+    lines();
+    await federation.answer();
+  }
+  expect(lines()).toEqual([
+    expect.stringMatching(/^warning: This hospital has missed 1 deadline, .* must be online/),
+    expect.stringMatching(/^warning: .* too slow to contribute/),
+    expect.stringMatching(/^This hospital .* contributing again\.$/),
+  ]);
+});
+
 it('does not wait for a hospital that has left while the models are compared', async () => {
   const federation = new LinearFederation();
   await federation.answerUntil(() => federation.stage === 'choosing');

@@ -9,9 +9,11 @@ const seedsOf = (seed: number): readonly number[] =>
   isSoak ? Array.from({ length: Number(process.env['CLOISTER_SCHEDULES'] ?? 200) }, (_, index) => index + 1) : [seed];
 const choices = isSoak ? {} : { hospitals: ['ash', 'birch', 'cedar'], rounds: 3 };
 const secure = { rule: 'mean', clip: 2, secure: true } as const;
+const measured: StudyChanges = { steps: { fitted: [] }, deadlineSeconds: 600, deadlineFactor: 4 };
 const ways: readonly (readonly [string, readonly number[], StudyChanges])[] = [
   ['rounds', seedsOf(25), {}],
   ['steps', seedsOf(47), { steps: { fitted: [] } }],
+  ...(isSoak ? [['steps with measured deadlines', seedsOf(47), measured] as const] : []),
   // Every day, secure-study.test.ts stands for it.
   ...(isSoak
     ? [['rounds that hide each part', seedsOf(25), { aggregation: secure, minimumHospitals: 3 }] as const]

@@ -27,16 +27,29 @@ it.each([
   [termsWith({ steps, deadlineSeconds: 600 }), /each step: a gradient[^]*FedSGD[^]*after 10\smin, a step continues/],
   [
     termsWith({ steps: { ...steps, startSeconds }, deadlineSeconds: 600 }),
-    /present\. For the first step, .* 3\sd instead/,
+    /present\. For hospitals to join, .* 3\sd instead/,
   ],
   [
     termsWith({ steps: { ...steps, head, linear, startSeconds }, deadlineSeconds: 600 }),
-    /present\. In the linear stage and for the first step, the server waits up to 3\sd instead/,
+    /present\. For hospitals to join and in the linear stage, the server waits up to 3\sd instead/,
   ],
   [
     termsWith({ steps: { ...steps, head, linear } }),
     /linear stage only\. If that stage is abandoned, .* planned epochs: 3\nEpochs +the following applies only if/,
   ],
+  [
+    termsWith({ steps: { ...steps, head, linear, startSeconds }, deadlineSeconds: 600, deadlineFactor: 4 }),
+    /grows to 4 times .* first step of each round.*\nDropouts +if hospitals leave .* the head is trained in synchronous steps instead\n/,
+  ],
+  [
+    termsWith({ steps: { ...steps, head, linear }, deadlineSeconds: 600, minimumHospitals: plain.hospitals.length }),
+    /Deadline +none: every sum needs all .*\nDropouts +if a hospital leaves, training ends.* before the linear stage is complete\n/,
+  ],
+  [
+    termsWith({ flower: { app: '0'.repeat(64) }, deadlineSeconds: 600 }),
+    /Deadline +the Flower app decides .*\n(?!Dropouts)/,
+  ],
+  [termsWith({}, { split }), /Dropouts .* no model before the first round is complete\n/],
   // 16 passes, of which two restarts repeat a third each and a longer last round adds one.
   [
     termsWith({ rounds: 3, steps: { ...steps, fitted: ['epochs'] } }),

@@ -3,6 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
 import { freePlace, listPlaces } from '../../src-enclave/server/places.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import {
@@ -16,6 +17,7 @@ import {
   toEnd,
   toyHospital,
   toyTerms,
+  toyTrain,
 } from './toy-study.ts';
 
 const { signal } = new AbortController();
@@ -50,6 +52,36 @@ describe('a hospital that leaves', () => {
       signal,
     );
     expect(adapter.get('b')?.values[1]).toBe(3 + 1 / 8);
+  });
+
+  it('leaves the others the last round, and the office does not wait for too few test results', async () => {
+    const hospitals = ['ash', 'birch', 'cedar'];
+    const terms = toyTerms({ hospitals, minimumHospitals: 3, counts: { results: 'pooled' } });
+    const server = opened(temporaryFolder(), { terms });
+    const ash = { invitation: invitationFor('ash', { terms }), device: newDevice() };
+    const others = hospitals.slice(1).map((name) =>
+      toEnd(
+        toyHospital(() => server, { invitation: invitationFor(name, { terms }) }),
+        signal,
+      ),
+    );
+    const train: typeof toyTrain = (round, ...rest) => {
+      if (round === 2) throw new Error('switched off');
+      return toyTrain(round, ...rest);
+    };
+    await expect(
+      toEnd(
+        toyHospital(() => server, { ...ash, train }),
+        signal,
+      ),
+    ).rejects.toThrow('switched off');
+    await leaveToyStudy(() => server, ash);
+    const kept = (await Promise.all(others)).map(({ adapter }) => adapterHash(adapter));
+    expect(server.view()).toMatchObject({ state: 'finished', completed: [{ round: 1, adapterHash: kept[0] }] });
+    expect(kept[1]).toBe(kept[0]);
+    await expect
+      .poll(() => server.view().counts, { timeout: 20_000 })
+      .toMatchObject([{ state: 'too-few', awaited: [] }]);
   });
 
   it('ends the study for the others where the terms ask for more of them', async () => {

@@ -1,7 +1,6 @@
 // A split study: hidden states go up once, the server trains on them; whoever withdraws takes them back.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { termsHash } from '../../src-enclave/channel/invitation.ts';
@@ -17,10 +16,9 @@ import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
 import type { ServerLayersWork } from '../../src-enclave/server/server-layers.ts';
 import { listPlaces } from '../../src-enclave/server/places.ts';
 import type { StudyServer, StudyServerOptions } from '../../src-enclave/server/study-server.ts';
-import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
 import type { PartAbout } from '../../src-enclave/training/activations/cut-parts.ts';
-import { encodeStates } from '../../src-enclave/training/activations/state-bytes.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { toyFolder, width } from './toy-states.ts';
 import {
   initialAdapter,
   invitationFor,
@@ -34,7 +32,6 @@ import {
 } from './toy-study.ts';
 
 const { signal } = new AbortController();
-const width = 4;
 const split = { cut: 2, format: 'fp32', noise: 0 } as const;
 
 function splitTerms(change: Partial<StudyTerms> = {}): StudyTerms {
@@ -67,40 +64,6 @@ const model: ServerLayersWork['model'] = (adapter) => ({
 
 const limits = { width, maxTokens: 8, vocabulary: 10, classes: 2 };
 const work = { train, model, limits };
-
-/** Three parts of two texts each, whose states are all `value`, and one of held-out texts; counts what is read. */
-function toyFolder(value: number, key: Uint8Array, change: Partial<PartAbout> = {}) {
-  const about: PartAbout = {
-    width,
-    format: 'fp32',
-    isHeldOut: false,
-    texts: [1, 2].map((tokens) => ({ tokens, label: 0, answer: [] })),
-    ...change,
-  };
-  const records = about.texts.map(({ tokens }) =>
-    encodeStates(new Float32Array(tokens * about.width).fill(value), about.width, 'fp32'),
-  );
-  const parts = [false, false, false, true].map((isHeldOut) => sealRecords(key, { ...about, isHeldOut }, records));
-  const read: number[] = [];
-  let isForgotten = false;
-  return {
-    read,
-    isForgotten: () => isForgotten,
-    folder: {
-      parts: async () =>
-        await Promise.resolve(parts.map((part) => createHmac('sha256', key).update('part').update(part).digest('hex'))),
-      sizes: async () => await Promise.resolve(parts.map(({ length }) => length)),
-      read: async (index: number) => {
-        read.push(index);
-        return await Promise.resolve(parts[index] ?? new Uint8Array());
-      },
-      forget: async () => {
-        isForgotten = true;
-        await Promise.resolve();
-      },
-    },
-  };
-}
 
 function splitHospital(
   server: () => StudyServer,
@@ -223,6 +186,26 @@ describe('a split study', () => {
     expect(server.status()).toBe('Waiting for the hidden states of birch; no hospital has connected yet.');
     const { adapter } = await toEnd(splitHospital(() => server, 'birch', 2).node, signal);
     expect(adapter.get('b')?.values[1]).toBe((initialAdapter.get('b')?.values[1] ?? 0) + 2 * perHospital(2));
+  });
+
+  it('ends with its last round when too few hospitals remain', async () => {
+    const [folder, terms] = [temporaryFolder(), splitTerms({ minimumHospitals: 2 })];
+    const stalling: ServerLayersWork['train'] = async function* (examples, round, adapters, stopped) {
+      if (round === 2) await new Promise((_resolve, reject) => stopped?.addEventListener('abort', reject));
+      return yield* train(examples, round, adapters, stopped);
+    };
+    const server = opened(folder, terms, { serverLayers: { ...work, train: stalling } });
+    const ash = splitHospital(() => server, 'ash', 1, terms);
+    const stop = new AbortController();
+    const leaving = toEnd(ash.node, stop.signal).catch(() => undefined);
+    const staying = toEnd(splitHospital(() => server, 'birch', 2, terms).node, signal);
+    await expect.poll(() => server.facts().round).toBe(2);
+    stop.abort();
+    await leaving;
+    await ash.leave();
+    const completed = [{ round: 1, adapterHash: adapterHash((await staying).adapter) }];
+    expect(server.view()).toMatchObject({ state: 'finished', completed });
+    await expect.poll(() => existsSync(statesOf(folder, 'birch'))).toBe(false);
   });
 
   it('whose training broke begins it again when its hospitals come back', async () => {

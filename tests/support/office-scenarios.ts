@@ -178,6 +178,18 @@ export const officeScenarios: readonly Scenario[] = [
     },
   },
   {
+    name: 'office-late',
+    place,
+    state: () => {
+      const hospitals = [
+        hospital('ash', 'connected', { isAwaited: true }),
+        hospital('birch', 'connected', { late: { missed: 1, state: 'back' } }),
+        hospital('cedar', 'connected', { late: { missed: 2, state: 'slow' } }),
+      ];
+      return withOffice({ view: { ...view, hospitals } });
+    },
+  },
+  {
     name: 'office-too-few',
     place,
     state: () => {

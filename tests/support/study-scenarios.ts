@@ -164,6 +164,14 @@ export const studyScenarios: readonly Scenario[] = [
     },
   },
   {
+    name: 'study-too-slow',
+    place: `#/studies/${id}`,
+    state: () => {
+      const late = { missed: 2, state: 'slow', tookMs: 1_260_000, limitMs: 900_000 } as const;
+      return withStudies(studyView({ progress: { ...studyView().progress, late } }));
+    },
+  },
+  {
     name: 'study-too-few',
     place: `#/studies/${id}`,
     state: () => {

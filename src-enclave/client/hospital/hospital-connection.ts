@@ -178,6 +178,8 @@ export class HospitalConnection<Event, Result = NamedTensors> {
           if (next.done === true) return next.value;
           if (next.value.kind === 'announced' || next.value.kind === 'round-completed')
             [sinceMs, attempts, refusals] = [null, 0, 0];
+          // The linear stage before rounds announces nothing, but the hospital is online again all the same.
+          if (next.value.kind === 'verified') sinceMs = null;
           yield next.value;
         }
       } catch (error) {

@@ -22,7 +22,7 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms 
     progress,
   );
   const hospital = hospitalNameIn(terms, id);
-  if (phase === 'finished') return `${allRoundsAreComplete(round)}; ${hospital} has finished.`;
+  if (phase === 'finished') return `${allRoundsAreComplete(round, terms.rounds)}; ${hospital} has finished.`;
   const isTogether = terms.steps !== undefined;
   const hasTrained = phase === 'training' && !isTogether && steps > 0 && step === steps;
   // Local computation continues without a connection.

@@ -46,6 +46,8 @@ type CountSumOptions = {
   readonly keep: (kept: KeptSum) => void;
   /** Returns the hospitals that could still offer counts and should be waited for. */
   readonly expected: () => readonly string[];
+  /** Returns false if so many hospitals have left that there can be no sum. */
+  readonly isPossible: () => boolean;
   readonly send: (hospital: string, message: CountMessage) => void;
 };
 
@@ -188,7 +190,8 @@ export class CountSum {
   }
 
   #begin(): void {
-    const { terms, topic, kept } = this.#options;
+    const { terms, topic, kept, isPossible } = this.#options;
+    if (!isPossible()) return this.close(null);
     if (this.#awaited().some((hospital) => !countsAlone(terms, topic, hospital))) return;
     if (!this.hasEnough) return this.close(null);
     const attempt = kept().attempt + 1;

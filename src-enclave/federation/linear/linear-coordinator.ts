@@ -11,12 +11,13 @@ import { mixOfCounts, priorOffsets } from '../../training/linear/label-prior.ts'
 import { packModel, unpackModel, historyAfter, type ModelHistory } from '../../training/linear/published-model.ts';
 import type { Fit } from '../../training/linear/sums.ts';
 import { tuningPlan } from '../../training/linear/tuning-plan.ts';
-import { CommonCoordinator, type MessageOf } from '../common-coordinator.ts';
+import type { MessageOf } from '../common-coordinator.ts';
 import type { LinearPlan } from '../coordinator-options.ts';
 import { linearStateOf, linearStateSchema, type CoordinatorState, type LinearState } from '../coordinator-snapshot.ts';
 import { awaitedIn, heardFrom, isOverdue, openedAt } from '../office-orders.ts';
 import { sumTensor, wordsOf } from '../sum-tensor.ts';
 import { hasOnlyFiniteValues } from '../tensor-checks.ts';
+import { TimedCoordinator } from '../timed-coordinator.ts';
 import { FitOverHospitals } from './fit-over-hospitals.ts';
 
 type Plan = LinearPlan & {
@@ -40,7 +41,7 @@ function* whileFinite<Result>(fit: Fit<Result>): Fit<Result | null> {
   return next.value;
 }
 
-export abstract class LinearCoordinator<State extends CoordinatorState> extends CommonCoordinator<State> {
+export abstract class LinearCoordinator<State extends CoordinatorState> extends TimedCoordinator<State> {
   readonly #sums = new FitOverHospitals();
   /** The hospitals that declined the current sum. */
   readonly #declined = new Set<string>();
@@ -103,6 +104,12 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
     };
   }
 
+  protected publishFirstModel(): void {
+    const { fittedWith = this.state.participants, facts } = expectDefined(this.linear, 'linear stage');
+    const { counts, loss } = expectDefined(facts, 'facts');
+    this.endRound(this.adapter, { hospitals: fittedWith.length, examples: counts.rows, loss, receipts: [] }, {});
+  }
+
   protected beginFit(present: readonly string[]): void {
     const members = present.filter((id) => !this.#abstaining.has(id));
     // If too few take part, the stage begins with all, and is abandoned at once because of those that abstain.
@@ -121,7 +128,13 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
   }
 
   #beginSums(stage: 'fitting' | 'choosing', members: readonly string[]): void {
-    this.storeLinear({ facts: null, ...this.linear, stage, members: [...members] });
+    this.storeLinear({
+      facts: null,
+      ...this.linear,
+      stage,
+      members: [...members],
+      ...(stage === 'fitting' && { fittedWith: [...members] }),
+    });
     this.#sums.stop();
     this.#declined.clear();
     this.restartSumClock();
@@ -138,7 +151,14 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
     const awaited = awaitedIn(this.state);
     const late = isOverdue(this.state, this.clock.now()) ? this.missingSums() : [];
     const lost = members.filter((id) => !awaited.includes(id) || late.includes(id) || this.#refuses(id));
-    if (lost.length > 0 && this.#continueWithout(lost)) return;
+    if (
+      lost.length > 0 &&
+      this.#continueWithout(
+        lost,
+        late.filter((id) => awaited.includes(id)),
+      )
+    )
+      return;
     if (!this.#sums.isRunning) this.#sums.start(members, stage === 'fitting' ? this.#fit() : this.#choose());
     const { round, rounds, planHash, quorum } = this.state;
     this.#sums.advance((hospitals, question, tensors, isNew) => {
@@ -154,7 +174,7 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
    * Continues without the lost hospitals, or abandons the linear stage. Returns false if it waits for them instead, because too few would
    * be left.
    */
-  #continueWithout(lost: readonly string[]): boolean {
+  #continueWithout(lost: readonly string[], late: readonly string[]): boolean {
     const linear = expectDefined(this.linear, 'linear stage');
     const { quorum } = this.state;
     const rest = linear.members.filter((id) => !lost.includes(id));
@@ -163,11 +183,14 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
       const others = awaitedIn(this.state).filter((id) => this.joined.has(id) && !lost.includes(id));
       const members = rest.length >= quorum ? rest : others;
       const canChoose = members.length >= quorum || this.linearPlan?.allowsTurns === true;
-      if (canChoose) this.beginChoice(members);
-      return canChoose;
+      if (!canChoose) return false;
+      this.noteMissed(late);
+      this.beginChoice(members);
+      return true;
     }
     if (rest.length < quorum && lost.every((id) => awaitedIn(this.state).includes(id) && !this.#refuses(id)))
       return false;
+    this.noteMissed(late);
     // Comparing a repeated fit with the first one would reveal the missing hospital's contribution, so the linear stage is abandoned
     // instead.
     this.#abandon(lost);
@@ -257,6 +280,8 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
    */
   protected restartSumClock(): void {
     const waitMs = this.linear?.stage === 'fitting' ? this.linearPlan?.waitMs : null;
+    // Model selection reads the whole validation set, so the time of a step says nothing about it.
+    this.adaptLimit(this.linearPlan?.waitMs ?? 0);
     this.state = openedAt(this.state, this.clock.now(), waitMs);
   }
 }

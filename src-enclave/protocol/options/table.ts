@@ -348,7 +348,8 @@ export const studyOptions = {
     'deadline',
     'how long a round or step waits for missing hospitals, or none to wait indefinitely; selects rounds unless you pass --together steps',
     {
-      otherwise: '1 day per round; 10 minutes per step, but 3 days for the first step; none with --cut',
+      otherwise:
+        '4 times the slowest hospital’s time, and at least 1 day per round or 10 minutes per step; none with --cut',
     },
   ),
   feasibility: toggle(

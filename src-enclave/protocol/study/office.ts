@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { failureCodes } from '../../base/failure.ts';
 import { countViewSchema } from './counts.ts';
+import { latenessSchema } from './lateness.ts';
 import { shortageSchema } from './shortage.ts';
 import { progressNoteSchema, termsSchema } from './study.ts';
 import { fineTuningSchema } from '../results/kept-model.ts';
@@ -57,6 +58,8 @@ const officeHospitalSchema = z.object({
   state: z.enum(['invited', 'excused', 'left', 'away', 'connected']),
   /** True if the current round is waiting for this hospital. */
   isAwaited: z.boolean(),
+  /** Present if the study has continued without this hospital at a deadline. */
+  late: latenessSchema.optional(),
   validates: z.literal(true).optional(),
   lastHeard: time.nullable(),
   progress: progressNoteSchema.nullable(),

@@ -209,8 +209,8 @@ function withLiveState(progress: StudyProgress, { event, atMs }: TimedEvent): St
     case 'alone-step':
       return { ...progress, aloneStep: { step: event.step, steps: event.steps } };
     case 'waiting': {
-      const { kind: _kind, ...note } = event;
-      return { ...progress, waiting: note.hospitals.length === 0 ? null : note };
+      const { kind: _kind, late, ...note } = event;
+      return { ...progress, ...(late && { late }), waiting: note.hospitals.length === 0 ? null : note };
     }
     case 'contributed':
       return enter('waiting-result');

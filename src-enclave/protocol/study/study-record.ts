@@ -162,6 +162,7 @@ const studyProgressSchema = z.object({
   deadlineMs: timeMs.nullable(),
   /** The hospitals that this one is waiting for, according to the server. */
   waiting: waitNoteSchema.nullable().default(null),
+  late: waitNoteSchema.shape.late,
   phase: z.enum([
     'idle',
     'preparing',

@@ -13,6 +13,7 @@ import { base64Of } from '../wire/secure-sum.ts';
 import { recipeFields } from '../options/recorded.ts';
 import { hasFields, supports } from '../tasks/index.ts';
 import { responseLimitsSchema } from './response-limits.ts';
+import { ownLatenessSchema } from './lateness.ts';
 import { shortageSchema } from './shortage.ts';
 import { countsProblem, countTermsSchema, everyoneIn, nameInStudySchema } from './count-terms.ts';
 import { namesProblem } from './real-names.ts';
@@ -144,6 +145,8 @@ const termFieldsSchema = z.strictObject({
   rounds: z.int().min(1).max(1000),
   /** The time allowed for a round from its announcement, or for a step. If null, it ends only when all hospitals have contributed. */
   deadlineSeconds: z.number().positive().max(31_536_000).nullable(),
+  /** If present, `deadlineSeconds` is a minimum, and the time allowed is this multiple of the slowest hospital's measured time. */
+  deadlineFactor: z.number().min(1).max(1000).optional(),
   /** The aggregation rule. `fedavg` is the plain weighted mean. */
   aggregation: aggregationSchema,
   channel: z.enum(['keystream', 'pad']),
@@ -325,6 +328,8 @@ export const waitNoteSchema = z.object({
   shortage: shortageSchema.optional(),
   /** The hospitals that have left the study. Each connection is notified of them once. */
   left: shortageSchema.shape.left.optional(),
+  /** Present if the recipient has missed a deadline. Each connection is notified once of each change. */
+  late: ownLatenessSchema.optional(),
 });
 export type WaitNote = z.infer<typeof waitNoteSchema>;
 

@@ -13,9 +13,10 @@ import { isSecure } from '../wire/aggregation-rule.ts';
 import type { Catalogue } from '../words/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../words/sentence.ts';
 import { describeDisclosures } from './disclosures.ts';
+import { deadlineSentence, leavingSentence } from './dropout-sentences.ts';
 import { describeLimits, describeRowsInSum } from './schedule-sentences.ts';
 import { maxHeadRows, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
-import { isUnattestedAndNeedsAll, minContributors } from './contributors.ts';
+import { minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
 import { sumCautions } from './sum-cautions.ts';
 import { allowsProbing, isUnattested, unattestedCautions } from './unattested.ts';
@@ -235,7 +236,7 @@ function linearStage({ words, isFinal, revision, maxServerRate }: LinearTerms, i
     words && isForManyLabels({ revision }) && sentence('terms.linear.manyLabels'),
     sentence(isFinal ? 'terms.linear.isFinal' : revision ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps'),
     maxServerRate !== undefined && sentence('terms.linear.serverRate', { rate: maxServerRate }),
-    sentence(isInRounds ? 'terms.linear.inRounds' : 'terms.linear.abandoned'),
+    isInRounds && sentence('terms.linear.inRounds'),
   );
 }
 
@@ -268,21 +269,9 @@ function morePasses(
 }
 
 function aggregationRows(terms: StudyTerms): Rows {
-  const { recipe, steps, flower, aggregation, deadlineSeconds: time, minimumHospitals: minimum } = terms;
-  if (linearForm(recipe))
-    return [
-      [
-        'deadline',
-        sentence(time === null ? 'forms.terms.waitsForAll' : 'forms.terms.waits', {
-          time: steps?.startSeconds ?? time,
-        }),
-      ],
-    ];
+  const { recipe, steps, flower, aggregation } = terms;
+  if (linearForm(recipe)) return [['deadline', deadlineSentence(terms)]];
   const how = aggregationClauses(aggregation, steps ? 'steps' : 'rounds');
-  const each = steps ? 'step' : 'round';
-  const firstWait =
-    steps?.startSeconds !== undefined &&
-    sentence(steps.linear ? 'terms.waits.linear' : 'terms.waits.firstStep', { time: steps.startSeconds });
   return [
     [
       'combined',
@@ -290,14 +279,8 @@ function aggregationRows(terms: StudyTerms): Rows {
         ? sentences(sentence('terms.flowerApp', flower), isSecure(aggregation) ? how : sentence('terms.flowerSees'))
         : how,
     ],
-    [
-      'deadline',
-      isUnattestedAndNeedsAll(terms)
-        ? sentence('terms.unattested.waitsForAll')
-        : time === null
-          ? sentence(`terms.waitsForAll.${each}`)
-          : sentences(sentence(`terms.waits.${each}`, { time, minimum }), firstWait),
-    ],
+    ['deadline', deadlineSentence(terms)],
+    ['leaving', leavingSentence(terms)],
   ];
 }
 
@@ -327,6 +310,7 @@ function splitRows(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['s
       ),
     ],
     ['begins', time === null ? sentence('terms.beginsWithAll') : sentence('terms.beginsAt', { time, minimum })],
+    ['leaving', leavingSentence(terms)],
     [
       'result',
       split.keepsModel ? sentence('terms.keptModel') : sentence('terms.sharedModel', { size: terms.adapterBytes }),

@@ -1,7 +1,13 @@
 // A study's status line as the study office sees it.
 
 import type { ReactElement, ReactNode } from 'react';
-import { hospitalNameIn, withHospitalNames, type OfficeRecord } from '../../../src-main/contract/index.ts';
+import {
+  hospitalNameIn,
+  inWords,
+  latenessPhrase,
+  withHospitalNames,
+  type OfficeRecord,
+} from '../../../src-main/contract/index.ts';
 import { StatusLine } from '../../components/status-line.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { CountStatus, leadingCount } from '../counts/office-counts.tsx';
@@ -10,10 +16,13 @@ import { ShortageLine } from '../studies/contributor-notes.tsx';
 import { tryAgain } from './office-commands.ts';
 import { officeStatus, type OfficeSentence } from './office-status.ts';
 
+/** The Hospitals tab shows all late hospitals. */
+const maxLateShown = 3;
+
 type OfficeStatusProps = { readonly record: OfficeRecord; readonly action: ReactNode };
 
 export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactElement {
-  const { t, format } = useTexts();
+  const { t, format, language } = useTexts();
   const words = (sentence: OfficeSentence): string => {
     switch (sentence.key) {
       case 'busy':
@@ -49,11 +58,17 @@ export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactEl
   if (state === 'connected' && view?.shortage && view.trouble === null)
     return <ShortageLine shortage={withHospitalNames(record, view.shortage)} action={action} />;
   const { tone, first, second } = officeStatus(record);
+  const lateLines = (state === 'connected' && view?.state === 'running' ? view.hospitals : []).flatMap(
+    ({ hospital, late }) =>
+      late && late.state !== 'back'
+        ? `${hospitalNameIn(record, hospital)}: ${inWords(latenessPhrase(late), language)}.`
+        : [],
+  );
   return (
     <StatusLine
       tone={tone}
       firstLine={words(first)}
-      secondLine={second.map(words).join(' ') || undefined}
+      secondLine={[...lateLines.slice(0, maxLateShown), ...second.map(words)].join(' ') || undefined}
       action={action}
     />
   );

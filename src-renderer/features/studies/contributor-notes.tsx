@@ -1,11 +1,12 @@
-// Warnings about the hospitals that contribute to a study's sums: that there are too few of them, that this one is too small, or that its
-// own ε does not cover the counts. The sentences are the same as on the command line.
+// Warnings about the hospitals that contribute to a study's sums: that there are too few of them, that this one is too small or late, or
+// that its own ε does not cover the counts. The sentences are the same as on the command line.
 
 import type { ReactElement, ReactNode } from 'react';
 import {
   countsOutsideOwnEpsilon,
   hospitalWarnings,
   inWords,
+  ownLatenessSentence,
   shortageSentences,
   type Shortage,
   type StudyView,
@@ -44,7 +45,19 @@ export function HospitalWarnings({ study }: { readonly study: StudyView }): Reac
   const { language } = useTexts();
   const { terms, agreement, state } = study;
   if (agreement === null || state === 'finished' || state === 'left') return null;
-  return hospitalWarnings(terms, { ...study, ...agreement, hasOwnEpsilon: agreement.epsilon !== null }).map(
-    ({ says }) => <Note tone="caution" key={says.code}>{`${inWords(says, language)}.`}</Note>,
+  const { late } = study.progress;
+  return (
+    <>
+      {late && (
+        <Note
+          tone={late.state === 'back' ? 'info' : 'caution'}
+        >{`${inWords(ownLatenessSentence(late), language)}.`}</Note>
+      )}
+      {hospitalWarnings(terms, { ...study, ...agreement, hasOwnEpsilon: agreement.epsilon !== null }).map(
+        ({ says }) => (
+          <Note tone="caution" key={says.code}>{`${inWords(says, language)}.`}</Note>
+        ),
+      )}
+    </>
   );
 }

@@ -2,7 +2,7 @@
 // and can continue without a hospital, invite it again or let it join from a new computer.
 
 import type { ReactElement, ReactNode } from 'react';
-import type { OfficeHospital, StudyView } from '../../../src-main/contract/index.ts';
+import { inWords, latenessPhrase, type OfficeHospital, type StudyView } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
@@ -26,7 +26,7 @@ export function hospitalsOf({ terms, study, office }: StudyRoles): readonly Row[
 }
 
 export function HospitalsTab({ roles }: { readonly roles: StudyRoles }): ReactElement {
-  const { t, format } = useTexts();
+  const { t, format, language } = useTexts();
   const { terms, study, office } = roles;
   const ownContribution = (own: StudyView): string => {
     const last = own.progress.rounds.findLast(({ examples }) => examples !== null)?.examples ?? null;
@@ -59,7 +59,8 @@ export function HospitalsTab({ roles }: { readonly roles: StudyRoles }): ReactEl
       id: 'state',
       header: t('common.state'),
       isWrapping: true,
-      cell: ({ state }) => (state === undefined ? '' : t(`office.hospitals.states.${state}`)),
+      cell: ({ state, late }) =>
+        inWords([state && t(`office.hospitals.states.${state}`), late && latenessPhrase(late)], language),
     },
     {
       id: 'heard',

@@ -83,8 +83,8 @@ const preparedSince = (sinceMs: number, nowMs: number): StatusSentence =>
 
 function finished({ progress, terms }: StudyView): StudyStatus {
   const finding = findingOf({ test: progress.test });
-  const rounds = count(terms.rounds);
-  const plural = terms.rounds;
+  const plural = progress.round || terms.rounds;
+  const rounds = count(plural);
   const next = say(terms.recipe.split?.keepsModel === true ? 'finishedKept' : 'finishedNext');
   if (finding.kind === 'none')
     return { tone: 'finished', first: say('finishedPlain', { rounds }, plural), second: [next] };
@@ -106,7 +106,7 @@ function closing({ progress, terms }: StudyView): StatusSentence {
   if (terms.steps !== undefined)
     return terms.deadlineSeconds === null
       ? say('noStepDeadline')
-      : say('stepDeadline', {
+      : say(terms.deadlineFactor === undefined ? 'stepDeadline' : 'measuredDeadline', {
           time: { kind: 'seconds', seconds: terms.deadlineSeconds },
           minimum: count(terms.minimumHospitals),
         });
@@ -162,7 +162,7 @@ function connected(study: StudyView, nowMs: number): StudyStatus {
       };
     return {
       tone: 'onTime',
-      ...(isInTime(progress, nowMs) ? { lead: say('onTime') } : {}),
+      ...(progress.late?.state !== 'slow' && isInTime(progress, nowMs) ? { lead: say('onTime') } : {}),
       first:
         steps === 0
           ? say('trainingStart', place)

@@ -270,6 +270,8 @@ export const studies: Texts<typeof english> = {
     trainingSince: 'Die Runde begann {{since}} (vor {{sofar}}).',
     closesAt:
       'Frist {{deadline}}: Danach endet die Runde, wenn mindestens {{minimum}} Krankenhäuser beigetragen haben.',
+    measuredDeadline:
+      'Jeder Schritt wartet {{time}} oder länger auf fehlende Krankenhäuser und wird dann fortgesetzt, wenn mindestens {{minimum}} teilnehmen.',
     stepDeadline:
       'Jeder Schritt wartet {{time}} auf fehlende Krankenhäuser und wird dann fortgesetzt, wenn mindestens {{minimum}} teilnehmen.',
     noStepDeadline: 'Es gibt keine Frist: Jeder Schritt wartet auf alle beteiligten Krankenhäuser.',

@@ -258,6 +258,8 @@ export const studies = defineTexts({
     trainingStart: 'Training on this computer, round {{round}} of {{rounds}}.',
     trainingSince: 'Round started {{since}} ({{sofar}} ago).',
     closesAt: 'The deadline is {{deadline}}. The round then closes if at least {{minimum}} hospitals have contributed.',
+    measuredDeadline:
+      'Each step waits {{time}} or longer for missing hospitals, then continues if at least {{minimum}} are taking part.',
     stepDeadline:
       'Each step waits {{time}} for missing hospitals, then continues if at least {{minimum}} are taking part.',
     noStepDeadline: 'There is no deadline: each step waits for all participating hospitals.',

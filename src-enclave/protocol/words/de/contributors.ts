@@ -22,6 +22,56 @@ export const contributors = {
   fewTestRows:
     'Dieses Krankenhaus ist zu klein, um zu den Kennzahlen der Studie beizutragen: Es hat {{rows}} Testzeilen und braucht mindestens {{needed}}. {{consequence}}Ergänzen Sie Zeilen, oder informieren Sie die Studienleitung',
   othersNeeded: 'Gepoolte Kennzahlen gibt es nur, wenn {{fewest}} andere Krankenhäuser beitragen. ',
+  deadline: {
+    flower:
+      'die Flower-App entscheidet, wie lange eine Runde wartet und ob das Training ohne ein Krankenhaus weitergeht',
+    needsAll: 'keine: Jede Summe braucht alle Krankenhäuser, daher wartet die Studie auf ein fehlendes',
+    form: 'nach {{time, seconds}} gilt ein fehlendes Krankenhaus als ausgefallen, wenn mindestens {{minimum}} andere bleiben',
+    measured:
+      'Diese Frist wächst auf das {{factor}}-Fache der gemessenen Zeit des langsamsten Krankenhauses. Wer mehr als das {{slowdown}}-Fache des Medians braucht, zählt dabei nicht',
+    fixed: {
+      start: 'Auf den Beitritt der Krankenhäuser wartet der Server stattdessen bis zu {{time, seconds}}',
+      linear:
+        'Auf den Beitritt der Krankenhäuser und in der linearen Stufe wartet der Server stattdessen bis zu {{time, seconds}}',
+    },
+    unmeasured: {
+      start: 'Beim ersten Schritt jeder Runde wartet der Server stattdessen bis zu {{time, seconds}}',
+      linear:
+        'In der linearen Stufe, bei der Modellauswahl und beim ersten Schritt jeder Runde wartet der Server stattdessen bis zu {{time, seconds}}',
+    },
+    skipped:
+      'Die Studienleitung sieht, wer Fristen verpasst, und auf ein wiederholt zu langsames Krankenhaus wird seltener gewartet',
+  },
+  leaving: {
+    one: 'tritt ein Krankenhaus aus, endet das Training, und die anderen behalten und testen das bis dahin beste Modell',
+    tooFew:
+      'bleiben nach Austritten weniger als {{minimum}} Krankenhäuser, endet das Training, und die übrigen behalten und testen das bis dahin beste Modell',
+    noModel: {
+      linear: 'Vor dem Abschluss der linearen Stufe gibt es kein Modell',
+      step: 'Vor dem Abschluss des ersten Schritts gibt es kein Modell',
+      round: 'Vor dem Abschluss der ersten Runde gibt es kein Modell',
+    },
+    abandoned: {
+      step: 'Fällt ein Krankenhaus in dieser Stufe aus und bleiben mindestens {{minimum}}, werden die Summen nicht wiederholt, und der Kopf wird in Schritten trainiert',
+      round:
+        'Fällt ein Krankenhaus in dieser Stufe aus und bleiben mindestens {{minimum}}, beginnen die Runden ohne lineare Stufe',
+    },
+  },
+  late: {
+    deadlines_one: '{{count}} Frist',
+    deadlines_other: '{{count}} Fristen',
+    missed: 'Dieses Krankenhaus hat {{deadlines}} verpasst, und die Studie wurde ohne seine Daten fortgesetzt',
+    own: {
+      missing: 'Um beizutragen, muss es online sein und innerhalb von {{limitMs, ms}} antworten',
+      slow: 'Es ist zu langsam, um beizutragen: Es brauchte {{tookMs, ms}}, die Frist beträgt {{limitMs, ms}}. Verwenden Sie mehr Threads, einen schnelleren Computer oder eine schnellere Verbindung, oder informieren Sie die Studienleitung',
+      back: 'Es trägt wieder bei',
+    },
+    other: {
+      missing: '{{deadlines}} verpasst',
+      slow: 'zu langsam, {{deadlines}} verpasst',
+      back: 'wieder dabei, {{deadlines}} verpasst',
+    },
+  },
   shortage: {
     needs: 'Die Studie kann nicht weitergehen, denn sie braucht {{minimum}} Krankenhäuser und hat {{available}}',
     left_one: '{{names, list}} hat die Studie verlassen',

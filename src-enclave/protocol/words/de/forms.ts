@@ -69,7 +69,6 @@ export const forms = {
     linearBaseline: 'einen linearen Extraktor, der nur an Ihre Zeilen angepasst wird',
     wordList:
       'das entstehende Modell enthält die Wörter, die in den Texten von mindestens {{people}} Personen an derselben Position stehen, etwa vor einer Zahl, mit Gewichten, die zeigen, mit welchen Feldern sie zusammenhängen. Haben Ihre Daten keine Patienten-ID, zählt jede Zeile als eine Person',
-    waits: 'der Server wartet bis zu {{time, seconds}} auf ein Krankenhaus, bevor er es als ausgefallen behandelt',
     waitsForAll: 'keine: jede Summe wartet auf alle teilnehmenden Krankenhäuser',
     counts: 'einmal: die Zahl Ihrer Zeilen und Personen, und wie viele Zeilen jedes Feld angeben',
     countsByValue:

@@ -25,6 +25,7 @@ export const terms = {
     channel: 'Kanal',
     combined: 'Aggregation',
     deadline: 'Frist',
+    leaving: 'Ausfall',
     states: 'Hidden States',
     trained: 'Trainingsort',
     begins: 'Beginn',
@@ -73,10 +74,8 @@ export const terms = {
       'Danach folgt das Fine-Tuning. Dessen Adapter wird mit etwaigen Wortmerkmalen der linearen Stufe kombiniert und behalten, sofern die Validierungsdatensätze der Krankenhäuser nicht zeigen, dass er schlechter ist',
     thenSteps:
       'Danach folgt das Fine-Tuning. Dessen Adapter wird nur behalten, wenn er auf den Validierungsdatensätzen der Krankenhäuser besser abschneidet',
-    abandoned:
-      'Fällt ein Krankenhaus in dieser Stufe endgültig aus, werden die Summen nicht wiederholt, und der Kopf wird in Schritten trainiert',
     inRounds:
-      'Krankenhäuser, die nicht gleichzeitig online sind, verbinden sich für diese Summen jeweils bis zu etwa 25 weitere Male. Ein Krankenhaus mit eigenem ε nimmt an ihnen nicht teil. Fällt ein Krankenhaus in dieser Stufe endgültig aus, beginnen die Runden ohne lineare Stufe',
+      'Krankenhäuser, die nicht gleichzeitig online sind, verbinden sich für diese Summen jeweils bis zu etwa 25 weitere Male. Ein Krankenhaus mit eigenem ε nimmt an ihnen nicht teil',
     serverRate: 'Der Server multipliziert das mittlere Update des Adapters mit bis zu {{rate}}',
     unclipped: 'der Server kann den Anteil eines Krankenhauses an den Summen der linearen Stufe nicht begrenzen',
     wordList:
@@ -98,8 +97,6 @@ export const terms = {
     round:
       'nach {{time, seconds}} endet eine Runde ohne die fehlenden Krankenhäuser, wenn mindestens {{minimum}} beigetragen haben',
     step: 'nach {{time, seconds}} wird ein Schritt ohne die fehlenden Krankenhäuser fortgesetzt, wenn mindestens {{minimum}} anwesend sind',
-    firstStep: 'Beim ersten Schritt wartet der Server stattdessen bis zu {{time, seconds}}',
-    linear: 'In der linearen Stufe und beim ersten Schritt wartet der Server stattdessen bis zu {{time, seconds}}',
   },
   waitsForAll: {
     round: 'keine: Eine Runde endet, wenn alle Krankenhäuser beigetragen haben',

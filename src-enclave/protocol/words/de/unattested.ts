@@ -25,8 +25,6 @@ export const unattested = {
     words:
       'Sie summiert Worthäufigkeiten, daher kann der Betreiber ein seltenes Wort wie einen Namen abfragen und das Label dieser Person erfahren',
   },
-  waitsForAll:
-    'jede Summe braucht alle Krankenhäuser. Die Studie wartet auf ein fehlendes und kann nicht weitergehen, wenn eines sie verlässt',
   restsOn:
     'beruht auf Verschlüsselung, Isolation und sicherer Aggregation, die Ihr Computer ohne Attestierung selbst durchsetzt',
 };

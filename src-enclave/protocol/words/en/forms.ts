@@ -66,7 +66,6 @@ export const forms = {
     linearBaseline: 'a linear extractor fitted on your rows alone',
     wordList:
       'the resulting model lists the words that occur in the same position, such as before a number, in the texts of {{people}} or more people, with weights that show which fields they are associated with. If your data has no patient ID, every row counts as one person',
-    waits: 'the server waits up to {{time, seconds}} for a hospital before it treats it as having dropped out',
     waitsForAll: 'none: each sum waits for all participating hospitals',
     counts: 'once: your numbers of rows and people, and how many rows state each field',
     countsByValue:

@@ -26,6 +26,7 @@ export const terms = {
     channel: 'Channel',
     combined: 'Combining',
     deadline: 'Deadline',
+    leaving: 'Dropouts',
     states: 'States',
     trained: 'Location',
     begins: 'Start',
@@ -72,10 +73,8 @@ export const terms = {
       'Fine-tuning follows. The fine-tuned adapter is combined with any word features of the linear stage and kept, unless the hospitals’ validation sets show that it is worse',
     thenSteps:
       'Fine-tuning follows. The fine-tuned adapter is kept only if it does better on the hospitals’ validation sets',
-    abandoned:
-      'If a hospital drops out of this stage permanently, the stage’s sums are not repeated, and the head is trained in synchronous steps instead',
     inRounds:
-      'Hospitals that are not online together each connect up to about 25 more times for these sums. A hospital with its own ε takes no part in them. If a hospital drops out of this stage permanently, the rounds begin without a linear stage',
+      'Hospitals that are not online together each connect up to about 25 more times for these sums. A hospital with its own ε takes no part in them',
     serverRate: 'The server multiplies the adapter’s mean update by up to {{rate}}',
     unclipped: 'the server cannot clip an individual hospital’s contribution to the sums of the linear stage',
     wordList:
@@ -97,8 +96,6 @@ export const terms = {
     round:
       'after {{time, seconds}}, a round ends without the missing hospitals, if at least {{minimum}} have contributed',
     step: 'after {{time, seconds}}, a step continues without the missing hospitals, if at least {{minimum}} are present',
-    firstStep: 'For the first step, the server waits up to {{time, seconds}} instead',
-    linear: 'In the linear stage and for the first step, the server waits up to {{time, seconds}} instead',
   },
   waitsForAll: {
     round: 'none: a round ends when all hospitals have contributed',

@@ -23,6 +23,5 @@ export const unattested = {
     words:
       'it adds up word counts, so the operator can look up a rare word, such as a name, and learn that patient’s label',
   },
-  waitsForAll: 'every sum needs all hospitals. The study waits for a missing one, and cannot continue if one leaves',
   restsOn: 'relies on encryption, isolation and secure aggregation, which your computer enforces without attestation',
 };
