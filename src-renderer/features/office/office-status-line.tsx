@@ -68,7 +68,7 @@ export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactEl
     <StatusLine
       tone={tone}
       firstLine={words(first)}
-      secondLine={[...lateLines.slice(0, maxLateShown), ...second.map(words)].join(' ') || undefined}
+      secondLine={[...second.map(words), ...lateLines.slice(0, maxLateShown)].join(' ') || undefined}
       action={action}
     />
   );
