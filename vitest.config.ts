@@ -63,6 +63,7 @@ const releaseStudies = [
   'tests/processes/{optimiser-options,pads,registered-data,spans-study,study-in-app,tutorial,tutorial-study}.test.ts',
   'tests/processes/{all-protections,differential-canary,generative-fields,label-forms,taking-turns}.test.ts',
   'tests/runs/{masked-run,round-budget}.test.ts',
+  'tests/processes/true-record-events.test.ts',
   'tests/server/image.test.ts',
   'tests/simulation/{begin-again,dp-recipe,early-stopping,membership}.test.ts',
 ];

@@ -2,6 +2,8 @@
 
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
 import { isLinearRound, passesIn, type RowsUsed } from '../protocol/study/rows-used.ts';
+import { ownParts } from '../protocol/words/stage-words.ts';
+import { inWords } from '../protocol/words/sentence.ts';
 
 const describePasses = (passes: number): string =>
   `${Number(passes.toFixed(1))} ${passes.toFixed(1) === '1.0' ? 'epoch' : 'epochs'}`;
@@ -22,13 +24,15 @@ export function describeSentSteps(
 /** @param completed The number of rounds that the study completed. */
 export function describeRowsUsed(
   terms: Parameters<typeof isLinearRound>[0],
-  { rounds, passes }: RowsUsed,
+  { rounds, passes, participation, isUnconfirmed }: RowsUsed,
   completed: number,
 ): string {
-  const used = `This hospital's data was used in ${rounds.length} of ${completed} rounds`;
+  const used = `This hospital's data was used in ${isUnconfirmed ? 'at most ' : ''}${rounds.length} of ${completed} rounds`;
   // The linear stage (fitting a linear model before any fine-tuning) has no epochs. If it was abandoned, the gradient steps that replace it
   // count as epochs of the same round.
-  if (passes === 0 && rounds.length === 1 && rounds.every((round) => isLinearRound(terms, round)))
-    return `${used} (linear stage only).`;
-  return passes === null ? `${used}.` : `${used} (${describePasses(passes)}).`;
+  const isLinearOnly = passes === 0 && rounds.length === 1 && rounds.every((round) => isLinearRound(terms, round));
+  const detail = isLinearOnly ? ' (linear stage only)' : passes === null ? '' : ` (${describePasses(passes)})`;
+  const hasSums = participation?.stages.some(({ stage }) => stage !== 'rounds');
+  const sums = participation && hasSums ? ` It was in ${inWords(ownParts(participation, 'en'), 'en', 'list')}.` : '';
+  return `${used}${detail}.${sums}`;
 }

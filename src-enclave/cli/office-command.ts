@@ -15,6 +15,8 @@ import { withLocalTimes } from '../report/local-time.ts';
 import { identifierOf, tidyName } from '../protocol/study/real-names.ts';
 import { withHospitalNames } from '../protocol/words/hospital-names.ts';
 import { sayKept } from '../protocol/words/kept-words.ts';
+import { resultOfOffice } from '../protocol/results/result-model.ts';
+import { sayStages } from '../protocol/words/stage-words.ts';
 
 /** @throws Failure option-invalid. */
 function orderOf(action: OfficeAction, given: GivenFlags, nowMs: number): OfficeOrder | null {
@@ -109,9 +111,11 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
   // `cloister office follow` has already printed the feasibility counts, so they are left out here.
   const counts =
     order === null ? (view.counts ?? []).filter(({ topic }) => action !== 'follow' || topic !== 'feasibility') : [];
+  const result = resultOfOffice(terms, view);
   print({ view, saved, ...(report !== undefined && { report }) }, [
     ...closingLines(action, order, named(view), saved).map(withLocalTimes),
-    ...sayKept(view.fineTuning, 'en'),
+    ...(order === null ? sayStages(result, 'en') : []),
+    ...sayKept(result.fineTuning, 'en'),
     ...resultsFirst(counts).flatMap((count) => countLines(named(count), terms)),
     ...(report === undefined ? [] : [`Report for publication: ${report}`]),
   ]);

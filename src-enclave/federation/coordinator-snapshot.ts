@@ -5,6 +5,7 @@ import { z } from 'zod';
 
 import { Failure } from '../base/failure.ts';
 import type { NamedTensors } from '../base/named-tensors.ts';
+import { stageRecordSchema } from '../protocol/results/stage-record.ts';
 import { closedSumSchema } from '../secagg/sum-server.ts';
 import { shareSchema } from './batch-schedule.ts';
 import { timingSchema } from './response-times.ts';
@@ -210,6 +211,8 @@ export const coordinatorStateSchema = z.object({
   receipts: z.array(receiptSchema),
   exchange: z.array(exchangeSchema),
   previous: completedRoundSchema.nullable(),
+  /** The stages that ran, and their contributors. Absent if an earlier release began the study. */
+  record: stageRecordSchema.optional(),
   /** The most recent outlier record of each participant. */
   standouts: z.array(outlierSchema).default([]),
   labels: labelsSchema.default({ of: {}, all: null }),

@@ -1,6 +1,7 @@
 // Builds a coordinator's state before any participant has joined.
 
 import { expectPositiveInteger } from '../base/expect.ts';
+import { emptyRecord } from '../protocol/results/stage-record.ts';
 import { adapterHash } from './adapter-hash.ts';
 import type { CoordinatorOptions } from './coordinator-options.ts';
 import type { CoordinatorState } from './coordinator-snapshot.ts';
@@ -34,6 +35,7 @@ export function initialState(options: Omit<CoordinatorOptions, 'aggregation' | '
     receipts: [],
     exchange: [],
     previous: null,
+    record: emptyRecord,
     standouts: [],
     labels: { of: {}, all: null },
     steering: unsteered,

@@ -16,6 +16,7 @@ import { withAway } from './adaptive-schedule.ts';
 import { SteppingCoordinator, type RoundTotals } from './stepping-coordinator.ts';
 import { sumTensor, wordsOf } from './sum-tensor.ts';
 import { shapesOf } from './tensor-checks.ts';
+import { recordSums } from './record-stages.ts';
 
 const emptyPool: Pool = { members: [], rows: 0, labels: [], counted: [], sums: 0, lossSum: 0 };
 
@@ -127,6 +128,7 @@ export class MaskedCoordinator extends SteppingCoordinator {
     const { gradient, loss } = this.plan.hasNoise === true ? meanOfNoisyWords(words) : meanOfWords(words);
     const { counted, sums, lossSum } = this.#pool;
     this.#changePool({ counted: [...new Set([...counted, ...asked])], sums: sums + 1, lossSum: lossSum + loss });
+    this.state = recordSums(this.state, 'steps', asked);
     this.learn(splitParameters(this.#layout, gradient), loss);
     this.nextStep();
   }

@@ -14,6 +14,7 @@ import { describeLinearSums, type StatusTerms } from './coordinator-status.ts';
 import { LinearCoordinator } from './linear/linear-coordinator.ts';
 import { awaitedIn, isOverdue } from './office-orders.ts';
 import { announcementOf } from './outbox.ts';
+import { recordSums } from './record-stages.ts';
 
 const averagePrefix = 'average';
 
@@ -102,6 +103,7 @@ export abstract class RoundCoordinator<State extends CoordinatorState> extends L
 
   /** Ends the round with the hospitals' average, once that has been combined with the linear stage, if there is one. */
   protected concludeRound(average: NamedTensors, outcome: RoundOutcome, contributors: readonly string[]): void {
+    this.state = recordSums(this.state, 'rounds', contributors);
     if (!this.linear?.facts) return this.#publish(average, outcome);
     const { maxServerRate = 1, task } = expectDefined(this.linearPlan, 'linear plan');
     const rate = this.linear.facts.hasRandomHead ? 1 : Math.min(maxServerRate, Math.sqrt(contributors.length));

@@ -15,6 +15,7 @@ import { withAway } from './adaptive-schedule.ts';
 import { SteppingCoordinator, type RoundTotals } from './stepping-coordinator.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf } from './tensor-checks.ts';
 import type { StatusTerms } from './coordinator-status.ts';
+import { recordSums } from './record-stages.ts';
 
 export class StepCoordinator extends SteppingCoordinator {
   readonly #shapes = shapesOf(this.values);
@@ -111,6 +112,7 @@ export class StepCoordinator extends SteppingCoordinator {
     const combine = isHeadStep(stepping, round) ? combineHeadStep : combineStep;
     const { mean, loss, shares } = combine(this.state.stepping.shares, this.#gradients, this.aggregation?.clip);
     this.change({ shares });
+    this.state = recordSums(this.state, 'steps', [...this.#gradients.keys()]);
     this.#gradients.clear();
     this.learn(mean, loss);
     this.nextStep();

@@ -9,6 +9,7 @@ import { countLines } from './describe-counts.ts';
 import { pendingCount } from '../protocol/study/counts.ts';
 import { latenessPhrase } from '../protocol/study/lateness.ts';
 import { inWords } from '../protocol/words/sentence.ts';
+import { sayAbandoned } from '../protocol/words/stage-words.ts';
 
 const states: Readonly<Record<OfficeHospital['state'], string>> = {
   invited: 'invited, has not joined yet',
@@ -74,7 +75,8 @@ export class StudyNews {
             'To start training, run cloister office resume. To cancel the study, run cloister office end.',
           ]
         : [];
-    const news = [...this.#newsOf(view, nowMs), ...decision];
+    const abandoned = this.#last?.record?.abandoned ? undefined : view.record?.abandoned;
+    const news = [...(abandoned ? [sayAbandoned(abandoned, 'en')] : []), ...this.#newsOf(view, nowMs), ...decision];
     if (news.length > 0) this.#reportedAtMs = nowMs;
     if (nowMs - this.#reportedAtMs < quietMs) return news;
     this.#reportedAtMs = nowMs;

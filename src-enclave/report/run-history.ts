@@ -4,6 +4,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { withConfusion } from '../protocol/results/case-figures.ts';
 import type { RunEvent, RunPlan, RunResult } from '../protocol/results/run-events.ts';
+import { plannedLinear, resultOfRun, type ResultModel } from '../protocol/results/result-model.ts';
+import type { Participation } from '../protocol/results/stage-record.ts';
+import { participationOfSimulation, participationOfSite } from './run-participation.ts';
 
 export type EventOf<Kind extends RunEvent['kind']> = Extract<RunEvent, { kind: Kind }>;
 
@@ -25,6 +28,8 @@ export class RunHistory {
   isResumed = false;
   roundsDone = 0;
   result: RunResult | null = null;
+  /** The stages that ran. Undefined until the run has finished. */
+  participation: Participation | undefined;
   links: EventOf<'links'>['links'] | null = null;
   readonly evaluations = new Map<string, EvaluationEvent>();
   /** The contributions, by round and then by hospital. */
@@ -66,6 +71,7 @@ export class RunHistory {
         return this.#keep(this.warnings, JSON.stringify([event.code, event.message]), event);
       case 'result':
         this.result = this.#withConfusions(event);
+        if (this.plan !== null) this.participation = this.#participationIn(this.plan);
         this.isResumed ||= event.resumed === true;
         return;
       case 'links':
@@ -91,9 +97,26 @@ export class RunHistory {
   get epochsRun(): number | undefined {
     if (this.plan === null || this.result === null) return undefined;
     const { data, training, federation } = this.plan;
-    if ((federation ? (federation.split ?? federation).linear : training.headFirst) === undefined) return undefined;
+    if (plannedLinear(this.plan) === null || this.participation?.abandoned) return undefined;
     const steps = federation ? this.#federatedSteps : this.#step;
     return Math.round((10 * steps) / Math.ceil(data.train / training.batchSize)) / 10;
+  }
+
+  /** The run's result model. Null before the run has started. */
+  get outcome(): ResultModel | null {
+    const { plan, result, roundsDone, participation } = this;
+    return plan && resultOfRun(plan, { ...result, localOnly: result?.localOnly ?? null, roundsDone, participation });
+  }
+
+  #participationIn(plan: RunPlan): Participation {
+    const warned = new Set([...this.warnings.values()].map(({ code }) => code));
+    if (plan.federation === null) return participationOfSite(plan, this.#step, warned.has('linear-sample'));
+    const all = plan.federation.hospitals.map(({ id }) => id);
+    const rounds = [...this.rounds.values()].map(({ round, hospitals }) => ({
+      round,
+      hospitals: hospitals === all.length ? all : [...(this.contributions.get(round)?.keys() ?? [])],
+    }));
+    return participationOfSimulation(plan.federation, rounds, warned.has('linear-stage-abandoned'));
   }
 
   /** Adds the confusion-based metrics that the results of older versions lack, using the matrices in their evaluations. */

@@ -11,6 +11,7 @@ import { writes } from '../protocol/tasks/index.ts';
 import { RunHistory, type EvaluationEvent, type EventOf } from './run-history.ts';
 import { de } from './words/de.ts';
 import { en, type ReportWords } from './words/en.ts';
+import type { ResultModel } from '../protocol/results/result-model.ts';
 
 export type Hospital = {
   readonly id: string;
@@ -24,6 +25,7 @@ export type RunView = {
   readonly say: ReportWords;
   readonly numbers: Format;
   readonly plan: RunPlan;
+  readonly outcome: ResultModel;
   readonly startedAt: string;
   /** True if any part of the run was resumed after a stop. */
   readonly isResumed: boolean;
@@ -57,8 +59,8 @@ function stepsOf(events: readonly RunEvent[]): readonly EventOf<'step'>[] {
 export function viewRun(events: readonly RunEvent[], language: ResultLanguage = 'en'): RunView {
   const told = new RunHistory();
   for (const event of events) told.apply(event);
-  const { startedAt, plan, isResumed, result, test } = told;
-  if (startedAt === null || plan === null)
+  const { startedAt, plan, isResumed, result, test, outcome } = told;
+  if (startedAt === null || plan === null || outcome === null)
     throw new Failure(
       'run-invalid',
       'The report cannot be created, because the run’s event log has no start event. Run the training again.',
@@ -72,6 +74,7 @@ export function viewRun(events: readonly RunEvent[], language: ResultLanguage = 
     say: { en, de }[language],
     numbers: formatIn(language),
     plan,
+    outcome,
     startedAt,
     isResumed,
     hospitals: plan.federation?.hospitals ?? [],
@@ -129,7 +132,7 @@ type MainTest = {
 
 /** Returns the test set metrics of the run's main model, which is the federated one or the single trained one. Null if there are none. */
 export function mainTest(view: RunView): MainTest | null {
-  const metrics = view.result?.federated ?? view.result?.test ?? view.test?.metrics;
+  const metrics = view.outcome.test ?? view.test?.metrics;
   const confusion = view.test?.confusion ?? null;
   return metrics === undefined ? null : { metrics, confusion, guessing: guessingShare(confusion) };
 }

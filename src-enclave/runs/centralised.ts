@@ -82,11 +82,9 @@ export async function* trainExtractor(
   train: readonly EncodedText[],
 ): AsyncGenerator<RunEvent, Trained, void> {
   const { length } = rowsForExtractor(form, train);
-  const rows =
-    length < train.length
-      ? `${length} of the ${train.length} texts, because more would not fit into memory`
-      : `${length} texts`;
-  yield* context.emit({ kind: 'status', message: `Fitting the linear extractor on ${rows}.` });
+  yield* context.emit({ kind: 'status', message: `Fitting the linear extractor on ${length} texts.` });
+  const message = `The linear extractor uses a sample of ${length} of the ${train.length} texts, because more would not fit into memory.`;
+  if (length < train.length) yield* context.emit({ kind: 'warning', code: 'linear-sample', message });
   return { parameters: context.prepared.initial, words: await fitAtSite(form, train, context), decision: null };
 }
 

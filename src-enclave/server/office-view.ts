@@ -9,6 +9,7 @@ import type { Presence } from './presence.ts';
 import type { SavingTrouble } from './saving.ts';
 import type { StudyHistory } from './study-history.ts';
 import { fineTuningIn } from '../training/linear/published-model.ts';
+import { stageRecordOf } from './participation.ts';
 
 type OfficeViewParts = {
   readonly terms: StudyTerms;
@@ -34,6 +35,7 @@ export function officeView(parts: OfficeViewParts): OfficeView {
   const deadlineMs = isFinished || shortage ? null : deadlineOf(state);
   const completed = [...history.rounds()];
   const fineTuning = isFinished && completed.length > 0 && fineTuningIn(terms, coordinator.adapter);
+  const record = stageRecordOf(terms, state, history);
   const waited = new Set(awaited);
   const lateness = lateIn(state.timings);
   const stateOf = ({ hospital, isTaken, hasLeft }: (typeof places)[number]): OfficeHospital['state'] => {
@@ -67,6 +69,8 @@ export function officeView(parts: OfficeViewParts): OfficeView {
       };
     }),
     completed,
+    // The open round is left out, because it is in no model yet and changes with every step.
+    ...(record && { record: { ...record, entries: record.entries.filter((entry) => entry.round < round) } }),
     ...(fineTuning && { fineTuning }),
     refusals: [...history.refusals()],
   };

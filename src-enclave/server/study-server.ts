@@ -27,6 +27,7 @@ import { KeyRelay } from './key-relay.ts';
 import { DurableRounds } from './durable-rounds.ts';
 import { serveOffice } from './office-requests.ts';
 import { officeView } from './office-view.ts';
+import { participationNotes } from './participation.ts';
 import { Presence } from './presence.ts';
 import { Saving } from './saving.ts';
 import { logged } from './server-log.ts';
@@ -47,6 +48,7 @@ export class StudyServer {
   readonly #admission: Admission;
   readonly #policy: StudyPolicy;
   readonly #presence: Presence;
+  readonly #tellParticipation: ReturnType<typeof participationNotes>;
   readonly #saving: Saving;
   readonly #rounds: DurableRounds;
   readonly #counts: StudyCounts;
@@ -66,6 +68,7 @@ export class StudyServer {
     this.#admission = new Admission({ terms, studySecret, officeKey, clock, database });
     this.#policy = new StudyPolicy({ policyBytes, terms, officeKey, history: database.history });
     this.#presence = new Presence(clock);
+    this.#tellParticipation = participationNotes(terms, database.history, this.#presence);
     this.#saving = new Saving({ folder, neededBytes: 2 * terms.adapterBytes + 1_000_000, clock, log });
     this.#rounds = new DurableRounds({
       terms,
@@ -290,15 +293,8 @@ export class StudyServer {
   }
 
   #transferOptions({ enrolmentSecret }: Admitted) {
-    const { terms } = this.#options;
-    return {
-      key: transferKeyOf(enrolmentSecret),
-      incoming: this.#incoming,
-      outgoing: this.#outgoing,
-      stallMs,
-      directBytes: directBytesOf(terms),
-      isBounded: true,
-    };
+    const [key, directBytes] = [transferKeyOf(enrolmentSecret), directBytesOf(this.#options.terms)];
+    return { key, incoming: this.#incoming, outgoing: this.#outgoing, stallMs, directBytes, isBounded: true };
   }
 
   /** @throws Failure option-invalid if the order cannot be carried out. */
@@ -339,6 +335,7 @@ export class StudyServer {
     });
     for (const part of [this.#counts, this.#keys]) part.forget(hospital);
     this.#presence.enter(hospital, { transport, suite });
+    this.#tellParticipation(this.#rounds.state, [hospital]);
     log('hospital-connected', { hospital });
     try {
       for (;;) await this.#takeNext(hospital, transport);
@@ -365,6 +362,7 @@ export class StudyServer {
   /** Sends the frames and logs the events of a coordinator transition, after any necessary save. */
   #dispatch({ frames, events }: CoordinatorStep): void {
     if (events.some(({ kind }) => kind === 'participant-left' || kind === 'round-completed')) this.announceWaiting();
+    if (events.some(({ kind }) => kind === 'round-completed')) this.#tellParticipation(this.#rounds.state);
     for (const frame of frames) this.#send(frame);
     this.#keys.recheck();
     for (const event of events) {

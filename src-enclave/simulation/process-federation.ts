@@ -80,7 +80,7 @@ export class ProcessFederation {
   /** The bytes that each hospital has exchanged since they were last reported. */
   readonly #bytes = new Map<string, Exchanged>();
   readonly #running = new Map<string, RunningHospital>();
-  readonly #notes: string[] = [];
+  readonly #notes: RunEvent[] = [];
   readonly #begunAgain = new Set<string>();
   readonly #finished = new Set<string>();
   #restarting: Promise<void> = Promise.resolve();
@@ -120,8 +120,8 @@ export class ProcessFederation {
     }
   }
 
-  note(message: string): void {
-    this.#notes.push(message);
+  note(message: string, code?: string): void {
+    this.#notes.push(code === undefined ? { kind: 'status', message } : { kind: 'warning', code, message });
     this.#wake?.();
   }
 
@@ -226,7 +226,7 @@ export class ProcessFederation {
   }
 
   *#takeNotes(): Generator<RunEvent, void, void> {
-    for (const message of this.#notes.splice(0)) yield { kind: 'status', message };
+    yield* this.#notes.splice(0);
   }
 
   async #waitForEvent(): Promise<void> {
@@ -300,6 +300,8 @@ export class ProcessFederation {
   }
 
   #warned(hospital: string, { code, message }: Extract<HospitalEvent, { kind: 'warning' }>): void {
+    // The run's stages are derived from this warning.
+    if (code === 'linear-stage-abandoned') return this.note(message, code);
     if (code !== 'begun-again') return this.note(`${hospital}: ${message}`);
     // Every hospital receives this warning, and receives it again after a restart, so report it only once.
     if (!this.#begunAgain.has(message)) this.note(message);

@@ -61,6 +61,8 @@ export { sayPredicted } from '../../src-enclave/protocol/words/prediction-words.
 export { tableFormats, type FileColumns, type TableFormat } from '../../src-enclave/protocol/results/predictions.ts';
 export * from '../../src-enclave/protocol/datasets/records.ts';
 export { labelTable, type LabelTable } from '../../src-enclave/protocol/words/label-words.ts';
+export { resultOfHospital, resultOfOffice, resultOfRun } from '../../src-enclave/protocol/results/result-model.ts';
+export { sayStages, stageWords } from '../../src-enclave/protocol/words/stage-words.ts';
 export { modelsTable, sayKept } from '../../src-enclave/protocol/words/kept-words.ts';
 export { sayRefusal } from '../../src-enclave/protocol/words/refusal-words.ts';
 export {

@@ -94,5 +94,10 @@ it('a study finishes without a hospital that stays away, which can still fetch t
   const [[, ash]] = await Promise.all([study.join('ash'), study.others]);
   const [, elm] = await study.join('elm');
   expect(ash.events.find(({ kind }) => kind === 'members')).toMatchObject({ awaited: ['elm'] });
-  expect(elm.events.at(-1)).toEqual({ ...ash.events.at(-1), kind: 'finished', folder: expect.any(String) as unknown });
+  expect(elm.events.at(-1)).toEqual({
+    ...ash.events.at(-1),
+    kind: 'finished',
+    folder: expect.any(String) as unknown,
+    participation: expect.objectContaining({ hospitals: 3, ownRounds: [] }) as unknown,
+  });
 });

@@ -20,7 +20,11 @@ it('publishes the linear stage first, and tells hospitals and office which model
   expect(new Set(events.flatMap((event) => (event.kind === 'server-step' ? event.round : [])))).toEqual(
     new Set([2, 3]),
   );
-  expect(rowsUsed(terms, events, false)).toEqual({ rounds: [1, 2, 3], passes: 3 });
+  expect(rowsUsed(terms, events, false)).toMatchObject({
+    rounds: [1, 2, 3],
+    passes: 3,
+    participation: { stages: [{ stage: 'linear' }, { stage: 'rounds', sums: 2, own: 2 }] },
+  });
   // One word gives the label away, so fine-tuning cannot improve on the linear stage.
   expect(events.findLast(({ kind }) => kind === 'evaluation')).toMatchObject({
     split: 'test',

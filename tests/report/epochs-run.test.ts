@@ -44,5 +44,5 @@ it.each([2, undefined] as const)('describes the methods of revision %s', (revisi
 
 it('gives a hospital the epochs over its own rows', () => {
   const study = { ...finishedStudy(), terms: wordCountingStudy().terms };
-  expect(paperOf(factsOfHospital(study, study.progress, 3, null, 2.13))).toContain('2.1 epochs on this hospital’s');
+  expect(paperOf(factsOfHospital(study, study.progress, null, 2.13))).toContain('2.1 epochs on this hospital’s');
 });

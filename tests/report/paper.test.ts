@@ -198,7 +198,7 @@ describe('the report of a run or a hospital', () => {
 
   it('has a hospital’s own results, and none of another hospital', () => {
     const study = finishedStudy();
-    const facts = factsOfHospital(study, study.progress, study.terms.rounds, null);
+    const facts = factsOfHospital(study, study.progress, null);
     expect(facts.evaluations.map(({ kind }) => kind)).toEqual(['own']);
     expect(pageOf(facts)).toContain('does not receive the results of other hospitals');
   });

@@ -76,6 +76,7 @@ describe('renderReport', () => {
       'confusion',
       'bytes',
       'timeline',
+      'stages',
       'plan',
       'machine',
     ]);
@@ -91,10 +92,18 @@ describe('renderReport', () => {
       'score',
       'loss',
       'confusion',
+      'stages',
       'plan',
       'machine',
     ]);
-    expect(headings(renderReport(trainEvents('generation')))).toEqual(['headline', 'score', 'loss', 'plan', 'machine']);
+    expect(headings(renderReport(trainEvents('generation')))).toEqual([
+      'headline',
+      'score',
+      'loss',
+      'stages',
+      'plan',
+      'machine',
+    ]);
     expect(renderReport(trainEvents())).not.toContain('SIMULATED');
     expect(renderReport(trainEvents('generation'))).toContain('perplexity is 9.03');
   });

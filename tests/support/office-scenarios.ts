@@ -50,6 +50,7 @@ const view: NonNullable<OfficeRecord['view']> = {
       ],
     },
   ],
+  record: { hospitals: ['ash', 'birch'], entries: [{ stage: 'rounds', round: 1, sums: 1, byHospital: [1, 1] }] },
   refusals: [{ at: at(40), hospital: 'birch', round: 1, code: 'late', reason: refusalReason('late', 1) }],
 };
 

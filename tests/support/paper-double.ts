@@ -36,7 +36,7 @@ function factsOf({ runs, studies, offices }: Subjects, { of, id }: PaperSubject)
       studies.find((one) => one.id === id),
       'study',
     );
-    return factsOfHospital(study, study.progress, study.terms.rounds, null);
+    return factsOfHospital(study, study.progress, null);
   }
   const { study, view } = offices.find((one) => one.id === id) ?? {};
   if (!study || !view) throw new TypeError('the office has no study');

@@ -133,6 +133,7 @@ export function sentencesOfRun({
     ...(shared === null ? [] : [summary.localOnly, ...alone].flatMap((own) => sentencesOfResult(shared, own))),
     ...(shared === null ? [] : sentencesOfResult(shared, null)),
     ...[summary.localOnly, summary.centralised].flatMap((metrics) => (metrics === null ? [] : [ofRows(metrics)])),
+    `Training: ${roundRows.length} rounds, ${hospitals.length} hospitals.`,
     '0 bytes',
     exchanged,
     // What hospitals sent in a round under way is in no row yet.

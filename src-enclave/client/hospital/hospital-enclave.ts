@@ -16,7 +16,7 @@ import { forgetNoiseKey } from '../../privacy/noise-key.ts';
 import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
 import { encodeTensorFrame } from '../../protocol/wire/tensor-frame.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
-import type { InvitationBody, StudyRecipe } from '../../protocol/study/study.ts';
+import type { InvitationBody, StudyRecipe, WaitNote } from '../../protocol/study/study.ts';
 import { evaluationBatch } from '../../runs/evaluation/evaluated-rows.ts';
 import { evaluateModel, evenlySpread } from '../../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../training/model-session.ts';
@@ -85,6 +85,8 @@ class HospitalRun {
   readonly #exchangeKeys: ReturnType<typeof keyExchanger>;
   /** The last round whose result has been reported. The server sends a result again to a hospital that reconnects. */
   #lastPublished = 0;
+  /** This hospital's part in the stage record, which the server sends before each result. */
+  #recorded: Pick<WaitNote, 'participation'> = {};
 
   constructor(opened: Opened, surroundings: HospitalSurroundings) {
     const { invitation, job, folder, model } = opened;
@@ -144,8 +146,11 @@ class HospitalRun {
       ...link,
       gate: this.#gate,
       onVerifiedAgain: async (proved) => await this.#emit(verified(proved, true)),
-      // A validator waits only for the final model, so it is not shown what each step is waiting for.
-      ...(!this.#invitation.validates && { onWaiting: (note) => this.#show({ kind: 'waiting', ...note }, Date.now()) }),
+      onWaiting: ({ participation, ...note }) => {
+        if (participation) this.#recorded = { participation };
+        // A validator waits only for the final model, so it is not shown what each step is waiting for.
+        else if (!this.#invitation.validates) this.#show({ kind: 'waiting', ...note }, Date.now());
+      },
       takePart,
     });
     onCheckServer?.(() => connection.checkServer());
@@ -313,7 +318,7 @@ class HospitalRun {
     }
     const folder = adapter && this.#result.folder;
     await this.#gate.logResponses();
-    await this.#emit({ kind: 'finished', adapterHash: hash, rounds, folder });
+    await this.#emit({ kind: 'finished', adapterHash: hash, rounds, folder, ...this.#recorded });
     await this.#status.written;
   }
 
@@ -355,7 +360,7 @@ class HospitalRun {
           await this.#keepRound(`${round}.adapter`, encodeTensorFrame(null, adapter));
           await this.#result.save(adapter);
         }
-        yield { kind: 'published', round, hospitals, loss, adapterHash: hash };
+        yield { kind: 'published', round, hospitals, loss, adapterHash: hash, ...this.#recorded };
         this.#lastPublished = round;
         // The server of a split study has already evaluated the adapter, unless the study uses differential privacy.
         const { split, privacy } = this.#invitation.terms.recipe;

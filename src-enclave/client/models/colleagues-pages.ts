@@ -3,7 +3,7 @@
 
 import { productVersion } from '../../base/assets.ts';
 import { Failure } from '../../base/failure.ts';
-import { withConfusion, withLabelWords } from '../../protocol/results/case-figures.ts';
+import { withLabelWords } from '../../protocol/results/case-figures.ts';
 import type { StudyEgress } from '../../protocol/datasets/data-view.ts';
 import { describeDisclosures } from '../../protocol/study/disclosures.ts';
 import type { TimedEvent } from '../../protocol/study/hospital-events.ts';
@@ -18,12 +18,14 @@ import { compareWithLocalOnly, mainMetrics, verdictOn } from '../../protocol/res
 import type { RunRecord } from '../../protocol/results/run-record.ts';
 import type { StudyRecord } from '../../protocol/study/study-record.ts';
 import type { PageRequest } from '../../protocol/results/tried-models.ts';
-import { modelFactsOf, type PageFacts, type TakenOut } from '../../report/colleagues/page-facts.ts';
+import { modelFactsOf, resultFacts, type PageFacts, type TakenOut } from '../../report/colleagues/page-facts.ts';
 import { renderColleaguesPage } from '../../report/colleagues/render-page.ts';
 import { strictest } from '../../runs/plan/plan-dp-sgd.ts';
 import { sendsTexts } from '../../report/sends-texts.ts';
 import { mainCount } from '../../protocol/study/counts.ts';
 import { describeCount } from '../../protocol/words/count-words.ts';
+import { resultOfHospital, resultOfRun } from '../../protocol/results/result-model.ts';
+import { progressOf } from '../../protocol/study/study-progress.ts';
 
 /** The withdrawal certificates, or null while the stored data is locked. */
 type Certificates = readonly SignedCertificate[] | null;
@@ -78,20 +80,18 @@ export function pageOfRun(
   const kind = summary.trial !== null ? 'trial' : data.fields['dataset'] === undefined ? 'sample' : 'own';
   const named = (list: readonly string[]): string[] =>
     kind === 'sample' ? list.map((label) => sampleWords[language][label] ?? label) : [...list];
+  const hiding = plan.adapter.from === undefined ? summary.hiding : null;
+  const facts = resultFacts(resultOfRun(plan, summary), data, { hiding, language });
   return renderColleaguesPage({
     ...modelFactsOf(plan),
+    ...facts,
     labels: named(labels),
-    language,
     title,
     madeAtMs: nowMs,
     finishedAtMs: summary.finishedAtMs,
     kind,
     isSimulated: summary.kind === 'simulate',
-    hospitals: summary.hospitals,
-    rounds: { done: summary.roundsDone, planned: summary.rounds },
-    data: { name: data.name, train: data.train, validation: data.validation, test: data.test, sha256: data.sha256 },
-    metrics: withLabelWords(mainMetrics(summary), (label) => named([label]).join('')),
-    localOnly: summary.localOnly,
+    metrics: withLabelWords(facts.metrics, (label) => named([label]).join('')),
     worseOff: worseOffOf(record),
     confusion: confusion && { ...confusion, labels: named(confusion.labels) },
     used: null,
@@ -100,39 +100,8 @@ export function pageOfRun(
     takenOut: kind === 'own' ? takenOutOf(certificates, summary.id) : [],
     server: null,
     adapter: plan.adapter,
-    hiding: plan.adapter.from === undefined ? summary.hiding : null,
     version: productVersion(),
   });
-}
-
-type StudyHistory = Pick<PageFacts, 'metrics' | 'localOnly' | 'confusion' | 'server' | 'finishedAtMs' | 'hospitals'> & {
-  readonly rounds: number;
-};
-
-function historyOf(events: readonly TimedEvent[]): StudyHistory {
-  let history: StudyHistory = {
-    metrics: null,
-    localOnly: null,
-    confusion: null,
-    server: null,
-    finishedAtMs: null,
-    hospitals: null,
-    rounds: 0,
-  };
-  for (const { event, atMs } of events) {
-    if (event.kind === 'evaluation' && event.isShared && event.split === 'test')
-      history = { ...history, metrics: withConfusion(event.metrics, event.confusion), confusion: event.confusion };
-    if (event.kind === 'published')
-      history = {
-        ...history,
-        hospitals: Math.max(history.hospitals ?? 0, event.hospitals),
-        rounds: Math.max(history.rounds, event.round),
-      };
-    if (event.kind === 'verified') history = { ...history, server: { class: event.proof.class, atMs } };
-    if (event.kind === 'finished') history = { ...history, finishedAtMs: atMs };
-    if (event.kind === 'compared') history = { ...history, localOnly: event.alone };
-  }
-  return history;
 }
 
 function leftOf(study: StudyRecord, bytes: number, hasNoise: boolean): PageFacts['left'] {
@@ -161,30 +130,37 @@ export function pageOfStudy(
   const { terms, agreement } = study;
   if (agreement === null) throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms.');
   const { recipe, model } = terms;
-  const { rounds, ...history } = historyOf(events);
+  const progress = progressOf(events);
+  const proofs = events.flatMap(({ event, atMs }) =>
+    event.kind === 'verified' ? { class: event.proof.class, atMs } : [],
+  );
   const sent = egress.find((one) => one.study === terms.id);
   const isRegistered = agreement.registered !== null;
   const own = agreement.epsilon === null ? null : { epsilon: agreement.epsilon, delta: fallbackDelta };
   const wanted = strictest(recipe.privacy, own);
-  const count = mainCount(events.flatMap(({ event }) => (event.kind === 'count' ? event.count : [])).toReversed());
+  const count = mainCount(progress.counts.toReversed());
+  // No privacy guarantee is stated if the study started from an earlier adapter, because a hospital does not know how that was trained.
+  const hiding =
+    wanted === null || recipe.from !== undefined
+      ? null
+      : {
+          ...wanted,
+          rightGuesses: gaussianAttackAccuracy(wanted.epsilon, wanted.delta),
+          ...(!isRegistered && { isByPerson: false }),
+        };
+  const name = agreement.registered?.dataset ?? agreement.fileName ?? sampleName[language];
   return renderColleaguesPage({
-    ...history,
+    ...resultFacts(resultOfHospital(study, progress), { name, sha256: null }, { hiding, language }),
+    confusion: progress.confusion,
+    server: proofs.at(-1) ?? null,
+    finishedAtMs: progress.phase === 'finished' ? progress.phaseSinceMs : null,
     pooled: count && describeCount(withHospitalNames(terms, count), terms, language),
-    language,
     title,
     madeAtMs: nowMs,
     kind: 'study',
     isSimulated: terms.isSimulated,
     task: recipe.task,
     labels: recipe.labels,
-    rounds: { done: rounds, planned: terms.rounds },
-    data: {
-      name: agreement.registered?.dataset ?? agreement.fileName ?? sampleName[language],
-      train: agreement.trainRows,
-      validation: null,
-      test: agreement.testRows,
-      sha256: null,
-    },
     worseOff: [],
     used: rowsUsed(
       terms,
@@ -203,15 +179,6 @@ export function pageOfStudy(
     trainedNumbers: null,
     maxTokens: isReadWhole(recipe) ? null : recipe.maxTokens,
     seed: recipe.seed,
-    // No privacy guarantee is stated if the study started from an earlier adapter, because a hospital does not know how that was trained.
-    hiding:
-      wanted === null || recipe.from !== undefined
-        ? null
-        : {
-            ...wanted,
-            rightGuesses: gaussianAttackAccuracy(wanted.epsilon, wanted.delta),
-            ...(!isRegistered && { isByPerson: false }),
-          },
     version: productVersion(),
   });
 }

@@ -26,6 +26,7 @@ import { OfficeResults } from './office-results.ts';
 import { isCalledOff, pendingCount, type CountView } from '../../protocol/study/counts.ts';
 import { sayCountStatus } from '../../protocol/words/count-words.ts';
 import { padBytesNeeded, statedRows } from '../../recipe/pad-need.ts';
+import { withExactCounts } from '../../protocol/results/result-model.ts';
 
 /**
  * The polling interval is `ofAnswer` times the server's last response time, within these limits. A large study takes longer to describe,
@@ -68,7 +69,7 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
   try {
     const end = (await results?.end()) ?? null;
     if (end !== null && results !== null) {
-      const view = withInvited(end, folder);
+      const view = withInvited(withExactCounts(folder.terms, end), folder);
       surroundings.tell({ kind: 'view', view });
       surroundings.tell({ kind: 'reported', file: await results.keepEnd(end) });
       if (isOver(view)) return;
@@ -171,7 +172,7 @@ class Conversation {
     for (;;) {
       while (orders.length > 0) await this.#applyOrder(await orders.next(signal));
       const askedAtMs = performance.now();
-      const told = await this.#link.view();
+      const told = withExactCounts(this.#folder.terms, await this.#link.view());
       const view = withInvited(told, this.#folder);
       const answerMs = performance.now() - askedAtMs;
       this.#show(view);

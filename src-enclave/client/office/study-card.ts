@@ -11,31 +11,36 @@ import { bullets, type CardContent, type CardSection } from '../../runs/release/
 import { escaped } from '../../runs/release/privacy-statements.ts';
 import { hospitalNameIn, withHospitalNames } from '../../protocol/words/hospital-names.ts';
 import { inWords, sentence } from '../../protocol/words/sentence.ts';
+import { resultOfOffice, type ResultModel } from '../../protocol/results/result-model.ts';
+import { stagesSection } from '../../runs/release/run-result.ts';
 
 /** Names every hospital whose rows are in this adapter, which builds on all earlier rounds. */
-function whoTookPart(last: OfficeRound, view: OfficeView): CardSection {
+function whoTookPart(last: OfficeRound, view: OfficeView, { contributors }: ResultModel): CardSection {
   const title = 'Participating hospitals';
   const rounds = [...view.completed.filter(({ round }) => round < last.round), last];
   const parts = rounds.flatMap(({ round, contributions }) => contributions.map((one) => ({ ...one, round })));
+  const members = view.hospitals.flatMap(({ hospital, validates }) => (validates ? [] : escaped(hospital)));
+  const lines = [
+    contributors === null
+      ? `${last.hospitals} hospitals contributed to this round. The adapter may have been trained on data from: ${members.join(', ')}.`
+      : `The adapter was trained on data from: ${contributors.map(escaped).join(', ') || 'no hospital'}.`,
+  ];
   if (parts.length === 0) {
-    const members = view.hospitals.flatMap(({ hospital, validates }) => (validates ? [] : escaped(hospital)));
     return {
       title,
-      lines: [
-        `${last.hospitals} hospitals contributed to this round. The adapter may have been trained on data from: ${members.join(', ')}.`,
-      ],
+      lines,
       fromRows:
         last.examples === 0
           ? []
           : [
-              `The hospitals had ${last.examples} training examples in total. The server does not know the number for each hospital.`,
+              `The hospitals in this round had ${last.examples} training examples in total. The server does not know the number for each hospital.`,
             ],
     };
   }
   const names = [...new Set(parts.map(({ hospital }) => hospital))].toSorted();
   return {
     title,
-    lines: [`The adapter was trained on data from: ${names.map(escaped).join(', ')}.`],
+    lines,
     fromRows: [
       '',
       '| hospital | training examples | mean training loss | rounds |',
@@ -53,19 +58,28 @@ function whoTookPart(last: OfficeRound, view: OfficeView): CardSection {
   };
 }
 
-function whatWasSent({ recipe, steps, linear, aggregation, counts }: StudyTerms): string {
+function whatWasSent({ recipe, steps, aggregation, counts }: StudyTerms, { participation }: ResultModel): string {
   if (counts?.given !== undefined)
     return `The study did not train a model. It validated the adapter ${escaped(counts.given.name)}.`;
   if (recipe.split !== undefined)
     return `Hospitals sent the hidden states${recipe.split.linear?.words ? ' and the words' : ''} of their texts, and the server trained on them (split training).`;
   const sent = steps === undefined ? 'their adapters after each round' : 'a gradient in each step';
-  const sums =
-    (steps?.linear ?? linear) ? 'Hospitals fitted the linear models jointly, using secure aggregation. ' : '';
-  if (steps?.linear?.isFinal) return sums.trimEnd();
-  return `${sums}Hospitals sent ${sent}${isSecure(aggregation) ? ' with secure aggregation: the server saw only their total' : ', which the server could read'}.`;
+  const how = isSecure(aggregation)
+    ? ' with secure aggregation: the server saw only their total'
+    : ', which the server could read';
+  if (participation === null || participation === 'unknown')
+    return `The terms let hospitals send ${steps?.linear?.isFinal ? 'sums for the linear stage' : `${sent}${how}`}.`;
+  return participation.stages
+    .filter(({ stage }) => stage !== 'selection')
+    .map(({ stage }) =>
+      stage === 'linear'
+        ? 'Hospitals fitted the linear models jointly, using secure aggregation.'
+        : `Hospitals sent ${sent}${how}.`,
+    )
+    .join(' ');
 }
 
-function fromTerms(terms: StudyTerms, moreParts: readonly string[]): CardContent {
+function fromTerms(terms: StudyTerms, result: ResultModel, moreParts: readonly string[]): CardContent {
   const { model, recipe, isSimulated, title, office, purpose } = terms;
   const labels = recipe.labels.length > 0 ? `, labels ${recipe.labels.map(escaped).join(', ')}` : '';
   const parts = [
@@ -81,24 +95,26 @@ function fromTerms(terms: StudyTerms, moreParts: readonly string[]): CardContent
     tags: ['federated-learning', ...(isSimulated ? ['simulated'] : []), 'peft'],
     introduction: [
       `Purpose: ${escaped(purpose)}. Study office: ${escaped(office)}.`,
-      whatWasSent(terms),
+      whatWasSent(terms, result),
       ...(isSimulated ? ['The server was not attested.'] : []),
       ...(terms.unattested ? [inWords(sentence('terms.unattested.notice'))] : []),
     ],
-    sections: [{ title: 'Model details', lines: bullets([...parts, ...moreParts]) }],
+    sections: [stagesSection(result), { title: 'Model details', lines: bullets([...parts, ...moreParts]) }],
   };
 }
 
 /** Returns the card content for the copy that a hospital exports. */
-export const hospitalCardContent = (terms: StudyTerms, hospital: string): CardContent =>
-  fromTerms(terms, [
+export const hospitalCardContent = (terms: StudyTerms, hospital: string, result: ResultModel): CardContent =>
+  fromTerms(terms, result, [
     `This copy belongs to ${escaped(hospitalNameIn(terms, hospital))} and is from the last round that the hospital received`,
   ]);
 
 /** Returns the card content for the study office's copy of a round. */
 export function officeCardContent(terms: StudyTerms, saved: OfficeRound, told: OfficeView): CardContent {
   const [round, view] = [withHospitalNames(terms, saved), withHospitalNames(terms, told)];
-  const content = fromTerms(terms, [
+  const completed = [...told.completed.filter((one) => one.round < saved.round), saved];
+  const result = resultOfOffice(terms, { ...told, completed });
+  const content = fromTerms(terms, result, [
     `Adapter hash: \`${round.adapterHash}\``,
     `Completed at ${formatMoment(round.completedAt)}`,
   ]);
@@ -120,7 +136,7 @@ export function officeCardContent(terms: StudyTerms, saved: OfficeRound, told: O
     // The messages that the server rejected are listed under `fromRows` (content derived from patient rows), because a rejection's reason
     // can quote a number that a hospital sent.
     sections: [
-      whoTookPart(round, view),
+      whoTookPart(round, view, result),
       { title: 'Rejected messages', fromRows: bullets(refused) },
       ...content.sections,
     ],

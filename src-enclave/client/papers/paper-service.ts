@@ -15,11 +15,11 @@ import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
 import { importedVersionOf } from '../../protocol/datasets/dataset.ts';
 import { slugOf } from '../../protocol/datasets/record-ids.ts';
-import { noProgress, withEvent } from '../../protocol/study/study-progress.ts';
+import { progressOf } from '../../protocol/study/study-progress.ts';
 import { currentToLabel } from '../../registry/labelling-descriptions.ts';
 import { datasetAgreement } from '../../registry/second-labels.ts';
 import type { Manuscript } from '../../report/paper/exhibits.ts';
-import { passesIn } from '../../protocol/study/rows-used.ts';
+import { rowsUsed } from '../../protocol/study/rows-used.ts';
 import { factsOfRun } from '../../report/paper/facts-of-run.ts';
 import {
   factsOfHospital,
@@ -90,11 +90,11 @@ export function paperHandlers({ dataRoot, runs, studies, hospital: { vault } }: 
     }
     const study = await studies.record(subject.id);
     const events = await eventsOfFolder(folderOf(subject));
-    const end = events.map(({ event }) => event).findLast((event) => event.kind === 'finished');
-    if (end === undefined) throw notFinished();
-    const progress = events.reduce((known, event) => withEvent(known, event, false), noProgress(0));
+    const progress = progressOf(events);
+    if (progress.phase !== 'finished') throw notFinished();
     const dataset = await datasetOf(vault, study.agreement?.registered?.dataset);
-    return factsOfHospital(study, progress, end.rounds, dataset, passesIn(events.map(({ event }) => event)));
+    const heard = events.map(({ event }) => event);
+    return factsOfHospital(study, progress, dataset, rowsUsed(study.terms, heard, study.hidingEpsilon !== null).passes);
   };
   const manuscriptOf = async (request: Request): Promise<Manuscript> => {
     const isOffice = request.of === 'office';

@@ -1,13 +1,13 @@
 // Supplies the run-specific content of the model card for a run's adapter. runs/release/model-card.ts writes the card.
 
 import type { Metrics, RunPlan } from '../../protocol/results/run-events.ts';
-import { mainMetrics } from '../../protocol/results/run-finding.ts';
 import type { RunSummary } from '../../protocol/results/run-record.ts';
 import { adapterWithTargets } from '../../report/adapter-name.ts';
 import { combinedBy } from '../../report/run-view.ts';
 import { en } from '../../report/words/en.ts';
 import { bullets, type CardContent } from '../../runs/release/model-card.ts';
-import { describeFinding, describeModels } from '../../runs/release/run-result.ts';
+import { describeFinding, describeModels, stagesSection } from '../../runs/release/run-result.ts';
+import { resultOfRun } from '../../protocol/results/result-model.ts';
 
 type RunFacts = {
   readonly summary: RunSummary;
@@ -21,7 +21,8 @@ export function runCardContent({ summary, plan, round, metrics }: RunFacts): Car
   const { federation, data, model, seed } = plan;
   const combined = combinedBy({ plan, say: en });
   const isFinished = summary.state === 'finished';
-  const test = metrics ?? (isFinished ? mainMetrics(summary) : null);
+  const result = resultOfRun(plan, summary);
+  const test = metrics ?? (isFinished ? result.test : null);
   return {
     title: `Adapter for ${model.name}${federation === null ? '' : ', SIMULATED federation'}`,
     baseModel: model.name,
@@ -29,7 +30,7 @@ export function runCardContent({ summary, plan, round, metrics }: RunFacts): Car
     introduction: [
       federation === null
         ? 'This adapter was trained on one computer.'
-        : `This adapter was trained by ${federation.hospitals.length} virtual hospitals on one computer, with simulated attestation. No real hospital took part.`,
+        : `This adapter was trained by ${result.hospitals} virtual hospitals on one computer, with simulated attestation. No real hospital took part.`,
       ...(isFinished ? [] : [`The run did not finish. This is the adapter after round ${round} of ${summary.rounds}.`]),
     ],
     sections: [
@@ -40,9 +41,10 @@ export function runCardContent({ summary, plan, round, metrics }: RunFacts): Car
           metrics === null
             ? 'The exported files were not re-evaluated, because the run’s sample dataset is no longer included with Cloister.'
             : 'These results were measured on the exported files.',
-          ...describeModels(isFinished ? mainMetrics(summary) : null),
+          ...describeModels(isFinished ? result.test : null),
         ],
       },
+      stagesSection(result),
       {
         title: 'Model details',
         lines: bullets([

@@ -58,7 +58,7 @@ export class RunFold {
 
   get facts(): RunFacts {
     const { kind, model, dataset, adapter, rank, method, hospitals, rounds } = this.#expected;
-    const { plan, result, roundsDone, epochsRun, isResumed } = this.#history;
+    const { plan, result, roundsDone, epochsRun, participation, isResumed } = this.#history;
     return {
       kind: plan?.command ?? kind,
       seconds: result?.seconds ?? null,
@@ -74,6 +74,7 @@ export class RunFold {
       rounds: plan === null ? rounds : (plan.federation?.rounds ?? 0),
       roundsDone,
       ...(epochsRun !== undefined && { epochsRun }),
+      ...(participation && { participation }),
       federated: result?.federated ?? null,
       localOnly: result?.localOnly ?? null,
       centralised: result?.centralised ?? null,
@@ -88,10 +89,11 @@ export class RunFold {
   }
 
   record(summary: RunSummary, now: RunNow | null): RunRecord {
-    const { result } = this.#history;
+    const { result, participation } = this.#history;
     const { plan, confusion, version } = this.#snapshot();
     return {
-      summary,
+      // The summaries that earlier releases stored do not have the stages.
+      summary: { ...summary, ...(participation && { participation }) },
       plan,
       now,
       ...this.#links(now),

@@ -1,13 +1,17 @@
 // Exports a hospital's copy of a study's adapter from the app.
 
+import { dirname } from 'node:path';
 import { dataFolders } from '../../base/data-root.ts';
 import type { Saved } from '../../protocol/contracts/app-records.ts';
 import type { ExportChoice } from '../../protocol/results/export-formats.ts';
 import { withParents, type Lineage } from '../../protocol/results/provenance.ts';
+import { resultOfHospital } from '../../protocol/results/result-model.ts';
+import { progressOf } from '../../protocol/study/study-progress.ts';
 import type { StudyRecord } from '../../protocol/study/study-record.ts';
 import { trainingOfStudy } from '../../runs/provenance/trainings.ts';
 import type { LocalRecords } from '../../runs/release/withdrawals.ts';
 import { runOfStudy } from '../../runs/study-permit.ts';
+import { eventsOfFolder } from '../../storage/study-events.ts';
 import { exportAs, exportAsPeft } from '../export-as.ts';
 import { hospitalCardContent } from '../office/study-card.ts';
 import { studyFolder } from './study-folder.ts';
@@ -38,8 +42,9 @@ export async function exportStudyAdapter(
   const { id, terms, hospital } = source.study;
   const destination = { ...target, name: `${terms.isSimulated ? 'SIMULATED-' : ''}${terms.id}-${hospital}` };
   const request = { adapter: source.adapter, object: { kind: 'study', id }, fallback: await lineageFromTerms(source) };
+  const result = resultOfHospital(source.study, progressOf(await eventsOfFolder(dirname(source.adapter))));
   if (as === undefined)
-    return await exportAsPeft(destination, { ...request, card: hospitalCardContent(terms, hospital) });
+    return await exportAsPeft(destination, { ...request, card: hospitalCardContent(terms, hospital, result) });
   const storeRoot = dataFolders(source.dataRoot).models;
   return await exportAs(destination, { ...as, ...request, model: terms.model.name, storeRoot });
 }

@@ -93,9 +93,9 @@ export class FitOverHospitals {
       [this.interruptedSums, this.#isInterrupted] = [this.#isInterrupted ? this.interruptedSums + 1 : 0, false];
     if (running.request === null || total !== null) {
       const next = total === null ? running.fit.next() : running.fit.next(total);
+      if (total !== null) this.completed++;
       if (next.done === true) return this.stop();
       [running.request, this.#sum] = [next.value, null];
-      if (total !== null) this.completed++;
     }
     if (this.#sum?.asked.size !== running.members.length && running.members.every((id) => this.#connections.has(id)))
       this.#ask(running.members, running.request, send);

@@ -19,6 +19,7 @@ import { sumTensor, wordsOf } from '../sum-tensor.ts';
 import { hasOnlyFiniteValues } from '../tensor-checks.ts';
 import { TimedCoordinator } from '../timed-coordinator.ts';
 import { FitOverHospitals } from './fit-over-hospitals.ts';
+import { recordAbandoned, recordSums } from '../record-stages.ts';
 
 type Plan = LinearPlan & {
   /** How long a sum of the linear stage waits. If null, it waits as long as a round or step. */
@@ -211,6 +212,7 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
   #abandon(missing: readonly string[]): void {
     this.#sums.stop();
     this.storeLinear({ ...expectDefined(this.linear, 'linear stage'), stage: 'abandoned' });
+    this.state = recordAbandoned(this.state, missing);
     this.outbox.tell({ kind: 'linear-stage-abandoned', round: this.state.round, missing });
     this.afterLinearStage(null);
   }
@@ -269,6 +271,8 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
       !linearStateSchema.safeParse(linear).success
     )
       return false;
+    const stage = this.linear?.stage === 'fitting' ? 'linear' : 'selection';
+    this.state = recordSums(this.state, stage, linear.members, this.completedSums);
     this.replaceAdapter(packed);
     this.storeLinear(linear);
     return true;

@@ -51,7 +51,7 @@ const blockSchema = z.discriminatedUnion('kind', [
     kind: z.literal('field'),
     field: paperFieldSchema,
     label: z.string(),
-    /** What the TRIPOD+AI checklist expects in this field. */
+    /** What the reporting checklist expects in this field. */
     hint: z.string(),
     generated: z.string(),
     /** What the authors typed, or null if they have not changed the generated text. */

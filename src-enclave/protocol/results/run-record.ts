@@ -16,6 +16,7 @@ import {
   taskSchema,
 } from './run-events.ts';
 import { runLinksSchema } from './run-links.ts';
+import { participationSchema } from './stage-record.ts';
 
 const count = z.int().nonnegative();
 const timeMs = z.number();
@@ -90,6 +91,8 @@ export const runSummarySchema = z.object({
   roundsDone: count,
   /** The epochs that followed the linear stage, over all rounds. Only a finished run with that stage has them. */
   epochsRun: z.number().optional(),
+  /** The stages that a finished run went through. */
+  participation: participationSchema.optional(),
   /** The test metrics of each setting. Null until the run has finished. */
   federated: metricsSchema.nullable(),
   localOnly: metricsSchema.nullable(),

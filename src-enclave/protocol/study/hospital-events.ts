@@ -16,8 +16,11 @@ import { waitNoteSchema } from './study.ts';
 import { countTopics } from './count-terms.ts';
 import { countViewSchema } from './counts.ts';
 import { membersViewSchema } from './members.ts';
+import { participationSchema } from '../results/stage-record.ts';
 
 const round = z.int().positive();
+/** The hospital's part in the server's stage record. Flower and the servers of earlier releases send none. */
+const participation = participationSchema.optional();
 
 export const serverProofSchema = z.object({
   kind: z.string(),
@@ -97,6 +100,7 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     hospitals: z.int().positive(),
     loss: z.number(),
     adapterHash: z.string(),
+    participation,
   }),
   z.object({
     kind: z.literal('warning'),
@@ -111,7 +115,13 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
   waitNoteSchema.extend({ kind: z.literal('waiting') }),
   z.object({ kind: z.literal('left') }),
   /** The study has finished. `folder` holds the adapter, and is null if the server keeps the model. */
-  z.object({ kind: z.literal('finished'), adapterHash: z.string(), rounds: round, folder: z.string().nullable() }),
+  z.object({
+    kind: z.literal('finished'),
+    adapterHash: z.string(),
+    rounds: round,
+    folder: z.string().nullable(),
+    participation,
+  }),
   /** In the linear stage: how many texts the frozen model has read. This event is not stored. */
   z.object({ kind: z.literal('texts-read'), done: z.int().positive(), texts: z.int().positive() }),
   /** In the linear stage: how many sums this hospital has computed on the current connection. This event is not stored. */

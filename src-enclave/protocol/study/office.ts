@@ -8,6 +8,7 @@ import { latenessSchema } from './lateness.ts';
 import { shortageSchema } from './shortage.ts';
 import { progressNoteSchema, termsSchema } from './study.ts';
 import { fineTuningSchema } from '../results/kept-model.ts';
+import { stageRecordSchema } from '../results/stage-record.ts';
 
 const count = z.int().nonnegative();
 const round = z.int().positive();
@@ -42,7 +43,7 @@ export const officeRoundSchema = z.object({
   round,
   adapterHash: z.string(),
   hospitals: count,
-  /** The total number of examples of the contributing hospitals, or 0 if the server does not know it. */
+  /** The total number of examples of the contributing hospitals, or 0 if it is not known exactly. */
   examples: count,
   loss: z.number(),
   completedAt: time,
@@ -93,6 +94,8 @@ export const officeViewSchema = z.object({
   trouble: z.object({ code: z.string(), since: time }).nullable(),
   hospitals: z.array(officeHospitalSchema),
   completed: z.array(officeRoundSchema),
+  /** The stages that ran, and their contributors. Absent if an earlier release began the study. */
+  record: stageRecordSchema.optional(),
   /** The outcome of fine-tuning, once training has ended with a model. */
   fineTuning: fineTuningSchema.optional(),
   /** The server's recent refusals, newest first. */

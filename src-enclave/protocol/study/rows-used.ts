@@ -1,16 +1,21 @@
-// Works out from a hospital's own events how a study actually used its rows. The server's round reports do not reach a hospital that was
-// away when the round ended, and the terms do not say how many steps a server that plans them will request.
+// Works out how a study actually used a hospital's rows. The server's stage record decides which contributions counted. The hospital's
+// own events supply the epochs, and the rounds that the record does not cover.
 
 import type { HospitalEvent } from './hospital-events.ts';
 import type { StudyTerms } from './study.ts';
+import { wasInRound, type Participation } from '../results/stage-record.ts';
+import { isSecure } from '../wire/aggregation-rule.ts';
 
 type Step = Extract<HospitalEvent, { kind: 'step' }>;
 
 export type RowsUsed = {
   /** The rounds whose models learned from the rows. */
   readonly rounds: readonly number[];
-  /** The mean number of times that a row was read. Null if DP-SGD sampled the rows, or if an earlier release did not record it. */
+  /** The mean number of times that a row was read. Null if DP-SGD sampled the rows, or if it is unknown which batches counted. */
   readonly passes: number | null;
+  readonly participation?: Participation;
+  /** Set if the numbers are upper bounds, because the server has not said which responses arrived in time. */
+  readonly isUnconfirmed?: true;
 };
 
 /** Returns the step events. If a step was requested more than once, only the last one counts. */
@@ -46,8 +51,16 @@ function serverPasses(events: readonly HospitalEvent[], rounds: readonly number[
   return last.roundPasses * rounds.filter((round) => round > 1 || last.round === 1).length;
 }
 
+/** Returns the passes in the steps that counted. The record does not say which steps of a round came too late, so that gives null. */
+function countedPasses(events: readonly HospitalEvent[], participation: Participation | undefined): number | null {
+  if (participation === undefined) return passesIn(events);
+  const sent = stepsOf(events).filter(({ round }) => wasInRound(participation, round) ?? round <= participation.round);
+  const counted = participation.stages.find(({ stage }) => stage === 'steps')?.own ?? 0;
+  return counted === 0 ? 0 : counted < sent.length ? null : passesIn(sent);
+}
+
 export function rowsUsed(
-  { steps, recipe }: Pick<StudyTerms, 'steps' | 'recipe'>,
+  { steps, recipe, aggregation, rounds: planned }: Pick<StudyTerms, 'steps' | 'recipe' | 'aggregation' | 'rounds'>,
   events: readonly HospitalEvent[],
   hasNoise: boolean,
 ): RowsUsed {
@@ -64,15 +77,23 @@ export function rowsUsed(
   // The server of a split study keeps training on this hospital's hidden states while the hospital is away.
   if (recipe.split !== undefined)
     for (let round = Math.min(...counted.keys()); round < Math.max(...counted.keys()); round++) counted.set(round, 1);
-  const rounds = [...counted].flatMap(([round, count]) => (count > 0 && round <= last ? [round] : []));
+  const { participation } = events.findLast((event) => event.kind === 'published' || event.kind === 'finished') ?? {};
+  const rounds = Array.from({ length: Math.min(planned, last) }, (_, at) => at + 1).filter(
+    (round) => wasInRound(participation, round) ?? (counted.get(round) ?? 0) > 0,
+  );
+  const trained = participation
+    ? (participation.stages.find(({ stage }) => stage === 'rounds')?.own ?? 0)
+    : rounds.length;
   return {
-    rounds: rounds.toSorted((one, other) => one - other),
+    rounds,
+    ...(participation && { participation }),
+    ...(isSecure(aggregation) && participation?.ownRounds === undefined && { isUnconfirmed: true }),
     passes: hasNoise
       ? null
       : recipe.split?.linear
         ? serverPasses(events, rounds)
         : steps === undefined
-          ? rounds.length * recipe.epochs
-          : passesIn(events),
+          ? trained * recipe.epochs
+          : countedPasses(events, participation),
   };
 }

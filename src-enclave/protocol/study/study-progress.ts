@@ -5,6 +5,7 @@
 import { withConfusion } from '../results/case-figures.ts';
 import type { TimedEvent } from './hospital-events.ts';
 import type { StudyProgress, StudyRound } from './study-record.ts';
+import { wasInRound } from '../results/stage-record.ts';
 
 const maxWarnings = 20;
 
@@ -74,6 +75,18 @@ function withRound(progress: StudyProgress, round: number, change: Partial<Study
   return { ...progress, rounds, round: Math.max(progress.round, round) };
 }
 
+/** Returns the lasting progress that a hospital's stored events add up to. */
+export const progressOf = (events: readonly TimedEvent[]): StudyProgress => events.reduce(withHistory, noProgress(0));
+
+/** Stores the server's record, and removes this hospital's contributions to the rounds that did not use them. */
+function withParticipation(progress: StudyProgress, participation: StudyProgress['participation']): StudyProgress {
+  if (participation === undefined) return progress;
+  const rounds = progress.rounds.map((row) =>
+    wasInRound(participation, row.round) === false ? { ...row, examples: null, ownLoss: null } : row,
+  );
+  return { ...progress, participation, rounds };
+}
+
 function startOf(progress: StudyProgress, round: number): number | null {
   return progress.rounds.find((row) => row.round === round)?.startedAtMs ?? null;
 }
@@ -87,7 +100,7 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
     case 'contributed':
       return withRound(progress, event.round, { examples: event.examples, ownLoss: event.loss });
     case 'published':
-      return withRound(progress, event.round, {
+      return withRound(withParticipation(progress, event.participation), event.round, {
         hospitals: event.hospitals,
         loss: event.loss,
         publishedAtMs: time,
@@ -101,7 +114,12 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
         : withRound(progress, event.round, { shared: metrics });
     }
     case 'finished':
-      return { ...progress, round: event.rounds, phase: 'finished', phaseSinceMs: atMs };
+      return {
+        ...withParticipation(progress, event.participation),
+        round: event.rounds,
+        phase: 'finished',
+        phaseSinceMs: atMs,
+      };
     case 'count':
       return {
         ...progress,

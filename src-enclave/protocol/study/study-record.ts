@@ -12,6 +12,7 @@ import { wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { termsSchema, waitNoteSchema } from './study.ts';
 import { countViewSchema } from './counts.ts';
 import { membersViewSchema } from './members.ts';
+import { participationSchema } from '../results/stage-record.ts';
 
 const count = z.int().nonnegative();
 const timeMs = z.number();
@@ -178,6 +179,8 @@ const studyProgressSchema = z.object({
   phaseSinceMs: timeMs,
   lastReportMs: timeMs,
   rounds: z.array(studyRoundSchema),
+  /** This hospital's part in the server's stage record, once the server has sent it. */
+  participation: participationSchema.optional(),
   /** The final adapter's metrics on this hospital's test set. */
   test: metricsSchema.nullable(),
   /** The confusion matrix on the same test set. Null for tasks without labels. */

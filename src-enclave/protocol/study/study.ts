@@ -2,6 +2,7 @@
 // code. A hospital approves the hash of the complete terms, so any change needs a new approval.
 
 import { z } from 'zod';
+import { participationSchema } from '../results/stage-record.ts';
 import { aggregationSchema, aggregationProblem, isSecure } from '../wire/aggregation-rule.ts';
 import { dpScheduleSchema, wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { sentencePoolingSchema } from '../options/pooling.ts';
@@ -322,6 +323,8 @@ export const waitNoteSchema = z.object({
   hospitals: z.array(nameInStudySchema).max(5),
   /** The number of further hospitals that are awaited but not listed. */
   others: z.int().nonnegative(),
+  /** Present if the note precedes a round's result, and tells the hospital its part in the stage record. */
+  participation: participationSchema.optional(),
   sinceMs: z.int().nonnegative().max(8e15),
   deadlineMs: z.number().nonnegative().max(8e15).nullable(),
   /** Present if the study has too few hospitals to continue. */

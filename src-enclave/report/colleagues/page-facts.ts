@@ -7,6 +7,9 @@ import type { RowsUsed } from '../../protocol/study/rows-used.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
 import type { Sentence } from '../../protocol/words/sentence.ts';
 import type { WordedCount } from '../../protocol/words/count-words.ts';
+import { expectDefined } from '../../base/expect.ts';
+import { besideEpsilon, type ResultModel } from '../../protocol/results/result-model.ts';
+import { sayStages } from '../../protocol/words/stage-words.ts';
 
 /** A withdrawal of people or datasets whose rows had been used. It holds counts, never identities. */
 export type TakenOut = {
@@ -31,9 +34,11 @@ export type PageFacts = {
   readonly isSimulated: boolean;
   readonly task: Task;
   readonly labels: readonly string[];
-  /** The number of hospitals; for a study, in the round that had the most. It is 0 for centralised training and null if unknown. */
+  /** The number of hospitals that contributed. It is 0 for centralised training and null if unknown. */
   readonly hospitals: number | null;
   readonly rounds: { readonly done: number; readonly planned: number };
+  /** The sentences on the stages that ran. */
+  readonly stages: readonly string[];
   readonly data: {
     readonly name: string;
     /** The number of training rows. Null on a page that states ε. */
@@ -76,18 +81,24 @@ export type PageFacts = {
   readonly version: string;
 };
 
-/**
- * Removes what a page that states ε must not show: the hash and counts of the training rows, and any baseline fitted on them. The test
- * results remain, because they are the page's purpose, and the page says that ε does not cover them.
- */
-export function factsToShow(facts: PageFacts): PageFacts {
-  if (facts.hiding === null) return facts;
-  const withoutBaseline = ({ baseline: _baseline, ...metrics }: Metrics): Metrics => metrics;
+/** Returns the facts that come from the result model. A page that states ε also leaves out the data's hash. */
+export function resultFacts(
+  whole: ResultModel,
+  { name, sha256 }: Pick<PageFacts['data'], 'name' | 'sha256'>,
+  { hiding, language }: Pick<PageFacts, 'hiding' | 'language'>,
+) {
+  const result = hiding === null ? whole : besideEpsilon(whole);
+  const { mode, hospitals, rounds, rows, test, localOnly } = result;
   return {
-    ...facts,
-    data: { ...facts.data, train: null, validation: null, sha256: null },
-    metrics: facts.metrics && withoutBaseline(facts.metrics),
-  };
+    language,
+    hiding,
+    hospitals: mode !== 'central' && hospitals === 0 ? null : hospitals,
+    rounds,
+    stages: sayStages(result, language),
+    data: { ...expectDefined(rows, 'rows'), name, sha256: hiding === null ? sha256 : null },
+    metrics: test,
+    localOnly,
+  } satisfies Partial<PageFacts>;
 }
 
 export function modelFactsOf(

@@ -13,7 +13,7 @@ import { renderPage } from '../page.ts';
 import { figuresTable, byLabelTable } from '../sections/cases.ts';
 import { dataTable, definitions, numberColumn, textColumn, type Cell } from '../tables.ts';
 import { labelTable } from '../../protocol/words/label-words.ts';
-import { factsToShow, type PageFacts } from './page-facts.ts';
+import type { PageFacts } from './page-facts.ts';
 import { de } from '../words/page-de.ts';
 import { en } from '../words/page-en.ts';
 import type { PageWords } from './page-words.ts';
@@ -132,10 +132,10 @@ function modelCard(facts: PageFacts, words: PageWords): Html {
 }
 
 /** Renders a self-contained page without scripts, in the language given in the facts. */
-export function renderColleaguesPage(gathered: PageFacts): string {
-  const facts = factsToShow(gathered);
+export function renderColleaguesPage(facts: PageFacts): string {
   const words = { en, de }[facts.language];
   const { heads } = words;
+  const stages = facts.stages.length === 0 ? [] : [facts.stages.join(' ')];
   const left = whatLeft(facts, words);
   const takenOut = section(heads.takenOut, points(words.takenOut(facts)));
   const main = html`<div class="title">
@@ -152,7 +152,8 @@ export function renderColleaguesPage(gathered: PageFacts): string {
     }
     ${pooledSection(facts)} ${performanceSection(facts, words)}
     <div class="pair">
-      ${section(heads.learned, paragraphs(words.learned(facts)))} ${section(heads.data, paragraphs(words.data(facts)))}
+      ${section(heads.learned, paragraphs([...words.learned(facts), ...stages]))}
+      ${section(heads.data, paragraphs(words.data(facts)))}
     </div>
     ${mistakes(facts, words)}
     ${facts.left === null ? html`<div class="pair">${left} ${takenOut}</div>` : html`${left} ${takenOut}`}

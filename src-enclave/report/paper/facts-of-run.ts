@@ -4,19 +4,16 @@ import { productVersion } from '../../base/assets.ts';
 import { Failure } from '../../base/failure.ts';
 import { adapterSentence, optionClauses } from '../../protocol/options/recorded.ts';
 import { areEpochsOpen, plannedRecipe, type RunPlan } from '../../protocol/results/run-events.ts';
-import { mainMetrics } from '../../protocol/results/run-finding.ts';
 import type { RunRecord } from '../../protocol/results/run-record.ts';
 import { clauses } from '../../protocol/words/sentence.ts';
 import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
+import { besideEpsilon, resultOfRun, type ResultModel } from '../../protocol/results/result-model.ts';
 
-function trainingOf(plan: RunPlan): Training {
-  const { federation, training, privacy, adapter } = plan;
+function trainingOf(plan: RunPlan, result: ResultModel): Training {
+  const { federation, training, adapter } = plan;
   const recipe = plannedRecipe(plan);
-  const linear = federation === null ? training.headFirst : (federation.split ?? federation).linear;
   return {
-    mode: federation === null ? 'central' : federation.split ? 'split' : (federation.together ?? 'rounds'),
-    hospitals: federation?.hospitals.length ?? 1,
-    rounds: federation?.rounds ?? 1,
+    ...result,
     aggregation: federation?.aggregation ?? 'fedavg',
     adapter: adapterSentence(recipe),
     isLora: adapter.kind === 'lora',
@@ -24,24 +21,23 @@ function trainingOf(plan: RunPlan): Training {
     epochs: areEpochsOpen(plan)
       ? null
       : training.epochs * (federation?.together === 'steps' || federation?.split ? federation.rounds : 1),
-    linear: linear ?? null,
-    privacy: privacy ? { epsilon: privacy.epsilon, delta: privacy.delta, isOwn: false } : null,
     from: adapter.from ?? null,
   };
 }
 
 /** @throws Failure run-nothing-to-export if the run has no test result. */
-export function factsOfRun({ summary, plan }: RunRecord, dataset: PaperDataset | null): PaperFacts {
-  const model = mainMetrics(summary);
-  if (plan === null || model === null)
+export function factsOfRun({ summary, plan, environment }: RunRecord, dataset: PaperDataset | null): PaperFacts {
+  const whole = plan && resultOfRun(plan, summary);
+  const result = whole?.privacy ? besideEpsilon(whole) : whole;
+  if (plan === null || !result?.test)
     throw new Failure(
       'run-nothing-to-export',
       'This run has no test result yet. Write the report when it has finished.',
     );
   const { data } = plan;
-  const { localOnly, centralised } = summary;
-  // A report that states ε leaves out whatever was computed from the training rows without noise.
-  const isPrivate = plan.privacy !== undefined;
+  const { test: model, localOnly, rows, privacy } = result;
+  const { centralised, seconds } = summary;
+  const { machine, threads } = environment ?? {};
   const others: Evaluation['others'] = [
     ...simplerModelsOf(model),
     ...(localOnly === null ? [] : [{ name: 'meanAlone', figures: localOnly } as const]),
@@ -55,15 +51,13 @@ export function factsOfRun({ summary, plan }: RunRecord, dataset: PaperDataset |
     labels: data.labels,
     baseModel: plan.model,
     reading: data,
-    training: { ...trainingOf(plan), fineTuning: model.fineTuning, epochsRun: summary.epochsRun },
-    local: {
-      train: isPrivate ? null : data.train,
-      validation: isPrivate ? null : data.validation,
-      test: data.test,
-      dataset,
-    },
+    training: { ...trainingOf(plan, result), epochsRun: summary.epochsRun },
+    local: rows && { ...rows, dataset },
     study: null,
-    evaluations: [{ kind: 'test', hospitals: [], model, others: isPrivate ? [] : others }],
+    evaluations: [{ kind: 'test', hospitals: [], model, others: privacy ? [] : others }],
+    ...(typeof machine === 'string' &&
+      typeof threads === 'number' &&
+      seconds !== null && { compute: { machine, threads, seconds } }),
     version: productVersion(),
   };
 }

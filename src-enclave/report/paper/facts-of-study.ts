@@ -4,9 +4,7 @@
 import { z } from 'zod';
 import { productVersion } from '../../base/assets.ts';
 import { termsHash } from '../../channel/invitation.ts';
-import { fallbackDelta } from '../../protocol/dp/dp-plan.ts';
 import { adapterSentence, optionClauses } from '../../protocol/options/recorded.ts';
-import { withConfusion } from '../../protocol/results/case-figures.ts';
 import {
   isCalledOff,
   type CountView,
@@ -23,6 +21,12 @@ import { withHospitalNames } from '../../protocol/words/hospital-names.ts';
 import { clauses } from '../../protocol/words/sentence.ts';
 import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
 import { sendsTexts } from '../sends-texts.ts';
+import {
+  besideEpsilon,
+  resultOfHospital,
+  resultOfOffice,
+  type ResultModel,
+} from '../../protocol/results/result-model.ts';
 
 /** What a study office stores for its report when the study ends. */
 export const officeSourceSchema = z.object({
@@ -38,16 +42,13 @@ type Known = Pick<OfficeSource, 'terms' | 'threshold'> & {
   readonly counts: readonly CountView[];
   readonly hospitals: readonly { readonly hospital: string; readonly validates?: boolean | undefined }[];
   readonly invited: number | null;
-  readonly rounds: number;
-  readonly fineTuning: Training['fineTuning'];
+  readonly result: ResultModel;
 };
 
-function trainingOf({ recipe, steps, linear, aggregation }: StudyTerms, hospitals: number, rounds: number): Training {
-  const { privacy, split } = recipe;
+function trainingOf({ recipe, steps, aggregation }: StudyTerms, result: ResultModel): Training {
+  const { split } = recipe;
   return {
-    mode: recipe.split ? 'split' : steps ? 'steps' : 'rounds',
-    hospitals,
-    rounds,
+    ...result,
     aggregation,
     adapter: adapterSentence(recipe),
     isLora: recipe.adapter === 'lora',
@@ -57,9 +58,7 @@ function trainingOf({ recipe, steps, linear, aggregation }: StudyTerms, hospital
     ),
     epochs: (split?.linear ?? (steps?.linear && steps))?.fitted.includes('epochs')
       ? null
-      : (steps?.passes ?? Math.round((split?.linear?.epochs ?? recipe.epochs) * (split ? rounds : 1))),
-    linear: steps?.linear ?? linear ?? split?.linear ?? null,
-    privacy: privacy ? { ...privacy, isOwn: false } : null,
+      : (steps?.passes ?? Math.round((split?.linear?.epochs ?? recipe.epochs) * (split ? result.rounds.done : 1))),
     from: recipe.from ?? null,
   };
 }
@@ -85,7 +84,7 @@ function evaluationsOf({ topic, pooled, hospitals, byHospital }: CountView, { th
 }
 
 function factsOf(known: Known): PaperFacts {
-  const { terms, invited, rounds, fineTuning } = known;
+  const { terms, invited, result } = known;
   // Hospitals' names enter the report only here.
   const [counts, hospitals] = [withHospitalNames(terms, known.counts), withHospitalNames(terms, known.hospitals)];
   const { recipe } = terms;
@@ -93,7 +92,11 @@ function factsOf(known: Known): PaperFacts {
   const names = (validate: boolean): string[] =>
     hospitals.filter(({ validates = false }) => (validates || given !== null) === validate).map((one) => one.hospital);
   const counted = counts.find(({ feasibility }) => feasibility !== undefined);
-  const isTrained = given === null && rounds > 0 && !isCalledOff(counts);
+  const isTrained =
+    given === null &&
+    result.rounds.done > 0 &&
+    !isCalledOff(counts) &&
+    (result.hospitals > 0 || result.participation === 'unknown');
   return {
     title: terms.title,
     affiliation: terms.office,
@@ -102,7 +105,7 @@ function factsOf(known: Known): PaperFacts {
     labels: recipe.labels,
     baseModel: terms.model,
     reading: recipe,
-    training: isTrained ? { ...trainingOf(terms, names(false).length, rounds), fineTuning } : null,
+    training: isTrained ? trainingOf(terms, result) : null,
     local: null,
     study: {
       purpose: terms.purpose,
@@ -129,11 +132,10 @@ export function factsOfOffice({ terms, view, threshold }: OfficeSource): PaperFa
   return factsOf({
     terms,
     threshold,
-    fineTuning: view.fineTuning,
+    result: resultOfOffice(terms, view),
     counts: view.counts ?? [],
     hospitals: view.hospitals.filter(({ state }) => state !== 'invited'),
     invited: view.hospitals.length,
-    rounds: view.completed.at(-1)?.round ?? 0,
   });
 }
 
@@ -141,11 +143,13 @@ export function factsOfOffice({ terms, view, threshold }: OfficeSource): PaperFa
 export function factsOfHospital(
   study: StudyRecord,
   progress: StudyProgress,
-  rounds: number,
   dataset: PaperDataset | null,
   passes: number | null = null,
 ): PaperFacts {
-  const { terms, hospital, validates, agreement, hidingEpsilon } = study;
+  const { terms, hospital, validates, hidingEpsilon } = study;
+  const isPrivate = hidingEpsilon !== null;
+  const whole = resultOfHospital(study, progress);
+  const result = isPrivate ? besideEpsilon(whole) : whole;
   const named = [
     ...terms.hospitals.map((name) => ({ hospital: name })),
     ...(terms.counts?.validators ?? []).map((name) => ({ hospital: name, validates: true })),
@@ -153,31 +157,21 @@ export function factsOfHospital(
   const facts = factsOf({
     terms,
     threshold: null,
-    fineTuning: progress.test?.fineTuning,
+    result,
     counts: progress.counts,
     hospitals: named.some((one) => one.hospital === hospital) ? named : [...named, { hospital, validates }],
     invited: null,
-    rounds,
   });
-  const { training } = facts;
-  const isPrivate = hidingEpsilon !== null;
-  const model = progress.test && withConfusion(progress.test, progress.confusion);
-  const alone = progress.compared === null ? [] : [{ name: 'alone', figures: progress.compared.alone } as const];
+  const [{ training }, { test: model, localOnly, rows }] = [facts, result];
+  const alone = localOnly === null ? [] : [{ name: 'alone', figures: localOnly } as const];
   const own = model && { model, others: isPrivate ? [] : [...simplerModelsOf(model), ...alone] };
-  const ownPrivacy = hidingEpsilon === null || validates ? null : { epsilon: hidingEpsilon, delta: fallbackDelta };
   return {
     ...facts,
     training: training && {
       ...training,
       ...(training.linear && !validates && passes !== null && { epochsRun: Math.round(10 * passes) / 10 }),
-      privacy: training.privacy ?? (ownPrivacy && { ...ownPrivacy, isOwn: true }),
     },
-    local: agreement && {
-      train: isPrivate ? null : agreement.trainRows,
-      validation: null,
-      test: agreement.testRows,
-      dataset,
-    },
+    local: rows && { ...rows, dataset },
     evaluations: [...facts.evaluations, ...(own === null ? [] : [{ kind: 'own', hospitals: [], ...own } as const])],
   };
 }

@@ -6,12 +6,11 @@ import type { ToLabel } from '../../protocol/datasets/labelling.ts';
 import type { Approval, Consent } from '../../protocol/datasets/records.ts';
 import type { Reading } from '../../protocol/options/reading.ts';
 import type { Contender, CountView, Feasibility, Figures } from '../../protocol/study/counts.ts';
-import type { Task } from '../../protocol/tasks/index.ts';
-import type { LinearTerms } from '../../protocol/wire/linear-sums.ts';
+import { writes, type Task } from '../../protocol/tasks/index.ts';
 import type { Aggregation } from '../../protocol/wire/aggregation-rule.ts';
 import type { Argument } from '../../protocol/words/sentence.ts';
-import type { FineTuning } from '../../protocol/results/kept-model.ts';
 import { otherLinearStage } from '../../protocol/words/kept-words.ts';
+import type { ResultModel } from '../../protocol/results/result-model.ts';
 
 export type ModelName = Contender | 'centralised' | 'meanAlone';
 
@@ -45,10 +44,8 @@ export type LocalRows = {
   readonly dataset: PaperDataset | null;
 };
 
-export type Training = {
-  readonly mode: 'central' | 'steps' | 'rounds' | 'split';
-  readonly hospitals: number;
-  readonly rounds: number;
+/** What happened, with the settings that the methods state. */
+export type Training = ResultModel & {
   readonly aggregation: Aggregation;
   readonly adapter: Argument;
   readonly isLora: boolean;
@@ -58,9 +55,6 @@ export type Training = {
   readonly epochs: number | null;
   /** The epochs that followed the linear stage. A hospital knows them for its own rows, and a study office does not know them. */
   readonly epochsRun?: number | undefined;
-  readonly linear: Pick<LinearTerms, 'words' | 'isFinal' | 'revision'> | null;
-  readonly fineTuning?: FineTuning | undefined;
-  readonly privacy: { readonly epsilon: number; readonly delta: number; readonly isOwn: boolean } | null;
   /** The earlier adapter that training started from. */
   readonly from: string | null;
 };
@@ -73,6 +67,7 @@ export type StudyFacts = {
   readonly meanings: readonly { readonly label: string; readonly meaning: string }[];
   /** The number of invited hospitals. It is null at a hospital, which knows only the names in the terms. */
   readonly invited: number | null;
+  /** The hospitals that joined in order to train. `Training` says which of them contributed. */
   readonly trainers: readonly string[];
   readonly validators: readonly string[];
   /** Which results the terms let hospitals send. */
@@ -106,8 +101,16 @@ export type PaperFacts = {
   readonly evaluations: readonly Evaluation[];
   /** Absent if this computer's records were not read, and `locked` if they could not be. */
   readonly approvals?: readonly PaperApproval[] | 'locked';
+  /** The computer and the working time of a run. */
+  readonly compute?: { readonly machine: string; readonly threads: number; readonly seconds: number };
   readonly version: string;
 };
+
+export const isGenerative = ({ task, reading }: PaperFacts): boolean => writes(task) || reading.extractor !== undefined;
+
+/** True if responses were generated for the evaluation, rather than only the perplexity being measured. */
+export const hasGeneratedText = ({ reading, evaluations }: PaperFacts): boolean =>
+  evaluations.some(({ model }) => reading.extractor !== undefined || model.rougeL !== undefined);
 
 /** Returns the results of the linear stage and of the baseline in the form of a model's, as far as they were recorded. */
 export function simplerModelsOf(model: Figures): Evaluation['others'] {

@@ -90,7 +90,7 @@ export function localFlow(local: LocalRows, { evaluations }: PaperFacts, wording
 }
 
 /** Returns the flow of a study's hospitals, with the totals that the terms disclose. */
-export function studyFlow(study: StudyFacts, { evaluations }: PaperFacts, wording: Wording): Flow {
+export function studyFlow(study: StudyFacts, { evaluations, training }: PaperFacts, wording: Wording): Flow {
   const { say, count } = wording;
   const { flow } = say;
   const { invited, trainers, validators, feasibility } = study;
@@ -111,22 +111,27 @@ export function studyFlow(study: StudyFacts, { evaluations }: PaperFacts, wordin
   };
   const joined = trainers.length + validators.length;
   const absent = (invited ?? joined) - joined;
+  const contributed = training && training.participation !== 'unknown' ? training.hospitals : null;
+  const idle = trainers.length - (contributed ?? trainers.length);
+  const excluded: FlowBox | null = idle > 0 ? [flow.notTrained, hospitals(idle)] : null;
+  // The counts before training describe the training data only if the same hospitals then contributed.
+  const counted = contributed === null || contributed === feasibility?.hospitals ? feasibility : null;
   const development: FlowBox[] = [
     [
       flow.development,
-      hospitals(feasibility?.hospitals ?? trainers.length),
-      flow.documents(shown(feasibility?.training.rows)),
-      flow.trainingPatients(shown(feasibility?.people)),
+      hospitals(contributed ?? feasibility?.hospitals ?? trainers.length),
+      flow.documents(shown(counted?.training.rows)),
+      flow.trainingPatients(shown(counted?.people)),
     ],
     tested(flow.tests, 'results', trainers.length, feasibility?.test.rows),
   ];
   return {
     stages:
       invited === null
-        ? [{ box: [flow.named, hospitals(joined)], excluded: null }]
+        ? [{ box: [flow.named, hospitals(joined)], excluded }]
         : [
             { box: [flow.invited, hospitals(invited)], excluded: absent > 0 ? [flow.absent, hospitals(absent)] : null },
-            { box: [flow.joined, hospitals(joined)], excluded: null },
+            { box: [flow.joined, hospitals(joined)], excluded },
           ],
     sets: [
       ...(study.given === null ? development : []),

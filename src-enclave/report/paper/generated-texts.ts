@@ -8,11 +8,12 @@ import { aggregationNames, isSecure } from '../../protocol/wire/aggregation-rule
 import { minTermPeople } from '../../protocol/wire/linear-sums.ts';
 import { expectedPrecision } from '../../protocol/words/count-words.ts';
 import { inWords, sentence } from '../../protocol/words/sentence.ts';
-import type { PaperFacts, Training } from './facts.ts';
+import { hasGeneratedText, isGenerative, type PaperFacts, type Training } from './facts.ts';
 import { paragraphOf, type Wording } from './wording.ts';
 import { fieldSentence, formWords } from '../../protocol/words/form-words.ts';
 import { sayKept } from '../../protocol/words/kept-words.ts';
 import { splitUnitOf } from '../../protocol/datasets/dataset.ts';
+import { sayStages } from '../../protocol/words/stage-words.ts';
 
 function outcome(
   { title, study, local, labels, task }: PaperFacts,
@@ -29,11 +30,29 @@ function outcome(
   );
 }
 
-function dataSources({ study, local }: PaperFacts, { say: { methods }, list }: Wording): string {
+/** Names the hospitals whose data was used. If this computer does not know them, it names those that were meant to contribute. */
+function trainersOf({ study, training }: PaperFacts, { say: { methods }, list }: Wording): string | null {
+  if (study === null || study.trainers.length === 0) return null;
+  return training?.contributors
+    ? methods.trainers(list(training.contributors))
+    : methods.plannedTrainers(list(study.trainers));
+}
+
+function sitesOf(
+  { hospitals, participation }: Training,
+  notice: PaperFacts['notice'],
+  { say, count }: Wording,
+): string {
+  const sites = say.methods.sites(count(Math.max(1, hospitals)), notice === 'simulation');
+  return participation === 'unknown' ? say.methods.atLeast(sites) : sites;
+}
+
+function dataSources(facts: PaperFacts, wording: Wording): string {
+  const [{ study, local }, { list }, { methods }] = [facts, wording, wording.say];
   const card = local?.dataset?.card;
   const years = local?.train === null ? null : local?.dataset?.imported.statistics.years;
   return paragraphOf(
-    study && study.trainers.length > 0 && methods.trainers(list(study.trainers)),
+    trainersOf(facts, wording),
     study && study.validators.length > 0 && methods.validators(list(study.validators)),
     card && methods.dataset(card.title),
     years && methods.years(years.from, years.to),
@@ -72,12 +91,14 @@ function trainingSentences(
   const { say, count, number, language } = wording;
   const { methods } = say;
   const { mode, aggregation, linear, privacy, from, fineTuning, epochs, epochsRun } = training;
-  const sites = methods.sites(count(training.hospitals), notice === 'simulation');
+  const sites = sitesOf(training, notice, wording);
   const adapter = `${inWords(training.adapter, language)}${training.isLora ? '; Hu et al. 2022' : ''}`;
   const isRevised = linear?.revision !== undefined && fineTuning !== 'not-needed' && fineTuning !== 'not-reached';
   const isPlain = mode !== 'rounds' || /^mean(?:, secure)?$/u.test(aggregationNames(aggregation));
   return [
-    methods.modes[mode](sites, count(training.rounds)),
+    methods.modes[mode](sites, count(training.rounds.done)),
+    ...sayStages(training, language),
+    training.participation === 'unknown' && methods.asPlanned,
     !isPlain && methods.aggregation(aggregationNames(aggregation)),
     mode !== 'central' && isSecure(aggregation) && methods.secure,
     from !== null && methods.from(from),
@@ -90,7 +111,7 @@ function trainingSentences(
           isRevised && isReadWhole(reading) && methods.keyPassages,
           isRevised && linear.words && methods.combined,
           methods.settings(
-            epochs === null ? methods.epochsOpen : number(epochs),
+            epochs === null ? (linear ? methods.epochsOpen : methods.epochsAutomatic) : number(epochs),
             mode === 'rounds',
             inWords(training.settings, language),
           ),
@@ -118,8 +139,9 @@ function model(facts: PaperFacts, wording: Wording): string {
       words.extractor({ fields: reading.form.fields.map(fieldSentence) }),
       training !== null &&
         training.hospitals > 1 &&
-        words.federated({ sites: methods.sites(count(training.hospitals), facts.notice === 'simulation') }),
-      training ? methods.noPrivacy : study?.given ? methods.given(study.given) : null,
+        words.federated({ sites: sitesOf(training, facts.notice, wording) }),
+      ...(training ? sayStages(training, wording.language) : []),
+      training ? methods.noPrivacy : study?.given ? methods.given(study.given) : methods.untrained,
       words.measures,
     );
   }
@@ -137,14 +159,14 @@ function model(facts: PaperFacts, wording: Wording): string {
       : [study?.given ? methods.given(study.given) : methods.untrained]),
     training && (folds === undefined ? methods.heldOut : methods.folds(folds)),
     (kind === 'class' || kind === 'labels') && methods.output[finding || kind === 'labels' ? 'threshold' : 'class'],
+    hasGeneratedText(facts) && methods.decoding,
+    reading.system !== undefined && methods.system(reading.system),
     (finding?.movedToFind ?? finding?.movedTo) !== undefined && methods.moved,
   );
 }
 
-function analysis(
-  { task, reading, study, evaluations, version }: PaperFacts,
-  { say: { methods }, language }: Wording,
-): string {
+function analysis(facts: PaperFacts, { say: { methods }, language, preciseDuration }: Wording): string {
+  const { task, reading, study, evaluations, compute, version } = facts;
   const models = evaluations.map((one) => one.model);
   const has = (name: string): boolean => evaluations.some(({ others }) => others.some((one) => one.name === name));
   const isBinned = models.some(({ aurocError }) => aurocError !== undefined);
@@ -157,6 +179,9 @@ function analysis(
     evaluations.some(({ hospitals }) => hospitals.length > 1) && methods.pooling,
     isBinned && (study?.groupsScores ? methods.grouped(minShownCount, 2 * minShownCount - 1) : methods.histograms),
     evaluations.some(({ kind }) => kind === 'validation') && methods.unchanged,
+    compute &&
+      isGenerative(facts) &&
+      methods.compute(preciseDuration(1000 * compute.seconds), compute.machine, compute.threads),
     methods.software(version),
   );
 }

@@ -2,10 +2,11 @@
 
 import type { PaperField, PaperTexts } from '../../protocol/results/paper.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
+import { checklistOf } from './checklist.ts';
 import { createExhibits, linesOf, nameOf, paragraph, type Block, type Manuscript } from './exhibits.ts';
 import type { PaperFacts } from './facts.ts';
 import { generatedTexts } from './generated-texts.ts';
-import { developmentItems, evaluationItems, itemsOfPart, type Item, type Part } from './items.ts';
+import type { Part } from './items.ts';
 import { publishable } from './publishable.ts';
 import { referencesIn } from './references.ts';
 import { flowBlocks, hospitalBlocks, performanceBlocks } from './results.ts';
@@ -31,14 +32,9 @@ export function writeManuscript(exact: PaperFacts, texts: PaperTexts, language: 
   const { say } = wording;
   const writing = { facts, wording, exhibits: createExhibits(wording) };
   const generated = generatedTexts(facts, wording);
-  const inapplicable = new Set([
-    ...(facts.study?.given ? developmentItems : []),
-    ...((facts.study?.validators.length ?? 0) > 0 ? [] : evaluationItems),
-  ]);
-  const itemsOf = (part: Part): readonly Item[] => itemsOfPart[part];
+  const checklist = checklistOf(facts, wording);
   const fieldOf = (field: PaperField) => {
-    const items = itemsOf(field).filter((item) => !inapplicable.has(item));
-    const hint = items.map((item) => `${say.items[item]} (${item})`).join('; ');
+    const hint = checklist.hintFor(field);
     const label = say.parts[field];
     const own = { generated: generated[field] ?? '', typed: texts[field] ?? null };
     return { kind: 'field', field, label, hint, ...own, placeholder: say.toComplete(hint || label) } as const;
@@ -50,18 +46,21 @@ export function writeManuscript(exact: PaperFacts, texts: PaperTexts, language: 
   };
   const notice: Block[] = facts.notice === null ? [] : [{ kind: 'notice', text: say.notices[facts.notice] }];
   const front = [fieldOf('title'), fieldOf('authors'), ...notice];
+  const written = new Map<Part, Block[]>(
+    outline.flatMap(([, parts]) => parts.map((part) => [part, blocksIn(part)] as const)),
+  );
+  written.set('title', [fieldOf('title')]);
   const sections = outline.map(([section, parts]) => ({
     heading: say.sections[section],
-    parts: parts.map((part) => ({ heading: parts.length > 1 ? say.parts[part] : null, blocks: blocksIn(part) })),
+    parts: parts.map((part) => ({
+      heading: parts.length > 1 ? say.parts[part] : null,
+      blocks: written.get(part) ?? [],
+    })),
   }));
-  const checklist = (['title', ...outline.flatMap(([, parts]) => parts)] as const)
-    .flatMap((part) =>
-      itemsOf(part).map((item) => [item, say.items[item], inapplicable.has(item) ? say.inapplicable : say.parts[part]]),
-    )
-    .toSorted(([a = ''], [b = '']) => a.localeCompare(b, 'en', { numeric: true }));
+  const { name, citation } = checklist;
   const head = [say.columns.item, say.columns.topic, say.columns.section];
-  const table = writing.exhibits.table(say.captions.checklist, head, checklist, '', true);
-  const appendix = [paragraph(say.checklist(nameOf(table))), table];
+  const table = writing.exhibits.table(say.captions.checklist(name), head, checklist.rowsFor(written), '', true);
+  const appendix = [paragraph(say.checklist(nameOf(table), name, citation)), table];
   const cited = [...blocksOf({ front, sections }), ...appendix].flatMap((block) =>
     block.kind === 'field' ? linesOf(block) : block.kind === 'paragraph' ? block.text : [],
   );
@@ -74,7 +73,7 @@ export function writeManuscript(exact: PaperFacts, texts: PaperTexts, language: 
     sections: [
       ...sections,
       { heading: say.sections.references, parts: [{ heading: null, blocks: references }] },
-      { heading: say.sections.appendix, parts: [{ heading: null, blocks: appendix }] },
+      { heading: say.sections.appendix(name), parts: [{ heading: null, blocks: appendix }] },
     ],
   };
 }

@@ -11,6 +11,7 @@ import { optionRows } from '../../protocol/options/recorded.ts';
 import { inWords } from '../../protocol/words/sentence.ts';
 import { specOf, writes } from '../../protocol/tasks/index.ts';
 import { typeSentence, formWords } from '../../protocol/words/form-words.ts';
+import { sayStages, stageWords } from '../../protocol/words/stage-words.ts';
 
 type Rows = readonly (readonly [string, Cell])[];
 
@@ -122,6 +123,12 @@ function trainingGroup(view: RunView): Html {
       [say.shielded, plan.shielding === undefined ? null : say.masks[plan.shielding]],
     ]),
   );
+}
+
+export function stagesCard({ outcome, language }: RunView): Html | null {
+  const lines = sayStages(outcome, language).map((line) => html`<p>${line}</p>`);
+  if (lines.length === 0) return null;
+  return card({ id: 'stages', heading: stageWords[language].title, help: null, content: html`${lines}` });
 }
 
 export function planCard(view: RunView): Html {

@@ -53,7 +53,7 @@ export const de: PageWords = {
     ...(facts.used === null
       ? []
       : [
-          `Runden mit Daten dieses Krankenhauses: ${count(facts.used.rounds.length)}${facts.used.passes === null ? '' : `; Epochen: ${tenths(facts.used.passes)}`}.`,
+          `Runden mit Daten dieses Krankenhauses: ${facts.used.isUnconfirmed ? 'höchstens ' : ''}${count(facts.used.rounds.length)}${facts.used.passes === null ? '' : `; Epochen: ${tenths(facts.used.passes)}`}.`,
         ]),
   ],
   data: ({ kind, data, hospitals }) => [

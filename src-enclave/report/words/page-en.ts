@@ -53,7 +53,7 @@ export const en: PageWords = {
     ...(facts.used === null
       ? []
       : [
-          `Rounds that used this hospital’s data: ${count(facts.used.rounds.length)}${facts.used.passes === null ? '' : `; epochs: ${tenths(facts.used.passes)}`}.`,
+          `Rounds that used this hospital’s data: ${facts.used.isUnconfirmed ? 'at most ' : ''}${count(facts.used.rounds.length)}${facts.used.passes === null ? '' : `; epochs: ${tenths(facts.used.passes)}`}.`,
         ]),
   ],
   data: ({ kind, data, hospitals }) => [

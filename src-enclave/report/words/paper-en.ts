@@ -1,8 +1,8 @@
-// The English text of a report for a journal. The checklist items are paraphrased; the TRIPOD+AI checklist itself has the authoritative
+// The English text of a report for a journal. The checklist items are paraphrased; the checklists themselves have the authoritative
 // wording. A citation must name the first author and the year as in ../paper/references.ts.
 
 import { unattested } from '../../protocol/words/en/unattested.ts';
-import type { Item, Part } from '../paper/items.ts';
+import type { aiItems, llmItems, Part } from '../paper/items.ts';
 import { methodsEn } from './paper-methods-en.ts';
 
 export const en = {
@@ -11,8 +11,14 @@ export const en = {
   figure: 'Figure',
   toComplete: (what: string) => `[To be completed: ${what}]`,
   inapplicable: 'Not applicable',
-  checklist: (table: string) =>
-    `${table} shows which section is meant to cover each item of the TRIPOD+AI checklist (Collins et al. 2024).`,
+  coverage: {
+    none: 'Not reported',
+    partly: (section: string) => `${section} (in part)`,
+    noSubgroups: (section: string) => `${section} (subgroups are not reported)`,
+    edited: (section: string) => `${section} (to be confirmed by the authors)`,
+  },
+  checklist: (table: string, name: string, citation: string) =>
+    `${table} shows which items of the ${name} checklist (${citation}) this report contains.`,
   notices: {
     unattested: unattested.notice,
     simulatedStudy: 'SIMULATED study: its server was not attested.',
@@ -27,7 +33,7 @@ export const en = {
     discussion: 'Discussion',
     declarations: 'Declarations',
     references: 'References',
-    appendix: 'Appendix: TRIPOD+AI checklist',
+    appendix: (name: string) => `Appendix: ${name} checklist`,
   },
   parts: {
     title: 'Title',
@@ -107,7 +113,58 @@ export const en = {
     '27a': 'Handling of poor or missing input',
     '27b': 'Required user interaction and expertise',
     '27c': 'Next steps',
-  } satisfies Record<Item, string>,
+  } satisfies Record<keyof typeof aiItems, string>,
+  llmItems: {
+    '1': 'Title: study type, task, population, outcome',
+    '2': 'Abstract',
+    '3a': 'Clinical context and existing approaches',
+    '3b': 'Target population and intended users',
+    '4': 'Objectives',
+    '5a': 'Data sources and their rationale',
+    '5b': 'Distribution, language and origin of the data',
+    '5c': 'Dates of the oldest and newest text',
+    '5d': 'Data preparation and quality checks',
+    '5e': 'Missing and imbalanced data',
+    '6a': 'Model name, version and last training date',
+    '6b': 'Architecture, training and alignment',
+    '6c': 'Prompts and decoding settings',
+    '6d': 'Output and its post-processing',
+    '6e': 'Classification and thresholds',
+    '7a': 'Quality measures for generated text',
+    '7b': 'Relevance of the measures in use',
+    '7c': 'Outcome and calculation of predictions',
+    '7d': 'Assessors of subjective outcomes',
+    '7e': 'Comparison with other models or people',
+    '8a': 'Annotation guidelines',
+    '8b': 'Number of annotators and their agreement',
+    '8c': 'Background of the annotators',
+    '9a': 'Design and selection of prompts',
+    '9b': 'Data used to develop prompts',
+    '10': 'Preparation before summarisation',
+    '11': 'Instruction tuning and alignment',
+    '12': 'Compute',
+    '13': 'Ethics approval and consent',
+    '14a': 'Funding',
+    '14b': 'Conflicts of interest',
+    '14c': 'Protocol',
+    '14d': 'Registration',
+    '14e': 'Data availability',
+    '14f': 'Code availability',
+    '15': 'Patient and public involvement',
+    '16a': 'Flow of documents and patients',
+    '16b': 'Characteristics by source and set',
+    '16c': 'Comparison of evaluation and development data',
+    '16d': 'Patients and events in each analysis',
+    '17': 'Performance',
+    '18': 'Results of model updating',
+    '19a': 'Interpretation, including fairness',
+    '19b': 'Limitations',
+    '19c': 'Known problems of the data',
+    '19d': 'Intended use and human oversight',
+    '19e': 'Handling of poor or missing input',
+    '19f': 'Required user interaction and expertise',
+    '19g': 'Next steps',
+  } satisfies Record<keyof typeof llmItems, string>,
   models: {
     model: 'Model',
     tuned: 'With local calibration',
@@ -214,7 +271,7 @@ export const en = {
       `C shows ${shown} of ${all} documents in bins of equal width, with 95% confidence intervals.`,
     hospitals: 'Performance by hospital, with 95% confidence intervals.',
     forest: 'Forest plot by hospital. Lines and the widths of diamonds show 95% confidence intervals.',
-    checklist: 'TRIPOD+AI checklist.',
+    checklist: (name: string) => `${name} checklist.`,
   },
   notes: {
     intervals: 'Parentheses show 95% confidence intervals.',
@@ -273,6 +330,7 @@ export const en = {
     test: 'Test set',
     invited: 'Invited',
     absent: 'Did not join',
+    notTrained: 'Not part of training',
     joined: 'Joined the study',
     named: 'Named in the study’s terms',
     development: 'Training and validation sets',

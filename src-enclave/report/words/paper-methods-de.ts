@@ -16,6 +16,7 @@ export const methodsDe: typeof methodsEn = {
   labels: (labels) => `Die Labels waren ${labels}.`,
   meaning: (label, meaning) => `Das Label „${label}“ war definiert als „${meaning}“.`,
   trainers: (names) => `Die Daten für die Entwicklung stammten von ${names}.`,
+  plannedTrainers: (names) => `Daten für die Entwicklung sollten von ${names} kommen.`,
   validators: (names) => `Die Daten für die externe Validierung stammten von ${names}.`,
   dataset: (title) => `Dieses Krankenhaus verwendete den Datensatz „${title}“.`,
   years: (from, to) =>
@@ -41,6 +42,8 @@ export const methodsDe: typeof methodsEn = {
   truncated: (tokens) => `Die Texte waren auf ${tokens} Token begrenzt.`,
   sites: (count, isVirtual) =>
     `${count} ${isVirtual ? 'virtuellen ' : ''}${count === '1' ? 'Krankenhaus' : 'Krankenhäusern'}`,
+  atLeast: (sites) => `mindestens ${sites}`,
+  asPlanned: 'Das Folgende beschreibt den Plan.',
   modes: {
     central: () => 'Das Modell wurde an einem einzigen Standort trainiert.',
     steps: (sites) =>
@@ -65,6 +68,7 @@ export const methodsDe: typeof methodsEn = {
   combined:
     'Für den Vergleich wurde das trainierte Modell mit etwaigen Wortmerkmalen der linearen Stufe kombiniert. Zeigte ein ausreichend großer Validierungsdatensatz keinen klaren Gewinn, wurden seine Gewichte mit denen des vorherigen Modells gemittelt.',
   epochsOpen: 'nach der linearen Stufe automatisch festgelegt',
+  epochsAutomatic: 'automatisch festgelegt',
   epochsRun: (epochs, isOwn) =>
     `Nach der linearen Stufe lief das Training ${epochs} Epoche${epochs === '1' ? '' : 'n'} lang${isOwn ? ' auf den Dokumenten dieses Krankenhauses' : ''}.`,
   linearOnly: 'Nach dieser Stufe war kein Fine-Tuning vorgesehen.',
@@ -88,6 +92,10 @@ export const methodsDe: typeof methodsEn = {
   },
   moved:
     'Die Schwelle wurde von Hand geändert, als die Testergebnisse bekannt waren. Die Ergebnisse bei dieser Schwelle können daher zu optimistisch sein.',
+  decoding: 'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0).',
+  system: (prompt) => `Der vorgegebene System-Prompt lautete „${prompt}“.`,
+  compute: (time, machine, threads) =>
+    `Training und Auswertung dauerten ${time} auf einem Computer (${machine}; Threads: ${threads}).`,
   wilson: 'Anteile werden mit 95-%-Score-Intervallen angegeben (Wilson 1927).',
   microF1: 'Für das Intervall von Mikro-F1 wurde die effektive Fallzahl mit der Delta-Methode geschätzt.',
   binaryMeasures:

@@ -1,4 +1,4 @@
-// Summarises the result of a run for a model card.
+// Summarises a result for a model card.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,6 +9,11 @@ import { modelsTable } from '../../protocol/words/kept-words.ts';
 import type { Metrics } from '../../protocol/results/metrics.ts';
 import { hasSmallTotal, suppressedLabels } from '../../protocol/results/small-counts.ts';
 import { minShownCount } from '../../protocol/study/count-terms.ts';
+import type { ResultModel } from '../../protocol/results/result-model.ts';
+import { sayStages, stageWords } from '../../protocol/words/stage-words.ts';
+import { RunHistory } from '../../report/run-history.ts';
+import { bullets, type CardSection } from './model-card.ts';
+import { escaped } from './privacy-statements.ts';
 
 const suppressed = `**Not fit for use.** The test results are suppressed, because they would reveal a group of fewer than ${minShownCount} test rows with or without a label.`;
 
@@ -29,15 +34,22 @@ export function describeModels(metrics: Metrics | null): readonly string[] {
   return ['', `${table.title}, at the end of training:`, '', ...rows.map((cells) => `| ${cells.join(' | ')} |`)];
 }
 
+export const stagesSection = (result: ResultModel): CardSection => ({
+  title: stageWords.en.title,
+  lines: bullets(sayStages(result, 'en').map(escaped)),
+});
+
 /** Returns no lines if the folder holds no run. @throws Failure run-invalid. */
 export async function describeStoredResult(run: string): Promise<readonly string[]> {
   const file = join(run, 'metrics.jsonl');
-  const events = existsSync(file) ? await readEvents(file, (line) => /"kind":"(started|result)"/.test(line)) : [];
-  if (!events.some((event) => event.kind === 'started')) return [];
-  const result = events.findLast((event) => event.kind === 'result');
-  if (result === undefined) return ['The run did not finish, so this model has not been tested.'];
+  const history = new RunHistory();
+  const isNeeded = (line: string): boolean => !line.includes('"kind":"step"') || line.includes('"setting":"train"');
+  for (const event of existsSync(file) ? await readEvents(file, isNeeded) : []) history.apply(event);
+  const { result, outcome } = history;
+  if (outcome === null) return [];
+  if (result === null) return ['The run did not finish, so this model has not been tested.'];
   const lines = describeFinding(result).map(
     (line) => `${line} These results were measured during the run, before the export.`,
   );
-  return [...lines, ...describeModels(mainMetrics(result))];
+  return [...lines, ...sayStages(outcome, 'en'), ...describeModels(outcome.test)];
 }

@@ -13,6 +13,9 @@ import {
   clauses,
   optionClauses,
   plannedRecipe,
+  resultOfRun,
+  sayStages,
+  stageWords,
   writes,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
@@ -146,7 +149,9 @@ function useTrainingItems(plan: RunPlan, { summary }: RunRecord): KeyValueList {
   const { adapter, training, data, federation, seed } = plan;
   // The linear extractor has no adapter and takes no training steps.
   const isTuned = data.form === undefined || adapter.kind !== 'head';
+  const stages = sayStages(resultOfRun(plan, summary), language);
   return [
+    stages.length > 0 && { term: stageWords[language].title, value: stages.join(' ') },
     isTuned && {
       term: t('common.adapter'),
       meaning: t('runs.meaning.adapter'),

@@ -8,6 +8,7 @@ import { OfficeFiles, OfficeServer } from '../office/office-files.tsx';
 import { awaitsComparison, finishedAtMs } from '../study-page/next-steps.ts';
 import { RoundsCard } from '../study-page/rounds-card.tsx';
 import { RoundsChart } from '../study-page/rounds-chart.tsx';
+import { StagesCard } from '../study-page/stages-card.tsx';
 import { StatusCard } from '../study-page/status-card.tsx';
 import { StudyResults } from '../study-page/study-results.tsx';
 import { HospitalWarnings } from './contributor-notes.tsx';
@@ -51,6 +52,7 @@ export function StudyLive({ roles, isOnHome = false }: StudyLiveProps): ReactEle
       <StudyResults roles={roles} />
       {office && !isOnHome && <OfficeFiles record={office} />}
       {!isPanelFirst && panel}
+      {!isOnHome && <StagesCard roles={roles} />}
       <RoundsCard
         names={office?.names}
         recorded={rounds}

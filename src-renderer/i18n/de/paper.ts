@@ -21,7 +21,7 @@ export const paper: Texts<typeof english> = {
   retrying: '{{title}} {{todo}} Cloister versucht weiter, Ihren Text zu speichern.',
   blocked: 'Der Export ist möglich, sobald alle Änderungen gespeichert sind.',
   tooLong: 'Dieser Text ist nicht gespeichert, weil er mehr als {{most}} Zeichen hat. Kürzen Sie ihn.',
-  hint: 'TRIPOD+AI: {{items}}',
+  hint: 'TRIPOD: {{items}}',
   restore: 'Generierten Text wiederherstellen',
   restoreIn: 'Generierten Text wiederherstellen: {{field}}',
   restored: 'Der generierte Text wurde wiederhergestellt.',

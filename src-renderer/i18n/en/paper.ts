@@ -16,7 +16,7 @@ export const paper = defineTexts({
   retrying: '{{title}} {{todo}} Cloister keeps trying to save your text.',
   blocked: 'Export is possible once all changes are saved.',
   tooLong: 'This text is not saved, because it has more than {{most}} characters. Shorten it.',
-  hint: 'TRIPOD+AI: {{items}}',
+  hint: 'TRIPOD: {{items}}',
   restore: 'Restore generated text',
   restoreIn: 'Restore generated text: {{field}}',
   restored: 'The generated text was restored.',

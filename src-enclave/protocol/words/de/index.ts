@@ -8,6 +8,7 @@ import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
 import { notes } from './notes.ts';
 import { schedule } from './schedule.ts';
+import { stages } from './stages.ts';
 import { terms } from './terms.ts';
 import { finding, verdict, remarks } from './findings.ts';
 import { numbers, cases, labels, written, calibration, predicted, table } from './figures.ts';
@@ -50,6 +51,7 @@ export const de: Texts<Catalogue> = {
   importProblems,
   jsonFields,
   kept,
+  stages,
   labels,
   labelTable,
   lawfulBases,

@@ -7,6 +7,7 @@ import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
 import { notes } from './notes.ts';
 import { schedule } from './schedule.ts';
+import { stages } from './stages.ts';
 import { terms } from './terms.ts';
 import { finding, verdict, remarks } from './findings.ts';
 import { numbers, cases, labels, written, calibration, predicted, table } from './figures.ts';
@@ -47,6 +48,7 @@ export const en = {
   importProblems,
   jsonFields,
   kept,
+  stages,
   labels,
   labelTable,
   lawfulBases,

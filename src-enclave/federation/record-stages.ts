@@ -1,0 +1,18 @@
+// Adds to the stage record in a coordinator's state. The record is saved and rolled back with that state, so a step that is repeated after
+// a crash counts once. A study that an earlier release began has no record and gets none, because a partial record would be misleading.
+
+import { withSums, type Stage } from '../protocol/results/stage-record.ts';
+import type { CoordinatorState } from './coordinator-snapshot.ts';
+
+export function recordSums<State extends CoordinatorState>(
+  state: State,
+  stage: Stage,
+  members: readonly string[],
+  sums = 1,
+): State {
+  return state.record ? { ...state, record: withSums(state.record, stage, state.round, members, sums) } : state;
+}
+
+export function recordAbandoned<State extends CoordinatorState>(state: State, lost: readonly string[]): State {
+  return state.record ? { ...state, record: { ...state.record, abandoned: { hospitals: [...lost] } } } : state;
+}
