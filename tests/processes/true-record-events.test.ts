@@ -14,3 +14,11 @@ it.each([
 ] as const)('agrees with the traffic after the event %s', async (event, linear, steps) => {
   expect(await expectTrueRecord(event)).toEqual({ linear, steps });
 });
+
+it.each([
+  ['off-steps', '', 'all'],
+  ['leaves-steps', '', 'none'],
+  ['leaves-steps', ' --unattested', 'none'],
+] as const)('agrees with the traffic of three hospitals after the event %s%s', async (event, flags, steps) => {
+  expect(await expectTrueRecord(event, ['ash', 'birch'], flags)).toEqual({ linear: 'all', steps });
+});
