@@ -12,12 +12,14 @@ import type { Invocation } from './invocation.ts';
 /** @param store Returns the stored data, if the command keeps it open itself. */
 export function localRecords(asked: Invocation, store?: () => Promise<HospitalData>): LocalRecords {
   const { dataRoot, nowMs } = asked.context;
+  const log = openAuditLog(dataFolders(dataRoot).ledger, nowMs);
   return {
-    log: openAuditLog(dataFolders(dataRoot).ledger, nowMs),
+    log,
     async lookUp(run) {
-      const read = async (data: HospitalData) => ({
-        certificates: listCertificates(data.vault),
-        close: await releasesCloseToRun(run, data),
+      const read = async ({ vault, datasets }: HospitalData) => ({
+        certificates: listCertificates(vault),
+        // This log has already read its entries, whereas the stored data's own would read them again.
+        close: await releasesCloseToRun(run, { vault, datasets, log }),
       });
       try {
         if (store) return await read(await store());

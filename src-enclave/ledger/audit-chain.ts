@@ -8,6 +8,7 @@ import { asFailure, Failure, hasCode, whileDoing } from '../base/failure.ts';
 import { type FolderLock, takeFolder } from '../base/folder-lock.ts';
 import { createSerialQueue } from '../base/serial-queue.ts';
 import { type AuditEvent, auditEventSchema } from '../protocol/datasets/audit-event.ts';
+import { DataHistory, type HistoryEntry } from './data-history.ts';
 import { type DeviceKey, openDeviceKey } from './device-key.ts';
 import { type Head, retentionStatement, signHead } from './head.ts';
 import { findEnd, type VerifiedPrefix } from './chain-tail.ts';
@@ -28,6 +29,8 @@ export type AuditChainOptions = {
   readonly patienceMs?: number;
   /** Pass the same object each time, so that only the records added since the last opening need to be verified. */
   readonly verified?: VerifiedPrefix;
+  /** Pass the same object each time, so that `history` parses only the records added since its last call. */
+  readonly history?: DataHistory;
   /** Replaces file access in tests, to simulate a full disk. */
   readonly openFile?: OpenSegmentFile;
 };
@@ -51,6 +54,8 @@ export type AuditChain = {
   head(): Promise<Head>;
   /** Returns entries in order, starting at an index. */
   entries(range: EntryRange): Promise<AuditEntry[]>;
+  /** Returns all entries about privacy budgets, runs, adapters, withdrawals and restored backups, oldest first. */
+  history(): Promise<readonly HistoryEntry[]>;
   /**
    * Removes whole segments whose entries are all older than `beforeMs`. Returns null if none can be removed.
    * @throws Failure disk-full, no-permission.
@@ -62,20 +67,6 @@ export type AuditChain = {
    */
   close(): Promise<void>;
 };
-
-const entriesPerPage = 10_000;
-
-/** Yields all entries in order, in batches. */
-export async function* everyEntry(
-  chain: Pick<AuditChain, 'entries'>,
-): AsyncGenerator<readonly AuditEntry[], void, undefined> {
-  for (let next = 1; ;) {
-    const entries = await chain.entries({ from: next, limit: entriesPerPage });
-    yield entries;
-    if (entries.length < entriesPerPage) return;
-    next = (entries.at(-1)?.index ?? next) + 1;
-  }
-}
 
 export type Removed = {
   readonly segments: { readonly first: number; readonly last: number };
@@ -115,7 +106,7 @@ export async function openAuditChain(folder: string, options: AuditChainOptions)
     // Finish a removal that was recorded in the chain but interrupted by a crash.
     const removed = end?.retention?.segments.last ?? 0;
     if (firstSegment <= removed) await removeSegments(folder, removed);
-    return chainOver({ folder, chain, key, nowMs, writer, lock });
+    return chainOver({ folder, chain, key, nowMs, writer, lock, history: options.history ?? new DataHistory() });
   } catch (error) {
     lock?.release();
     if (hasCode(error, 'EEXIST', 'ENOTDIR'))
@@ -131,9 +122,10 @@ type Parts = {
   readonly nowMs: () => number;
   readonly writer: SegmentWriter;
   readonly lock: FolderLock;
+  readonly history: DataHistory;
 };
 
-function chainOver({ folder, chain, key, nowMs, writer, lock }: Parts): AuditChain {
+function chainOver({ folder, chain, key, nowMs, writer, lock, history }: Parts): AuditChain {
   const inTurn = createSerialQueue();
   let queue: Waiting[] = [];
   let isClosed = false;
@@ -182,6 +174,8 @@ function chainOver({ folder, chain, key, nowMs, writer, lock }: Parts): AuditCha
       const { index } = writer.cursor;
       return (await readEntries(folder, range)).filter((entry) => entry.index <= index);
     },
+
+    history: async () => await inTurn(async () => await history.read(folder)),
 
     retain: async ({ beforeMs }) => {
       let plan;

@@ -5,6 +5,7 @@ import { createSerialQueue } from '../base/serial-queue.ts';
 import type { AuditEvent } from '../protocol/datasets/audit-event.ts';
 import { openAuditChain, type AuditChain } from './audit-chain.ts';
 import { VerifiedPrefix } from './chain-tail.ts';
+import { DataHistory } from './data-history.ts';
 import type { AuditEntry } from './read-chain.ts';
 
 export type AuditLog = {
@@ -25,9 +26,10 @@ const lockTimeoutMs = 8000;
 export function openAuditLog(folder: string, nowMs: () => number): AuditLog {
   const inTurn = createSerialQueue();
   const verified = new VerifiedPrefix();
+  const history = new DataHistory();
   const use: AuditLog['use'] = async (work) =>
     await inTurn(async () => {
-      const chain = await openAuditChain(folder, { nowMs, patienceMs: lockTimeoutMs, verified });
+      const chain = await openAuditChain(folder, { nowMs, patienceMs: lockTimeoutMs, verified, history });
       try {
         return await work(chain);
       } finally {

@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { dataFolders } from '../base/data-root.ts';
 import { Failure } from '../base/failure.ts';
-import { everyEntry, type AuditChain } from '../ledger/audit-chain.ts';
+import type { AuditChain } from '../ledger/audit-chain.ts';
 import { openAuditLog } from '../ledger/audit-log.ts';
 import { auditEventSchema, type ReadAuditEvent } from '../protocol/datasets/audit-event.ts';
 import { copyVault, restoreVault } from '../storage/vault-copy.ts';
@@ -50,10 +50,9 @@ export async function restoreBackup(
 ): Promise<void> {
   await openAuditLog(dataFolders(dataRoot).ledger, nowMs).use(async (chain) => {
     const withdrawn = new Set<string>();
-    for await (const entries of everyEntry(chain))
-      for (const { event } of entries)
-        if (event.kind === 'event' && event.action === 'records.withdrawn' && event.ids?.['certificate'] !== undefined)
-          withdrawn.add(event.ids['certificate']);
+    for (const { event } of await chain.history())
+      if (event.action === 'records.withdrawn' && event.ids?.['certificate'] !== undefined)
+        withdrawn.add(event.ids['certificate']);
     await restoreVault(dataRoot, from, passphrase, async (database) => {
       const known = new Set(
         database.all('select id from certificate', [], z.object({ id: z.string() })).map(({ id }) => id),

@@ -5,7 +5,6 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
-import { everyEntry } from '../ledger/audit-chain.ts';
 import type { AuditLog } from '../ledger/audit-log.ts';
 import { auditName } from '../protocol/datasets/audit-event.ts';
 import { isSmallCount, minShownCount } from '../protocol/study/count-terms.ts';
@@ -37,15 +36,14 @@ type Training = {
 export async function loggedReleases(log: AuditLog) {
   return await log.use(async (chain) => {
     const releases: { run: string; listsWords: number | undefined; hospitals: string | undefined }[] = [];
-    for await (const entries of everyEntry(chain))
-      for (const { event } of entries) {
-        if (event.kind !== 'event' || event.outcome !== 'done') continue;
-        const { action, ids, object, counts, hashes } = event;
-        const isJoined = action === 'run.started' && ids?.['kind'] === 'join';
-        const run = isJoined ? object?.id : action === 'adapter.exported' ? ids?.['run'] : undefined;
-        if (run !== undefined)
-          releases.push({ run, listsWords: counts?.['listsWords'], hospitals: hashes?.['hospitals'] });
-      }
+    for (const { event } of await chain.history()) {
+      if (event.outcome !== 'done') continue;
+      const { action, ids, object, counts, hashes } = event;
+      const isJoined = action === 'run.started' && ids?.['kind'] === 'join';
+      const run = isJoined ? object?.id : action === 'adapter.exported' ? ids?.['run'] : undefined;
+      if (run !== undefined)
+        releases.push({ run, listsWords: counts?.['listsWords'], hospitals: hashes?.['hospitals'] });
+    }
     return releases;
   });
 }

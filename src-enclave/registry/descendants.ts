@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { jsonOrNull } from '../base/json.ts';
 import { readTextIfThere } from '../base/read-if-exists.ts';
-import { everyEntry, type AuditChain } from '../ledger/audit-chain.ts';
+import type { AuditChain } from '../ledger/audit-chain.ts';
 import type { AuditLog } from '../ledger/audit-log.ts';
 import type { DatasetUse } from '../protocol/datasets/dataset.ts';
 import type { Certificate } from '../protocol/datasets/records.ts';
@@ -13,7 +13,7 @@ import { parentHashOf } from '../protocol/results/provenance.ts';
 import type { DatasetRegistry } from './datasets.ts';
 
 type Affected = Certificate['notUndone'][number];
-type Chain = Pick<AuditChain, 'entries'>;
+type Chain = Pick<AuditChain, 'history'>;
 export type ReadableLog = Chain | AuditLog;
 
 type Descent = { readonly id: string; readonly isStudy: boolean; readonly ancestor: string; readonly rounds: number };
@@ -21,12 +21,11 @@ type Descent = { readonly id: string; readonly isStudy: boolean; readonly ancest
 /** Reads the audit log entries, written by `logAncestors`, that say which runs and studies started from an earlier run's adapter. */
 async function loggedDescents(chain: Chain): Promise<readonly Descent[]> {
   const descents: Descent[] = [];
-  for await (const entries of everyEntry(chain))
-    for (const { event } of entries) {
-      if (event.kind !== 'event' || event.action !== 'adapter.continued') continue;
-      const [{ object }, ancestor, rounds = 1] = [event, event.ids?.['ancestor'], event.counts?.['rounds']];
-      if (object && ancestor) descents.push({ id: object.id, isStudy: object.kind === 'study', ancestor, rounds });
-    }
+  for (const { event } of await chain.history()) {
+    if (event.action !== 'adapter.continued') continue;
+    const [{ object }, ancestor, rounds = 1] = [event, event.ids?.['ancestor'], event.counts?.['rounds']];
+    if (object && ancestor) descents.push({ id: object.id, isStudy: object.kind === 'study', ancestor, rounds });
+  }
   return descents;
 }
 

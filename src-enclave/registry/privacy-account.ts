@@ -3,8 +3,9 @@
 
 import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
-import { everyEntry, type AuditChain } from '../ledger/audit-chain.ts';
+import type { AuditChain } from '../ledger/audit-chain.ts';
 import type { AuditLog } from '../ledger/audit-log.ts';
+import type { HistoryEntry } from '../ledger/data-history.ts';
 import type { NoisySteps } from '../privacy/mechanism.ts';
 import { gaussianAttackAccuracy } from '../protocol/dp/gaussian-noise.ts';
 import { privacyLossEpsilon, bestAttackAccuracy } from '../privacy/privacy-loss.ts';
@@ -39,8 +40,6 @@ const budgetSchema = z.object({ counts: z.object({ epsilon: budgetCount, delta: 
  */
 type Phase = NoisySteps & { readonly planned?: number | undefined };
 type Party = { readonly phases: Phase[]; readonly sharesPeople: boolean };
-
-type Entry = { readonly hash: string; readonly event: ReadAuditEvent };
 
 const datasetOf = ({ action, object, ids }: ReadAuditEvent): string | undefined =>
   action === 'privacy.limited' ? object?.id : ids?.['dataset'];
@@ -173,22 +172,13 @@ class Spending {
   }
 }
 
-type Chain = Pick<AuditChain, 'entries'>;
-
-async function entriesOf(chain: Chain, isWanted: (event: ReadAuditEvent) => boolean): Promise<readonly Entry[]> {
-  const found: Entry[] = [];
-  for await (const entries of everyEntry(chain))
-    for (const { hash, event: entry } of entries) {
-      if (entry.kind !== 'event') continue;
-      const { kind: _kind, ...event } = entry;
-      if (isWanted(event)) found.push({ hash, event });
-    }
-  return found;
-}
+type Chain = Pick<AuditChain, 'history'>;
 
 /** Returns the budget and spending entries of all datasets, oldest first. */
-export async function accountEntries(chain: Chain): Promise<readonly Entry[]> {
-  return await entriesOf(chain, ({ action, outcome }) => action.startsWith('privacy.') && outcome === 'done');
+export async function accountEntries(chain: Chain): Promise<readonly HistoryEntry[]> {
+  return (await chain.history()).filter(
+    ({ event: { action, outcome } }) => action.startsWith('privacy.') && outcome === 'done',
+  );
 }
 
 /** Returns the datasets that have a privacy budget or recorded spending. */
@@ -212,8 +202,7 @@ async function withSpending<Result>(
   // Comparing datasets can take a while, so the log is not locked during it.
   const spending = new Spending(dataset, await related(dataset, await log.use(datasetsWithAccount)));
   return await log.use(async (chain) => {
-    const entries = await entriesOf(chain, ({ action }) => /^(privacy\.|run\.(started|resumed)$)/.test(action));
-    for (const { event } of entries) spending.add(event);
+    for (const { event } of await chain.history()) spending.add(event);
     return await work(spending, chain);
   });
 }

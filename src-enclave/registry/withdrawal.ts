@@ -29,7 +29,7 @@ import { datasetsOf, effectOf, type WithdrawalRequest } from './withdrawal-effec
 
 export type { WithdrawalRequest } from './withdrawal-effect.ts';
 
-type WithdrawalLog = Pick<AuditChain, 'append' | 'entries' | 'chain' | 'publicKey' | 'sign'>;
+type WithdrawalLog = Pick<AuditChain, 'append' | 'history' | 'chain' | 'publicKey' | 'sign'>;
 
 type WithdrawalOptions = {
   readonly vault: Vault;

@@ -1,7 +1,6 @@
 // Finds the withdrawals that concern an adapter, and logs which runs build on it, so that later withdrawals can be traced to those runs
 // too.
 
-import { everyEntry } from '../../ledger/audit-chain.ts';
 import type { AuditLog } from '../../ledger/audit-log.ts';
 import { auditName } from '../../protocol/datasets/audit-event.ts';
 import type { Certificate, SignedCertificate } from '../../protocol/datasets/records.ts';
@@ -48,14 +47,12 @@ async function loggedWithdrawals(log: AuditLog): Promise<readonly string[] | nul
   return await log.use(async (chain) => {
     const certificates: string[] = [];
     let mayBeStored = false;
-    for await (const entries of everyEntry(chain))
-      for (const { event } of entries) {
-        if (event.kind !== 'event') continue;
-        const isWithdrawal = event.action === 'records.withdrawn';
-        // A restored backup may contain withdrawal certificates that this audit log does not mention.
-        mayBeStored ||= isWithdrawal || event.action === 'data.restored';
-        if (isWithdrawal) certificates.push(...[event.ids?.['certificate'] ?? []].flat());
-      }
+    for (const { event } of await chain.history()) {
+      const isWithdrawal = event.action === 'records.withdrawn';
+      // A restored backup may contain withdrawal certificates that this audit log does not mention.
+      mayBeStored ||= isWithdrawal || event.action === 'data.restored';
+      if (isWithdrawal) certificates.push(...[event.ids?.['certificate'] ?? []].flat());
+    }
     // If old entries were pruned, one of them may have recorded the restoration of a backup, so certificates may exist.
     const [first] = await chain.entries({ limit: 1 });
     return mayBeStored || (first?.index ?? 1) > 1 ? certificates : null;
