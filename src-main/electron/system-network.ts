@@ -2,6 +2,7 @@
 
 import { net, session } from 'electron';
 import { createNetRequestFetch } from '../../src-enclave/host/hub/net-request-fetch.ts';
+import { chooseProxy } from '../../src-enclave/host/proxy-list.ts';
 import type { ProxyLogin } from '../contract/settings.ts';
 import type { Shell } from '../services/shell.ts';
 
@@ -32,13 +33,7 @@ function isAt(proxy: string, host: string, port: number): boolean {
   return url.hostname === host && Number(url.port || (url.protocol === 'https:' ? 443 : 80)) === port;
 }
 
-/**
- * Returns the URL of the first proxy in the system's list for a server (`PROXY host:port; DIRECT`). Returns an empty string for a direct
- * connection or a SOCKS proxy, which is not used.
- */
+/** Returns the URL of the system's proxy for a server, or an empty string for a direct connection. */
 export async function proxyOf(server: string): Promise<string> {
-  const [first = 'DIRECT'] = (await session.defaultSession.resolveProxy(server.replace(/^ws/, 'http'))).split(';');
-  const [kind = '', address = ''] = first.trim().split(/\s+/);
-  if (kind === 'PROXY') return `http://${address}`;
-  return kind === 'HTTPS' ? `https://${address}` : '';
+  return await chooseProxy(await session.defaultSession.resolveProxy(server.replace(/^ws/, 'http')));
 }
