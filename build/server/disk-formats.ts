@@ -12,10 +12,12 @@ import {
   rmSync,
   statSync,
   truncateSync,
+  writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { asError, Failure, hasCode, orFail } from '../../src-enclave/base/failure.ts';
 import { machineFileName, readMachineFile, studyFileOf } from '../../src-enclave/image/guest/machine-file.ts';
+import { blankMark } from '../../src-enclave/image/guest/state-header.ts';
 import { listArchive } from '../../src-enclave/image/guest/tar.ts';
 import { roundUp } from '../../src-enclave/image/pe.ts';
 
@@ -79,30 +81,42 @@ function packStudy(folder: string, work: string): void {
     throw new Failure('option-invalid', `${machineFileName} names ${missing}, but ${folder} does not contain it.`);
 }
 
+const refuse = (message: string): Failure => new Failure('option-invalid', message);
+
 /**
  * @param source A raw disk, or a folder with machine.json.
  * @param target A new file, whose extension selects the format.
  * @throws Failure option-invalid.
  */
 export function writeDisk(source: string, target: string): void {
-  const refuse = (message: string): Failure => new Failure('option-invalid', message);
-  const [, format] = Object.entries(formats).find(([extension]) => target.endsWith(extension)) ?? [];
-  if (format === undefined) throw refuse(`The name of the disk must end in one of ${diskExtensions.join(', ')}.`);
   if (!existsSync(source)) throw refuse(`${source} does not exist.`);
   const isFolder = statSync(source).isDirectory();
   if (!isFolder && !source.endsWith('.img'))
     throw refuse(`${source} is neither a study folder nor a raw disk that ends in .img.`);
+  if (isFolder && join(dirname(resolve(target)), '/').startsWith(join(resolve(source), '/')))
+    throw refuse(`The disk must be written outside ${source}.`);
+  writeInFormat(target, (disk) => (isFolder ? packStudy(source, dirname(disk)) : copyFileSync(source, disk)));
+}
+
+/** Writes a disk of 1 GiB that the image accepts as blank. The platform may enlarge it. @throws Failure option-invalid. */
+export function writeStateDisk(target: string): void {
+  writeInFormat(target, (disk) => {
+    writeFileSync(disk, blankMark);
+    truncateSync(disk, gibibyte);
+  });
+}
+
+function writeInFormat(target: string, writeRaw: (disk: string) => void): void {
+  const [, format] = Object.entries(formats).find(([extension]) => target.endsWith(extension)) ?? [];
+  if (format === undefined) throw refuse(`The name of the disk must end in one of ${diskExtensions.join(', ')}.`);
   if (existsSync(target)) throw refuse(`${target} already exists. Remove it, or choose another name.`);
   const targetFolder = dirname(resolve(target));
-  if (isFolder && join(targetFolder, '/').startsWith(join(resolve(source), '/')))
-    throw refuse(`The disk must be written outside ${source}.`);
   const work = orFail('option-invalid', `${dirname(target)} is not a folder that you can write to.`, () =>
     mkdtempSync(join(targetFolder, '.disk-')),
   );
   try {
     const disk = join(work, raw);
-    if (isFolder) packStudy(source, work);
-    else copyFileSync(source, disk);
+    writeRaw(disk);
     // A hospital's disks hold its passphrase and its records.
     chmodSync(disk, 0o600);
     truncateSync(disk, roundUp(statSync(disk).size, format.unitBytes));

@@ -24,6 +24,7 @@ export const imageCommands: readonly CommandText[] = [
           '--hospital-tpm-key <hash...>',
           'TPM keys of the hospitals’ machines, if the terms require them to be attested',
         ],
+        ['--boot-log <file...>', 'saved console output of machines whose firmware measures non-standard events'],
       ],
       ['Confidential virtual machines:', ...snpFlags],
       [

@@ -8,6 +8,8 @@ import { acceptSchema, signedPolicy, type PolicyBody } from '../attestation/poli
 import { writeFileAtomically } from '../base/atomic-file.ts';
 import { Failure, orFail } from '../base/failure.ts';
 import { parseJsonBytes } from '../base/json.ts';
+import { readingsOf } from '../data/readers/typed-text.ts';
+import { readFirmware, type Firmware } from '../image/boot-events.ts';
 import { acceptImages, type Measured } from '../image/image-policy.ts';
 import { snpLaunchDigest, type SnpMachine } from '../image/snp-digest.ts';
 import { imagePcrs, readImage, type Image } from '../image/unified-image.ts';
@@ -60,7 +62,7 @@ async function readRules(path: string | null): Promise<PolicyBody['accept']> {
   if ([data.measurement, data.akPublicSha256, ...imagePcrs.map((index) => data.pcrs?.[index])].some(Boolean))
     throw new Failure(
       'option-invalid',
-      `${path} must not contain measurements or TPM keys, which come from the image and the flags. Remove them from the file.`,
+      `${path} must not contain measurements or TPM keys, which come from the image and the flags. Remove them from the file. If the machine’s firmware measures other events, pass --boot-log.`,
     );
   return data;
 }
@@ -72,6 +74,24 @@ async function readSigner(path: string): Promise<KeyObject> {
   if (key.asymmetricKeyType === 'ed25519') return key;
   throw new Failure('option-invalid', sentence);
 }
+
+async function readBootLog(path: string, images: readonly Image[], keys: readonly string[]): Promise<Firmware> {
+  const firmware = readFirmware(readingsOf(await readGiven(path, 'boot log'))[0], path, images);
+  if (keys.includes(firmware.tpmKey)) return firmware;
+  throw new Failure(
+    'option-invalid',
+    `${path} is from the machine with the TPM key ${firmware.tpmKey}. To allow that machine, pass its key to --tpm-key or --hospital-tpm-key.`,
+  );
+}
+
+const describeFirmware = ({ tpmKey, pcrs, unexplained }: Firmware): readonly string[] => [
+  `On the machine ${tpmKey}:`,
+  ...pcrs.flatMap((values) => [`PCR 2     ${values[2]}`, `PCR 4     ${values[4]}`]),
+  ...unexplained.map(
+    ({ pcr, digest, text }) =>
+      `warning: The PCR ${pcr} event ${digest} (${text}) may be a program that runs before the image, so the policy names no release for this machine. Disable option ROMs and boot the image directly.`,
+  ),
+];
 
 /** @throws Failure option-invalid, run-exists. */
 export async function makePolicy(paths: readonly string[], { given, context, print }: Invocation): Promise<void> {
@@ -86,11 +106,14 @@ export async function makePolicy(paths: readonly string[], { given, context, pri
     );
   const more = await readRules(optionalText(given, 'rules'));
   const signers = await Promise.all(textList(given, 'sign').map(readSigner));
-  const images: Measured[] = [];
+  const files: Image[] = [];
   for (const path of paths) {
     const file = existsSync(join(path, 'cloister.efi')) ? join(path, 'cloister.efi') : path;
-    images.push(measure(readImage(await readGiven(file, 'image'), file), snp));
+    files.push(readImage(await readGiven(file, 'image'), file));
   }
+  const images = files.map((image) => measure(image, snp));
+  const keys = [...serverKeys, ...hospitalKeys];
+  const firmware = await Promise.all(textList(given, 'bootLog').map((path) => readBootLog(path, files, keys)));
   const at = (days: number): string => new Date(context.nowMs() + days * dayMs).toISOString();
   const policy = {
     name: optionalText(given, 'name') ?? 'Cloister image',
@@ -98,7 +121,7 @@ export async function makePolicy(paths: readonly string[], { given, context, pri
     // The policy is valid from one day ago, to allow for clocks that are behind.
     validFrom: at(-1),
     validUntil: at(wholeNumber(given, 'days', 3660) ?? 90),
-    ...acceptImages(images, { serverKeys, hospitalKeys, more }),
+    ...acceptImages(images, { serverKeys, hospitalKeys, more, firmware }),
   };
   const tooMuch =
     'The policy is too large. The limits are 200 characters for the name, 100 images, 1,000 keys and 32 signatures.';
@@ -106,8 +129,9 @@ export async function makePolicy(paths: readonly string[], { given, context, pri
     out,
     orFail('option-invalid', tooMuch, () => signedPolicy(policy, signers)),
   );
-  print({ file: out, policy, images, signers: signers.length }, [
+  print({ file: out, policy, images, firmware, signers: signers.length }, [
     ...images.flatMap(describeImage),
+    ...firmware.flatMap(describeFirmware),
     `Created ${out}: version ${policy.version}, valid until ${localDate(policy.validUntil)}, ${signers.length === 0 ? 'not signed' : 'signed'}.`,
     `Next: cloister study … --server ADDRESS --policy ${out}`,
   ]);

@@ -12,7 +12,11 @@ export type ImageParts = {
   readonly commandLine: string;
   readonly initrd: Buffer;
 };
-export type Image = ImageParts & { readonly pcrs: Readonly<Record<(typeof imagePcrs)[number], string>> };
+export type Image = ImageParts & {
+  readonly pcrs: Readonly<Record<(typeof imagePcrs)[number], string>>;
+  /** The digests of the file and of its kernel, which are the last two events in PCR 4. */
+  readonly programs: readonly string[];
+};
 
 /** The PCRs that a policy lists and that the state's key is sealed to. */
 export const imagePcrs = [2, 4, 9] as const;
@@ -22,21 +26,21 @@ const stubVersion = '252';
 
 const sha256 = (...parts: readonly Uint8Array[]): Buffer => createHash('sha256').update(Buffer.concat(parts)).digest();
 
-const extended = (...digests: readonly Buffer[]): string =>
+export const extended = (...digests: readonly Buffer[]): string =>
   digests.reduce((register, digest) => sha256(register, digest), Buffer.alloc(32)).toString('hex');
 
 /**
  * Computes the expected PCR values. Sources: TCG, "PC Client Platform Firmware Profile", section 3.3.4, and for PCR 9, Linux's
  * drivers/firmware/efi/libstub/efi-stub-helper.c.
  */
-function pcrsOf(file: Buffer, { kernel, commandLine, initrd }: ImageParts): Image['pcrs'] {
+function pcrsOf(programs: readonly Buffer[], { commandLine, initrd }: ImageParts): Image['pcrs'] {
   const separator = sha256(Buffer.alloc(4));
   const bootAttempt = sha256(Buffer.from('Calling EFI Application from Boot Option'));
   return {
     // PCR 2 shows that no driver or option ROM ran before the image.
     2: extended(separator),
     // PCR 4 shows that the firmware started only this file, and that the stub started its kernel.
-    4: extended(bootAttempt, separator, authenticodeHash(file), authenticodeHash(kernel)),
+    4: extended(bootAttempt, separator, ...programs),
     // PCR 9 shows that the kernel received nothing else. The stub would otherwise accept a command line and extra files from outside.
     9: extended(sha256(Buffer.from(`${commandLine}\0`, 'utf16le')), sha256(initrd)),
   };
@@ -69,7 +73,13 @@ export function readImage(file: Buffer, name: string): Image {
       commandLine: text('.cmdline'),
       initrd: sectionOf(file, '.initrd'),
     };
-    return { ...parts, pcrs: pcrsOf(file, parts), stub: /systemd-stub (\d+)/.exec(text('.sdmagic'))?.[1] };
+    const programs = [authenticodeHash(file), authenticodeHash(parts.kernel)];
+    return {
+      ...parts,
+      pcrs: pcrsOf(programs, parts),
+      programs: programs.map((hash) => hash.toString('hex')),
+      stub: /systemd-stub (\d+)/.exec(text('.sdmagic'))?.[1],
+    };
   });
   if (stub === stubVersion) return image;
   throw new Failure(

@@ -97,10 +97,7 @@ export function expectUsable(
   policy: string,
 ): void {
   if (!isServerAddress(server))
-    throw new Failure(
-      'option-invalid',
-      '--server must be the address of the server, such as wss://study.example.org:7443.',
-    );
+    throw new Failure('option-invalid', '--server must be the address of the server, such as wss://study.example.org.');
   if (unattested !== undefined) {
     if (policy === noPolicy) return;
     throw new Failure(

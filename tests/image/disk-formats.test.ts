@@ -1,11 +1,13 @@
 // The disks that platforms import. emulated-study.test.ts boots from them.
 
 import { execFileSync, spawnSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { writeDisk } from '../../build/server/disk-formats.ts';
-import { findStudyDisk } from '../../src-enclave/image/guest/disks.ts';
+import { writeDisk, writeStateDisk } from '../../build/server/disk-formats.ts';
+import { findStateDisk, findStudyDisk } from '../../src-enclave/image/guest/disks.ts';
+import { claimDisk } from '../../src-enclave/image/guest/state-header.ts';
 import { readAt } from '../../src-enclave/image/guest/tar.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -69,4 +71,16 @@ describe.runIf(process.platform === 'linux')('a study disk', () => {
     expect(() => writeDisk(path('study'), path('a.img'))).toThrow(/machine\.json: address/);
     expect(readdirSync(path('.')).sort()).toEqual(['old.vhd', 'study']);
   });
+});
+
+it('marks a state disk as blank, for a volume whose unwritten blocks are random', async () => {
+  const path = withStudy();
+  const [marked, other] = [path('marked'), path('other')];
+  writeStateDisk(path('state.img'));
+  writeFileSync(marked, Buffer.concat([readAt(path('state.img'), 0, 512), randomBytes(2 ** 20)]));
+  writeFileSync(other, randomBytes(2 ** 20));
+  expect(await findStateDisk({ list: () => [other, marked], wait: async () => {} }, 'auto')).toBe(marked);
+  const { salt } = claimDisk(marked);
+  expect(claimDisk(marked)).toEqual({ salt, check: null });
+  expect(() => claimDisk(other)).toThrow(/--state/);
 });

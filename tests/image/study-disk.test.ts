@@ -89,3 +89,12 @@ describe('machine.json', () => {
     expect(() => command(machine)).toThrow(sentence);
   });
 });
+
+it('listens on the port that machine.json names', () => {
+  const server = { serve: 'a', evidence: 'tpm', address: 'dhcp' };
+  const command = (ports: object) =>
+    commandOf(readMachineFile(Buffer.from(JSON.stringify({ ...server, ...ports }))), '/state');
+  expect(command({ port: 443 })).toContain('--listen=0.0.0.0:443');
+  expect(() => command({ port: 0 })).toThrow(/port/);
+  expect(() => command({ port: 8443, metricsPort: 8443 })).toThrow(/cannot share/);
+});

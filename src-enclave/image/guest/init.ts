@@ -8,6 +8,7 @@ import { asError, orFail } from '../../base/failure.ts';
 import { ownRelease } from '../../base/release.ts';
 import { defaultTpm } from '../../server/evidence/provider.ts';
 import { tpmKeyOf } from '../../server/evidence/tpm.ts';
+import { describeBootEvents } from '../boot-events.ts';
 import { attachedDisks, findHomeDisk, findStateDisk, findStudyDisk } from './disks.ts';
 import { dependenciesFileName, loadDrivers, type Dependencies } from './drivers.ts';
 import { inheritDacOverride, loadModule, mount, mountFlags, powerOff, unmount } from './linux.ts';
@@ -114,18 +115,33 @@ async function joinStudy(machine: Extract<Machine, { join: string }>): Promise<v
   unmount('/home');
 }
 
+/** Prints what the study office needs for its policy. A study can run without the event log, so a failure to read it is only reported. */
+async function describeTpm(): Promise<void> {
+  say(`TPM attestation key: ${await tpmKeyOf(defaultTpm)}`);
+  try {
+    mount('securityfs', '/sys/kernel/security', 'securityfs', forKernel | mountFlags.readOnly);
+    for (const line of describeBootEvents(readFileSync('/sys/kernel/security/tpm0/binary_bios_measurements')))
+      say(line);
+  } catch {
+    say('The firmware’s event log cannot be read.');
+  }
+}
+
 async function run(): Promise<void> {
   const { version, digest } = ownRelease();
   say(`Cloister ${version}, release ${digest}`);
   prepareSystem();
   mount('rootfs', '/', '', mountFlags.again | mountFlags.readOnly | mountFlags.noSetuid);
-  if (existsSync(defaultTpm)) say(`TPM attestation key: ${await tpmKeyOf(defaultTpm)}`);
+  if (existsSync(defaultTpm)) await describeTpm();
   const machine = await readStudyDisk();
   await openState(machine);
   await connect(machine, say);
   if (machine.evidence === 'tsm') inheritDacOverride();
   else if (existsSync(defaultTpm)) lchownSync(defaultTpm, nobody, nobody);
   if ('join' in machine) return await joinStudy(machine);
+  // This lets the user nobody listen on a port such as 443 without a capability (Linux, networking/ip-sysctl).
+  if (machine.port !== undefined && machine.port < 1024)
+    writeFileSync('/proc/sys/net/ipv4/ip_unprivileged_port_start', String(machine.port));
   for (let start = 0; start < maxStarts; start++)
     if ((await cloister(commandOf(machine, state), '/study')) === noRestartExitCode) return;
 }

@@ -23,7 +23,12 @@ const common = {
   /** The disk for the encrypted state. If omitted, the state is kept in memory. */
   stateDisk: disk.optional(),
 };
-const serverSchema = z.strictObject({ ...common, serve: file, metricsPort: z.int().min(1024).max(65_535).optional() });
+const serverSchema = z.strictObject({
+  ...common,
+  serve: file,
+  port: z.int().min(1).max(65_535).optional(),
+  metricsPort: z.int().min(1024).max(65_535).optional(),
+});
 
 const joinFlags = z.enum([
   'approve',
@@ -71,13 +76,15 @@ export function readMachineFile(bytes: Uint8Array): Machine {
     );
   if (machine.address === 'dhcp' && machine.gateway !== undefined)
     throw new Failure('option-invalid', 'With DHCP, the gateway comes from the lease. Remove gateway.');
+  if ('serve' in machine && machine.metricsPort === (machine.port ?? defaultPort))
+    throw new Failure('option-invalid', 'The server and its metrics cannot share a port. Change metricsPort.');
   return machine;
 }
 
 /** Returns the name of the study office's file that identifies the study. */
 export const studyFileOf = (machine: Machine): string => ('join' in machine ? machine.join : machine.serve);
 
-export const serverPort = 7443;
+const defaultPort = 7443;
 
 /** Builds the arguments for `cloister`, which runs in the study disk's folder. */
 export function commandOf(machine: Machine, state: string): readonly string[] {
@@ -87,7 +94,10 @@ export function commandOf(machine: Machine, state: string): readonly string[] {
       ? ['join', { ...machine.flags, passphraseFile: machine.passphraseFile }]
       : [
           'serve',
-          { listen: `0.0.0.0:${serverPort}`, metrics: machine.metricsPort && `0.0.0.0:${machine.metricsPort}` },
+          {
+            listen: `0.0.0.0:${machine.port ?? defaultPort}`,
+            metrics: machine.metricsPort && `0.0.0.0:${machine.metricsPort}`,
+          },
         ];
   const flags = Object.entries({ ...own, state, evidence }).filter(([, given]) => given !== undefined);
   return [

@@ -14,7 +14,11 @@ const blankBytes = 1 << 20;
 
 const isZero = (bytes: Buffer): boolean => bytes.equals(Buffer.alloc(bytes.length));
 
-export const isBlank = (disk: string): boolean => isZero(readAt(disk, 0, blankBytes));
+/** Declares a disk blank whatever follows, because the unwritten blocks of an encrypted cloud volume can read as random bytes. */
+export const blankMark = Buffer.from('cloister blank state disk 1');
+
+export const isBlank = (disk: string): boolean =>
+  readAt(disk, 0, blankMark.length).equals(blankMark) || isZero(readAt(disk, 0, blankBytes));
 export const hasHeader = (disk: string): boolean => readAt(disk, 0, mark.length).equals(mark);
 
 export function writeHeader(disk: string, salt: Buffer, check: Buffer = Buffer.alloc(32)): void {
@@ -30,7 +34,7 @@ export function claimDisk(disk: string): { readonly salt: Buffer; readonly check
   if (!hasHeader(disk))
     throw new Failure(
       'option-invalid',
-      `${disk} is neither blank nor a Cloister state disk, and was not changed. Attach a blank disk.`,
+      `${disk} is neither blank nor a Cloister state disk, and was not changed. Attach a blank disk. For an encrypted cloud volume, create one with build/server/disk.ts --state.`,
     );
   const check = readAt(disk, mark.length + 32, 32);
   return { salt: readAt(disk, mark.length, 32), check: isZero(check) ? null : check };

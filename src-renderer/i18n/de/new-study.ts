@@ -95,7 +95,7 @@ export const newStudy: Texts<typeof english> = {
   simulatedHelp: 'Ein Betreiber führt den Server aus, ohne Attestierung. Für öffentliche oder erfundene Daten.',
   addressHere:
     '127.0.0.1 ist nur von diesem Computer aus erreichbar. Für andere Computer geben Sie seinen Netzwerknamen ein.',
-  address: 'Fragen Sie den Serverbetreiber. Beispiel: wss://study.example.org:7443.',
+  address: 'Fragen Sie den Serverbetreiber. Beispiel: wss://study.example.org.',
   policyHelp:
     'Legt fest, welche Server-Hardware und -Software die Krankenhäuser zulassen. Sie erhalten die Datei vom Serverbetreiber.',
   showTerms: 'Bedingungen prüfen',

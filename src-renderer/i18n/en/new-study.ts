@@ -86,7 +86,7 @@ export const newStudy = defineTexts({
   simulated: 'Simulated, on another computer',
   simulatedHelp: 'An operator runs the server, without attestation. For public or made-up data.',
   addressHere: 'Only this computer can reach 127.0.0.1. For other computers, enter this computer’s network name.',
-  address: 'Ask the server operator. Example: wss://study.example.org:7443.',
+  address: 'Ask the server operator. Example: wss://study.example.org.',
   policyHelp: 'Lists the server hardware and software that hospitals accept. Ask the server operator for this file.',
   showTerms: 'Review terms',
   termsHelp: 'Hospitals will see these terms. You cannot change them after creating the study.',
