@@ -10,7 +10,8 @@ import { formatPercent, plural } from '../report/format.ts';
 import { truncatedQuestionMessage } from '../runs/plan/run-warnings.ts';
 import { printable, type Invocation } from './invocation.ts';
 import { optionalText } from './read-flags.ts';
-import { describeHospitalEvent, joinedStudy } from './join-command.ts';
+import { describeHospitalEvent } from './join-command.ts';
+import { joinedStudy } from './joined-study.ts';
 import { parseOnMachine } from './parse-options.ts';
 import { takePart } from './run-hospital-process.ts';
 
@@ -22,7 +23,7 @@ const writingFlags = ['maxNewTokens', 'temperature', 'topP', 'seed', 'threads'] 
  */
 export async function askStudy(file: string, question: string, asked: Invocation): Promise<void> {
   const { given, isJson, context, say, print } = asked;
-  const { terms, link } = joinedStudy(file, given, context);
+  const { terms, link } = await joinedStudy(file, given, context);
   if (!existsSync(join(link.folder, 'study.json')))
     throw new Failure(
       'not-approved',

@@ -132,7 +132,7 @@ Examples:
       create a simulated study with two hospitals, the built-in model and the sample's labels
   $ cloister study pilots/pairs … --hospitals ash,birch,cedar --together steps --secure-aggregation
       the server sees only the sum of all gradients; with --epsilon, each hospital adds part of the noise
-  $ cloister study pilots/pairs … --server wss://study.example.org:7443 --policy policy.json
+  $ cloister study pilots/pairs … --server wss://study.example.org --policy policy.json
       also create the invitations and the server file in pilots/pairs/send
   $ cloister study pilots/pairs … --hospitals ash,birch,cedar --server wss://study.example.org --unattested
       create a real study for an ordinary server that is not attested
@@ -140,14 +140,14 @@ Examples:
 
 export const inviteExamples = `
 Examples:
-  $ cloister invite --study pilots/pairs --policy policy.json --server wss://study.example.org:7443 --hospital ash
+  $ cloister invite --study pilots/pairs --policy policy.json --server wss://study.example.org --hospital ash
 `;
 
 export const serveExamples = `
 Examples:
   $ cloister serve pairs.cloister-server
       serve from the study office's server file; an attested server also requires --evidence
-  $ cloister serve --study pilots/pairs --policy policy.json --listen 0.0.0.0:7443 --state state --evidence tsm --collateral collateral.json
+  $ cloister serve --study pilots/pairs --policy policy.json --listen 0.0.0.0:443 --state state --evidence tsm --collateral collateral.json
       serve from a confidential virtual machine
   $ cloister serve --study pilots/pairs --policy policy.json --listen 127.0.0.1:7443 --state state --evidence simulated
 `;
@@ -159,6 +159,8 @@ Examples:
   $ cloister join pairs-ash.cloister-study --approve 4be1… --data pairs.csv --text first --pair second --label same --json
   $ cloister join pairs-ash.cloister-study --dataset pairs --sign "Ada Okafor"
       join with a dataset imported for a study of the same title, as a real study requires
+  $ cloister join pairs-ash.cloister-study --resume --hours 19:00-07:00,weekends
+      continue a study that was joined here or in the app, and train only at night and at weekends
   $ cloister join pairs-ash.cloister-study --dataset pairs --study pilot --without-withdrawn
       resume after a withdrawal, without the withdrawn rows
   $ cloister join pairs-ash.cloister-study --data pairs.csv --text first --pair second --label same --alone
@@ -212,7 +214,7 @@ export const doctorExamples = `
 Examples:
   $ cloister doctor
       check the disk, data folder, keys, CPU, memory, cryptography and compute engine
-  $ cloister doctor --server wss://study.example.org:7443
+  $ cloister doctor --server wss://study.example.org
       also check the proxy, firewall, TLS inspection and clock against a study's server
 
 Exit codes:

@@ -1,29 +1,22 @@
 // Implements `cloister join`, with which a hospital takes part in a study. This process is the relay: it owns the socket and sees encrypted
 // messages, while the enclave process that it starts reads the data. The user approves the terms by their hash before any data is read.
 
-import { readFileSync } from 'node:fs';
-import { join as joinPath } from 'node:path';
-import { z } from 'zod';
 import { Failure } from '../base/failure.ts';
 import { expectServerAllowed } from '../channel/attestation-rule.ts';
-import { readInvitation, type CheckedInvitation } from '../channel/invitation.ts';
+import type { CheckedInvitation } from '../channel/invitation.ts';
+import { jobOfAgreement } from '../runs/study-job.ts';
 import { allRoundsAreComplete, describeWaitNote } from '../federation/coordinator-status.ts';
 import type { HospitalEvent } from '../protocol/study/hospital-events.ts';
-import { fileChoiceNames, fileChoicesOf, type HospitalJob } from '../protocol/study/hospital-job.ts';
-import { fallbackDelta } from '../protocol/dp/dp-plan.ts';
-import { choicesOfHospital } from '../protocol/combinations/choices.ts';
-import { expectCombination, reasonText } from '../protocol/combinations/refusals.ts';
-import { linearForm } from '../protocol/options/reading.ts';
-import type { TrainOptions } from '../protocol/options/run-options.ts';
 import { confirmationCode } from '../protocol/study/key-code.ts';
 import { rowsUsed } from '../protocol/study/rows-used.ts';
-import { isServerAddress, type StudyTerms } from '../protocol/study/study.ts';
-import { expectRegistered } from '../registry/permission.ts';
+import type { StudyTerms } from '../protocol/study/study.ts';
+import { usualThreads } from '../protocol/options/run-options.ts';
+import { outsideHoursCode } from '../protocol/study/training-hours.ts';
+import { eventsOfFolder } from '../storage/study-events.ts';
 import { formatBytes, plural } from '../report/format.ts';
 import { hospitalNameIn, withHospitalNames } from '../protocol/words/hospital-names.ts';
 import { StudyPermit } from '../runs/study-permit.ts';
-import type { Invocation, GivenFlags } from './invocation.ts';
-import type { CliContext } from './cli-context.ts';
+import type { Invocation } from './invocation.ts';
 import { compareWithLocalOnly, describeCompared } from './local-only-command.ts';
 import { describeMetrics } from './describe-event.ts';
 import { describeRowsUsed, describeSentSteps } from './describe-rows-used.ts';
@@ -32,44 +25,26 @@ import { describeEgress } from './egress-command.ts';
 import { describeTerms } from './describe-terms.ts';
 import { hospitalEvidence } from './evidence-flags.ts';
 import { takePart } from './run-hospital-process.ts';
-import { optionalText, readOr } from './read-flags.ts';
+import { optionalText } from './read-flags.ts';
+import { agreementOfFlags, agreementText, resumedAgreement, shieldingOf } from './join-agreement.ts';
+import { describeHours } from './join-hours.ts';
+import { joinedStudy } from './joined-study.ts';
 import { confineJoin } from './join-confinement.ts';
-import { describeIssuedKeys, describeMembers, membersCodeFlag } from './join-members.ts';
+import { describeIssuedKeys, describeMembers } from './join-members.ts';
 import { createJoinProgress, describeEvaluation } from './join-progress.ts';
 import { agreeToSoftware, describeProof, describeSoftware, logAgreement } from './join-software.ts';
 import { confirmByHash } from './types-hash.ts';
-import { parseTrainOptions } from './parse-options.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
 import { sayCountStatus } from '../protocol/words/count-words.ts';
 import { countLines, keptLines } from '../report/describe-counts.ts';
 import { localDate, localTime, withLocalTimes } from '../report/local-time.ts';
 
-const placeFlags = ['threads', 'weights', 'engine', 'arithmetic', 'epsilon', 'delta'] as const;
-const shieldingFlags = ['shielded', 'masks', 'accelerator'] as const;
-const defaultReattestMinutes = 30;
-
-/**
- * Resolves `--engine` to a concrete engine. `gpu` means the first GPU engine that computes correctly on this computer.
- * @throws Failure engine-failed.
- */
-async function engineNamed({ engine, storeRoot }: TrainOptions): Promise<HospitalJob['engine']> {
-  const { resolveComputing } = await import('../engine/choose-engine.ts');
-  return (await resolveComputing({ engine, storeRoot, arithmetic: 'float32' })).engine;
-}
-
-/** Returns the interval at which the server must pass attestation again. @throws Failure option-invalid. */
-function reattestMs(given: GivenFlags): number {
-  const minutes = Number(given['reattest'] ?? defaultReattestMinutes);
-  if (minutes > 0 && minutes <= 1440) return minutes * 60_000;
-  throw new Failure('option-invalid', '--reattest must be above 0 and at most 1440 minutes.');
-}
-
 /** @throws Failure not-approved unless the user agrees to exactly these terms. */
-async function approve(checked: CheckedInvitation, folder: string, asked: Invocation): Promise<string> {
+async function approve(checked: CheckedInvitation, folder: string, asked: Invocation): Promise<void> {
   const { given, say } = asked;
   const { invitation, officeKey, termsHash } = checked;
   const approved = optionalText(given, 'approve');
-  if (approved === termsHash) return termsHash;
+  if (approved === termsHash) return;
   if (approved !== null)
     throw new Failure(
       'not-approved',
@@ -88,7 +63,7 @@ async function approve(checked: CheckedInvitation, folder: string, asked: Invoca
     'Check that all 40 digits of the code match those that the study office reads to you.',
     asked,
   );
-  if (isTyped === true) return termsHash;
+  if (isTyped === true) return;
   throw new Failure(
     'not-approved',
     isTyped === null
@@ -116,6 +91,8 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
     case 'verified':
       return describeProof(event.proof, event.isAgain);
     case 'offline':
+      if (event.code === outsideHoursCode)
+        return `${event.message} Training resumes on ${localTime(event.sinceMs + event.retryInMs)}; leave this command running.`;
       return `Offline: ${event.message} Retrying in ${Math.round(event.retryInMs / 1000)} s; no progress is lost.`;
     case 'announced':
       return `Round ${event.round} of ${event.rounds} started${event.deadline === null ? '' : `; its deadline is ${localTime(event.deadline)}`}.`;
@@ -177,72 +154,6 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
   }
 }
 
-/** Returns the folder in which a hospital keeps its state for a study. A different study with the same title gets its own folder. */
-function stateFolder(
-  given: GivenFlags,
-  { invitation: { terms, hospital }, termsHash }: Pick<CheckedInvitation, 'invitation' | 'termsHash'>,
-  { dataRoot }: Pick<CliContext, 'dataRoot'>,
-): string {
-  const usual = joinPath(dataRoot, 'studies', `${terms.id}-${hospital}`);
-  const own = (termsOfFolder(usual) ?? termsHash) === termsHash ? usual : `${usual}-${termsHash.slice(0, 8)}`;
-  return optionalText(given, 'state') ?? own;
-}
-
-/** Returns the terms hash of the study stored in the folder, or null if there is no readable study. */
-function termsOfFolder(folder: string): string | null {
-  try {
-    return z.object({ termsHash: z.string() }).parse(JSON.parse(readFileSync(joinPath(folder, 'study.json'), 'utf8')))
-      .termsHash;
-  } catch {
-    return null;
-  }
-}
-
-/** @throws Failure option-invalid. */
-function movedServer(given: GivenFlags): string | null {
-  const server = optionalText(given, 'server');
-  if (server === null || isServerAddress(server)) return server;
-  throw new Failure('option-invalid', '--server must be an address such as wss://study.example.org:7443.');
-}
-
-/** Parses `--map` into a mapping from the file's labels to the study's labels. @throws Failure option-invalid. */
-function labelMap(given: GivenFlags, labels: readonly string[]): Record<string, string> {
-  const pairs = (optionalText(given, 'map') ?? '').split(',').filter((pair) => pair.trim() !== '');
-  return Object.fromEntries(
-    pairs.map((pair) => {
-      const [from = '', to = ''] = pair.split('=').map((label) => label.trim());
-      if (from !== '' && (labels.includes(to) || pair.trim() === `${from}=`)) return [from, to];
-      throw new Failure(
-        'option-invalid',
-        `--map must be a comma-separated list of YOUR_LABEL=STUDY_LABEL. The study’s labels are ${labels.join(', ')}.`,
-      );
-    }),
-  );
-}
-
-/**
- * Reads this hospital's invitation and returns the study's terms and the settings for connecting to it.
- * @throws Failure invitation-invalid, option-invalid.
- */
-export function joinedStudy(file: string, given: GivenFlags, context: Pick<CliContext, 'dataRoot'>) {
-  const unreadable = `Cannot read ${file}. Pass the invitation file from the study office.`;
-  const text = readOr(file, unreadable, 'invitation-invalid');
-  const officeKey = optionalText(given, 'officeKey');
-  const checked = readInvitation(text, officeKey);
-  return {
-    checked,
-    terms: checked.invitation.terms,
-    link: {
-      invitation: text.toString('utf8'),
-      officeKey,
-      folder: stateFolder(given, checked, context),
-      padFolder: optionalText(given, 'pad'),
-      server: movedServer(given),
-      reattestEveryMs: reattestMs(given),
-    },
-  };
-}
-
 /** @throws Failure. */
 export async function joinStudy(file: string, asked: Invocation): Promise<void> {
   await withDatasets(asked, async (datasets) => await join(file, datasets, asked));
@@ -250,73 +161,38 @@ export async function joinStudy(file: string, asked: Invocation): Promise<void> 
 
 async function join(file: string, { flags: given, open, store }: WithDatasets, asked: Invocation): Promise<void> {
   const { context, tell, print } = asked;
-  const { checked, terms, link } = joinedStudy(file, given, context);
+  const joined = await joinedStudy(file, given, context);
+  const { checked, terms, link } = joined;
   const { termsHash } = checked;
   const { hospital, validates } = checked.invitation;
   const isComparing = given['alone'] === true;
   if (!isComparing) expectServerAllowed(terms);
-  const approved = await approve(checked, link.folder, asked);
-  const evidence = isComparing ? {} : await hospitalEvidence(terms, given);
-  const { task, labels, split, extractor } = terms.recipe;
-  // Earlier releases accepted --shielded with a registered dataset here, so it is ignored instead of refused.
-  const skipsShielding = given['shielded'] === true && linearForm(terms.recipe) !== undefined;
-  if (skipsShielding) {
-    const message = `--shielded is ignored. ${reasonText('linearReadsWords')}`;
-    tell({ kind: 'warning', message }, message);
+  const resumed = given['resume'] === true ? await resumedAgreement(joined, given) : null;
+  if (resumed === null || given['approve'] !== undefined) await approve(checked, link.folder, asked);
+  // A service also starts after the study has ended, when its server may be gone.
+  const ended =
+    resumed && (await eventsOfFolder(link.folder)).findLast(({ event }) => event.kind === 'finished')?.event;
+  if (ended?.kind === 'finished' && !isComparing) {
+    const result = { study: terms.id, hospital, termsHash, adapterHash: ended.adapterHash, adapter: ended.folder };
+    return print(result, describeHospitalEvent(ended));
   }
-  const ownFlags = Object.fromEntries(
-    [...fileChoiceNames, ...placeFlags, ...(skipsShielding ? [] : shieldingFlags)].flatMap((name) =>
-      given[name] === undefined ? [] : [[name, given[name]]],
-    ),
-  );
-  const hasData = ownFlags['data'] !== undefined;
-  const dataset = optionalText(given, 'dataset');
-  if (dataset !== null && hasData) throw new Failure('option-invalid', '--data cannot be combined with --dataset.');
-  if (dataset === null && given['sign'] !== undefined)
-    throw new Failure('option-invalid', '--sign requires --dataset.');
-  const described = {
-    task,
-    ...(extractor && { model: terms.model.name }),
-    ...(labels.length > 0 ? { labels: labels.join(',') } : {}),
+  const evidence = isComparing ? {} : await hospitalEvidence(terms, given);
+  const { split } = terms.recipe;
+  // A process that was just stopped may take a moment to be gone.
+  await joined.folder.expectUnused(15_000);
+  const agreement = resumed ?? (await agreementOfFlags(joined, store, asked));
+  const shielding = resumed !== null && isComparing ? null : shieldingOf(agreement);
+  const place = { ...link, storeRoot: context.storeRoot, threads: usualThreads(context.cores) };
+  const job = {
+    ...jobOfAgreement(agreement, terms, place, shielding !== null),
+    ...(!isComparing && { agreement: await agreementText(agreement, store) }),
   };
-  const ofTerms = terms.shielded && !validates && !isComparing && { shielded: true };
-  const options = parseTrainOptions({ ...ofTerms, ...ownFlags, ...(hasData ? described : {}) }, context);
-  expectRegistered(terms, dataset);
-  const { shielding: masks, threads } = options;
-  expectCombination(choicesOfHospital(terms, { shielded: masks !== null, weights: options.weights }));
-  if (given['showOwn'] === true && terms.counts?.results !== 'by-hospital')
-    throw new Failure('option-invalid', 'This study’s terms do not include per-hospital results. Remove --show-own.');
+  const { threads } = job;
+  const { dataset } = job.data;
   const part = { folder: link.folder, terms, hospital, termsHash, isCompared: isComparing };
-  const studyOf = async (name: string): Promise<string> =>
-    await (await import('./join-records.ts')).studyToJoin(await store(), name, { terms, termsHash }, asked);
-  const permit = dataset === null ? null : new StudyPermit(open, { ...part, dataset, study: await studyOf(dataset) });
-  if (options.engine === 'auto' && masks === null) await probeGpu(context.storeRoot, threads);
-  const job: HospitalJob = {
-    ...link,
-    approved,
-    ...membersCodeFlag(given, checked.invitation),
-    storeRoot: context.storeRoot,
-    threads,
-    weights: options.weights,
-    ...(options.arithmetic === 'auto' ? {} : { arithmetic: options.arithmetic }),
-    ...(options.engine === 'auto' ? {} : { engine: await engineNamed(options) }),
-    data: {
-      ...fileChoicesOf(options),
-      labelMap: labelMap(given, labels),
-      dataset,
-      task,
-      rows: null,
-      seed: terms.recipe.seed,
-    },
-    ...(options.epsilon === null
-      ? {}
-      : { privacy: { epsilon: options.epsilon, delta: options.delta ?? fallbackDelta } }),
-    ...(given['showOwn'] === true && { showsOwn: true }),
-    hasTurns: false,
-    ownRows: 64,
-    evaluatesShared: true,
-    keepsRounds: false,
-  };
+  const permit =
+    agreement.data && 'dataset' in agreement.data ? new StudyPermit(open, { ...part, ...agreement.data }) : null;
+  if (job.engine === undefined && shielding === null) await probeGpu(context.storeRoot, threads);
   if (!isComparing) await agreeToSoftware(link.folder, checked, asked);
   if (given['withoutWithdrawn'] === true) await permit?.goOnWithout();
   await confineJoin(job, dataset === null ? null : await store(), asked);
@@ -350,13 +226,17 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     return;
   }
   await logAgreement(link.folder, checked, dataset, asked);
+  if (job.hours) {
+    const message = describeHours(job.hours, checked.invitation);
+    tell({ kind: 'status', message }, message);
+  }
   asked.say(describeIssuedKeys(checked.invitation));
   await takePart(
     {
       job,
       permit,
       study: terms.id,
-      ...(masks === null ? {} : { shielding: { masks, threads, named: options.accelerator } }),
+      ...(shielding && { shielding: { ...shielding, threads } }),
       ...evidence,
       onEvent: show,
       onBytes: (sent, received) => {
@@ -368,7 +248,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   );
   const finished = last as Extract<HospitalEvent, { kind: 'finished' }> | null;
   if (finished === null) throw new TypeError('the enclave process ended without a result');
-  const used = rowsUsed(terms, heard, terms.recipe.privacy !== undefined || options.epsilon !== null);
+  const used = rowsUsed(terms, heard, terms.recipe.privacy !== undefined || job.privacy !== undefined);
   const took = split === undefined && !validates ? `${describeRowsUsed(terms, used, finished.rounds)} ` : '';
   const sealed =
     terms.flower === undefined

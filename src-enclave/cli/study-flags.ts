@@ -35,7 +35,7 @@ export const inviteFlags: readonly FlagGroup[] = [
     'Invitation:',
     studyFlag,
     policyFlag,
-    ['--server <url>', 'server address, such as wss://study.example.org:7443'],
+    ['--server <url>', 'server address, such as wss://study.example.org'],
     ['--authority <pem>', 'CA certificate for the Flower SuperLink’s TLS certificate', 'the standard trusted CAs'],
     ['--hospital <name>', 'name of the hospital to invite'],
     [
@@ -79,6 +79,7 @@ export const joinFlags: readonly FlagGroup[] = [
   [
     'Approval:',
     ['--approve <hash>', 'approve the terms that have this hash', 'ask interactively'],
+    ['--resume', 'continue with the approval, data and settings that the app or an earlier join has stored'],
     ['--approve-software <hash>', 'approve a change of the server’s software', 'ask interactively'],
     [
       '--members-code <code|ask>',
@@ -112,6 +113,11 @@ export const joinFlags: readonly FlagGroup[] = [
     ['--state <dir>', 'folder for state that persists across restarts', 'studies in CLOISTER_HOME'],
     padFlag,
     serverFlag,
+    [
+      '--hours <from-until>',
+      'train only in these local hours, such as 19:00-07:00 or 19:00-07:00,weekends; always removes the limit',
+      'the stored hours',
+    ],
     ['--reattest <minutes>', 'interval for repeating the server’s attestation; above 0, at most 1440', '30'],
     threadsFlag,
     ...flagsOf({

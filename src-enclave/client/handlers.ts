@@ -9,7 +9,7 @@ import { expectUsable } from '../model/expect-usable.ts';
 import { expectCut } from '../runs/run-model.ts';
 import { eventsOfFolder } from '../storage/study-events.ts';
 import { runOfStudy } from '../runs/study-permit.ts';
-import { studyFolder } from './studies/study-folder.ts';
+import { studyFolder } from '../runs/study-folder.ts';
 import { checkComputer } from './checkup.ts';
 import type { DataService } from './data/data-service.ts';
 import { pageOfRun, pageOfStudy } from './models/colleagues-pages.ts';

@@ -134,6 +134,7 @@ export { reasonText, refusalsOf, whyRefused } from '../../src-enclave/protocol/c
 export type { Choices } from '../../src-enclave/protocol/combinations/settings.ts';
 export { confirmationCode } from '../../src-enclave/protocol/study/key-code.ts';
 export { issuedKeysCaution, membersSentences } from '../../src-enclave/protocol/study/members.ts';
+export * from '../../src-enclave/protocol/study/training-hours.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/protocol/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/protocol/study/like-topics.ts';
 export { isReadWhole, linearForm } from '../../src-enclave/protocol/options/reading.ts';

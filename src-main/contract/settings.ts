@@ -59,6 +59,7 @@ export const settingsSchema = z.object({
   proxyWithLogin: z.string().max(300).default(''),
   /** What closing the window does during a run: ask the user, or apply the remembered choice. */
   onCloseDuringRun: z.enum(['ask', 'background', 'pause']).default('ask'),
+  startsAtLogin: z.boolean().default(false),
 });
 export type Settings = z.infer<typeof settingsSchema>;
 
@@ -71,6 +72,7 @@ export const settingsChangeSchema = z.strictObject({
   hubMirror: settingsSchema.shape.hubMirror.unwrap().optional(),
   updateSource: settingsSchema.shape.updateSource.unwrap().optional(),
   onCloseDuringRun: settingsSchema.shape.onCloseDuringRun.unwrap().optional(),
+  startsAtLogin: settingsSchema.shape.startsAtLogin.unwrap().optional(),
 });
 export type SettingsChange = z.infer<typeof settingsChangeSchema>;
 

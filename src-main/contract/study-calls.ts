@@ -9,6 +9,7 @@ import {
   officeRecordSchema,
   officeActionSchema,
 } from '../../src-enclave/protocol/study/office-record.ts';
+import { trainingHoursSchema } from '../../src-enclave/protocol/study/training-hours.ts';
 import { membersCodeSchema } from '../../src-enclave/protocol/study/members.ts';
 import { epsilonSchema } from '../../src-enclave/protocol/dp/dp-plan.ts';
 import {
@@ -59,6 +60,8 @@ export const studyCalls = {
   ),
   /** Sets the accelerator that computes the frozen layers from the next step on. With null, the study's own process computes them. */
   setAccelerator: invoke(study.extend({ accelerator: studyAcceleratorSchema.nullable() }), z.void()),
+  /** Sets the hours in which this hospital trains. With null, it trains at any time. */
+  setHours: invoke(study.extend({ hours: trainingHoursSchema.nullable() }), z.void()),
   pause: invoke(study, z.void()),
   /** Resumes a study that is paused or has stopped on a failure. */
   resume: invoke(study, z.void()),

@@ -6,6 +6,7 @@ import type { Fork } from '../../src-enclave/host/enclave-process.ts';
 import type { ProxyLogin } from '../contract/settings.ts';
 import type { Shell } from '../services/shell.ts';
 import { fileDialogs } from './file-dialogs.ts';
+import { setStartAtLogin } from './login-item.ts';
 import { hasNativeFrame } from './main-window.ts';
 import { printToPdf } from './print.ts';
 import { systemSecrets } from './system-keystore.ts';
@@ -117,6 +118,7 @@ export function electronShell(options: ElectronShellOptions): Shell {
       shell.showItemInFolder(path);
     },
     printToPdf,
+    setStartAtLogin: (isOn) => setStartAtLogin(app, process, isOn),
     isFocused: () => window()?.isFocused() ?? false,
     notify: (what) => {
       if (!Notification.isSupported()) return;

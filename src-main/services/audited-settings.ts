@@ -14,6 +14,7 @@ const isAudited: Readonly<Record<keyof Settings, boolean>> = {
   charts: false,
   notifications: false,
   onCloseDuringRun: false,
+  startsAtLogin: true,
   hubMirror: true,
   updateSource: true,
   proxyWithLogin: true,

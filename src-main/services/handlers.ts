@@ -144,6 +144,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       get: () => settings.answer,
       change: async (change) => {
         await logged(auditedChanges(settings.settings, change));
+        if (change.startsAtLogin !== undefined) await shell.setStartAtLogin?.(change.startsAtLogin);
         for (const name of await settings.change(change)) activity.add('settings-changed', name);
       },
       setHubToken: async ({ token }) => {
@@ -242,6 +243,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         );
       },
       setAccelerator: ({ id, accelerator }) => studies.setAccelerator(id, accelerator),
+      setHours: ({ id, hours }) => studies.setHours(id, hours),
       pause: ({ id }) => studies.pause(id),
       resume: ({ id }) => studies.resume(id),
       goOnWithout: async ({ id }) => {

@@ -41,6 +41,8 @@ export type Shell = {
   readonly isFocused?: () => boolean;
   /** Shows one of two fixed system notifications, which contain no user content. */
   readonly notify: (what: 'run-finished' | 'run-needs-attention') => void;
+  /** Adds the app to the user's login items, or removes it. Absent in the browser shell, which does not offer the setting. */
+  readonly setStartAtLogin?: (isOn: boolean) => Promise<void>;
   /** Installs updates. Null if the shell is updated by other means. */
   readonly updater: Updater | null;
   readonly secrets: {

@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { evidenceFolder } from '../../src-enclave/client/hospital/hospital-folder.ts';
 import { createStudyService } from '../../src-enclave/client/studies/study-service.ts';
-import { jobOfStudy, studyFolder } from '../../src-enclave/client/studies/study-folder.ts';
+import { jobOfStudy } from '../../src-enclave/runs/study-job.ts';
+import { studyFolder, studyIdOf } from '../../src-enclave/runs/study-folder.ts';
+import { readInvitation } from '../../src-enclave/channel/invitation.ts';
 import { makeStudyOnDisk } from '../support/federation/study-on-disk.ts';
 import { emptyRecords } from '../support/local-records.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -96,4 +98,30 @@ it('agrees with a file whose texts are numbers only after the reading is confirm
   await expect(service.agree(asked)).rejects.toMatchObject({ code: 'data-invalid' });
   expect(await service.agree({ ...asked, confirmsReading: true })).toMatchObject({ agreement: { trainRows: 32 } });
   expect(await jobOfStudy({ dataRoot, study: id, threads: 1 })).toMatchObject({ data: { confirmReading: true } });
+});
+
+it('finds the folders of earlier releases, and never deletes one that join has used', async () => {
+  const { folder, invite } = await makeStudyOnDisk(temporaryFolder());
+  const [path, text] = [join(folder, 'ash.cloister-study'), invite('ash', 'ws://127.0.0.1:1')];
+  writeFileSync(path, text);
+  const checked = readInvitation(Buffer.from(text));
+  const [short, long] = ['small-ash', `small-ash-${checked.termsHash.slice(0, 8)}`];
+  const homeWith = (admittedAtMs: Record<string, number>, termsHash = checked.termsHash): string => {
+    const home = temporaryFolder();
+    for (const [id, atMs] of Object.entries(admittedAtMs)) {
+      mkdirSync(studyFolder(home, id), { recursive: true });
+      writeFileSync(join(studyFolder(home, id), 'study.json'), JSON.stringify({ termsHash }));
+      const event = { atMs, kind: 'announced', round: 1, rounds: 5, quorum: 2, deadline: null };
+      writeFileSync(join(studyFolder(home, id), 'events.jsonl'), JSON.stringify(event));
+    }
+    return home;
+  };
+  expect(await studyIdOf(homeWith({ [long]: 1 }), checked)).toBe(long);
+  expect(await studyIdOf(homeWith({ [short]: 1 }, 'other terms'), checked)).toBe(long);
+  expect(await studyIdOf(homeWith({ [short]: 1, [long]: 2 }), checked)).toBe(long);
+  expect(await studyIdOf(homeWith({ [short]: 2, [long]: 1 }), checked)).toBe(short);
+  const home = homeWith({ [short]: 1 });
+  expect(await serviceOf(home).open({ path })).toMatchObject({ id: short });
+  await serviceOf(home).remove({ id: short });
+  expect(readdirSync(studyFolder(home, short))).toEqual(['events.jsonl', 'study.json']);
 });

@@ -87,5 +87,10 @@ describe('cloister join with a registered dataset', () => {
       { kind: 'join', study: 'pilot', version: 1, firstRound: 1, lastRound: 2 },
     ]);
     after.close();
+    // The stored agreement names the dataset and its project.
+    expect(await cloister(['join', 'ash.cloister-study', '--resume', '--alone'])).toMatchObject({
+      exitCode: 0,
+      last: { alone: { examples: expect.any(Number) } },
+    });
   });
 });

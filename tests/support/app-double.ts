@@ -305,6 +305,7 @@ export function appDouble(state: AppState): AppDouble & {
       labels: () => ({ labels: ['FALSE', 'yes'], others: 0 }),
       agree: ({ id }) => study(id),
       setAccelerator: () => {},
+      setHours: () => {},
       pause: () => {},
       resume: () => {},
       goOnWithout: () => {},

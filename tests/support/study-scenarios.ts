@@ -1,5 +1,6 @@
 // The screens of studies, and those of Trust and Home that show one, each in a state that is made up.
 
+import { nextOpeningMs, outsideHoursCode } from '../../src-enclave/protocol/study/training-hours.ts';
 import type { DatasetEntry, Permission, StudyView } from '../../src-main/contract/index.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { countScenarios } from './count-scenarios.ts';
@@ -115,6 +116,27 @@ export const studyScenarios: readonly Scenario[] = [
       const studies = [{ ...invitedStudy(), terms: { ...terms, meanings } }];
       return { ...state, studies, hospital: { ...state.hospital, records: [...state.hospital.records, signed] } };
     },
+  },
+  ...Object.entries({ 'study-outside-hours': '', 'study-hours': '/terms' }).map(([name, tab]) => ({
+    name,
+    place: `#/studies/${id}${tab}`,
+    state: () => {
+      const hours = { from: '19:00', until: '07:00', hasWeekends: true, timeZone: 'UTC' };
+      const failure = { code: outsideHoursCode, detail: '' };
+      const link = {
+        state: 'offline',
+        sinceMs: pictureNowMs,
+        failure,
+        retryAtMs: nextOpeningMs(hours, pictureNowMs),
+      } as const;
+      return withDatasets({ agreement: { ...agreement, hours }, progress: { ...studyView().progress, link } });
+    },
+  })),
+  {
+    name: 'study-in-command-line',
+    place: `#/studies/${id}`,
+    state: () =>
+      withDatasets({ ...stopped, state: 'paused', agreement: { ...agreement, isPaused: true }, isElsewhere: true }),
   },
   {
     name: 'study-not-permitted',

@@ -30,6 +30,7 @@ import type { HospitalFolder } from './hospital-folder.ts';
 import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { expectConnectable, hospitalLink, toHospitalEvent, verified, type Route } from './hospital-link.ts';
 import { HospitalConnection, type HospitalConnectionEvent } from './hospital-connection.ts';
+import { withinHours } from './within-hours.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
 import { hospitalSite, linearHostOf } from './hospital-site.ts';
 import { keyExchanger, type Credentials, type KeyedLink } from './key-exchange.ts';
@@ -154,7 +155,7 @@ class HospitalRun {
       takePart,
     });
     onCheckServer?.(() => connection.checkServer());
-    const running = connection.run(signal);
+    const running = withinHours(this.#job.hours, (open) => connection.run(open), signal);
     try {
       for (;;) {
         const next = await running.next();

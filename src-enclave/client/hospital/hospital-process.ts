@@ -20,7 +20,7 @@ import { endOnBug, watchForBugs } from '../uncaught-errors.ts';
 import { openParentPort } from '../../base/enclave-port.ts';
 import { workerPool } from '../../base/parallel/worker-pool.ts';
 import { enclaveExitCodes } from '../exit-codes.ts';
-import { jobOfStudy } from '../studies/study-folder.ts';
+import { jobOfStudy } from '../../runs/study-job.ts';
 import { compareWithLocalOnly } from './local-only-comparison.ts';
 import { DataPort } from './data-questions.ts';
 import { EnginePort } from './engine-questions.ts';

@@ -10,6 +10,7 @@ import {
 import type { InvitationBody } from '../../protocol/study/study.ts';
 import type { StudyProgress } from '../../protocol/study/study-record.ts';
 import { needsAllHospitals } from '../../protocol/study/contributors.ts';
+import { outsideHoursCode } from '../../protocol/study/training-hours.ts';
 import { countAwaited } from '../../protocol/study/counts.ts';
 import { sayCountStatus } from '../../protocol/words/count-words.ts';
 import { hospitalNameIn, withHospitalNames } from '../../protocol/words/hospital-names.ts';
@@ -27,7 +28,7 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms 
   const hasTrained = phase === 'training' && !isTogether && steps > 0 && step === steps;
   // Local computation continues without a connection.
   const isWorking = phase === 'computing-states' || (phase === 'training' && !hasTrained);
-  if (link.state === 'offline' && !isWorking)
+  if (link.state === 'offline' && (!isWorking || link.failure?.code === outsideHoursCode))
     return `${hospital} has been offline since ${isoTime(link.sinceMs)}: ${link.failure?.detail} Cloister will reconnect automatically, and no progress is lost.`;
   if (phase === 'idle' || (link.state === 'checking' && !isWorking))
     return `${hospital} has been connecting to the server and checking its ${terms.unattested ? 'identity' : 'attestation'} since ${isoTime(link.sinceMs)}.`;

@@ -17,6 +17,7 @@ import { areVoided, hiddenStatesFolder, removeParts } from '../../storage/sent-s
 import type { DataQuestions } from './data-questions.ts';
 import { HospitalFolder } from './hospital-folder.ts';
 import { openHospitalModel, type HospitalModel } from './hospital-model.ts';
+import { keepJoined } from '../../runs/study-job.ts';
 import { KeptRows } from './persistent-split.ts';
 import { ownPrivacyIn } from './hospital-privacy-setting.ts';
 import { effectivePrivacy } from './hospital-site.ts';
@@ -129,6 +130,7 @@ export async function whileOpen(
       kept,
     );
     try {
+      await keepJoined(job, { trainRows: model.train.length, testRows: model.test.length, ...privacy });
       await work({ invitation, folder, model, job: { ...job, data: own, ...computing, ...(privacy && { privacy }) } });
     } finally {
       await model.close();

@@ -33,7 +33,7 @@ import { figureFiles, paperExtensions, renderPaper } from '../../report/paper/pa
 import { eventsOfFolder } from '../../storage/study-events.ts';
 import type { DataVault } from '../data/data-vault.ts';
 import type { RunManager } from '../runs/run-manager.ts';
-import { studyFolder } from '../studies/study-folder.ts';
+import { studyFolder } from '../../runs/study-folder.ts';
 import type { StudyService } from '../studies/study-service.ts';
 import { approvalsOf } from './approvals.ts';
 import { readTexts, writeTexts } from './stored-texts.ts';

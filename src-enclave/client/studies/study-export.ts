@@ -14,7 +14,7 @@ import { runOfStudy } from '../../runs/study-permit.ts';
 import { eventsOfFolder } from '../../storage/study-events.ts';
 import { exportAs, exportAsPeft } from '../export-as.ts';
 import { hospitalCardContent } from '../office/study-card.ts';
-import { studyFolder } from './study-folder.ts';
+import { studyFolder } from '../../runs/study-folder.ts';
 
 type Source = { readonly study: StudyRecord; readonly adapter: string; readonly dataRoot: string };
 

@@ -8,7 +8,8 @@ import { expectRegistered } from '../../registry/permission.ts';
 import { openChosenData } from '../../runs/run-data.ts';
 import { readsFormerLetters } from '../hospital/hospital-folder.ts';
 import { KeptRows } from '../hospital/persistent-split.ts';
-import { localData, StudyFolder, type Agreement } from './study-folder.ts';
+import { StudyFolder, type Agreement } from '../../runs/study-folder.ts';
+import { localData } from '../../runs/study-job.ts';
 
 export type TestRows = Awaited<ReturnType<typeof openChosenData>> & {
   /** True for the sample. Rows from any other source are redacted before they are shown. */
@@ -63,7 +64,7 @@ export async function readStudyRows(
  * @throws Failure study-invalid, not-approved, or the same failures as `readStudyRows`.
  */
 export async function studyTestRows(dataRoot: string, id: string, open: OpenDatasets): Promise<TestRows> {
-  const folder = new StudyFolder(dataRoot, id);
+  const folder = StudyFolder.of(dataRoot, id);
   const { recipe } = (await folder.invitation()).invitation.terms;
   const agreement = await folder.agreement();
   if (agreement === null) throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms.');

@@ -1,38 +1,37 @@
 // Handles the app's calls on this hospital's studies: opening invitations, agreeing to terms, and exporting results. Training itself runs
 // in a separate process, which reads the same folders.
 
-import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
-import { z } from 'zod';
 import { describePolicy } from '../../attestation/policy-file.ts';
 import { dataFolders } from '../../base/data-root.ts';
-import { asFailure, Failure, hasCode, orFail } from '../../base/failure.ts';
+import { asFailure, Failure, hasCode } from '../../base/failure.ts';
 import { choicesOfHospital } from '../../protocol/combinations/choices.ts';
 import { expectCombination } from '../../protocol/combinations/refusals.ts';
 import { move } from '../../base/move.ts';
 import { expectServerAllowed, isServerForbidden } from '../../channel/attestation-rule.ts';
 import { readInvitation, type CheckedInvitation } from '../../channel/invitation.ts';
-import { decodeEvidence } from '../../channel/evidence-message.ts';
 import { labelsOfColumn } from '../../data/labels-of-column.ts';
 import { readFirst } from '../../data/readers/read-first.ts';
 import { openAuditLog } from '../../ledger/audit-log.ts';
 import { forgetNoiseKey } from '../../privacy/noise-key.ts';
-import type { Saved } from '../../protocol/contracts/app-records.ts';
 import type { Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
-import type { PolicySummary, StudyRecord } from '../../protocol/study/study-record.ts';
+import { studyIdSchema, type PolicySummary, type StudyRecord } from '../../protocol/study/study-record.ts';
+import { allowsHours } from '../../protocol/study/training-hours.ts';
+import { inWords, sentence } from '../../protocol/words/sentence.ts';
 import type { OpenDatasets } from '../../registry/dataset-access.ts';
 import { strictest } from '../../runs/plan/plan-dp-sgd.ts';
 import { logRefused, logUsed } from '../../runs/compute/shielded-engine.ts';
 import { approveSoftware, softwareOfStudy } from '../../runs/study-software.ts';
 import { eventsOfFolder } from '../../storage/study-events.ts';
-import { evidenceFolder } from '../hospital/hospital-folder.ts';
 import { effectivePrivacy } from '../hospital/hospital-site.ts';
 import { adapterFolderIn } from '../hospital/open-study-resources.ts';
-import { savingFailure, underFreeName } from '../../host/save-place.ts';
 import { studyDataHandlers } from './study-data.ts';
-import { ownPrivacy, StudyFolder, studyFolder, type Agreement } from './study-folder.ts';
+import { saveEvidence } from './study-evidence.ts';
+import { StudyFolder, studyFolder, studyIdOf, type Agreement } from '../../runs/study-folder.ts';
+import { ownPrivacy } from '../../runs/study-job.ts';
 import { readStudyRows } from './study-rows.ts';
 import { exportStudyAdapter } from './study-export.ts';
 import type { LocalRecords } from '../../runs/release/withdrawals.ts';
@@ -68,7 +67,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
   const root = dataFolders(dataRoot).studies;
 
   const recordOf = async (id: string): Promise<StudyRecord> => {
-    const folder = new StudyFolder(dataRoot, id);
+    const folder = StudyFolder.of(dataRoot, id);
     const checked = await folder.invitation();
     const software = await softwareOfStudy(folder.path, checked);
     return {
@@ -77,7 +76,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     };
   };
   const agreed = async (id: string): Promise<{ folder: StudyFolder; agreement: Agreement }> => {
-    const folder = new StudyFolder(dataRoot, id);
+    const folder = StudyFolder.of(dataRoot, id);
     const agreement = await folder.agreement();
     if (agreement === null) throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms.');
     return { folder, agreement };
@@ -112,7 +111,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       const studies: StudyRecord[] = [];
       const damaged: string[] = [];
       for (const name of names.toSorted((a, b) => a.localeCompare(b, 'en'))) {
-        if (!new StudyFolder(dataRoot, name).hasInvitation()) continue;
+        if (!studyIdSchema.safeParse(name).success || !StudyFolder.of(dataRoot, name).hasInvitation()) continue;
         try {
           studies.push(await recordOf(name));
         } catch (error) {
@@ -130,14 +129,13 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
         });
       });
       const checked = readInvitation(bytes);
-      const { terms, hospital } = checked.invitation;
-      if (terms.attestsHospitals)
+      if (checked.invitation.terms.attestsHospitals)
         throw new Failure(
           'machine-refused',
           'This study admits only hospitals that pass attestation by running Cloister’s measured system image.',
         );
-      const id = `${terms.id}-${hospital}-${checked.termsHash.slice(0, 8)}`;
-      const folder = new StudyFolder(dataRoot, id);
+      const id = await studyIdOf(dataRoot, checked);
+      const folder = StudyFolder.of(dataRoot, id);
       try {
         await mkdir(folder.path, { recursive: true, mode: 0o700 });
         await folder.setAsideDamaged();
@@ -159,12 +157,12 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     },
 
     async labels({ id, path, columns }) {
-      const { terms } = (await new StudyFolder(dataRoot, id).invitation()).invitation;
+      const { terms } = (await StudyFolder.of(dataRoot, id).invitation()).invitation;
       return await labelsOfColumn(path, terms.recipe, columns);
     },
 
     async agree({ id, termsHash, data, labelMap = {}, padBook, epsilon, showsOwn, confirmsReading }) {
-      const folder = new StudyFolder(dataRoot, id);
+      const folder = StudyFolder.of(dataRoot, id);
       const { invitation, termsHash: offered } = await folder.invitation();
       const { terms } = invitation;
       expectServerAllowed(terms);
@@ -176,7 +174,8 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
           'This hospital has left the study. Ask the study office for a new invitation.',
         );
       const before = await folder.agreement();
-      if (before === null && Date.parse(invitation.expiresAt) < nowMs())
+      // An invitation that an earlier release's `cloister join` has already used stays valid.
+      if (before === null && (await events(id)).length === 0 && Date.parse(invitation.expiresAt) < nowMs())
         throw new Failure(
           'invitation-expired',
           `The invitation expired at ${invitation.expiresAt}. Ask the study office for a new invitation.`,
@@ -203,6 +202,10 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
         await handlers.approveSoftware({ id, digest: software.digest });
       try {
         await folder.keepAgreement({
+          hours: before?.hours,
+          weights: before?.weights,
+          command: before?.command,
+          ...(before?.reading?.maskIdentifiers && { reading: { maskIdentifiers: true } }),
           schema: 1,
           termsHash,
           atMs: nowMs(),
@@ -214,7 +217,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
           pad,
           accelerator:
             terms.shielded && !invitation.validates ? (before ?? { accelerator: { address: null } }).accelerator : null,
-          ...(epsilon === undefined ? {} : { epsilon }),
+          ...(epsilon === undefined ? {} : { epsilon, delta: before?.delta }),
           ...((showsOwn ?? before?.showsOwn) && { showsOwn: true }),
           membersCode: before?.membersCode,
           isPaused: false,
@@ -226,7 +229,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     },
 
     async approveSoftware({ id, digest }) {
-      const folder = new StudyFolder(dataRoot, id);
+      const folder = StudyFolder.of(dataRoot, id);
       await approveSoftware(folder.path, await folder.invitation(), digest);
     },
 
@@ -245,7 +248,19 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       const { folder, agreement } = await agreed(id);
       const { terms } = (await folder.invitation()).invitation;
       expectCombination(choicesOfHospital(terms, { shielded: accelerator !== null }));
-      await folder.keepAgreement({ ...agreement, accelerator });
+      await folder.keepAgreement({
+        ...agreement,
+        accelerator,
+        command: agreement.command && { ...agreement.command, shielding: undefined },
+      });
+      return await recordOf(id);
+    },
+
+    async setHours({ id, hours }) {
+      const { folder, agreement } = await agreed(id);
+      if (hours !== null && !allowsHours((await folder.invitation()).invitation.terms))
+        throw new Failure('option-invalid', `${inWords(sentence('hours.notInSplit'))}.`);
+      await folder.keepAgreement({ ...agreement, hours: hours ?? undefined });
       return await recordOf(id);
     },
 
@@ -259,15 +274,20 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
 
     async leave({ id }) {
       const { folder } = await agreed(id);
+      await folder.expectUnused(0);
       await folder.keepLeft(nowMs());
       await forgetNoiseKey(folder.path);
       return await recordOf(id);
     },
 
     async remove({ id }) {
-      const folder = new StudyFolder(dataRoot, id);
+      const folder = StudyFolder.of(dataRoot, id);
       if ((await folder.agreement()) !== null && (await folder.leftAtMs()) === null)
         throw new Failure('run-busy', 'This hospital is still taking part in the study. Leave the study first.');
+      await folder.expectUnused(0);
+      // An earlier release's `cloister join` stored no agreement, and its device key and progress must stay.
+      if ((await folder.agreement()) === null && (await events(id)).length > 0)
+        return await folder.forget('invitation');
       await rm(folder.path, { recursive: true, force: true });
     },
 
@@ -281,54 +301,12 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     },
 
     async saveEvidence({ id, folder: target }) {
-      const source = join(studyFolder(dataRoot, id), evidenceFolder);
-      const names = await readdir(source).catch(() => []);
-      if (names.length === 0)
-        throw new Failure('run-nothing-to-export', 'The study’s server has not sent any attestation evidence yet.');
-      return await inNewFolder(target, `server-evidence-${id}`, async (path) => {
-        for (const name of names) await saveEvidenceFiles(await readFile(join(source, name)), join(path, name));
-      });
+      return await saveEvidence(dataRoot, id, target);
     },
 
     ...uses,
   };
   return { handlers, record: recordOf, adapter };
-}
-
-async function inNewFolder(target: string, name: string, fill: (path: string) => Promise<void>): Promise<Saved> {
-  return await underFreeName(target, [name, ''], async (path) => {
-    await mkdir(path, { mode: 0o700 });
-    try {
-      await fill(path);
-    } catch (error) {
-      await rm(path, { recursive: true, force: true });
-      throw savingFailure(error);
-    }
-  });
-}
-
-/** Saves the stored evidence record, and next to it the separate files that `cloister verify` takes. */
-async function saveEvidenceFiles(record: Buffer, path: string): Promise<void> {
-  await writeFile(path, record, { flag: 'wx' });
-  const { evidence, collateral, policy } = evidenceOfRecord(record);
-  const stem = path.slice(0, -extname(path).length);
-  await writeFile(`${stem}-evidence.bin`, evidence, { flag: 'wx' });
-  await writeFile(`${stem}-policy.json`, policy, { flag: 'wx' });
-  for (const [index, file] of collateral.entries())
-    await writeFile(`${stem}-collateral-${index + 1}`, file, { flag: 'wx' });
-}
-
-const recordSchema = z.looseObject({ message: z.string(), policy: z.string() });
-
-function evidenceOfRecord(record: Buffer) {
-  return orFail(
-    'study-invalid',
-    'The saved copy of the server’s attestation evidence is damaged. A new copy will be saved at the next connection to the server.',
-    () => {
-      const { message, policy } = recordSchema.parse(JSON.parse(record.toString('utf8')));
-      return { ...decodeEvidence(Buffer.from(message, 'base64')), policy };
-    },
-  );
 }
 
 type Table = Extract<Agreement['data'], { path: string }>;
@@ -356,7 +334,7 @@ function toRecord(
     terms,
     ...(invitation.validates && { validates: true }),
     hospital,
-    server,
+    server: agreement?.command?.server ?? server,
     officeKey,
     termsHash,
     invitedUntil: expiresAt,
@@ -372,6 +350,7 @@ function toRecord(
       accelerator: agreement.accelerator,
       epsilon: agreement.epsilon ?? null,
       isPaused: agreement.isPaused,
+      ...(agreement.hours && { hours: agreement.hours }),
     },
     hidingEpsilon: strictest(terms.recipe.privacy, ownPrivacy(agreement ?? {}).privacy)?.epsilon ?? null,
     leftAtMs,

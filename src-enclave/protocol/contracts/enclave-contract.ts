@@ -63,6 +63,7 @@ import {
   studyIdSchema,
   studyRecordSchema,
 } from '../study/study-record.ts';
+import { trainingHoursSchema } from '../study/training-hours.ts';
 import { membersCodeSchema } from '../study/members.ts';
 import { pageRequestSchema, reportRequestSchema, triedModelSchema, tryingCalls } from '../results/tried-models.ts';
 import { epsilonSchema, privacySpendSchema } from '../dp/dp-plan.ts';
@@ -153,6 +154,7 @@ export const enclaveContract = {
     /** Approves the software that the user was shown, identified by its `digest`. */
     approveSoftware: invoke(study.extend({ digest: z.string() }), z.void()),
     confirmMembers: invoke(study.extend({ code: membersCodeSchema }), z.void()),
+    setHours: invoke(study.extend({ hours: trainingHoursSchema.nullable() }), studyRecordSchema),
     setPaused: invoke(z.object({ id: studyIdSchema, isPaused: z.boolean() }), studyRecordSchema),
     /**
      * Sets the accelerator for the frozen layers from the next start of the study's process. If null, that process computes them itself.

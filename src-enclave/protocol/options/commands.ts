@@ -125,7 +125,7 @@ export const commandOptions = {
       ),
     },
     'Server and invitations (written to the folder send, or later with cloister invite):': {
-      server: text('<url>', 'URL of the study’s server, such as wss://study.example.org:7443'),
+      server: text('<url>', 'URL of the study’s server, such as wss://study.example.org'),
       policy: text('<file>', 'attestation policy that hospitals check the server against', {
         otherwise: 'with --simulated, any server is accepted',
       }),

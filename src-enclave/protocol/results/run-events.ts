@@ -76,7 +76,7 @@ export type Split = z.infer<typeof splitSchema>;
  * How frozen linear layers are shielded from the accelerator that computes them. With `book`, the enclave multiplies the one-time pads
  * itself. With `two-accelerators`, a second accelerator does so, and it must not collude with the first.
  */
-const maskModeSchema = z.enum(acceleratorOptions.masks.values);
+export const maskModeSchema = z.enum(acceleratorOptions.masks.values);
 export type MaskMode = z.infer<typeof maskModeSchema>;
 
 /** The integer type that the inputs of frozen matrices are quantised to: 16 bits, or 8 bits (7 on CPUs that require it). */

@@ -13,6 +13,7 @@ import { weightsSchema } from '../options/run-options.ts';
 import { encodings, hiddenRowsChoices } from '../datasets/source-kinds.ts';
 import { labelValuesSchema } from '../tasks/multi-label/value-schemas.ts';
 import { labelMapSchema, studyIdSchema } from './study-record.ts';
+import { trainingHoursSchema } from './training-hours.ts';
 
 const text = z.string().min(1);
 
@@ -63,7 +64,7 @@ const localDataSchema = z.strictObject({
 });
 export type LocalData = z.infer<typeof localDataSchema>;
 
-const fileChoices = localDataSchema
+export const fileChoices = localDataSchema
   .omit({
     dataset: true,
     task: true,
@@ -121,6 +122,10 @@ export const hospitalJobSchema = z.strictObject({
   membersCode: membersCodeSchema.or(z.literal('ask')).optional(),
   /** True if the process stays connected while the code needs confirmation, so that the app shows the current one. Otherwise it fails. */
   waitsForCode: z.literal(true).optional(),
+  /** If absent, the hospital trains at any time. */
+  hours: trainingHoursSchema.optional(),
+  /** The text of `agreement.json`, if the process is to store it with the invitation once it has read the rows. */
+  agreement: text.optional(),
   padFolder: z.string().nullable(),
   /** The server's current address, if it differs from the one in the invitation. */
   server: z.string().nullable().optional(),

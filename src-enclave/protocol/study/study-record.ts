@@ -13,6 +13,7 @@ import { termsSchema, waitNoteSchema } from './study.ts';
 import { countViewSchema } from './counts.ts';
 import { membersViewSchema } from './members.ts';
 import { participationSchema } from '../results/stage-record.ts';
+import { trainingHoursSchema } from './training-hours.ts';
 
 const count = z.int().nonnegative();
 const timeMs = z.number();
@@ -110,6 +111,7 @@ export const studyRecordSchema = z.object({
       /** The hospital's own upper limit on ε. Null if it follows the terms. */
       epsilon: z.number().nullable(),
       isPaused: z.boolean(),
+      hours: trainingHoursSchema.optional(),
     })
     .nullable(),
   /** The ε that applies to this hospital, from the terms or from its own choice. Null without differential privacy. */
@@ -214,6 +216,8 @@ export const studyViewSchema = studyRecordSchema.extend({
   isRunning: z.boolean(),
   /** True if the process is only training the local-only model for comparison. */
   isComparing: z.boolean(),
+  /** True while `cloister join` runs the study. The app then only shows its completed rounds. */
+  isElsewhere: z.literal(true).optional(),
   processId: z.int().nullable(),
   failure: failureSchema.nullable(),
 });

@@ -13,10 +13,11 @@ import { PermittedHospital } from '../../../src-enclave/host/permitted-hospital.
 import type { Client } from '../../../src-enclave/protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
 import type { HospitalEvent, SealedClass, ServerAnswer } from '../../../src-enclave/protocol/study/hospital-events.ts';
-import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
+import type { TrainingHours } from '../../../src-enclave/protocol/study/training-hours.ts';
 import type { StudyAccelerator, StudyAnswer, StudyView } from '../../../src-enclave/protocol/study/study-record.ts';
 import type { ActivityEntry } from '../../contract/app-contract.ts';
 import type { Shell } from '../shell.ts';
+import { StoredStudies, type StoredStudiesOptions } from './stored-studies.ts';
 import { acceleratorOf } from './study-accelerator.ts';
 import { unlinked, withEvent } from '../../../src-enclave/protocol/study/study-progress.ts';
 import { askModel, compareWithLocalOnly, type Question } from './study-follow-ups.ts';
@@ -26,10 +27,8 @@ import { hasWork, isNewStage, mayRestartAfterCrash, newStudy, stateOf, viewOf, t
 const noticeMs = 500;
 const firstRestartMs = 1000;
 
-type StudyRunsOptions = {
+type StudyRunsOptions = StoredStudiesOptions & {
   readonly shell: Pick<Shell, 'fork' | 'hospitalModule' | 'acceleratorModule' | 'proxyOf'>;
-  readonly dataRoot: string;
-  readonly enclave: Client<EnclaveContract>['studies'];
   readonly onChanged: (view: StudyView) => void;
   readonly onRemoved: (id: string) => void;
   readonly onActivity: (
@@ -42,37 +41,37 @@ type StudyRunsOptions = {
   /** Reports the encrypted bytes sent and received over the network. */
   readonly onTraffic: (host: string, use: SealedClass | null, up: number, down: number) => void;
   readonly onConnect: (host: string) => void;
-  /** Reads from the audit log what studies sent before this launch. */
-  readonly sentBefore: Client<EnclaveContract>['audit']['egress'];
   /** Records sent bytes in the audit log. If that fails, the study stops sending. */
   readonly countEgress: Client<EnclaveContract>['audit']['countEgress'];
   readonly onOutput: (line: string) => void;
-  readonly describe: (error: unknown) => FailureRecord;
 };
 
 export class StudyRuns {
   readonly #options: StudyRunsOptions;
-  readonly #studies = new Map<string, Study>();
-  #damaged: readonly string[] = [];
-  #earlier: Awaited<ReturnType<StudyRunsOptions['sentBefore']>> = [];
-  #loading: Promise<void> | null = null;
+  readonly #stored: StoredStudies;
+  readonly #studies: Map<string, Study>;
   #isOver = false;
 
   constructor(options: StudyRunsOptions) {
     this.#options = options;
+    this.#stored = new StoredStudies(options, (study, isAtLaunch) => {
+      if (isAtLaunch && hasWork(study) && !this.#isOver) this.#start(study);
+      this.#changed(study);
+    });
+    this.#studies = this.#stored.all;
     // A load error is reported later, to the callers that ask for the studies.
-    this.#loaded().catch(() => {});
+    this.#stored.loaded().catch(() => {});
   }
 
   async list(): Promise<StudyView[]> {
-    await this.#loaded();
+    await this.#stored.loaded();
     return [...this.#studies.values()].map(viewOf);
   }
 
   /** Lists the studies that cannot be read. Reopening a study's invitation repairs it. */
   async damaged(): Promise<string[]> {
-    await this.#loaded();
-    return [...this.#damaged];
+    await this.#stored.loaded();
+    return [...this.#stored.damaged];
   }
 
   /** True if quitting would interrupt a study. A study that was left does not count: its server is notified at the next launch. */
@@ -91,13 +90,13 @@ export class StudyRuns {
   };
 
   async open(path: string): Promise<StudyView> {
-    await this.#loaded();
+    await this.#stored.loaded();
     const record = await this.#options.enclave.open({ path });
     const known = this.#studies.get(record.id);
-    const study = known ?? newStudy(record, this.#earlier);
+    const study = known ?? newStudy(record, this.#stored.earlier);
     study.record = record;
     this.#studies.set(record.id, study);
-    this.#damaged = this.#damaged.filter((id) => id !== record.id);
+    this.#stored.damaged = this.#stored.damaged.filter((id) => id !== record.id);
     if (known === undefined) this.#options.onActivity('study-opened', record.terms.title);
     this.#changed(study);
     return viewOf(study);
@@ -136,6 +135,12 @@ export class StudyRuns {
     const study = this.#find(id);
     study.record = await this.#options.enclave.setAccelerator({ id, accelerator });
     if (study.failure?.code.startsWith('accelerator-') === true) return await this.resume(id);
+    this.restart(id);
+  }
+
+  async setHours(id: string, hours: TrainingHours | null): Promise<void> {
+    const study = this.#find(id);
+    study.record = await this.#options.enclave.setHours({ id, hours });
     this.restart(id);
   }
 
@@ -218,6 +223,7 @@ export class StudyRuns {
   /** Stops every study's process at its next step. The studies resume at the next launch. */
   async dispose(): Promise<void> {
     this.#isOver = true;
+    this.#stored.close();
     await Promise.all([...this.#studies.values()].map(async (study) => await this.#stop(study)));
     for (const { notice } of this.#studies.values()) if (notice !== null) clearTimeout(notice);
   }
@@ -230,35 +236,13 @@ export class StudyRuns {
       this.#handleEvent(study, last.event, last.atMs, false);
   }
 
-  /** Loads the studies once. If loading fails, the next call retries. */
-  async #loaded(): Promise<void> {
-    this.#loading ??= this.#load().catch((error: unknown) => {
-      this.#loading = null;
-      throw error;
-    });
-    await this.#loading;
-  }
-
-  async #load(): Promise<void> {
-    const { studies, damaged } = await this.#options.enclave.list();
-    this.#earlier = await this.#options.sentBefore();
-    this.#damaged = damaged;
-    for (const record of studies) {
-      const study = newStudy(record, this.#earlier);
-      try {
-        for (const timed of await this.#options.enclave.events({ id: record.id }))
-          study.progress = withEvent(study.progress, timed, false);
-      } catch (error) {
-        study.failure = this.#options.describe(error);
-      }
-      this.#studies.set(record.id, study);
-      if (hasWork(study) && !this.#isOver) this.#start(study);
-      this.#changed(study);
-    }
-  }
-
   #find(id: string): Study {
     const study = this.#studies.get(id);
+    if (study?.isElsewhere === true)
+      throw new Failure(
+        'data-folder-in-use',
+        'cloister join is running this study. Stop that command or its service first.',
+      );
     if (study !== undefined) return study;
     throw new Failure('study-invalid', 'This study is no longer on this computer. Open its invitation again.');
   }

@@ -28,6 +28,8 @@ export type Study = {
   over: Promise<void>;
   /** True if the process must restart once it has stopped, because its agreement was changed. */
   needsRestart: boolean;
+  /** True while `cloister join` runs the study. */
+  isElsewhere: boolean;
   bytesOut: number;
   bytesIn: number;
   /** The bytes sent and received before this launch, from the audit log. `in` is null if an older version did not record it. */
@@ -48,6 +50,7 @@ export function newStudy(record: StudyRecord, earlier: readonly StudyEgress[]): 
     errand: null,
     over: Promise.resolve(),
     needsRestart: false,
+    isElsewhere: false,
     bytesOut: 0,
     bytesIn: 0,
     before: logged === undefined ? { out: 0, in: 0 } : { out: logged.relayTotal, in: logged.received },
@@ -95,6 +98,7 @@ export function viewOf(study: Study): StudyView {
     bytesIn: before.in === null ? null : before.in + bytesIn,
     isRunning: process !== null,
     isComparing: errand?.compares === true,
+    ...(study.isElsewhere && { isElsewhere: true }),
     processId: process?.processId ?? null,
     failure,
   };

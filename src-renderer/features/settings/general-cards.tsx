@@ -1,4 +1,4 @@
-// The settings cards for appearance, the default chart view, notifications and closing during a run.
+// The settings cards for appearance, the default chart view, notifications, closing during a run and the start at login.
 
 import type { ReactElement } from 'react';
 import type { AppInfo, Settings } from '../../../src-main/contract/index.ts';
@@ -106,6 +106,23 @@ export function ClosingCard({ settings, info }: CardProps): ReactElement {
           onChange={(onCloseDuringRun) => void save(api.settings.change({ onCloseDuringRun }))}
         />
       )}
+    </SettingCard>
+  );
+}
+
+export function LoginCard({ settings, info }: CardProps): ReactElement | null {
+  const { t } = useTexts();
+  const { isSaved, save } = useSaver(t('unattended.login.title'));
+  if (info.shell === 'browser' || !info.isPackaged) return null;
+  return (
+    <SettingCard title={t('unattended.login.title')} isSaved={isSaved}>
+      <Switch
+        isSelected={settings.startsAtLogin}
+        onChange={(startsAtLogin) => void save(api.settings.change({ startsAtLogin }))}
+        help={t('unattended.login.help')}
+      >
+        {t('unattended.login.start')}
+      </Switch>
     </SettingCard>
   );
 }

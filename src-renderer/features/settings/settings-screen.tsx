@@ -11,7 +11,7 @@ import { formatPlace } from '../../app/places.ts';
 import { appStore, readAll, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { AboutFacts } from '../help/about-facts.tsx';
-import { AppearanceCard, ChartsCard, ClosingCard, NotificationsCard } from './general-cards.tsx';
+import { AppearanceCard, ChartsCard, ClosingCard, LoginCard, NotificationsCard } from './general-cards.tsx';
 import { HubCard } from './hub-card.tsx';
 import { ProxyCard } from './proxy-card.tsx';
 import { StorageCard } from './storage-card.tsx';
@@ -45,6 +45,7 @@ function Cards(): ReactElement {
         <ChartsCard settings={settings} />
         <ClosingCard settings={settings} info={info} />
       </div>
+      <LoginCard settings={settings} info={info} />
       <NotificationsCard settings={settings} info={info} />
       <HubCard view={view} />
       <ProxyCard view={view} info={info} />

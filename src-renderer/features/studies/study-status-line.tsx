@@ -1,7 +1,7 @@
 // A study's status line. It is the only part of the page that re-renders every second.
 
 import type { ReactElement, ReactNode } from 'react';
-import { withHospitalNames, type StudyView } from '../../../src-main/contract/index.ts';
+import { outsideHoursCode, withHospitalNames, type StudyView } from '../../../src-main/contract/index.ts';
 import { StatusLine, type StatusTone } from '../../components/status-line.tsx';
 import { useNow } from '../../app/use-now.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -15,10 +15,19 @@ type StatusWords = { readonly tone: StatusTone; readonly firstLine: string; read
 
 /** Returns the status of a study at this hospital in the user's language. */
 export function useStudyStatusWords(study: StudyView, nowMs: number): StatusWords {
-  const { t } = useTexts();
+  const { t, format } = useTexts();
   const words = useStatusWords('studies.status');
   const { tone, lead, first, second } = studyStatus(study, nowMs);
   const counting = useCountStatus(study);
+  const { failure, retryAtMs } = study.progress.link;
+  if (study.state === 'paused' && study.isElsewhere)
+    return { tone: 'idle', firstLine: t('unattended.elsewhere.runs'), secondLine: t('unattended.elsewhere.next') };
+  if (study.state === 'running' && failure?.code === outsideHoursCode)
+    return {
+      tone: 'paused',
+      firstLine: t('unattended.hours.outside'),
+      secondLine: t('unattended.hours.resumes', { time: format.dateTime(retryAtMs ?? nowMs) }),
+    };
   if (awaitsComparison(study)) return { tone: 'paused', firstLine: t('studies.members.waits') };
   if (counting !== null) return { tone: study.state === 'finished' ? tone : 'onTime', firstLine: counting };
   // A hospital that only validates takes no part in the rounds.

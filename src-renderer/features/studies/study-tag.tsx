@@ -10,6 +10,8 @@ import { leadingOffice } from '../study-page/next-steps.ts';
 /** Returns the i18n key of the study's state. */
 export function stateKey(roles: StudyRoles) {
   const office = leadingOffice(roles);
+  if (office === null && roles.study?.state === 'paused' && roles.study.isElsewhere)
+    return 'unattended.elsewhere.tag' as const;
   if (office === null && roles.study !== null) return `studies.states.${roles.study.state}` as const;
   const state = office === null ? 'connecting' : officeState(office);
   return `office.states.${state === 'connected' ? 'connecting' : state}` as const;

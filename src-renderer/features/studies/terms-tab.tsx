@@ -14,6 +14,7 @@ import { AllTerms } from './all-terms.tsx';
 import { AcceleratorChoice, canHaveAccelerator } from './accelerator-choice.tsx';
 import { copyText } from '../../app/copy-text.ts';
 import { ChangeRows } from './change-rows.tsx';
+import { HoursCard } from './hours-card.tsx';
 import { PlainTerms } from './plain-terms.tsx';
 
 export function TermsTab({
@@ -29,6 +30,7 @@ export function TermsTab({
       <PlainTerms study={study} />
       {children}
       {study.agreement === null ? null : <AgreementCard study={study} />}
+      <HoursCard study={study} />
       {canHaveAccelerator(study) ? <AcceleratorChoice study={study} key={study.id} /> : null}
       <AllTerms study={study} more={useInvitationDetails(study)} />
       <Disclosure title={t('studies.terms.full')}>

@@ -40,7 +40,7 @@ export const awaitsComparison = ({ state, progress }: StudyView): boolean =>
 function hospitalStepKind(study: StudyView, nowMs: number): HospitalStepKind | null {
   const { state, failure, invitedUntil } = study;
   if (state === 'invited') return Date.parse(invitedUntil) > nowMs ? 'invited' : null;
-  if (state === 'paused') return 'resume';
+  if (state === 'paused') return study.isElsewhere ? null : 'resume';
   if (state === 'failed') return failure?.code === 'vault-locked' ? 'unlock' : 'failed';
   return awaitsComparison(study) ? 'compare' : null;
 }

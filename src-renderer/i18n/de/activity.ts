@@ -67,6 +67,7 @@ export const activity: Texts<typeof english> = {
     notifications: 'Mitteilungen',
     hubMirror: 'Adresse des Modell-Hubs',
     updateSource: 'Update-Quelle',
+    startsAtLogin: 'Start bei der Anmeldung',
     onCloseDuringRun: 'Schließen während eines Laufs',
     proxyWithLogin: 'Proxy-Anmeldung',
     hubToken: 'Hub-Token',

@@ -66,6 +66,7 @@ export const activity = defineTexts({
     notifications: 'Notifications',
     hubMirror: 'Model hub address',
     updateSource: 'Update source',
+    startsAtLogin: 'Start at login',
     onCloseDuringRun: 'Closing during a run',
     proxyWithLogin: 'Proxy login',
     hubToken: 'Hub token',

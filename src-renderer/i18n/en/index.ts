@@ -33,6 +33,7 @@ import { runs } from './runs.ts';
 import { settings } from './settings.ts';
 import { trial } from './trial.ts';
 import { trust } from './trust.ts';
+import { unattended } from './unattended.ts';
 import { waiting } from './waiting.ts';
 import { withdrawal } from './withdrawal.ts';
 import { catalogues } from '../../../src-main/contract/index.ts';
@@ -72,6 +73,7 @@ export const en = {
   settings,
   trial,
   trust,
+  unattended,
   waiting,
   withdrawal,
 };

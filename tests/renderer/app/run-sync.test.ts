@@ -89,6 +89,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       labels: () => ({ labels: [], others: 0 }),
       agree: () => studyView(),
       setAccelerator: nothing,
+      setHours: nothing,
       pause: nothing,
       resume: nothing,
       goOnWithout: nothing,

@@ -42,7 +42,7 @@ export type StudyChanges = Partial<
   Omit<StudyChoices, 'recipe'> & Pick<StudyTerms, 'recipe' | 'rounds' | 'aggregation'>
 > & {
   /** Hospitals train synchronously. The default is training in rounds. */
-  readonly steps?: Pick<NonNullable<StudyTerms['steps']>, 'fitted' | 'restarts' | 'head'>;
+  readonly steps?: Pick<NonNullable<StudyTerms['steps']>, 'fitted' | 'restarts' | 'head' | 'linear'>;
 };
 
 export const smallRecipe: StudyTerms['recipe'] = {

@@ -4,6 +4,7 @@ import type { Catalogue } from '../en/index.ts';
 import { aggregation } from './aggregation.ts';
 import { noise } from './noise.ts';
 import { adapters, options, values } from './options.ts';
+import { hours } from './hours.ts';
 import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
 import { notes } from './notes.ts';
@@ -48,6 +49,7 @@ export const de: Texts<Catalogue> = {
   encodings,
   finding,
   forms,
+  hours,
   importProblems,
   jsonFields,
   kept,

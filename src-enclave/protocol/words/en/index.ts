@@ -3,6 +3,7 @@
 import { aggregation } from './aggregation.ts';
 import { noise } from './noise.ts';
 import { adapters, options, values } from './options.ts';
+import { hours } from './hours.ts';
 import { importProblems } from './import-problems.ts';
 import { networkChecks } from './network-checks.ts';
 import { notes } from './notes.ts';
@@ -45,6 +46,7 @@ export const en = {
   encodings,
   finding,
   forms,
+  hours,
   importProblems,
   jsonFields,
   kept,

@@ -1,0 +1,38 @@
+// Starts the installed app when the user logs in. Electron does this on Windows and macOS. Linux desktops read a file instead
+// (freedesktop.org, "Desktop Application Autostart Specification").
+
+import { mkdir, rm } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import type { App } from 'electron';
+import { writeFileAtomically } from '../../src-enclave/base/atomic-file.ts';
+import { asFailure, Failure } from '../../src-enclave/base/failure.ts';
+
+/** Quotes a path for the Exec key. Backslashes are escaped twice: for the argument and for the value ("Desktop Entry Specification"). */
+function quoted(path: string): string {
+  if (/\p{Cc}/u.test(path))
+    throw new Failure('option-invalid', 'Cloister’s path contains a control character. Move it to another folder.');
+  return `"${path
+    .replaceAll(/["`$\\]/g, '\\$&')
+    .replaceAll('\\', '\\\\')
+    .replaceAll('%', '%%')}"`;
+}
+
+/** @throws Failure option-invalid, no-permission, disk-full. */
+export async function setStartAtLogin(
+  app: Pick<App, 'isPackaged' | 'getPath' | 'setLoginItemSettings'>,
+  { platform, execPath, env }: Pick<NodeJS.Process, 'platform' | 'execPath' | 'env'>,
+  isOn: boolean,
+): Promise<void> {
+  if (!app.isPackaged) throw new Failure('option-invalid', 'Only the installed app can start at login.');
+  if (platform !== 'linux') return app.setLoginItemSettings({ openAtLogin: isOn });
+  const file = join(app.getPath('appData'), 'autostart', 'cloister.desktop');
+  try {
+    if (!isOn) return await rm(file, { force: true });
+    // An AppImage runs from a mount point that changes at every start.
+    const program = quoted(env['APPIMAGE'] ?? execPath);
+    await mkdir(dirname(file), { recursive: true });
+    await writeFileAtomically(file, `[Desktop Entry]\nType=Application\nName=Cloister\nExec=${program}\n`);
+  } catch (error) {
+    throw asFailure(error, 'changing the start at login', 'try again');
+  }
+}

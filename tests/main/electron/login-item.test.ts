@@ -1,0 +1,28 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, vi } from 'vitest';
+import { setStartAtLogin } from '../../../src-main/electron/login-item.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const appIn = (folder: string) => ({
+  isPackaged: true,
+  getPath: () => folder,
+  setLoginItemSettings: vi.fn<() => void>(),
+});
+
+it('writes and removes an autostart file on Linux, in which the path stays one argument', async () => {
+  const app = appIn(temporaryFolder());
+  const file = join(app.getPath(), 'autostart/cloister.desktop');
+  const linux = (APPIMAGE: string) => ({ platform: 'linux', execPath: '/mount/cloister', env: { APPIMAGE } }) as const;
+  await setStartAtLogin(app, linux('/my $apps/100%/"a"'), true);
+  expect(readFileSync(file, 'utf8').split('\n')).toContain(String.raw`Exec="/my \\$apps/100%%/\\"a\\""`);
+  await setStartAtLogin(app, linux('/a'), false);
+  await expect(setStartAtLogin(app, linux('/a\nExec=b'), true)).rejects.toMatchObject({ code: 'option-invalid' });
+  expect(existsSync(file)).toBe(false);
+});
+
+it.each(['win32', 'darwin'] as const)('asks Electron on %s', async (platform) => {
+  const app = appIn(temporaryFolder());
+  await setStartAtLogin(app, { platform, execPath: 'cloister', env: {} }, true);
+  expect(app.setLoginItemSettings).toHaveBeenCalledWith({ openAtLogin: true });
+});
