@@ -114,7 +114,7 @@ export class StudyFolder {
   /** @throws Failure data-folder-in-use if a study process still has the folder open after this wait. */
   async expectUnused(patienceMs: number): Promise<void> {
     const inUse =
-      'Another program is already running this study. Pause the study in the app, or stop cloister join or its service.';
+      'Another program is already using this folder to take part in the study. Pause the study in the app, or stop cloister join or its service.';
     if (existsSync(this.path)) (await takeFolder(this.path, inUse, patienceMs)).release();
   }
 

@@ -60,7 +60,7 @@ it('continues in the app a study that join began, and as a service one that the 
     study.folder,
     app.home,
   );
-  expect(await here('birch', '--resume')).toMatch(/already running this study/);
+  expect(await here('birch', '--resume')).toMatch(/Pause the study in the app/);
   await app.api.studies.pause({ id });
   expect(await here('birch', '--approve', termsHash)).toMatch(/Pass --resume/);
   expect(await here('birch', '--resume', '--epsilon', '3')).toMatch(/cannot be combined with --epsilon/);
