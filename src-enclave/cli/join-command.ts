@@ -174,7 +174,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     resumed && (await eventsOfFolder(link.folder)).findLast(({ event }) => event.kind === 'finished')?.event;
   if (ended?.kind === 'finished' && !isComparing) {
     const result = { study: terms.id, hospital, termsHash, adapterHash: ended.adapterHash, adapter: ended.folder };
-    return print(result, describeHospitalEvent(ended));
+    return print(result, describeHospitalEvent(ended, terms));
   }
   const evidence = isComparing ? {} : await hospitalEvidence(terms, given);
   const { split } = terms.recipe;

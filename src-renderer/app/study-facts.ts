@@ -1,7 +1,13 @@
 // Pure helpers that derive facts from the list of studies, such as which one the home page shows and the overall state of the network
 // connection.
 
-import type { OfficeRecord, RunSummary, StudyState, StudyView } from '../../src-main/contract/index.ts';
+import {
+  outsideHoursCode,
+  type OfficeRecord,
+  type RunSummary,
+  type StudyState,
+  type StudyView,
+} from '../../src-main/contract/index.ts';
 import { isLive } from './run-facts.ts';
 
 const takingPart: ReadonlySet<StudyState> = new Set(['running', 'paused', 'failed']);
@@ -16,7 +22,10 @@ const trainingPhases: ReadonlySet<StudyView['progress']['phase']> = new Set([
 
 /** Returns true if this computer is training for the study rather than waiting for others or validating. */
 export const isTrainingHere = ({ isRunning, isComparing, progress, validates }: StudyView): boolean =>
-  isRunning && !validates && (isComparing || trainingPhases.has(progress.phase));
+  isRunning &&
+  !validates &&
+  progress.link.failure?.code !== outsideHoursCode &&
+  (isComparing || trainingPhases.has(progress.phase));
 
 /**
  * Returns the study to feature on the home page: an ongoing one, or else one that finished since the app was launched. Returns null if
