@@ -18,6 +18,7 @@ import { hospitalNameIn, withHospitalNames } from '../protocol/words/hospital-na
 import { StudyPermit } from '../runs/study-permit.ts';
 import type { Invocation } from './invocation.ts';
 import { compareWithLocalOnly, describeCompared } from './local-only-command.ts';
+import { costBeforeApproval, printHospitalCost } from './describe-cost.ts';
 import { describeMetrics } from './describe-event.ts';
 import { describeRowsUsed, describeSentSteps } from './describe-rows-used.ts';
 import { probeGpu } from '../host/probes.ts';
@@ -52,6 +53,7 @@ async function approve(checked: CheckedInvitation, folder: string, asked: Invoca
     );
   say([
     ...describeTerms(invitation.terms, invitation),
+    ...(await costBeforeApproval(invitation, asked)),
     `You       ${hospitalNameIn(invitation.terms, invitation.hospital)}, connecting to ${invitation.server}; the invitation expires on ${localDate(invitation.expiresAt)}`,
     ...(await describeSoftware(folder, checked)),
     `Signed by ${officeKey}`,
@@ -165,6 +167,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const { checked, terms, link } = joined;
   const { termsHash } = checked;
   const { hospital, validates } = checked.invitation;
+  if (given['estimate'] === true) return await printHospitalCost(checked.invitation, asked);
   const isComparing = given['alone'] === true;
   if (!isComparing) expectServerAllowed(terms);
   const resumed = given['resume'] === true ? await resumedAgreement(joined, given) : null;

@@ -71,7 +71,6 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
   const meanings = labels.flatMap(({ name, meaning }) => (meaning === '' ? [] : [[name, meaning] as const]));
   const terms = await createStudy(folder, {
     ...choices,
-    ...(form.method.kind === 'shielded' && { shielded: true }),
     ...(meanings.length > 0 && { meanings: Object.fromEntries(meanings) }),
   });
   if (folder !== null)

@@ -113,6 +113,7 @@ function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
     rounds,
     line,
     together: chosen.together ?? (impliesRounds(chosen, Object.keys(given)) ? 'rounds' : null),
+    ...(chosen.expectedRows !== null && { expectedRows: chosen.expectedRows * chosen.hospitals.split(',').length }),
     keepsRounds: chosen.channel === 'pad',
     lacksCoordinator: chosen.flower !== null || chosen.validate !== null,
     aggregation: ruleOf(chosen) ?? (cut === null && chosen.flower === null ? defaultAggregation : 'fedavg'),
@@ -148,15 +149,19 @@ function hospitalsOf(chosen: Chosen): Pick<StudyChoices, 'hospitals' | 'names' |
   };
 }
 
+function expectedOf({ expectedRows: rows, expectedTokens: tokens }: Chosen): Pick<StudyChoices, 'expected'> {
+  if (rows === null && tokens === null) return {};
+  return { expected: { ...(rows !== null && { rows }), ...(tokens !== null && { tokens }) } };
+}
+
 type PlannedStudy = {
   /** The run that the study is based on, or null. */
   readonly like: LikeRun | null;
   readonly choices: StudyChoices;
-  /**
-   * Explains the choice between synchronous training and rounds on a connection of `line` Mbit/s. It is null if the study office made that
-   * choice.
-   */
-  readonly proposal: (Proposal & { readonly line: number }) | null;
+  /** Explains the choice between synchronous training and rounds. It is null if the study office made that choice. */
+  readonly proposal: Proposal | null;
+  /** The speed of the slowest hospital's connection in Mbit/s. */
+  readonly line: number;
 };
 
 /**
@@ -204,6 +209,8 @@ export async function planStudy(
       ? {}
       : { mayAddHospitals: true as const }),
     ...(chosen.attestedHospitals && { attestsHospitals: true as const }),
+    ...(chosen.shielded && { shielded: true as const }),
+    ...expectedOf(chosen),
     minimumHospitals: minimumOf(chosen, federation.aggregation, hospitals.length),
     channel,
     ...flowerFlag(given),
@@ -222,7 +229,8 @@ export async function planStudy(
   const keys = isSecure(recipe.federation?.aggregation ?? 'fedavg') && { ownKeys: true as const };
   return {
     choices: { ...study, recipe, deadlineSeconds, ...start, ...measured, ...keys },
-    proposal: proposal && { ...proposal, line },
+    proposal,
+    line,
     like,
   };
 }

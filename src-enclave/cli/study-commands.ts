@@ -20,7 +20,6 @@ import {
 import { createStudy } from '../studies/create-study.ts';
 import { rememberOffice } from '../host/known-offices.ts';
 import type { Invocation, GivenFlags } from './invocation.ts';
-import type { CliContext } from './cli-context.ts';
 import { describeTerms } from './describe-terms.ts';
 import { optionalText, readPolicy, requiredText, wholeNumber } from './read-flags.ts';
 import { localRecords } from './local-records.ts';
@@ -30,11 +29,12 @@ import { confirmationCode } from '../protocol/study/key-code.ts';
 import { studyFiles, type InvitationBody, type StudyTerms } from '../protocol/study/study.ts';
 import { noPolicy, unattestedCautions } from '../protocol/study/unattested.ts';
 import { minHospitalsInSum, isSecure } from '../protocol/wire/aggregation-rule.ts';
-import { secondsPerStep } from '../studies/step-estimate.ts';
+import { estimateCost } from '../studies/estimate-cost.ts';
+import { usualComputer } from '../runs/compute/measure-pace.ts';
+import { describeEstimate } from './describe-cost.ts';
 import { flowerAppWarnings, superLinkFlags } from './flower-flags.ts';
 import { unattestedAdvice } from './unattested-advice.ts';
 import { everyoneIn } from '../protocol/study/count-terms.ts';
-import type { Proposal } from '../training/federated/recommend-mode.ts';
 import { differencesFrom } from '../studies/like-run.ts';
 import { likeSentence } from '../protocol/study/like-topics.ts';
 import { inWords } from '../protocol/words/sentence.ts';
@@ -67,7 +67,7 @@ function placeFlags(given: GivenFlags, terms: ServerTerms & Pick<StudyTerms, 'fl
 export async function makeStudy(path: string, asked: Invocation): Promise<void> {
   const { isJson, context, print } = asked;
   const { passphraseFile: _passphraseFile, ...given } = asked.given;
-  const { choices, proposal, like } = await planStudy(given, context);
+  const { choices, proposal, like, line: megabitsPerSecond } = await planStudy(given, context);
   const place = placeFlags(given, choices);
   const aboutAdapter: string[] = [];
   const terms = await createStudy(path, choices, {
@@ -80,7 +80,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
     ...flowerAppWarnings(given, terms),
   ];
   const advice = unattestedAdvice(terms);
-  const reason = proposal === null || isJson ? [] : ['', await proposalOf(terms, proposal, context)];
+  const reason = proposal === null ? [] : ['', describeTrainingMode(proposal, null, terms.steps?.linear?.isFinal)];
   const differences = like && differencesFrom(like, terms);
   const folder = readOfficeFolder(path);
   const files = place === null ? null : await writeFilesToSend(folder, place);
@@ -88,6 +88,8 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   if (terms.flower === undefined) await rememberOffice(context.dataRoot, path).catch(() => undefined);
   const { officeKey } = folder;
   const code = confirmationCode(officeKey);
+  const computer = usualComputer(context.storeRoot, context.cores);
+  const cost = isJson ? [] : ['', ...(await describeEstimate(estimateCost({ terms, megabitsPerSecond }, computer)))];
   print(
     {
       folder: path,
@@ -96,7 +98,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       confirmationCode: code,
       terms,
       ...files,
-      ...(terms.channel === 'pad' && { padBookBytes: padBytesNeeded(terms, usualRows) }),
+      ...(terms.channel === 'pad' && { padBookBytes: padBytesNeeded(terms, statedRows(terms)[0]) }),
       ...(differences && { differences }),
       ...(warnings.length > 0 && { warnings }),
       ...(advice.length > 0 && { advice }),
@@ -105,6 +107,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...describeTerms(terms),
       ...(terms.linear === undefined ? [] : ['', costOfRounds]),
       ...reason,
+      ...cost,
       ...(differences === null ? [] : ['', inWords(likeSentence(differences), 'en')]),
       ...secureAggregationHint(terms),
       ...(terms.channel === 'pad' ? ['', ...padBookAdvice(terms)] : []),
@@ -123,9 +126,8 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   );
 }
 
-const [usualRows, manyRows] = statedRows;
-
 function padBookAdvice(terms: StudyTerms): readonly string[] {
+  const [usualRows, manyRows] = statedRows(terms);
   const [usual, large] = [usualRows, manyRows].map((rows) => `${padBytesNeeded(terms, rows) / 1e6}MB`);
   const command = `Create a pad book for each hospital: cloister pad create FOLDER --size ${usual}`;
   if (terms.recipe.split)
@@ -148,15 +150,6 @@ function secureAggregationHint({
   const flags = `${steps ? '--together steps ' : ''}--secure-aggregation`;
   const when = hospitals.length < minHospitalsInSum ? ` (requires at least ${minHospitalsInSum} hospitals)` : '';
   return ['', `${seen}. To reveal only the total of all hospitals, use ${flags}${when}.`];
-}
-
-async function proposalOf(
-  terms: StudyTerms,
-  proposal: Proposal & { readonly line: number },
-  { storeRoot }: CliContext,
-): Promise<string> {
-  const stepSeconds = terms.steps === undefined ? null : await secondsPerStep(terms, storeRoot);
-  return describeTrainingMode(proposal, proposal.line, stepSeconds, terms.steps?.linear?.isFinal);
 }
 
 const nextSteps = (path: string, terms: StudyTerms, { forOperator, invitations }: SentFiles): readonly string[] => [

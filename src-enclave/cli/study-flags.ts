@@ -93,6 +93,12 @@ export const joinFlags: readonly FlagGroup[] = [
     ],
   ],
   [
+    'Cost (also shown with the terms):',
+    ['--estimate', 'only estimate the time, traffic and memory on this computer; reads no data and sends nothing'],
+    ['--expected-rows <n>', 'your training rows, for the estimate', 'as in the terms'],
+    ['--expected-tokens <n>', 'your mean tokens per row, for the estimate', 'as in the terms'],
+  ],
+  [
     dataHeading,
     ...flagsOf(ownRows),
     ['--map <a=b,…>', 'map your labels to the study’s labels, such as ja=true,nein=false'],

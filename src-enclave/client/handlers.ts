@@ -1,11 +1,15 @@
 // Connects the calls of the enclave's contract to the services that implement them.
 
+import { availableParallelism } from 'node:os';
+import { dataFolders } from '../base/data-root.ts';
 import { expectConfined } from '../confinement/confine.ts';
 import type { Confinement } from '../protocol/contracts/app-records.ts';
 import type { DescribeError, Dispatch, Handlers } from '../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../protocol/contracts/enclave-contract.ts';
 import { confinementLine } from '../host/checkup/confinement-check.ts';
 import { expectUsable } from '../model/expect-usable.ts';
+import { paceMeter, usualComputer } from '../runs/compute/measure-pace.ts';
+import { estimateCost } from '../studies/estimate-cost.ts';
 import { expectCut } from '../runs/run-model.ts';
 import { eventsOfFolder } from '../storage/study-events.ts';
 import { runOfStudy } from '../runs/study-permit.ts';
@@ -42,6 +46,7 @@ type EnclaveParts = {
 
 export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> {
   const { version, dataRoot, runs, exports, models, modelTrials, studies, pads, hospital, shielding, trials } = parts;
+  const [computer, paceOf] = [usualComputer(dataFolders(dataRoot).models, availableParallelism()), paceMeter()];
   return {
     process: {
       hello: () => ({ version, processId: process.pid }),
@@ -88,6 +93,13 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
       ...modelTrials.handlers,
     },
     studies: {
+      cost: async (request) => {
+        // An invitation may name its model by a path, but the window must not.
+        const { name } = request.terms.model;
+        const invited = (await studies.handlers.list()).studies;
+        if (!invited.some(({ terms }) => terms.model.name === name)) await models.expectKnown(name);
+        return await estimateCost(request, computer, paceOf);
+      },
       ...studies.handlers,
       page: async ({ id, ...asked }) => {
         const [study, events] = [await studies.record(id), await eventsOfFolder(studyFolder(dataRoot, id))];

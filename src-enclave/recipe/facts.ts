@@ -15,6 +15,8 @@ export type FederationOptions = {
   readonly together: Together | null;
   /** The speed of the slowest hospital's connection in Mbit/s. */
   readonly line: number;
+  /** The training rows of all hospitals together, if the study office states them. */
+  readonly expectedRows?: number;
   readonly split: Split | null;
   /** True if Cloister's coordinator aggregates no rounds, because a Flower strategy does or the study only validates a model. */
   readonly lacksCoordinator?: boolean;

@@ -259,7 +259,8 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
 /** The row count assumed when estimating the network traffic of a study whose rows are unknown. */
 const supposedRows = 1000;
 
-function proposalFor(recipe: Recipe, { line, aggregation }: FederationOptions, { model, data }: Inputs): Proposal {
+function proposalFor(recipe: Recipe, asked: FederationOptions, { model, data }: Inputs): Proposal {
+  const { line, aggregation, expectedRows = supposedRows } = asked;
   const { frozenLayers, federation } = recipe;
   const rounds = federation?.rounds ?? 1;
   const plan = expectDefined(
@@ -273,7 +274,7 @@ function proposalFor(recipe: Recipe, { line, aggregation }: FederationOptions, {
   const known = { rounds: tuning, isLong: maxPasses !== undefined, maxPasses };
   return proposeTogether({
     labelCounts: data && data.hospitals.map(({ labelCounts }) => labelCounts),
-    steps: (linear ? 0 : (head?.steps ?? 0)) + tuning * plan.lengthFor(data?.rows ?? supposedRows, known).steps,
+    steps: (linear ? 0 : (head?.steps ?? 0)) + tuning * plan.lengthFor(data?.rows ?? expectedRows, known).steps,
     isSecure: isSecure(aggregation),
     adapterBytes: model.adapterBytes(frozenLayers),
     megabitsPerSecond: line,

@@ -4,31 +4,28 @@ import type { Proposal } from '../training/federated/recommend-mode.ts';
 import { formatBytes, formatCount, formatDuration } from './format.ts';
 
 /**
- * @param stepSeconds A hospital's computing time per step on a computer like this one. Null if the run will report it itself.
+ * @param megabitsPerSecond Null leaves out the network cost, for a caller that states a complete estimate.
  * @param isLinearOnly True if the linear stage produces the final model, so that the proposal's steps are not expected to run.
  */
 export function describeTrainingMode(
   { reason, steps, bytesEachWay, lineSeconds }: Proposal,
-  megabitsPerSecond: number,
-  stepSeconds: number | null,
+  megabitsPerSecond: number | null,
   isLinearOnly = false,
 ): string {
   if (isLinearOnly) return 'The hospitals fit the model jointly in the linear stage, and no fine-tuning follows.';
-  const line = `${formatDuration(lineSeconds)} at ${formatCount(megabitsPerSecond)} Mbit/s`;
-  const computing =
-    stepSeconds === null
+  const cost =
+    megabitsPerSecond === null
       ? ''
-      : `, plus ${formatDuration(steps * stepSeconds)} of computation on a computer like this one`;
-  const cost = `${formatCount(steps)} steps, up to ${formatBytes(bytesEachWay)} each way per hospital: ${line}${computing}`;
+      : ` (${formatCount(steps)} steps, up to ${formatBytes(bytesEachWay)} each way per hospital: ${formatDuration(lineSeconds)} at ${formatCount(megabitsPerSecond)} Mbit/s)`;
   switch (reason) {
     case 'differ':
-      return `The hospitals use synchronous training, because their data differs and averaging their adapters would work poorly (${cost}).`;
+      return `The hospitals use synchronous training, because their data differs and averaging their adapters would work poorly${cost}.`;
     case 'unknown':
-      return `The hospitals use synchronous training, because their data may differ, in which case averaging their adapters would work poorly (${cost}).`;
+      return `The hospitals use synchronous training, because their data may differ, in which case averaging their adapters would work poorly${cost}.`;
     case 'alike':
-      return `The hospitals use synchronous training, because it matches centralised training on the pooled data (${cost}).`;
+      return `The hospitals use synchronous training, because it matches centralised training on the pooled data${cost}.`;
     case 'slow-line':
-      return `The hospitals train in rounds, because the network is too slow for synchronous training (${cost}).`;
+      return `The hospitals train in rounds, because the network is too slow for synchronous training${cost}.`;
   }
 }
 

@@ -197,7 +197,7 @@ export async function* simulate(
     if (ready.proposal !== null)
       yield* context.emit({
         kind: 'status',
-        message: describeTrainingMode(ready.proposal, options.line, null, isLinearOnly),
+        message: describeTrainingMode(ready.proposal, options.line, isLinearOnly),
       });
     for (const message of notes) yield* context.emit({ kind: 'status', message });
     const simulation = new Simulation(context, options);

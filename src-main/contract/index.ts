@@ -128,6 +128,8 @@ export {
   lacksEvidence,
   unattestedCautions,
 } from '../../src-enclave/protocol/study/unattested.ts';
+export { assumedSize, maxExpected } from '../../src-enclave/protocol/study/expected-size.ts';
+export { costRows, costWarnings, roughly, type CostRequest } from '../../src-enclave/protocol/study/study-cost.ts';
 export * from '../../src-enclave/protocol/study/study-form.ts';
 export { choicesOfHospital, choicesOfRun, secureAggregation } from '../../src-enclave/protocol/combinations/choices.ts';
 export { reasonText, refusalsOf, whyRefused } from '../../src-enclave/protocol/combinations/refusals.ts';

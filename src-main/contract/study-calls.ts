@@ -22,6 +22,7 @@ import {
   studyIdSchema,
   studyViewSchema,
 } from '../../src-enclave/protocol/study/study-record.ts';
+import { costCall, ownWeightsSchema } from '../../src-enclave/protocol/study/study-cost.ts';
 import { studyDraftSchema, studyFormSchema } from '../../src-enclave/protocol/study/study-form.ts';
 import { pageRequestSchema } from '../../src-enclave/protocol/results/tried-models.ts';
 import { chosenFileSchema, format, ticket } from './files.ts';
@@ -40,6 +41,7 @@ export const studyCalls = {
    */
   choose: invoke(z.object({ what: z.enum(['invitation', 'data']) }), chosenFileSchema.nullable()),
   open: invoke(z.object({ ticket }), studyViewSchema),
+  cost: costCall,
   /** Returns the column names of a chosen table. The file's handle (`ticket`) is not used up by this call. */
   columns: invoke(z.object({ ticket }), z.array(z.string())),
   labels: invoke(study.extend({ ticket, columns: columnChoiceSchema }), columnLabelsSchema),
@@ -50,6 +52,7 @@ export const studyCalls = {
       termsHash: z.string().max(64),
       data: z.union([studyDatasetSchema, z.strictObject({ ticket, columns: columnChoiceSchema })]).nullable(),
       labelMap: labelMapSchema.optional(),
+      weights: ownWeightsSchema,
       padBook: z.string().max(64).nullable(),
       epsilon: epsilonSchema.optional(),
       showsOwn: z.literal(true).optional(),

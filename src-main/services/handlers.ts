@@ -230,6 +230,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     studies: {
       list: () => studies.list(),
       damaged: () => studies.damaged(),
+      cost: enclave.studies.cost,
       choose: ({ what }) => picked(what === 'invitation' ? shell.chooseInvitation() : shell.chooseTable()),
       open: ({ ticket }) => readOnce(ticket, (path) => studies.open(path)),
       columns: ({ ticket }) => enclave.studies.columns({ path: tickets.peek(ticket).path }),

@@ -127,7 +127,7 @@ function stepsByRound(events: readonly unknown[]): readonly number[] {
   return [...new Map(steps.toSorted((a, b) => a.round - b.round).map((one) => [one.round, one.steps])).values()];
 }
 
-function peakBytesOf(processId: number | undefined): number {
+export function peakBytesOf(processId: number | undefined): number {
   return 1024 * Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${processId}/status`, 'utf8'))?.[1]);
 }
 

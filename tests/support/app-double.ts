@@ -27,6 +27,7 @@ import {
   type TryItResult,
   type Updates,
 } from '../../src-main/contract/index.ts';
+import { sampleCost } from './cost-sample.ts';
 import { dataDouble, emptyData, type DataState } from './data-double.ts';
 import type { AppServices } from '../../src-main/services/app-services.ts';
 import { paperDouble } from './paper-double.ts';
@@ -303,6 +304,7 @@ export function appDouble(state: AppState): AppDouble & {
       open: () => study(state.studies[0]?.id ?? ''),
       columns: () => ['chq', 'faq', 'entails', 'source'],
       labels: () => ({ labels: ['FALSE', 'yes'], others: 0 }),
+      cost: (request) => sampleCost(request),
       agree: ({ id }) => study(id),
       setAccelerator: () => {},
       setHours: () => {},

@@ -30,7 +30,7 @@ describe('how hospitals train together', () => {
 
   it('is step by step on an ordinary line, whatever their labels, and says why', () => {
     const reasonFor = (labelCounts: number[][] | null): string =>
-      describeTrainingMode(proposeTogether({ ...builtIn, labelCounts }), 10, null);
+      describeTrainingMode(proposeTogether({ ...builtIn, labelCounts }), 10);
     for (const labelCounts of [alike, different, null])
       expect(proposeTogether({ ...builtIn, labelCounts }).together).toBe('steps');
     expect(reasonFor(different)).toContain('because their data differs');
@@ -39,7 +39,7 @@ describe('how hospitals train together', () => {
   });
 
   it('announces no steps if only the linear stage runs', () => {
-    const said = describeTrainingMode(proposeTogether({ ...builtIn, labelCounts: alike }), 10, null, true);
+    const said = describeTrainingMode(proposeTogether({ ...builtIn, labelCounts: alike }), 10, true);
     expect(said).toBe('The hospitals fit the model jointly in the linear stage, and no fine-tuning follows.');
   });
 

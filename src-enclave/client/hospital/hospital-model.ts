@@ -22,7 +22,7 @@ import { usualAnswers } from '../../protocol/results/generation-metrics.ts';
 import { textsToAnswer } from '../../runs/evaluation/score-generation.ts';
 import { expectRowSpace, sizesOf } from '../../runs/plan/row-space.ts';
 import { encodeRows } from '../../runs/encode-rows.ts';
-import { stepCost } from '../../runs/plan/expected-work.ts';
+import { studyPasses } from '../../runs/plan/study-work.ts';
 import { truncatedTextsMessage, earlierAdapterPrivacyWarning } from '../../runs/plan/run-warnings.ts';
 import { expectMemory, longRunMessage } from '../../runs/plan/resource-check.ts';
 import { textsSha256, type EncodedText } from '../../training/batching/encode.ts';
@@ -204,7 +204,7 @@ export async function openHospitalModel(
 
 async function rowsFor(
   model: StudyModel,
-  { recipe, steps, linear, rounds, hospitals, counts }: StudyTerms,
+  terms: StudyTerms,
   { job, data, kept }: { job: RowsJob; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
 ): Promise<
   Pick<
@@ -223,6 +223,7 @@ async function rowsFor(
     | 'rowCounts'
   >
 > {
+  const { recipe, steps, linear, hospitals, counts } = terms;
   const { labels: asked } = recipe;
   const { checkpoint, definition } = model;
   const dataset = await rowsOf(job, kept, recipe, data);
@@ -264,7 +265,7 @@ async function rowsFor(
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'), {
       rowBytes: space.memoryBytes,
     });
-  const passes = stepCost * (steps?.passes ?? rounds * recipe.epochs);
+  const passes = studyPasses(terms, train, checkpoint.config.layers);
   expectLabelMemory(definition, [examples.validation, examples.test], null);
   const computer = { ...job, engine: job.engine ?? 'auto', arithmetic: job.arithmetic ?? 'float32' } as const;
   const hours =

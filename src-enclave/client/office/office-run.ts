@@ -127,7 +127,7 @@ function studyOf({ terms, officeKey }: OfficeFolder, server: string): OfficeStud
   const { id: study, title, office, isSimulated, hospitals, mayAddHospitals = false } = terms;
   const canServe = isSimulated && server.startsWith('ws:');
   const pads = terms.channel === 'pad' && {
-    padSizes: statedRows.map((rows) => ({ rows, bytes: padBytesNeeded(terms, rows) })),
+    padSizes: statedRows(terms).map((rows) => ({ rows, bytes: padBytesNeeded(terms, rows) })),
   };
   return { study, title, office, isSimulated, hospitals, mayAddHospitals, terms, server, canServe, officeKey, ...pads };
 }

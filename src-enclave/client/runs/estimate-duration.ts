@@ -3,25 +3,24 @@
 import { isShieldedInRounds } from '../../protocol/combinations/choices.ts';
 import { isEncoder, type ModelConfig } from '../../model/config.ts';
 import type { RunEstimateRequest, TimeEstimate } from '../../protocol/contracts/run-calls.ts';
-import { usualThreads } from '../../protocol/options/run-options.ts';
 import { writes, supports } from '../../protocol/tasks/index.ts';
-import { measurePace, tokenProducts } from '../../runs/compute/measure-pace.ts';
+import { paceMeter, tokenProducts, usualComputer } from '../../runs/compute/measure-pace.ts';
 import { computingFor } from '../../runs/compute/model-computing.ts';
 import { windowFor } from '../../runs/plan/choose-reading.ts';
-import { expectedWork, defaultFolds, type RunShape } from '../../runs/plan/expected-work.ts';
+import {
+  expectedWork,
+  defaultFolds,
+  shieldedFactor,
+  windowFill,
+  type RunShape,
+} from '../../runs/plan/expected-work.ts';
 import { openNamedModel } from '../../runs/run-model.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
 
-/** How long a measured speed is reused. It expires because the computer's other load changes. */
-const paceLastsMs = 60_000;
 /** The number of tokens above which a text is read in several windows. */
 const longTokens = 128;
-/** The assumed share of a window that is filled. A passage takes at most half of it, and ends with a sentence. */
-const windowFill = 0.4;
 /** The fixed overhead of opening the rows and the model, fitting heads and saving. */
 const overheadSeconds = 5;
-/** How many times longer a shielded step takes than a plain one (docs/shielding.md). */
-const shieldedFactor = 5;
 
 /** Predicts the shape of the run that recipe/resolve.ts will later derive from the actual texts. */
 function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, config: ModelConfig): RunShape {
@@ -61,17 +60,11 @@ export function timeAhead(run: RunEstimateRequest, config: ModelConfig, pace: nu
 
 /** @throws Failure model-missing, engine-failed. */
 export function timeEstimator(surroundings: ChoiceSurroundings): (run: RunEstimateRequest) => Promise<TimeEstimate> {
-  const measured = new Map<string, { readonly pace: Promise<number>; readonly atMs: number }>();
-  const computer = { storeRoot: surroundings.modelsFolder, threads: usualThreads(surroundings.cores) };
+  const paceOf = paceMeter();
+  const computer = usualComputer(surroundings.modelsFolder, surroundings.cores);
   return async (run) => {
     const checkpoint = await openNamedModel(surroundings.modelsFolder, run.choice.model);
-    const asked = { ...computer, engine: 'auto', arithmetic: 'auto' } as const;
-    const computing = await computingFor(checkpoint, asked).finally(() => checkpoint.close());
-    const key = `${computing.engine} ${computing.arithmetic}`;
-    let last = measured.get(key);
-    if (last === undefined || performance.now() - last.atMs > paceLastsMs)
-      last = { pace: measurePace({ ...computer, ...computing }), atMs: performance.now() };
-    measured.set(key, last);
-    return timeAhead(run, checkpoint.config, await last.pace);
+    const computing = await computingFor(checkpoint, computer).finally(() => checkpoint.close());
+    return timeAhead(run, checkpoint.config, await paceOf({ ...computer, ...computing }));
   };
 }

@@ -9,11 +9,11 @@ import { createModelStore } from '../../model/store/model-store.ts';
 import { weightBytes } from '../../model/weights/weight-bytes.ts';
 import type { TuningEstimate, TuningRequest } from '../../protocol/contracts/generation-calls.ts';
 import { defaultHyperparameters } from '../../protocol/options/default-hyperparameters.ts';
-import { trainSchema, usualThreads } from '../../protocol/options/run-options.ts';
+import { trainSchema } from '../../protocol/options/run-options.ts';
 import { encoderRefusal } from '../../protocol/results/unfit-model.ts';
-import { measurePace, tokenProducts } from '../../runs/compute/measure-pace.ts';
+import { measurePace, sequenceProducts, usualComputer } from '../../runs/compute/measure-pace.ts';
 import { computingFor } from '../../runs/compute/model-computing.ts';
-import { stepCost } from '../../runs/plan/expected-work.ts';
+import { responseCost, stepCost } from '../../runs/plan/expected-work.ts';
 import { askedText } from '../../runs/predict/encode-prompt.ts';
 import { openNamedModel } from '../../runs/run-model.ts';
 import { programBytes, stepBytes, stepMemoryBudget, tokensWithin } from '../../training/batching/step-memory.ts';
@@ -42,8 +42,6 @@ export async function expectGenerative(storeRoot: string, name = ''): Promise<vo
 }
 
 const loadingSeconds = 10;
-/** The assumed cost of generating one test response token by token, in forward passes over its row. */
-const responseCost = 4;
 
 type Resources = {
   readonly config: ModelConfig;
@@ -61,9 +59,7 @@ export function tuningEstimate({ task, rows, tokens }: TuningRequest, resources:
   const budget = stepMemoryBudget(config, availableBytes);
   const maxTokens = Math.min(config.maxPositions, tokensWithin(config, budget));
   const lengths = tokens.map((length) => Math.min(length, maxTokens));
-  // About half of a row's tokens belong to responses, which need logits.
-  const logits = (config.vocabSize * config.hiddenSize) / 2;
-  const products = lengths.map((length) => length * (tokenProducts(config, length) + logits));
+  const products = lengths.map((length) => sequenceProducts(config, length, true));
   const rowSeconds = (pace * sumOf(products)) / products.length;
   // The trained model and the base model both respond.
   const responses = 2 * Math.min(rows.test, trainSchema.parse({}).answers);
@@ -84,10 +80,10 @@ export function tuningEstimate({ task, rows, tokens }: TuningRequest, resources:
 /** @throws Failure model-missing, model-unsupported, engine-failed. */
 export async function estimateTuning(storeRoot: string, request: TuningRequest): Promise<TuningEstimate> {
   await expectGenerative(storeRoot, request.model);
-  const computer = { storeRoot, threads: usualThreads(availableParallelism()) };
+  const computer = usualComputer(storeRoot, availableParallelism());
   const checkpoint = await openNamedModel(storeRoot, request.model);
   try {
-    const computing = await computingFor(checkpoint, { ...computer, engine: 'auto', arithmetic: 'auto' });
+    const computing = await computingFor(checkpoint, computer);
     // The chat template adds tokens to every row, often a whole system prompt.
     const template = askedText('?', checkpoint, { task: request.task }).ids.length;
     const templated = { ...request, tokens: request.tokens.map((length) => length + template) };

@@ -46,7 +46,7 @@ type ChosenTable = Extract<Parameters<Calls['agree']>[0]['data'], { path: string
 export type StudyAdapter = { readonly folder: string; readonly isMasked: boolean };
 
 export type StudyService = {
-  readonly handlers: Omit<Calls, 'page'>;
+  readonly handlers: Omit<Calls, 'page' | 'cost'>;
   /** @throws Failure study-invalid. */
   readonly record: (id: string) => Promise<StudyRecord>;
   /** @throws Failure run-nothing-to-export. */
@@ -161,7 +161,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       return await labelsOfColumn(path, terms.recipe, columns);
     },
 
-    async agree({ id, termsHash, data, labelMap = {}, padBook, epsilon, showsOwn, confirmsReading }) {
+    async agree({ id, termsHash, data, labelMap = {}, padBook, epsilon, showsOwn, confirmsReading, weights }) {
       const folder = StudyFolder.of(dataRoot, id);
       const { invitation, termsHash: offered } = await folder.invitation();
       const { terms } = invitation;
@@ -187,6 +187,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
         );
       // This throws if the study cannot honour the hospital's own ε.
       effectivePrivacy(terms, ownPrivacy({ epsilon }));
+      expectCombination(choicesOfHospital(terms, { weights }));
       const pad = padBook === null ? null : { book: padBook, folder: await padFolder(padBook) };
       const chosen = data !== null && 'path' in data ? tableOf(data) : data;
       const { allRows, ...rows } = await readStudyRows(
@@ -203,7 +204,6 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       try {
         await folder.keepAgreement({
           hours: before?.hours,
-          weights: before?.weights,
           command: before?.command,
           ...(before?.reading?.maskIdentifiers && { reading: { maskIdentifiers: true } }),
           schema: 1,
@@ -220,6 +220,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
           ...(epsilon === undefined ? {} : { epsilon, delta: before?.delta }),
           ...((showsOwn ?? before?.showsOwn) && { showsOwn: true }),
           membersCode: before?.membersCode,
+          weights: weights ?? before?.weights,
           isPaused: false,
         });
       } catch (error) {

@@ -20,6 +20,7 @@ import { auditIdSchema } from '../datasets/audit-event.ts';
 import { invoke, notify } from './contract.ts';
 import { formReviewCalls } from './form-review-calls.ts';
 import { chatCalls, tuningCalls } from './generation-calls.ts';
+import { costCall, ownWeightsSchema } from '../study/study-cost.ts';
 import { sealedBytesSchema } from '../study/hospital-events.ts';
 import {
   auditCalls,
@@ -133,6 +134,7 @@ export const enclaveContract = {
   studies: {
     list: invoke(z.void(), z.object({ studies: z.array(studyRecordSchema), damaged: z.array(z.string()) })),
     open: invoke(file, studyRecordSchema),
+    cost: costCall,
     columns: invoke(file, z.array(z.string())),
     /** Returns the values in the file's label column, for matching with the study's labels. */
     labels: invoke(study.extend({ path, columns: columnChoiceSchema }), columnLabelsSchema),
@@ -144,6 +146,7 @@ export const enclaveContract = {
           .union([studyDatasetSchema, z.strictObject({ path, isOwned: z.boolean(), columns: columnChoiceSchema })])
           .nullable(),
         labelMap: labelMapSchema.optional(),
+        weights: ownWeightsSchema,
         padBook: z.string().nullable(),
         epsilon: epsilonSchema.optional(),
         showsOwn: z.literal(true).optional(),

@@ -1,6 +1,7 @@
 // Lists the options that each command takes, grouped by the headings of its help. Shared options come from table.ts, and those that only
 // one command takes are defined here.
 
+import { assumedSize, maxExpected } from '../study/expected-size.ts';
 import { choice, parsed, text, toggle, whole } from './option.ts';
 import {
   adapterOptions,
@@ -110,7 +111,23 @@ export const commandOptions = {
     'Output:': runFolder,
   },
   study: {
-    'Study:': studyOptions,
+    'Study:': {
+      ...studyOptions,
+      shielded: toggle(
+        'hospitals start with shielded training, in which an accelerator computes the frozen layers under one-time pads',
+      ),
+    },
+    'Expected data, for the estimate of time, traffic and memory:': {
+      expectedRows: whole(1, maxExpected.rows, 'training rows at each hospital', {
+        otherwise: `${assumedSize.rows} are assumed`,
+      }),
+      expectedTokens: whole(
+        1,
+        maxExpected.tokens,
+        'mean tokens per row, including any response; about 1.5 per English word',
+        { otherwise: `${assumedSize.tokens} are assumed` },
+      ),
+    },
     'Task:': {
       like: text(
         '<run>',

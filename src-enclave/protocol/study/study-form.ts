@@ -13,7 +13,7 @@ import { schemaFileSchema, formSchema } from '../tasks/fields/form.ts';
 import { isLinearExtractor } from '../tasks/fields/options.ts';
 import { hasFields, specOf, writes } from '../tasks/index.ts';
 import { defaultAggregation } from '../wire/aggregation-rule.ts';
-import { isServerAddress, termsSchema } from './study.ts';
+import { expectedSizeSchema, isServerAddress, termsSchema } from './study.ts';
 import { runIdSchema } from '../results/run-record.ts';
 import { likeTopicSchema } from './like-topics.ts';
 import { nameProblem, tidyName } from './real-names.ts';
@@ -53,6 +53,8 @@ export const studyFormSchema = z.strictObject({
   hospitals: z.string().max(100_000),
   /** The names of the hospitals that only validate the model, in the same format. */
   validators: z.string().max(100_000),
+  expectedRows: expectedSizeSchema.shape.rows,
+  expectedTokens: expectedSizeSchema.shape.tokens,
   feasibility: z.boolean(),
   /** Which test results the study office receives. */
   results: z.enum(['none', 'pooled', 'by-hospital']),
@@ -226,7 +228,7 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
 
 /**
  * Converts the form to flags. Labels and their meanings are left out, because they may contain the flags' separators. The caller also adds
- * the default cut, which depends on the model, and shielding.
+ * the default cut, which depends on the model.
  */
 export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | true>> {
   const { task, model, licence, method, channel, maxTokens, epsilon, results } = form;
@@ -242,6 +244,9 @@ export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | t
     ...trainingOf(form),
     ...(method.kind === 'split' && method.cut !== null && { cut: String(method.cut) }),
     ...(method.kind === 'split' && method.spf !== null && { spf: String(method.spf) }),
+    ...(method.kind === 'shielded' && { shielded: true }),
+    ...(form.expectedRows !== undefined && { expectedRows: String(form.expectedRows) }),
+    ...(form.expectedTokens !== undefined && { expectedTokens: String(form.expectedTokens) }),
     ...(channel === 'pad' && { channel }),
     ...(licence !== null && { licence: licence.trim() }),
     ...(maxTokens !== null && { maxTokens: String(maxTokens) }),

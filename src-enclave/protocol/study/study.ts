@@ -13,6 +13,7 @@ import { membershipSchema, minOtherRowsSchema } from '../wire/masked-steps.ts';
 import { base64Of } from '../wire/secure-sum.ts';
 import { recipeFields } from '../options/recorded.ts';
 import { hasFields, supports } from '../tasks/index.ts';
+import { maxExpected } from './expected-size.ts';
 import { responseLimitsSchema } from './response-limits.ts';
 import { ownLatenessSchema } from './lateness.ts';
 import { shortageSchema } from './shortage.ts';
@@ -105,6 +106,13 @@ const stepsSchema = z.strictObject({
   rates: z.record(line, z.number().positive()),
 });
 
+export const expectedSizeSchema = z.strictObject({
+  /** The training rows of one hospital. */
+  rows: z.int().min(1).max(maxExpected.rows).optional(),
+  /** The mean number of tokens in a row, including its response. */
+  tokens: z.int().min(1).max(maxExpected.tokens).optional(),
+});
+
 const termFieldsSchema = z.strictObject({
   schema: z.literal(1),
   id: nameInStudySchema,
@@ -133,6 +141,8 @@ const termFieldsSchema = z.strictObject({
   attestsHospitals: z.literal(true).optional(),
   /** True if hospitals start with shielded training. It changes no message, so the server cannot enforce it. */
   shielded: z.literal(true).optional(),
+  /** Absent if the study office stated neither the rows nor their length. */
+  expected: expectedSizeSchema.optional(),
   /** Present for synchronous training (FedSGD). If absent, the hospitals train in rounds (FedAvg). */
   steps: stepsSchema.optional(),
   /** The linear stage of training in rounds, which is fitted before round 1 is trained. */

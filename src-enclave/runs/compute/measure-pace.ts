@@ -6,17 +6,22 @@ import { isEncoder, type ModelConfig } from '../../model/config.ts';
 import { ModelDefinition } from '../../model/model-definition.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
+import { usualThreads } from '../../protocol/options/run-options.ts';
 import { adapterOptions } from '../../protocol/options/table.ts';
 import { layerWeights } from '../../training/batching/step-memory.ts';
 import { initialParameters, openNamedModel } from '../run-model.ts';
 import { withSession } from '../../local/open-model.ts';
 import { madeUpTexts, timeStep } from '../../local/time-step.ts';
-import { sumOf } from '../../base/sums.ts';
+import { expectDefined } from '../../base/expect.ts';
 
 /** The computing settings of a run, including the arithmetic that was chosen for it. */
 export type Computer = ComputingChoice & { readonly threads: number };
 
-const probe = { texts: 16, tokens: 64, times: 3 };
+export function usualComputer(storeRoot: string, cores: number): Computer {
+  return { storeRoot, threads: usualThreads(cores), engine: 'auto', arithmetic: 'auto' };
+}
+
+const probe = { texts: 16, tokens: 64, times: 5 };
 
 /**
  * The cost of a multiplication in attention relative to one with a frozen matrix, in a training step. Attention runs in float32, and its
@@ -28,6 +33,11 @@ const attentionCost = 2.5;
 export function tokenProducts(config: ModelConfig, tokens: number): number {
   const { layers, heads, headDim } = config;
   return layerWeights(config) + attentionCost * layers * heads * headDim * tokens * (isEncoder(config) ? 2 : 1);
+}
+
+/** Returns the multiplications of one forward pass. About half of a generative model's tokens belong to responses, which need logits. */
+export function sequenceProducts(config: ModelConfig, tokens: number, isGenerative: boolean): number {
+  return tokens * (tokenProducts(config, tokens) + (isGenerative ? (config.vocabSize * config.hiddenSize) / 2 : 0));
 }
 
 /** Returns the seconds per multiplication, as counted by `tokenProducts`. */
@@ -43,9 +53,25 @@ export async function measurePace(computer: Computer): Promise<number> {
     const seconds = await withSession(definition, executor, (session) =>
       timeStep(() => session.predict(texts, probe.texts, parameters), { warmUps: 2, timed: probe.times }),
     );
-    const tokens = probe.times * probe.texts * probe.tokens;
-    return sumOf(seconds) / tokens / tokenProducts(checkpoint.config, probe.tokens);
+    const median = expectDefined(seconds.toSorted((a, b) => a - b)[probe.times >> 1], 'median');
+    return median / probe.texts / sequenceProducts(checkpoint.config, probe.tokens, false);
   } finally {
     checkpoint.close();
   }
+}
+
+/** How long a measured speed is reused. It expires because the computer's other load changes. */
+const paceLastsMs = 60_000;
+
+/** Returns a `measurePace` that reuses recent results, for forms that estimate again after every change. */
+export function paceMeter(): typeof measurePace {
+  const measured = new Map<string, { readonly pace: Promise<number>; readonly atMs: number }>();
+  return async (computer) => {
+    const key = `${computer.engine} ${computer.arithmetic} ${computer.threads}`;
+    let last = measured.get(key);
+    if (last === undefined || performance.now() - last.atMs > paceLastsMs)
+      last = { pace: measurePace(computer), atMs: performance.now() };
+    measured.set(key, last);
+    return await last.pace;
+  };
 }

@@ -39,11 +39,19 @@ export const defaultFolds = 5;
 export const stepCost = 2.5;
 /** The cost per row of the linear stage, once the rows have gone through the frozen model. */
 const fitCost = 0.3;
+/** The assumed cost of generating one test response token by token, in forward passes over its row. */
+export const responseCost = 4;
+/** How many times longer a shielded step takes than a plain one (docs/shielding.md). */
+export const shieldedFactor = 5;
+/** The assumed share of a classifier's window that is filled. A passage takes at most half of it, and ends with a sentence. */
+export const windowFill = 0.4;
 
 const exactWork = (rows: number): Work[Stage] => ({ least: rows, most: rows });
 
-/** The windows that a step usually reads of a text, and the windows assumed for a text of unknown length. */
-const [keyWindows, letterWindows] = [3, 12];
+/** The windows that a step usually reads of a text. */
+export const keyWindows = 3;
+/** The windows assumed for a text of unknown length. */
+const letterWindows = 12;
 
 /** Returns the recipe's default length of training, in passes over whole texts. It assumes that the linear stage finds the key passages. */
 function recipePasses({ task, isLong, isHeadFirst, windows = letterWindows }: RunShape, rows: number): number {

@@ -38,7 +38,7 @@ export const sizesOf = (texts: readonly EncodedText[]): RowSizes => ({
  * `diskBytes` is what the linear stage adds to the stored texts and tokens.
  * @param linear Null without a linear stage.
  */
-function rowSpace({ rows, tokens, windows }: RowSizes, linear: LinearSizes | null) {
+export function rowSpace({ rows, tokens, windows }: RowSizes, linear: LinearSizes | null) {
   const vectors = windows * (linear?.width ?? 0) * Float32Array.BYTES_PER_ELEMENT;
   const features = linear?.words ? bytesPerToken.features.map((bytes) => tokens * bytes) : [];
   const held = Math.min(vectors, maxHeldVectorBytes) + sumBy(features, (bytes) => Math.min(bytes, maxHeldBytes));

@@ -29,6 +29,10 @@ export type Proposal = {
 
 /** The assumed round-trip latency of each step. */
 const roundTripSeconds = 0.1;
+
+export const transferSeconds = (bytes: number, roundTrips: number, megabitsPerSecond: number): number =>
+  (8 * bytes) / (megabitsPerSecond * 1e6) + roundTrips * roundTripSeconds;
+
 /**
  * The longest acceptable network time for synchronous training. It is shorter if the label distributions are similar, because FedAvg is
  * then nearly as accurate.
@@ -56,7 +60,7 @@ export function proposeTogether(prospect: Prospect): Proposal {
   const { labelCounts, steps, adapterBytes, megabitsPerSecond } = prospect;
   // Weights and gradients are sent in half precision.
   const bytesEachWay = (steps * adapterBytes) / 2;
-  const lineSeconds = (2 * bytesEachWay * 8) / (megabitsPerSecond * 1e6) + steps * roundTripSeconds;
+  const lineSeconds = transferSeconds(2 * bytesEachWay, steps, megabitsPerSecond);
   const isAlike = labelCounts !== null && labelSkew(labelCounts) < maxSimilarSkew;
   const isSlow = lineSeconds > (isAlike ? maxNetworkSeconds.alike : maxNetworkSeconds.differing);
   // A protection must not change the mode, so its traffic is added only after the choice.
@@ -66,6 +70,6 @@ export function proposeTogether(prospect: Prospect): Proposal {
     reason: isSlow ? 'slow-line' : labelCounts === null ? 'unknown' : isAlike ? 'alike' : 'differ',
     steps,
     bytesEachWay: bytesEachWay + secureBytes,
-    lineSeconds: lineSeconds + (secureBytes * 8) / (megabitsPerSecond * 1e6),
+    lineSeconds: lineSeconds + transferSeconds(secureBytes, 0, megabitsPerSecond),
   };
 }

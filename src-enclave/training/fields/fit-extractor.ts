@@ -25,10 +25,16 @@ const vocabularyOutputs = (form: Form): number => Math.ceil(widthOf(form) / 4);
 
 /** Returns an upper bound in bytes for a site's contribution to any sum of the fit, and for the model that it publishes. */
 export function maxExtractorBytes(form: Form): number {
-  const terms = maxTerms('words', vocabularyOutputs(form));
-  const ofWeights =
-    Float32Array.BYTES_PER_ELEMENT * (terms + 4) * (widthOf(form) + 2 + (hasChoices(form) ? form.fields.length : 0));
+  const ofWeights = extractorWeightBytes(form, Infinity);
   return Math.max(ofWeights, maxSumBytes({ outputs: vocabularyOutputs(form), width: 0, words: true }));
+}
+
+/** Returns the size of the extractor's weights if the texts have this many common words. */
+export function extractorWeightBytes(form: Form, words: number): number {
+  const terms = Math.min(words, maxTerms('words', vocabularyOutputs(form)));
+  return (
+    Float32Array.BYTES_PER_ELEMENT * (terms + 4) * (widthOf(form) + 2 + (hasChoices(form) ? form.fields.length : 0))
+  );
 }
 
 /** Earlier studies lack these terms, and also learn words from rare values and from letters without a cue. */

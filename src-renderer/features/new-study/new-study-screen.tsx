@@ -29,6 +29,7 @@ import { Loading } from '../frame/loading.tsx';
 import { MethodCard, useCutProblem } from '../new-simulation/method-card.tsx';
 import { useModelProblem } from '../new-simulation/model-select.tsx';
 import { AllTerms } from '../studies/all-terms.tsx';
+import { CostCard } from '../studies/cost-card.tsx';
 import { changeDraft, datasetSource } from '../studies/joining-draft.ts';
 import { PlainTerms } from '../studies/plain-terms.tsx';
 import { SimulatedStudyBanner } from '../studies/simulated-banner.tsx';
@@ -128,6 +129,7 @@ function NewStudy({
         </BroughtIntoView>
         {differences === null ? null : <Note tone="info">{inWords(likeSentence(differences), language)}</Note>}
         <PlainTerms study={study} />
+        <CostCard terms={terms} />
         <AllTerms study={study} />
         {failed}
         <div className="row wrap">

@@ -2,12 +2,14 @@
 
 import { useState, type ReactElement } from 'react';
 import {
+  assumedSize,
   choicesOfForm,
   chooseEpsilon,
   chooseServing,
   hasFields,
   isLinearExtractor,
   labelsOfForm,
+  maxExpected,
   reasonText,
   specOf,
   taskSchema,
@@ -212,12 +214,27 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
       ? t('newStudy.namesHelp')
       : t('newStudy.names', { count: names.length, names: format.list(names) });
   };
+  const sizeField = (name: 'expectedRows' | 'expectedTokens', size: keyof typeof assumedSize) => (
+    <NumberField
+      label={t(`newStudy.fields.${name}`)}
+      help={t(`newStudy.${name}Help`, { assumed: format.count(assumedSize[size]) })}
+      min={1}
+      max={maxExpected[size]}
+      format={{ maximumFractionDigits: 0 }}
+      value={form[name] ?? null}
+      onChange={(value) => onChange({ [name]: value ?? undefined })}
+    />
+  );
   return (
     <Card title={t('common.hospitals')}>
       <div className="stack loose">
         <div className="study-fields">
           <TextArea {...field('hospitals', 100_000)} rows={3} help={helpOf(form.hospitals)} />
           <TextArea {...field('validators', 100_000)} rows={3} help={helpOf(form.validators)} />
+        </div>
+        <div className="study-fields">
+          {sizeField('expectedRows', 'rows')}
+          {sizeField('expectedTokens', 'tokens')}
         </div>
         <Checkbox isSelected={form.feasibility} onChange={(feasibility) => onChange({ feasibility })}>
           {t('newStudy.fields.feasibility')}

@@ -17,6 +17,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
 import { pads, usePads } from '../trust/use-pads.ts';
 import { OwnEpsilonNote } from './contributor-notes.tsx';
+import { CostCard } from './cost-card.tsx';
 import { changeDraft, useDraft } from './joining-draft.ts';
 import { RowsFields, useRows } from './rows-fields.tsx';
 
@@ -24,7 +25,7 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
   const { t, format } = useTexts();
   const { terms, termsHash, invitedUntil, id } = study;
   const rows = useRows(study);
-  const { padBook, epsilon, isKeyCompared, showsOwn } = useDraft(id);
+  const { padBook, epsilon, isKeyCompared, showsOwn, weights } = useDraft(id);
   // The key needs no confirmation if it is this computer's own, or if the user confirmed it when joining as another hospital.
   const isKeyKnown = useApp(
     ({ offices, studies }) =>
@@ -53,6 +54,7 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
       rows.agree({
         id,
         termsHash,
+        weights,
         padBook,
         ...(epsilon === null ? {} : { epsilon }),
         ...(showsOwn && { showsOwn }),
@@ -85,7 +87,7 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
         {t('studies.agree.noModel', { model: terms.model.name, hash: format.hash(terms.model.sha256) })}
       </Note>
     );
-  return (
+  const form = (
     <Card title={t(study.validates ? 'studies.agree.titleValidator' : 'studies.agree.title')}>
       <div className="stack loose">
         <RowsFields study={study} rows={rows} />
@@ -131,6 +133,20 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
         </div>
       </div>
     </Card>
+  );
+  const { train = 0, validation = 0, test = 0 } = rows.chosen?.rowsLeft ?? {};
+  const ownRows = study.validates ? train + validation + test : train;
+  return (
+    <>
+      <CostCard
+        terms={terms}
+        validates={study.validates}
+        own={ownRows > 0 ? { rows: ownRows } : undefined}
+        weights={weights}
+        onWeights={(value) => changeDraft(id, { weights: value })}
+      />
+      {form}
+    </>
   );
 }
 

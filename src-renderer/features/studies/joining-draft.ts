@@ -2,7 +2,7 @@
 // rows or add a model on another page. It lasts as long as the window.
 
 import { create } from 'zustand';
-import type { ColumnChoice, LabelMap } from '../../../src-main/contract/index.ts';
+import type { ColumnChoice, CostRequest, LabelMap } from '../../../src-main/contract/index.ts';
 import type { Signing } from './signing.ts';
 import type { Table } from './table-pick.tsx';
 
@@ -15,6 +15,7 @@ type JoiningDraft = {
   readonly columns: ColumnChoice;
   readonly labelMap: LabelMap;
   readonly signing: Partial<Signing>;
+  readonly weights?: CostRequest['weights'];
   readonly padBook: string | null;
   readonly epsilon: number | null;
   readonly showsOwn: boolean;

@@ -25,6 +25,8 @@ export const newStudy: Texts<typeof english> = {
     adapter: 'Adapter',
     method: 'Verfahren',
     channel: 'Verschlüsselung',
+    expectedRows: 'Erwartete Trainingszeilen je Krankenhaus',
+    expectedTokens: 'Erwartete Token je Zeile',
     maxTokens: 'Maximale Textlänge (Token)',
     hospitals: 'Trainierende Krankenhäuser',
     validators: 'Nur validierende Krankenhäuser',
@@ -56,6 +58,8 @@ export const newStudy: Texts<typeof english> = {
   rounds: 'Training in Runden',
   roundsHelp:
     'Jedes Krankenhaus trainiert nach eigenem Zeitplan. Bei stark verschiedenen Label-Häufigkeiten kann das 10 AUROC-Punkte kosten.',
+  expectedRowsHelp: 'Zur Schätzung von Dauer und Datenverkehr. Ohne Angabe: {{assumed}}.',
+  expectedTokensHelp: 'Etwa 1,5 je englischem Wort, im Deutschen mehr. Ohne Angabe: {{assumed}}.',
   maxTokensHelp: 'Leer lassen, um Texte vollständig zu lesen.',
   namesHelp: 'Ein Name je Zeile, etwa Universitätsklinikum Köln.',
   names_one: '{{count}} Krankenhaus: {{names}}',

@@ -24,6 +24,8 @@ export const newStudy = defineTexts({
     adapter: 'Adapter',
     method: 'Method',
     channel: 'Encryption',
+    expectedRows: 'Expected training rows per hospital',
+    expectedTokens: 'Expected tokens per row',
     maxTokens: 'Maximum text length (tokens)',
     hospitals: 'Training hospitals',
     validators: 'Validation-only hospitals',
@@ -55,6 +57,8 @@ export const newStudy = defineTexts({
   rounds: 'Training in rounds',
   roundsHelp:
     'Each hospital trains on its own schedule. If their label frequencies differ widely, this can cost 10 points of AUROC.',
+  expectedRowsHelp: 'For estimating time and traffic. If empty, {{assumed}} are assumed.',
+  expectedTokensHelp: 'About 1.5 per English word. If empty, {{assumed}} are assumed.',
   maxTokensHelp: 'Leave empty to read texts in full.',
   namesHelp: 'One name per line, such as St. Mary’s Hospital.',
   names_one: '{{count}} hospital: {{names}}',

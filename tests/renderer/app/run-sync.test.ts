@@ -13,6 +13,7 @@ import {
 } from '../../../src-main/contract/index.ts';
 import { createAppStore } from '../../../src-renderer/app/app-state.ts';
 import { startAppSync } from '../../../src-renderer/app/app-sync.ts';
+import { sampleCost } from '../../support/cost-sample.ts';
 import { studyView } from '../../support/study-views.ts';
 import { appDouble, emptyState } from '../../support/app-double.ts';
 import { dataDouble, emptyData } from '../../support/data-double.ts';
@@ -87,6 +88,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       open: () => studyView(),
       columns: () => [],
       labels: () => ({ labels: [], others: 0 }),
+      cost: (request) => sampleCost(request),
       agree: () => studyView(),
       setAccelerator: nothing,
       setHours: nothing,

@@ -10,7 +10,7 @@ import type { Plan } from './steps.ts';
 import { translate, type Translated } from './translate.ts';
 
 /** The arena's memory budget. It is based on total memory rather than free memory, so that a resumed run gets the same plan. */
-export const arenaBudget = (): number => Math.min(2e9, memoryBytes() / 8);
+export const arenaBudget = (memory = memoryBytes()): number => Math.min(2e9, memory / 8);
 
 const repeatsOf = ({ graph }: Program) => graph.nodes.filter(({ operation }) => operation.kind === 'after');
 

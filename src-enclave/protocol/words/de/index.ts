@@ -20,6 +20,7 @@ import { machineChecks } from './machine-checks.ts';
 import { combinations } from './combinations.ts';
 import { contributors } from './contributors.ts';
 import { members } from './members.ts';
+import { cost } from './cost.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
 import { disclosures } from './disclosures.ts';
@@ -42,6 +43,7 @@ export const de: Texts<Catalogue> = {
   combinations,
   contributors,
   members,
+  cost,
   counts,
   desktop,
   disclosures,
