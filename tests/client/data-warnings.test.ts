@@ -58,7 +58,9 @@ function miscoded(row: EncodedText): EncodedText {
   return { ...row, target: { kind: 'labels', labels: [0, 1, 2].filter((one) => own.includes(one) !== (one === 1)) } };
 }
 
-describe.each(Object.entries(shapes))('the linear stage, %s', (_, shape) => {
+const recipes = { ...shapes, 'the recipe for many labels': { ...shapes['multi-label'], revision: 3 } } as const;
+
+describe.each(Object.entries(recipes))('the linear stage, %s', (_, shape) => {
   it('names the swapped labels at the one hospital that has them', async () => {
     const hospitals = [linearRows(shape, 100), linearRows(shape, 100, 100), linearRows(shape, 80, 200).map(miscoded)];
     expect(await checkedLabels(shape, hospitals, toyEncoder)).toEqual([[], [], shape.isMultiLabel ? [1] : [0, 1]]);

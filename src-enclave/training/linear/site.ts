@@ -293,6 +293,7 @@ export class LinearSite {
   }
 
   async scoreOutOfFold(outputs: Outputs, parts: readonly LinearPart[], tensors: NamedTensors) {
+    if (this.#many) return await this.#many.scores(parts, tensors);
     const count = outputCount(outputs);
     const models = await Promise.all(parts.map((part) => this.#model(part, tensors, count)));
     if (models.some(({ weights }) => weights.columns !== (folds + 1) * count)) throw malformed();

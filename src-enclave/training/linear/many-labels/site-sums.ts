@@ -2,6 +2,7 @@
 // the size rows × labels is kept in memory.
 
 import { expectDefined } from '../../../base/expect.ts';
+import { groupBy } from '../../../base/group-by.ts';
 import type { NamedTensors } from '../../../base/named-tensors.ts';
 import { sumInParallel, type JobControls } from '../../../base/parallel/in-parallel.ts';
 import type { IntegerSums, Job } from '../../../base/parallel/job.ts';
@@ -215,6 +216,25 @@ export class ManyLabelSums {
       totals = plus(ofFold, totals);
     }
     return kind === 'blend' ? { wide: totals } : { narrow: totals };
+  }
+
+  /** Returns each row's logits under the models of its fold, with the shape [parts, labels]. It is meant for a sample of rows. */
+  async scores(parts: readonly LinearPart[], tensors: NamedTensors): Promise<ScoredRow[]> {
+    const { outputs, each } = this.#site;
+    const scored: ScoredRow[] = [];
+    for (const [at, part] of parts.entries()) {
+      const { rows, models, load } = await this.#models(part, tensors);
+      if (models !== folds + 1) throw malformed();
+      for (const [fold, own] of groupBy(this.#rows, (row) => row.fold)) {
+        const model = await loadModel(load(fold + 1));
+        await each(own, ({ index, targets }) => {
+          const { scores } = (scored[index] ??= { targets, scores: new Float64Array(parts.length * outputs.classes) });
+          scores.set(model.score(rows.at(index) ?? []).logits, at * outputs.classes);
+        });
+        model.release?.();
+      }
+    }
+    return scored;
   }
 
   async #models(part: LinearPart, tensors: NamedTensors) {
