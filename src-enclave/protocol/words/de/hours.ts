@@ -6,7 +6,7 @@ export const hours = {
   withinDeadline:
     'Die anderen Krankenhäuser warten auf Sie, aber die Frist ({{deadline, seconds}}) läuft in einer Pause weiter',
   leftOut:
-    'Eine Pause überschreitet die Frist ({{deadline, seconds}}). Sind {{minimum}} andere Krankenhäuser online, können sie dann ohne Ihre Daten trainieren, möglicherweise bis zum Ende',
+    'Eine Pause kann die Frist überschreiten (mindestens {{deadline, seconds}}). Sind {{minimum}} andere Krankenhäuser online, können sie dann ohne Ihre Daten trainieren, möglicherweise bis zum Ende',
   linearStage: 'Eine Pause während der linearen Stufe kann zum Abbruch dieser Stufe führen',
   together:
     'Vereinbaren Sie gemeinsame Zeiten mit den anderen Krankenhäusern, denn ohne gleichzeitige Verbindung ist diese Studie sehr langsam',

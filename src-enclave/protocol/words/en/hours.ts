@@ -6,7 +6,7 @@ export const hours = {
   allWait: 'The study cannot continue without this hospital, so all hospitals wait during these pauses',
   withinDeadline: 'The other hospitals wait for you, but a pause counts towards the deadline of {{deadline, seconds}}',
   leftOut:
-    'A pause outlasts the deadline of {{deadline, seconds}}. If {{minimum}} other hospitals are online, they can then train without your data, and may finish without it',
+    'A pause can outlast the deadline, which is at least {{deadline, seconds}}. If {{minimum}} other hospitals are online, they can then train without your data, and may finish without it',
   linearStage: 'A pause during the linear stage can make the study abandon that stage',
   together:
     'Agree on common hours with the other hospitals, because this study is very slow unless they are online together',
