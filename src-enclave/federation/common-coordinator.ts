@@ -63,6 +63,8 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
 
   /** Applies an order from the study office. @throws Failure option-invalid, in which case nothing has changed. */
   steer(order: SteeringOrder): CoordinatorStep {
+    // A study that lost too many hospitals has ended by itself, but scripts for earlier releases still end it.
+    if (order.kind === 'end' && this.state.round > this.state.rounds) return this.outbox.take();
     this.state = steered(this.state, order, this.clock.now());
     if (order.kind === 'end') this.discardRound();
     this.outbox.announceOrder(order, this.state, this.everyone());

@@ -16,3 +16,11 @@ export function recordSums<State extends CoordinatorState>(
 export function recordAbandoned<State extends CoordinatorState>(state: State, lost: readonly string[]): State {
   return state.record ? { ...state, record: { ...state.record, abandoned: { hospitals: [...lost] } } } : state;
 }
+
+/** Removes the fine-tuning of a first round that was cut short, because its result is discarded. */
+export function recordOnlyLinear<State extends CoordinatorState>(state: State): State {
+  const { record } = state;
+  return record
+    ? { ...state, record: { ...record, entries: record.entries.filter(({ stage }) => stage === 'linear') } }
+    : state;
+}

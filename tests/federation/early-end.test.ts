@@ -24,6 +24,9 @@ function expectEndsWithItsModel(coordinator: AnyCoordinator, sent: readonly stri
   const previous = { round: 1, hospitals: 4, adapterHash: before };
   expect(coordinatorStateSchema.parse(coordinator.state)).toMatchObject({ round: 2, rounds: 1, previous });
   expect(coordinator.status()).toMatch(/^Training ended early, because fewer than 3 hospitals remained/);
+  const stages = coordinator.state.record?.entries.filter(({ round }) => round === 1).map(({ stage }) => stage);
+  expect(stages).toEqual(['linear']);
+  expect(coordinator.steer({ kind: 'end' })).toMatchObject({ frames: [], events: [] });
 }
 
 describe.each([true, false])('with secure aggregation: %s', (isSecure) => {

@@ -19,7 +19,7 @@ import { sumTensor, wordsOf } from '../sum-tensor.ts';
 import { hasOnlyFiniteValues } from '../tensor-checks.ts';
 import { TimedCoordinator } from '../timed-coordinator.ts';
 import { FitOverHospitals } from './fit-over-hospitals.ts';
-import { recordAbandoned, recordSums } from '../record-stages.ts';
+import { recordAbandoned, recordOnlyLinear, recordSums } from '../record-stages.ts';
 
 type Plan = LinearPlan & {
   /** How long a sum of the linear stage waits. If null, it waits as long as a round or step. */
@@ -108,6 +108,7 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
   protected publishFirstModel(): void {
     const { fittedWith = this.state.participants, facts } = expectDefined(this.linear, 'linear stage');
     const { counts, loss } = expectDefined(facts, 'facts');
+    this.state = recordOnlyLinear(this.state);
     this.endRound(this.adapter, { hospitals: fittedWith.length, examples: counts.rows, loss, receipts: [] }, {});
   }
 
