@@ -89,5 +89,5 @@ export function swappedLabels(
       return isReversed(choices, pairs, classes === 2 ? shares[one] : undefined) ? [one, other] : [];
     }),
   );
-  return labels.filter((label) => swapped.includes(label));
+  return [...new Set(swapped)].toSorted((a, b) => a - b);
 }

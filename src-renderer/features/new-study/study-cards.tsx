@@ -19,12 +19,10 @@ import {
   type FormProblem,
   type StudyForm,
 } from '../../../src-main/contract/index.ts';
-import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
 import { FilePick } from '../../components/file-pick.tsx';
-import { IconButton } from '../../components/icon-button.tsx';
 import { Note } from '../../components/note.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
@@ -40,7 +38,7 @@ import { FormSource } from '../forms/form-source.tsx';
 import { fittingModel } from '../new-simulation/model-fit.ts';
 import { ModelSelect } from '../new-simulation/model-select.tsx';
 import { addressHere, licenceOf } from './first-form.ts';
-import { LabelList, maxLabelRows } from './label-list.tsx';
+import { Labels } from './label-list.tsx';
 
 type FieldsProps = {
   readonly form: StudyForm;
@@ -113,7 +111,7 @@ export function LearnedCard(props: FieldsProps): ReactElement {
             error={errorOf('extracted')}
           />
         ) : writes(form.task) ? null : (
-          <Labels {...props} />
+          <Labels labels={form.labels} error={props.errorOf('labels')} onChange={onChange} />
         )}
         <div className="study-fields">
           <ModelSelect
@@ -154,53 +152,6 @@ export function LearnedCard(props: FieldsProps): ReactElement {
         )}
       </div>
     </Card>
-  );
-}
-
-function Labels({ form: { labels }, onChange, errorOf }: FieldsProps): ReactElement {
-  const { t, format } = useTexts();
-  const error = errorOf('labels');
-  const [isList, setIsList] = useState(false);
-  if (!isList && labels.length > maxLabelRows) setIsList(true);
-  if (isList) return <LabelList labels={labels} error={error} onChange={onChange} />;
-  return (
-    <div className="stack">
-      {labels.map((label, at) => {
-        const number = format.count(at + 1);
-        const set = (change: Partial<typeof label>): void =>
-          onChange({ labels: labels.with(at, { ...label, ...change }) });
-        return (
-          <div className="study-label" key={at}>
-            <TextField
-              label={t('newStudy.label', { number })}
-              value={label.name}
-              onChange={(name) => set({ name })}
-              maxLength={300}
-            />
-            <TextField
-              label={t('newStudy.meaning', { number })}
-              value={label.meaning}
-              onChange={(meaning) => set({ meaning })}
-              maxLength={400}
-            />
-            <IconButton
-              icon="x"
-              label={t('newStudy.removeLabel', { number })}
-              onPress={() => onChange({ labels: labels.toSpliced(at, 1) })}
-            />
-          </div>
-        );
-      })}
-      {error === undefined ? null : <Verdict kind="failed">{error}</Verdict>}
-      <div className="row">
-        <Button size="sm" icon="plus" onPress={() => onChange({ labels: [...labels, { name: '', meaning: '' }] })}>
-          {t('newStudy.addLabel')}
-        </Button>
-        <Button size="sm" onPress={() => setIsList(true)}>
-          {t('newStudy.asList')}
-        </Button>
-      </div>
-    </div>
   );
 }
 
