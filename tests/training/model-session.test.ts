@@ -49,18 +49,18 @@ describe('ModelSession', () => {
     const predict = async (batchSize: number): Promise<void> => {
       await session.predict(tinyTexts(meanHead(), batchSize), batchSize, parameters);
     };
-    for (let batchSize = 1; batchSize <= 80; batchSize++) {
+    for (let batchSize = 1; batchSize <= 200; batchSize++) {
       await predict(batchSize);
       await predict(1);
     }
     // Batch size 1 came up all the time: compiled once.
-    expect(executor.compiled).toBe(80);
-    expect(executor.alive).toBeLessThan(72);
+    expect(executor.compiled).toBe(200);
+    expect(executor.alive).toBe(192);
     expect(executor.largest).toBeLessThanOrEqual(executor.alive + 1);
-    await predict(80);
-    expect(executor.compiled).toBe(80);
+    await predict(200);
+    expect(executor.compiled).toBe(200);
     await predict(2);
-    expect(executor.compiled).toBe(81);
+    expect(executor.compiled).toBe(201);
     await session.dispose();
     expect(executor.alive).toBe(0);
     await executor.dispose();
