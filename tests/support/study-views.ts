@@ -206,6 +206,7 @@ export function finishedStudy(): StudyView {
     progress: {
       ...study.progress,
       link: { state: 'closed', sinceMs: nowMs, failure: null, retryAtMs: null },
+      round: 6,
       phase: 'finished',
       phaseSinceMs: nowMs + 1000,
       rounds: [1, 2, 3, 4, 5, 6].map((round) => studyRound(round)),
