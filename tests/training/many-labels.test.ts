@@ -131,14 +131,12 @@ describe('the terms of a label', () => {
     [4, false],
     [5, true],
   ])('exist for twenty letters of %i people: %s', async (people, exist) => {
-    const theirs = rows
-      .slice(0, 20)
-      .map((row, at): EncodedText => ({
-        ...row,
-        person: `rare${at % people}`,
-        source: [wordOf(1)],
-        target: { kind: 'labels', labels: [35] },
-      }));
+    const theirs = rows.slice(0, 20).map((row, at): EncodedText => ({
+      ...row,
+      person: `rare${at % people}`,
+      source: [wordOf(1)],
+      target: { kind: 'labels', labels: [35] },
+    }));
     expect((await wordsOf([...rows, ...theirs], { classes: 36 })).sparse?.labels.includes(35)).toBe(exist);
   });
 
