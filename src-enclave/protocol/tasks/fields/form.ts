@@ -67,11 +67,25 @@ export type SchemaFile = z.infer<typeof schemaFileSchema>;
 /** A number in the field's unit, a date as YYYY-MM-DD, an option's label, yes or no, or a text. Null means "not stated". */
 export type FieldValue = number | string | boolean | null;
 
-/**
- * Why a person should check a value: its confidence is low, the letter gives a range or a bound such as "<5", the unit cannot be converted,
- * the number or date can be read in two ways, the number was rounded, or it lies outside the field's limits.
- */
-export const doubts = ['unsure', 'range', 'bound', 'unit', 'ambiguous', 'rounded', 'limits'] as const;
+/** The reasons why a person should check a value. */
+export const doubts = [
+  'unsure', // The confidence is low.
+  'range', // The letter gives a range.
+  'bound', // The letter gives a bound, such as "<5".
+  'unit', // The unit cannot be converted.
+  'ambiguous', // The number or date can be read in two ways.
+  'rounded', // The number was rounded.
+  'limits', // The number lies outside the field's limits.
+  'partial', // Part of the quantity was not understood.
+  'size', // The number is far from the training values.
+  'context', // The words or the unit beside the value are unlike those in training.
+  'unread', // The letter mentions the field, but no value was read there.
+  'rival', // The letter gives the field a second value.
+  'person', // The passage may be about another person.
+  'time', // The passage may be about another time or a goal.
+  'uncertain', // The letter only suspects the value, or makes it conditional.
+  'negation', // It is unclear whether the letter affirms or denies the value.
+] as const;
 export type Doubt = (typeof doubts)[number];
 
 /** A value with a lower confidence is marked for review. */

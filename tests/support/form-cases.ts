@@ -1,0 +1,40 @@
+// Trains the linear extractor in this process on a folder of tests/fixtures/forms, and fills forms with it.
+
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { z } from 'zod';
+import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { loadForms } from '../../src-enclave/data/forms/load-forms.ts';
+import type { Extracted } from '../../src-enclave/protocol/tasks/fields/form.ts';
+import { linearExtractor } from '../../src-enclave/training/fields/extractor.ts';
+import { fitAtSite } from '../../src-enclave/training/fields/fit-at-site.ts';
+import { Letter } from '../../src-enclave/training/fields/letter.ts';
+
+export const caseFile = (name: string, file: string): string =>
+  resolve(import.meta.dirname, '../fixtures/forms', name, file);
+
+/** Returns the rows of a case's new.csv. `right` is a value, "not stated" or "review". */
+export const newLetters = (name: string) =>
+  z
+    .array(z.object({ letter: z.string(), field: z.string(), right: z.string() }))
+    .parse(parse(readFileSync(caseFile(name, 'new.csv')), { columns: true }));
+
+/** The options of `train`. `schema` and `data` name files in the case's folder. */
+type CaseOptions = { readonly label?: string; readonly schema?: string; readonly data?: string };
+
+export async function trainOnCase(name: string, { label, schema, data = 'letters.csv' }: CaseOptions) {
+  const table = { path: caseFile(name, data), label, schema: schema && caseFile(name, schema) };
+  const dataset = await loadForms({ ...table, task: 'fields', text: 'letter', split: '80/10/10', seed: 1 }, {});
+  const form = expectDefined(dataset.form, 'form');
+  const texts = dataset.examples.train.map(({ row, first: text, annotations }) => {
+    const values = form.fields.map((_, at) => annotations?.find((one) => one.label === at)?.value ?? null);
+    return { ids: [row], typeIds: [], target: { kind: 'labels', labels: [] } as const, filled: { text, values } };
+  });
+  const extract = linearExtractor(form, await fitAtSite(form, texts, {}));
+  const fill = async (letter: string, field: string): Promise<Extracted> => {
+    const filled = await Promise.resolve(extract(new Letter(letter)));
+    return expectDefined(filled[form.fields.findIndex((one) => one.name === field)], field);
+  };
+  return { dataset, form, fill };
+}
