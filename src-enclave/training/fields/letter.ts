@@ -110,9 +110,13 @@ export class Letter {
 
   /** The numbers that are not part of a date. */
   get numbers(): readonly Placed<NumberMention>[] {
-    const isFree = ({ start, end }: TextRange): boolean =>
-      !this.dates.some(({ mention }) => mention.start < end && mention.end > start);
-    return (this.#numbers ??= this.#placed(findNumbers(this.text, speltNumbers(this.text)).filter(isFree)));
+    if (this.#numbers) return this.#numbers;
+    // Dates are blanked out, so that "12.03.2021 - 70 kg" is not read as a range.
+    let rest = '';
+    for (const { start, end, isLoose } of this.dates.map(({ mention }) => mention))
+      if (!isLoose) rest = (rest + this.text.slice(rest.length, start)).padEnd(end, '\0');
+    rest += this.text.slice(rest.length);
+    return (this.#numbers = this.#placed(findNumbers(rest, speltNumbers(rest))));
   }
 
   #placed<Mention extends NumberMention | DateMention>(mentions: readonly Mention[]): readonly Placed<Mention>[] {

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { cellReader, inferField, statedCells } from '../../../src-enclave/protocol/tasks/fields/cells.ts';
 import { findDates } from '../../../src-enclave/protocol/tasks/fields/dates.ts';
 import { findNumbers, numberReader } from '../../../src-enclave/protocol/tasks/fields/numbers.ts';
-import { parseUnit, unitInName } from '../../../src-enclave/protocol/tasks/fields/units.ts';
+import { parseUnit } from '../../../src-enclave/protocol/tasks/fields/units.ts';
 
 const shown = ({ value, doubt }: { value: unknown; doubt: string | null }): string =>
   `${String(value)}${doubt === null ? '' : ` ${doubt}`}`;
@@ -13,12 +13,12 @@ it.each([
   ['weight', 'kg', 1, '72,5 kg', '72.5'],
   ['weight', 'kg', 1, '3\u2009450\u2009g', '3.5'],
   ['weight', 'kg', 1, '154\u202Flbs', '69.9'],
-  ['weight', 'kg', 1, '7 lb 4 oz', '3.3; 0.1'],
+  ['weight', 'kg', 1, '7 lb 4 oz', '3.3; 0.1 partial'],
   ['weight', 'kg', 1, '31 kg/m²', '31 unit'],
   ['weight', 'kg', 0, '72.5 kg', '73 rounded'],
   ['weight', 'g', 0, '1,250 g', '1 ambiguous; 1250 ambiguous'],
-  ['weight', 'g', 1, '1.250 g bei 36,5', '1250; 36.5'],
-  ['weight', 'g', 1, '1.234,5 g or 1,234,567 g', '1234.5; 1234567'],
+  ['weight', 'g', 1, '1.250 g bei 36,5 °C', '1250; 36.5 unit'],
+  ['weight', 'g', 1, '1.234,5 g and 1,234,567 g', '1234.5; 1234567'],
   ['creatinine', 'mg/dL', 2, '88,4\u00A0µmol/l', '1'],
   ['Kreatinin', 'µmol/L', 0, '1·2 mg·dL−1', '106'],
   ['creatinine', 'mg/dL', 2, '1.1 mg/dl per protocol', '1.1'],
@@ -61,18 +61,7 @@ it.each([
   expect(findDates(text).map(shown).join('; ')).toBe(expected);
 });
 
-it('finds the unit in a name', () => {
-  const names = [
-    'Weight (kg)',
-    'creatinine_mg_dl',
-    'heartRate_bpm',
-    'age',
-    'age_months',
-    'sodium_min',
-    'dose_per_day',
-    'Stage (UICC)',
-  ];
-  expect(names.map(unitInName)).toEqual(['kg', 'mg/dl', 'bpm', 'years', 'months', null, null, null]);
+it('knows a unit only if it is the whole text', () => {
   expect(['mL/min/1.73 m²', '1/min', 'mm Hg', 'furlong', 'kg extra'].map((unit) => parseUnit(unit) !== null)).toEqual([
     true,
     true,

@@ -1,121 +1,137 @@
-// Finds the numbers in a text, with their units, and reads them as values of a field. A number that can be read in two ways gives both
-// readings, and anything that is not an exact value carries a doubt, so that it goes to review.
+// Finds the quantities in a text, and reads them as values of a field. A number that can be read in two ways gives both readings, and
+// anything that is not a whole, exact value carries a doubt, so that it goes to review.
 
+import { isTimesSign, joinNumerals, type Quantity } from './compounds.ts';
 import type { Doubt, NumberField } from './form.ts';
-import { converted, leadingUnit, parseUnit, type Unit } from './units.ts';
+import { findNumerals, type DecimalMark, type SpeltNumber } from './numerals.ts';
+import { isBound, isRangeJoint } from './qualifiers.ts';
+import { converted, homonymAt, parseUnit, secondsPerDay, type Unit } from './units.ts';
 
-export type NumberMention = {
-  readonly start: number;
-  /** The end of the number, and the end of its unit. They are equal if no unit follows. */
-  readonly end: number;
-  readonly unitEnd: number;
+export { decimalMarkIn, type DecimalMark } from './numerals.ts';
+
+/**
+ * A unit that may apply to a number that has none of its own. It comes from a `label` in "Weight (lb): 165" and from a `homonym` in
+ * "101 F". It is a `guess` in "12 and 8 cm" and in "71 in clinic".
+ */
+type NearbyUnit = { readonly unit: Unit; readonly source: 'label' | 'homonym' | 'guess' };
+
+export type NumberMention = Omit<Quantity, 'readings' | 'multiplier'> & {
   readonly value: number;
-  readonly unit: Unit | null;
+  readonly nearby: NearbyUnit | null;
   readonly doubt: Doubt | null;
   /** Names the reading that was chosen, if there are two. It is empty otherwise. */
   readonly reading: string;
 };
 
-export type DecimalMark = '.' | ',';
+const textBefore = (text: string, { start }: Quantity): string => text.slice(Math.max(0, start - 28), start);
+/** True for the digits of a name such as "SpO2". */
+const isInName = (text: string, { start, unit }: Quantity): boolean =>
+  unit === null && /(?:O|FEV|\bB)$/.test(text.slice(Math.max(0, start - 3), start));
 
-/** Thin spaces, no-break spaces and apostrophes group thousands. An ordinary space does so only before 000. */
-const digits =
-  /[1-9]\d{0,2}(?:(?:[\u00A0\u2009\u202F'’]\d{3}| 000)(?!\d))+(?:[.,]\d+)?|[1-9]\d{0,2}(?:(?:,\d{3})+\.\d+|(?:\.\d{3})+,\d+|(?:,\d{3}){2,}|(?:\.\d{3}){2,})(?!\d)|\d+(?:[.,·]\d+)?|(?<![\p{L}\d.)%\]])\.\d+/gu;
-const isTwoWays = (written: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(written);
-
-/** Returns the decimal mark that these numbers use, or null if they use none or both. */
-export function decimalMarkIn(text: string): DecimalMark | null {
-  const marks = new Set(
-    text.match(/(?<=(?<![\d.,])\d{1,12})[.,](?=(?:\d{1,2}|\d{4,})(?![.,]?\d))|(?<=(?<![\d.,])0)[.,](?=\d)/g),
-  );
-  return marks.size !== 1 ? null : marks.has('.') ? '.' : ',';
+/** Returns the doubt that two neighbouring quantities cast on each other. */
+function jointOf(text: string, one: Quantity | undefined, other: Quantity | undefined): Doubt | null {
+  if (!one || !other || isInName(text, one)) return null;
+  const gap = text.slice(one.unitEnd, other.start);
+  // "70 kg or 154 lb" is one value twice.
+  const isRepeated = /or|oder/.test(gap) && one.unit && other.unit && one.unit.factor !== other.unit.factor;
+  if (isRangeJoint(gap, textBefore(text, one))) return isRepeated ? null : 'range';
+  // "2 x 500 mg" may mean either number or their product, but "x 3 days" is a duration.
+  if (isTimesSign(gap)) return other.unit?.dimension === 'time' ? null : 'partial';
+  const isFraction = other.unit !== null && /^[1-3]\/[2-4]$/.test(text.slice(one.start, other.end));
+  // Two numbers that only a unit or a sign separates, as in "37°5", are one quantity in an unknown notation, unlike in "E4V3M5".
+  const isCode = /\p{L}/u.test(text.charAt(one.start - 1));
+  return isFraction || (!isCode && /^[°'’′^]?$/.test(gap)) ? 'partial' : null;
 }
 
-function readingsOf(written: string, mark: DecimalMark | null): readonly (readonly [value: number, reading: string])[] {
-  const plain = written.replaceAll(/[\s'’]/gu, '').replace('·', '.');
-  const [whole, decimal] = [plain.replaceAll(/[.,]/g, ''), plain.replaceAll(/[.,](?=.*[.,])/g, '').replace(',', '.')];
-  if (!isTwoWays(written)) return [[Number(/^\d+([.,])\d{3}(?:\1\d{3})+$/.test(plain) ? whole : decimal), '']];
-  if (mark !== null) return [[Number(written.includes(mark) ? decimal : whole), '']];
-  const sign = written.includes(',') ? 'comma' : 'point';
-  return [
-    [Number(decimal), `decimal ${sign}`],
-    [Number(whole), `thousands ${sign}`],
+/** True if a number that nothing explains follows, as in "70 kg 500". A reference range or a time of day explains itself. */
+function isContinued(text: string, one: Quantity, next: Quantity | undefined): boolean {
+  if (/^(?:[⁰¹²³⁴-⁹]| and a half)/u.test(text.slice(one.unitEnd, one.unitEnd + 11))) return true;
+  if (!next || !/^ \d$/.test(text.slice(one.unitEnd, next.start + 1))) return false;
+  if (next.unit) return one.role === 'compound' && next.unit.dimension === one.unit?.dimension;
+  return !/^ ?[-–:/] ?\d|^\p{L}/u.test(text.slice(next.end, next.end + 4));
+}
+
+/** Returns the unit in "165 (lb)", "Weight (lb): 165", "Weight in pounds: 165" or "Creatinine µmol/L 88". */
+function unitOfLabel(text: string, one: Quantity): Unit | null {
+  const before = textBefore(text, one);
+  const [, bracketed] =
+    /^ ?[([]([^()[\]]+)[)\]]/.exec(text.slice(one.end, one.end + 20)) ??
+    /(?<!\d ?)[([](?:in )?([^()[\]]+)[)\]][ \t:=|]*$/.exec(before) ??
+    [];
+  // "(H)" and "(min)" flag a result, and "(HR)" and "(Mg)" name one.
+  if (bracketed !== undefined)
+    return /^(?:[^gm%]|min|(?!K|LB|Lb)\p{Lu}\p{L}{1,2}\d?)$/u.test(bracketed) ? null : parseUnit(bracketed);
+  const [, word] =
+    /(?<!\d\s?\p{L}*)\p{L}[, \t|]+(\p{L}+\/\p{L}+|lbs?|kg|[cm]m|(?<= in )\p{Ll}+s)[ \t:=|]+$/u.exec(before) ?? [];
+  return word === undefined ? null : parseUnit(word);
+}
+
+function nearbyUnit(text: string, one: Quantity, next: Quantity | undefined): NearbyUnit | null {
+  const stated = unitOfLabel(text, one);
+  if (stated) return { unit: stated, source: 'label' };
+  const homonym = homonymAt(text, one.end);
+  if (homonym) return { unit: homonym.unit, source: homonym.isWord ? 'guess' : 'homonym' };
+  const isListed = next && /^(?: ?\/ ?| and | und )$/.test(text.slice(one.end, next.start));
+  return isListed && next.unit ? { unit: next.unit, source: 'guess' } : null;
+}
+
+/** Returns the readings of a quantity between its neighbours. */
+function mentionsOf(text: string, one: Quantity, last?: Quantity, next?: Quantity): readonly NumberMention[] {
+  const { readings, multiplier, ...own } = one;
+  const { start, end, unitEnd } = one;
+  const [before, after] = [textBefore(text, one), text.slice(end, end + 5)];
+  const [closes, opens] = [jointOf(text, last, one), jointOf(text, one, next)];
+  const isDecade = /^['’]?s\b/.test(after) && /\b(?:the|his|her|low|mid|high|early|late)[ -]$/i.test(before);
+  const unit = isDecade ? null : (one.unit ?? (opens === 'range' ? (next?.unit ?? null) : null));
+  // A hyphen before a number is a minus sign in "base excess -3", but only a separator in "sodium -135".
+  const sign = closes === 'range' ? undefined : /(?:^|[\s(:=<>])([-−–]|minus )$/u.exec(before)?.[1];
+  const signs = sign === undefined ? [1] : sign === '−' ? [-1] : [-1, 1];
+  // In "70 500 g" and "1,2,3", the digits may be one number or several.
+  const isInRow =
+    (unitEnd === end && /^[.,]\d|^ \d{3}(?!\d)/.test(after)) ||
+    /\d[.,]$/.test(before) ||
+    (/(?<![\p{L}\d])\d+ $/u.test(before) && /^\d{3}(?!\d)/.test(text.slice(start, end)));
+  const reasons: readonly (Doubt | false | null)[] = [
+    isDecade ? 'range' : (opens ?? closes),
+    isBound(text, start, unitEnd) && 'bound',
+    (isInRow || readings.length * signs.length > 1) && 'ambiguous',
+    (one.role === 'part' || isContinued(text, one, next)) && 'partial',
   ];
+  const doubt = reasons.find(Boolean) || null;
+  const nearby = unit || isDecade ? null : nearbyUnit(text, one, next);
+  // A form may hold 250 for "platelets 250k", so a number without a unit is also offered without its multiplier.
+  const scales = multiplier === 1 || unit || /\d$/.test(text.slice(start, end)) ? [multiplier] : [multiplier, 1];
+  return readings.flatMap(([value, reading]) =>
+    signs.flatMap((factor) =>
+      scales.map((scale) => ({
+        ...own,
+        start: factor < 0 ? start - (sign?.length ?? 0) : start,
+        value: factor * (scale === 1 ? value : Number((value * scale).toPrecision(15))),
+        unit,
+        nearby,
+        doubt: scale === multiplier ? doubt : 'partial',
+        reading: signs.length > 1 ? `${reading} sign ${factor}` : reading,
+      })),
+    ),
+  );
 }
-
-const boundBefore =
-  /(?:[<>≤≥⩽⩾＜＞]=?|(?<!\p{L})(?:(?:less|more|greater|lower|higher) than|below|above|under|over|up to|at least|at most|unter|über|bis zu|mindestens|höchstens|(?:weniger|mehr|kleiner|größer) als))\s*[-−]?$/iu;
-const rangeJoint = /^\s*(?:[-‐‑–—−~]|to|bis)\s*$/iu;
-
-type Found = Pick<NumberMention, 'start' | 'end'> & { readonly value?: number };
 
 /**
  * Returns the numbers of a text in order.
- * @param spelt Numbers that are written in words, which the caller has found.
- * @param mark The decimal mark. By default it is the one that the text's other numbers use.
+ * @param mark The decimal mark. By default it is the one that the text's measurements use.
  */
 export function findNumbers(
   text: string,
-  spelt: readonly Required<Found>[] = [],
-  mark: DecimalMark | null = decimalMarkIn(text),
+  spelt: readonly SpeltNumber[] = [],
+  mark?: DecimalMark | null,
 ): readonly NumberMention[] {
-  const inDigits = Array.from(text.matchAll(digits), ({ 0: { length }, index }) => ({
-    start: index,
-    end: index + length,
-  }));
-  const all = [...inDigits, ...spelt]
-    .toSorted((a, b) => a.start - b.start)
-    .map((found: Found) => {
-      const from =
-        found.end + (/^[^\S\n]*[-‐‑–]?[^\S\n]?/u.exec(text.slice(found.end, found.end + 6))?.[0].length ?? 0);
-      const unit = leadingUnit(text.slice(from, from + 40));
-      const readings =
-        found.value === undefined ? readingsOf(text.slice(found.start, found.end), mark) : [[found.value, ''] as const];
-      return { ...found, readings, unit, unitEnd: unit === null ? found.end : from + unit.length };
-    });
-  return all.flatMap(({ start, end, readings, unit: own, unitEnd }, place) => {
-    const [last, next] = [all[place - 1], all[place + 1]];
-    // The digits of a unit such as "× 10^9/L" or "m2" are not values.
-    if (
-      all
-        .slice(Math.max(0, place - 2), place)
-        .some((one) => one.start < start && one.end <= start && one.unitEnd > start)
-    )
-      return [];
-    const before = text.slice(Math.max(0, start - 16), start);
-    const gap = next ? text.slice(unitEnd, next.start) : '';
-    const isBetween = (at: number, joint: string): boolean =>
-      /^ (?:and|und) $/.test(joint) && /(?:between|zwischen) $/i.test(text.slice(Math.max(0, at - 9), at));
-    const opensRange = rangeJoint.test(gap) || isBetween(start, gap);
-    const joint = last ? text.slice(last.unitEnd, start) : '';
-    const closesRange = rangeJoint.test(joint) || isBetween(last?.start ?? 0, joint);
-    const isBound = boundBefore.test(before) || /^\+(?![\d/])/.test(text.slice(end, end + 2));
-    const unit = own ?? (opensRange ? (next?.unit ?? null) : null);
-    // "5 ft 7 inches" and "7 lb 4 oz" are one value each.
-    const smaller =
-      own && next?.unit?.dimension === own.dimension && next.unit.factor < own.factor && /^ (?:and |und )?$/.test(gap);
-    const rest = smaller ? ((next.readings[0]?.[0] ?? 0) * (next.unit?.factor ?? 0)) / own.factor : 0;
-    // A hyphen before a number is a minus sign in "base excess -3", but only a separator in "sodium -135".
-    const sign = closesRange ? undefined : /(?:^|[\s(:=<>])([-−–])$/u.exec(before)?.[1];
-    const signs = sign === undefined ? [1] : sign === '−' ? [-1] : [-1, 1];
-    // In "70 500 g" and "1,2,3", the digits may be one number or several.
-    const isInRow =
-      /^[.,]\d|^ \d{3}(?!\d)/.test(text.slice(end, end + 5)) ||
-      /\d[.,]$/.test(before) ||
-      (/\d $/.test(before) && end - start === 3);
-    const isAmbiguous = isInRow || readings.length * signs.length > 1;
-    const doubt = opensRange || closesRange ? 'range' : isBound ? 'bound' : isAmbiguous ? 'ambiguous' : null;
-    return readings.flatMap(([value, reading]) =>
-      signs.map((factor): NumberMention => ({
-        start: factor < 0 ? start - 1 : start,
-        end,
-        unitEnd: smaller ? next.unitEnd : unitEnd,
-        value: factor * (value + rest),
-        unit,
-        doubt,
-        reading: signs.length > 1 ? `${reading} sign ${factor}` : reading,
-      })),
-    );
+  const all = joinNumerals(text, findNumerals(text, spelt, mark));
+  const wholes = all.filter(({ role }) => role !== 'part');
+  let place = -1;
+  return all.flatMap((one) => {
+    if (one.role === 'part') return mentionsOf(text, one);
+    place++;
+    return mentionsOf(text, one, wholes[place - 1], wholes[place + 1]);
   });
 }
 
@@ -126,21 +142,38 @@ export type FieldNumber = {
   readonly unit: 'same' | 'converted' | 'other' | 'none' | 'any';
 };
 
+const isClose = (one: number | null, other: number): boolean =>
+  one !== null && Math.abs(one - other) <= 1e-9 * Math.abs(other);
+
 /** Returns a function that reads a number as a value of the field: converted to its unit and rounded to its decimal places. */
 export function numberReader(field: NumberField): (mention: NumberMention) => FieldNumber {
   const { decimals, minimum = -Infinity, maximum = Infinity } = field;
   const wanted = field.unit === undefined ? null : parseUnit(field.unit);
-  // An age counts completed years, so a child of 18 months is 1.
-  const isCompleted = decimals === 0 && wanted?.factor === parseUnit('years')?.factor;
+  const isInYears = wanted?.factor === parseUnit('years')?.factor;
   const subject = `${field.name} ${field.title ?? ''}`;
-  return ({ value: written, unit: given, doubt }) => {
+  /** A nearby unit counts only if it changes the value. Unless a label states it, it must also measure what the field does. */
+  const applies = ({ unit, source }: NearbyUnit): boolean =>
+    wanted !== null &&
+    (source === 'label' || unit.dimension === wanted.dimension) &&
+    !isClose(converted(1, unit, wanted, subject), 1);
+  return ({ value: written, unit: own, nearby, role, doubt }) => {
+    const taken = nearby && applies(nearby) ? nearby : null;
+    const given = own ?? taken?.unit;
     const exact = given && wanted ? converted(written, given, wanted, subject) : written;
-    const isSame = exact !== null && Math.abs(exact - written) <= 1e-9 * Math.abs(written);
+    const isSame = isClose(exact, written);
     const unit = !given ? 'none' : !wanted ? 'any' : exact === null ? 'other' : isSame ? 'same' : 'converted';
-    const scaled = (exact ?? written) * 10 ** decimals;
-    const value = (isCompleted ? Math.floor(scaled + 1e-9) : Math.round(scaled + 1e-9)) / 10 ** decimals;
-    const isOutside = value < minimum || value > maximum;
-    const own = unit === 'other' ? 'unit' : isOutside ? 'limits' : isSame && value !== written ? 'rounded' : null;
-    return { value, unit, doubt: doubt ?? own };
+    // An age counts completed years, so a child of 18 months is 1. Likewise, "38+5 weeks" is 38 weeks, and "5 ft 11 in" is 5 feet.
+    const isFirstPart = decimals === 0 && role === 'compound' && isSame;
+    const round = isFirstPart || (decimals === 0 && isInYears) ? Math.floor : Math.round;
+    const value = round((exact ?? written) * 10 ** decimals + 1e-9) / 10 ** decimals;
+    const isAge = isFirstPart && given?.dimension === 'time' && given.factor > secondsPerDay;
+    const reasons: readonly (Doubt | false | null)[] = [
+      doubt,
+      unit === 'other' && 'unit',
+      taken?.source === 'guess' && 'ambiguous',
+      (value < minimum || value > maximum) && 'limits',
+      isSame && !isClose(value, written) && !isAge && 'rounded',
+    ];
+    return { value, unit, doubt: reasons.find(Boolean) || null };
   };
 }

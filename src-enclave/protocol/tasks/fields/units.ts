@@ -1,10 +1,26 @@
 // Reads units of measurement as letters and forms write them, and converts between them. A mass and an amount of substance are converted
 // only for the analytes listed here. Everything else that cannot be converted is left to a person.
 
+import { fromUcum, leadingUcum } from './ucum.ts';
+
 /** A value in this unit is `value × factor + offset` in the base unit of its dimension, such as `mass/volume`. */
 export type Unit = { readonly dimension: string; readonly factor: number; readonly offset?: number };
 
-const day = 86_400;
+export const secondsPerDay = 86_400;
+const day = secondsPerDay;
+
+const multipliers = new Map(
+  Object.entries({
+    hundred: 100,
+    'k thousand thou tausend tsd': 1e3,
+    'lakh lakhs': 1e5,
+    'million millions millionen millones mio mill': 1e6,
+    'billion milliarde milliarden mrd': 1e9,
+  }).flatMap(([names, factor]) => names.split(' ').map((name) => [name, factor] as const)),
+);
+
+export const multiplierNamed = (word: string): number | undefined => multipliers.get(word.toLowerCase());
+
 /** The spellings of each unit, with its size. Micro is written `u`, and a plural `s` is dropped before a name is looked up. */
 const spellings: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   mass: {
@@ -15,15 +31,16 @@ const spellings: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     ng: 1e-9,
     pg: 1e-12,
     'lb pound': 453.59237,
+    '[stone_av]': 6350.29318,
     'oz ounce': 28.349523125,
   },
-  amount: { mol: 1, 'mmol millimole': 1e-3, 'umol mcmol umole': 1e-6, nmol: 1e-9, pmol: 1e-12 },
+  amount: { mol: 1, 'mmol millimole': 1e-3, 'umol mcmol umole': 1e-6, nmol: 1e-9, pmol: 1e-12, fmol: 1e-15 },
   charge: { 'meq mval milliequivalent': 1e-3 },
   volume: {
     'l liter litre': 1,
     'dl deciliter decilitre': 0.1,
     'ml cc cm3 milliliter millilitre': 1e-3,
-    'ul mcl mm3 cumm': 1e-6,
+    'ul mcl mm3 cumm cmm uliter ulitre': 1e-6,
     nl: 1e-9,
     fl: 1e-15,
   },
@@ -31,7 +48,8 @@ const spellings: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     'm meter metre': 1,
     'cm centimeter centimetre zentimeter': 0.01,
     'mm millimeter millimetre': 1e-3,
-    'inch inches': 0.0254,
+    'um umeter umetre': 1e-6,
+    'in inch inches': 0.0254,
     'ft foot feet': 0.3048,
   },
   area: { m2: 1, cm2: 1e-4, mm2: 1e-6 },
@@ -45,13 +63,15 @@ const spellings: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     'second sec s sekunde sekunden': 1,
     'ms msec': 1e-3,
   },
-  pressure: { 'mmhg torr': 1, kpa: 7.50062, cmh2o: 0.735559 },
+  pressure: { 'mmhg mmofhg torr': 1, kpa: 7.50062, cmh2o: 0.735559 },
   activity: { 'u iu ie unit': 1, 'mu miu': 1e-3, 'uu uiu': 1e-6, 'ku kiu': 1e3, ukat: 60 },
   share: { '% percent prozent': 1 },
   dose: { gy: 1, cgy: 0.01 },
   energy: { kcal: 1, kj: 1 / 4.184 },
-  osmoles: { mosm: 1 },
-  '': { 'beat breath time cell copies schläge': 1 },
+  osmoles: { 'mosm mosmol': 1 },
+  '': { 'b x beat breath time cell copies kopien zellen cfu schläge': 1 },
+  'microscope field': { hpf: 1 },
+  'parts per million': { ppm: 1 },
 };
 
 const named = new Map<string, Unit>([
@@ -60,10 +80,11 @@ const named = new Map<string, Unit>([
       names.split(' ').map((name) => [name, { dimension, factor }] as const),
     ),
   ),
+  ...Array.from(multipliers, ([name, factor]) => [name, { dimension: '', factor }] as const),
   ['bpm', { dimension: '/time', factor: 1 / 60 }],
   ['mg%', { dimension: 'mass/volume', factor: 0.01 }],
   ['g%', { dimension: 'mass/volume', factor: 10 }],
-  ...['°c', 'celsius'].map((name) => [name, { dimension: 'temperature', factor: 1 }] as const),
+  ...['°c', 'cel', 'celsius', 'centigrade'].map((name) => [name, { dimension: 'temperature', factor: 1 }] as const),
   ...['°f', 'fahrenheit'].map((name) => [name, { dimension: 'temperature', factor: 5 / 9, offset: -160 / 9 }] as const),
 ]);
 
@@ -92,16 +113,19 @@ const analyteIn = (subject: string) => analytes.find(([name]) => name.test(words
 export const analyteNames = (subject: string): RegExp | undefined => analyteIn(subject)?.[0];
 
 function unitNamed(word: string): Unit | undefined {
-  const name = word.replaceAll(/[ .]/g, '').replace(/^(?:μ|mi[ck]ro)/, 'u');
+  const name = word
+    .replaceAll(/[ .·/]/g, '')
+    .replace(/^(?:μ|mi[ck]ro)/, 'u')
+    .replace(/^(?:deg(?:rees?)?|grad|°)([cf]).*/, '°$1');
   return named.get(name) ?? (name.length > 2 ? named.get(name.replace(/s$/, '')) : undefined);
 }
 
-const word = String.raw`b\.p\.m|mm ?hg|cm ?h2o|° ?[cf](?!\p{L})|m?g ?%|%|\p{L}+(?:\^?[23](?!\d))?`;
+const word = String.raw`\/bpm|b\.p\.m|mm ?(?:of )?hg|cm ?h2o|\[stone_av\]|(?:°|deg(?:rees?)?|grad) ?(?:c|f|celsius|centigrade|fahrenheit)(?!\p{L})|m?g ?%|%|per ?cent(?!\p{L})|cu[.·]? ?mm|(?:ft|lb)(?=\d)|\p{L}+(?:\^?[23](?!\d))?`;
 /** A power of ten before a slash, as in "× 10^9/L". Copying often flattens it to "× 109/L". */
-const power = /^(?:[x×*] ?10[\^e*]?|10[\^e*])(\d{1,2}) ?(?=\/|cells)/u;
+const power = /^(?:[x×*] ?10[\^e* ]?|10[\^e*])(\d{1,2}) ?(?=\/|cells)/u;
 const numerator = new RegExp(`^(?:${word})`, 'u');
 const denominator = new RegExp(
-  String.raw`^(?: ?(?:\/|per |pro ) ?(?:(1[.,]73|24|100) ?)?(${word})|[ .·](\p{L}+) ?[-−–]1(?!\d))`,
+  String.raw`^(?: ?(?:\/|per |pro ) ?(?:(1[.,]73|24|100|10(?= ?hpf)) ?)?(${word})|[ .·](\p{L}+) ?[-−–]1(?!\d)|[ .·](m)[-−–]2(?!\d))`,
   'u',
 );
 
@@ -115,24 +139,43 @@ const normalised = (text: string): string =>
         .toLowerCase()
         .replaceAll(/[^\S\n]/gu, ' ');
 
+/** "In" is a unit only where it cannot be a preposition, and "um" only where it cannot be the German one. */
+const preposition =
+  /^(?:in|um)(?:-|\s*\d|\s+\[|\s+(?!(?:tall|long|wide|high|deep|and|or|x|by|in|on|at|with|today)\b)\p{L})/u;
+
 /**
  * Reads the unit at the start of a text.
  * @returns The unit and the number of characters that it takes. The dimension is `unknown` for a quotient with an unknown part.
  */
 export function leadingUnit(written: string): (Unit & { readonly length: number }) | null {
+  const code = leadingUcum(written);
+  const coded = code === undefined || fromUcum(code) === code ? null : parseUnit(fromUcum(code));
+  if (code && coded) return { ...coded, length: code.length };
+  const [log] = /^log(?:10|₁₀)?(?!\p{L}) ?/iu.exec(written) ?? [];
+  if (log !== undefined) {
+    // Logarithms do not convert by a factor, so each is a dimension of its own.
+    const of = leadingUnit(written.slice(log.length));
+    const dimension = of ? `log ${of.factor} ${of.dimension}` : 'log';
+    return { dimension, factor: 1, length: of ? log.length + of.length : log.trim().length };
+  }
+  // A dose in "MU" is in millions of units, and a concentration in "mU/L" in thousandths.
+  const [mega] = /^M(?:I?U|IE)(?![\p{L}\d]|\/[mM]?[lL])/u.exec(written) ?? [];
+  const milli = mega && leadingUnit(`m${written.slice(1)}`);
+  if (milli) return { ...milli, factor: milli.factor * 1e9 };
   // In "mM" and "µM", only the capital distinguishes a concentration from a length.
   const molar = /^([mµμun])M(?:\/[lL])?(?![\p{L}\d])/u.exec(written);
   const mole = molar && unitNamed(normalised(`${molar[1]}mol`));
   if (mole) return { dimension: 'amount/volume', factor: mole.factor, length: molar[0].length };
   const text = normalised(written);
+  if (preposition.test(text) || /^(?:fT|FT)[34]/.test(written)) return null;
   const scale = power.exec(text);
-  let length = scale?.[0].length ?? 0;
-  const top = /^(?:per|pro) /.test(text) ? '' : (numerator.exec(text.slice(length))?.[0] ?? '');
+  let length = scale?.[0].length ?? (/^1\/\p{L}/u.test(text) ? 1 : 0);
+  const top = /^(?:per|pro) (?!cent\b)/.test(text) ? '' : (numerator.exec(text.slice(length))?.[0] ?? '');
   let unit = top === '' ? { dimension: '', factor: 1 } : unitNamed(top.replace('^', ''));
   length += top.length;
   let isQuotient = false;
   for (let next; (next = denominator.exec(text.slice(length))); length += next[0].length) {
-    const below = unitNamed((next[2] ?? next[3] ?? '').replace('^', ''));
+    const below = unitNamed((next[2] ?? next[3] ?? `${next[4]}2`).replace('^', ''));
     // In "68 y/o" and "70 kg per protocol", the unit ends before the unknown word.
     if (!below && (unit?.dimension === 'time' || !next[0].includes('/'))) break;
     const size = Number(next[1]?.replace(',', '.') ?? 1) * (below?.factor ?? 1);
@@ -149,8 +192,29 @@ export function leadingUnit(written: string): (Unit & { readonly length: number 
 
 /** Returns the unit that the whole text names, or null if it is unknown. */
 export function parseUnit(text: string): Unit | null {
-  const unit = leadingUnit(text.replace(/^1\//, '/'));
-  return unit !== null && unit.dimension !== 'unknown' && unit.length >= text.replace(/^1\//, '/').length ? unit : null;
+  const unit = leadingUnit(text);
+  return unit !== null && unit.dimension !== 'unknown' && unit.length >= text.length ? unit : null;
+}
+
+/** Signs and words that are units only beside the right kind of value: "101 F" is a temperature, but "65 F" may be a woman's age. */
+const homonyms = Object.entries({
+  in: /^ ?(?:["”″]|['’′]{2}|in(?!\p{L}))/u,
+  ft: /^ ?['’′](?!s)/u,
+  '[stone_av]': /^ ?(?:stones?|st)(?!\p{L})/u,
+  '°F': /^ ?[o˚⁰]?F(?!\p{L})/u,
+  '°C': /^ ?[o˚⁰]?C(?!\p{L})/u,
+  weeks: /^ ?(?:w|SSW)(?![\p{L}/])/u,
+});
+
+/** Returns the unit that the sign or word at an offset may stand for. `isWord` is true if it may as well be a preposition. */
+export function homonymAt(text: string, at: number) {
+  const rest = text.slice(at, at + 9);
+  for (const [name, pattern] of homonyms) {
+    const [written] = pattern.exec(rest) ?? [];
+    const unit = written === undefined ? null : parseUnit(name);
+    if (written && unit) return { unit, name, end: at + written.length, isWord: written === ' in' };
+  }
+  return null;
 }
 
 /** Splits a name such as `heartRate_bpm` into its words, in lower case. */
