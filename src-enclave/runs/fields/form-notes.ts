@@ -1,11 +1,32 @@
-// Counts the training values that the extractor cannot learn from because their letter does not contain them.
+// Checks a form against its training letters, at one site or at a study's hospital. It counts the values that their letter does not
+// contain, and compares each field's unit with the one that the letters write.
 
-import type { Form } from '../../protocol/tasks/fields/form.ts';
+import { unitInLetters, type ValueInLetter } from '../../protocol/tasks/fields/field-unit.ts';
+import type { Field, Form } from '../../protocol/tasks/fields/form.ts';
+import { converted, parseUnit } from '../../protocol/tasks/fields/units.ts';
 import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { candidatesOf } from '../../training/fields/candidates.ts';
 import { placesOfValue } from '../../training/fields/extractor.ts';
 import { Letter } from '../../training/fields/letter.ts';
+
+const sampledLetters = 200;
+
+/** Warns if the letters have the table's very numbers with another unit than the field's. A table that was converted gets no warning. */
+function unitNotes(field: Field, at: number, train: readonly EncodedText[]): readonly DataNote[] {
+  if (field.type !== 'number') return [];
+  const rows: ValueInLetter[] = [];
+  for (const { filled, person } of train) {
+    const value = filled?.values[at];
+    if (typeof value === 'number' && rows.push({ value, letter: filled?.text, person }) === sampledLetters) break;
+  }
+  const [{ name, title = '', unit }, written] = [field, unitInLetters(rows)];
+  if (written === undefined) return [];
+  if (unit === undefined) return [noteOf('unit-missing', { field: name, written })];
+  const [from, to] = [parseUnit(written), parseUnit(unit)];
+  const ratio = (from && to && converted(1, from, to, `${name} ${title}`)) ?? 0;
+  return Math.abs(ratio - 1) < 1e-6 ? [] : [noteOf('unit-differs', { field: name, unit, written })];
+}
 
 export function formNotes(
   train: readonly EncodedText[],
@@ -25,6 +46,7 @@ export function formNotes(
     }
   }
   return [
+    ...form.fields.flatMap((field, at) => unitNotes(field, at, train)),
     ...counts.flatMap(({ field, stated, absent }) =>
       absent === 0 ? [] : noteOf('values-absent', { field: field.name, stated, count: absent }),
     ),

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { findDates } from '../../../src-enclave/protocol/tasks/fields/dates.ts';
 import { unitInLetters, unitOfField } from '../../../src-enclave/protocol/tasks/fields/field-unit.ts';
 import { numberReader } from '../../../src-enclave/protocol/tasks/fields/numbers.ts';
+import { formNotes } from '../../../src-enclave/runs/fields/form-notes.ts';
 import { Letter } from '../../../src-enclave/training/fields/letter.ts';
 
 const shown = (all: readonly { value: unknown; doubt: string | null }[]): string =>
@@ -247,4 +248,21 @@ it('takes a unit from the letters only if five people have it, and not by coinci
   expect(unitInLetters(rows((value) => `Weight ${value} kg.`))).toBe('kg');
   expect(unitInLetters(rows((value) => `Weight ${value} kg.`, 4))).toBeUndefined();
   expect(unitInLetters(rows((value) => `Score ${value}. Review in 6 weeks.`))).toBeUndefined();
+});
+
+it('warns if the training letters contradict the unit of a field, or show one that it lacks', () => {
+  const notes = (unit: string | undefined, factor = 1): readonly string[] => {
+    const train = [150, 160, 170, 180, 190].map((pounds) => ({
+      ids: [],
+      typeIds: [],
+      target: { kind: 'labels', labels: [] } as const,
+      filled: { text: `Weight ${pounds} lb.`, values: [pounds * factor] },
+    }));
+    return formNotes(train, { form: { fields: [{ name: 'weight', type: 'number', unit, decimals: 1 }] } }).map(
+      ({ message }) => message,
+    );
+  };
+  expect(notes('kg')).toEqual([expect.stringContaining('is in kg, but the letters give its training values in lb')]);
+  expect(notes(undefined)).toEqual([expect.stringContaining('has no unit, but the letters give its values in lb')]);
+  expect([...notes('pounds'), ...notes('kg', 0.45359237)]).toEqual([]);
 });

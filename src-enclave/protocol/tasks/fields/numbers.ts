@@ -101,7 +101,9 @@ function mentionsOf(text: string, one: Quantity, last?: Quantity, next?: Quantit
   const nearby = unit || isDecade ? null : nearbyUnit(text, one, next);
   // A form may hold 250 for "platelets 250k", so a number without a unit is also offered without its multiplier.
   const scales = multiplier === 1 || unit || /\d$/.test(text.slice(start, end)) ? [multiplier] : [multiplier, 1];
-  return readings.flatMap(([value, reading]) =>
+  // Copies and cells are counted in whole numbers, so "45.000 copies/mL" is offered only as 45,000.
+  const isCount = multiplier === 1 && /^(?:copies|kopien|cells|zellen|cfu)/i.test(one.unitText);
+  return (isCount ? readings.slice(-1) : readings).flatMap(([value, reading]) =>
     signs.flatMap((factor) =>
       scales.map((scale) => ({
         ...own,

@@ -28,13 +28,13 @@ const spellings: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     'g gm gr gram gramm gramme': 1,
     'mg milligram milligramm': 1e-3,
     'ug mcg ugram ugramm': 1e-6,
-    ng: 1e-9,
-    pg: 1e-12,
+    'ng nanogram': 1e-9,
+    'pg picogram': 1e-12,
     'lb pound': 453.59237,
     '[stone_av]': 6350.29318,
     'oz ounce': 28.349523125,
   },
-  amount: { mol: 1, 'mmol millimole': 1e-3, 'umol mcmol umole': 1e-6, nmol: 1e-9, pmol: 1e-12, fmol: 1e-15 },
+  amount: { mol: 1, 'mmol mmole millimole': 1e-3, 'umol mcmol umole': 1e-6, nmol: 1e-9, pmol: 1e-12, fmol: 1e-15 },
   charge: { 'meq mval milliequivalent': 1e-3 },
   volume: {
     'l liter litre': 1,
@@ -64,12 +64,12 @@ const spellings: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     'ms msec': 1e-3,
   },
   pressure: { 'mmhg mmofhg torr': 1, kpa: 7.50062, cmh2o: 0.735559 },
-  activity: { 'u iu ie unit': 1, 'mu miu': 1e-3, 'uu uiu': 1e-6, 'ku kiu': 1e3, ukat: 60 },
+  activity: { 'u iu ui ie unit': 1, 'mu miu mui': 1e-3, 'uu uiu': 1e-6, 'ku kiu': 1e3, ukat: 60 },
   share: { '% percent prozent': 1 },
   dose: { gy: 1, cgy: 0.01 },
   energy: { kcal: 1, kj: 1 / 4.184 },
   osmoles: { 'mosm mosmol': 1 },
-  '': { 'b x beat breath time cell copies kopien zellen cfu schläge': 1 },
+  '': { 'b x beat breath cycle respiration time cell copies kopien zellen cfu schläge': 1 },
   'microscope field': { hpf: 1 },
   'parts per million': { ppm: 1 },
 };
@@ -120,7 +120,7 @@ function unitNamed(word: string): Unit | undefined {
   return named.get(name) ?? (name.length > 2 ? named.get(name.replace(/s$/, '')) : undefined);
 }
 
-const word = String.raw`\/bpm|b\.p\.m|mm ?(?:of )?hg|cm ?h2o|\[stone_av\]|(?:°|deg(?:rees?)?|grad) ?(?:c|f|celsius|centigrade|fahrenheit)(?!\p{L})|m?g ?%|%|per ?cent(?!\p{L})|cu[.·]? ?mm|(?:ft|lb)(?=\d)|\p{L}+(?:\^?[23](?!\d))?`;
+const word = String.raw`\/bpm|b\.p\.m|mm[ /]?(?:of )?hg|cm ?h2o|\[stone_av\]|(?:°|deg(?:rees?)?|grad) ?(?:c|f|celsius|centigrade|fahrenheit)(?!\p{L})|m?g ?%|%|per ?cent(?!\p{L})|cu[.·]? ?mm|(?:ft|lb)(?=\d)|\p{L}+(?:\^?[23](?!\d))?`;
 /** A power of ten before a slash, as in "× 10^9/L". Copying often flattens it to "× 109/L". */
 const power = /^(?:[x×*] ?10[\^e* ]?|10[\^e*])(\d{1,2}) ?(?=\/|cells)/u;
 const numerator = new RegExp(`^(?:${word})`, 'u');

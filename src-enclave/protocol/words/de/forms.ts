@@ -103,6 +103,10 @@ export const formNotes = {
     '{{count}} von {{stated}} Trainingswerten für „{{field}}“ wurde in seinem Brief nicht gefunden, daher kann das Modell nicht daraus lernen.',
   'values-absent_other':
     '{{count}} von {{stated}} Trainingswerten für „{{field}}“ wurden in ihren Briefen nicht gefunden, daher kann das Modell nicht daraus lernen.',
+  'unit-missing':
+    'Das Feld „{{field}}“ hat keine Einheit, aber die Briefe nennen seine Werte in {{written}}. Werte in anderen Einheiten werden nur umgerechnet, wenn das Formular eine Einheit angibt.',
+  'unit-differs':
+    'Das Feld „{{field}}“ hat die Einheit {{unit}}, aber die Briefe nennen seine Trainingswerte in {{written}}. Rechnen Sie die Werte in der Tabelle um, oder korrigieren Sie die Einheit im Formular.',
   'forms-empty_one':
     '{{count}} Trainingszeile hat ein leeres Formular und wird als „nichts angegeben“ gelernt. Entfernen Sie sie, wenn niemand sie ausgefüllt hat.',
   'forms-empty_other':

@@ -100,6 +100,10 @@ export const formNotes = {
     '{{count}} of {{stated}} training values of “{{field}}” was not found in its letter, so the model cannot learn from it.',
   'values-absent_other':
     '{{count}} of {{stated}} training values of “{{field}}” were not found in their letters, so the model cannot learn from them.',
+  'unit-missing':
+    'The field “{{field}}” has no unit, but the letters give its values in {{written}}. Values in other units are not converted unless the form states a unit.',
+  'unit-differs':
+    'The field “{{field}}” is in {{unit}}, but the letters give its training values in {{written}}. Convert the values in the table, or correct the unit in the form.',
   'forms-empty_one':
     '{{count}} training row has an empty form, and is learned as stating nothing. Remove it if nobody has filled it in.',
   'forms-empty_other':
