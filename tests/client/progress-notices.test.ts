@@ -47,8 +47,24 @@ describe('notices of progress', () => {
       pace.advance(1);
     }
     expect(mostInASecond(sent)).toBeLessThanOrEqual(10);
-    expect(sent.length).toBeGreaterThan(45);
+    expect(sent.length).toBeGreaterThan(15);
     expect(new Set(sent.map(({ id }) => id))).toEqual(new Set(['a', 'b', 'c']));
+  });
+
+  it('slow down to one a second during a long run, and are frequent again for the next run', () => {
+    const { pace, sent, notices } = start();
+    const sentDuring = (ms: number): number => {
+      sent.length = 0;
+      for (let tick = 0; tick < ms; tick++) {
+        notices.moved('a');
+        pace.advance(1);
+      }
+      return sent.length;
+    };
+    sentDuring(30_000);
+    expect(sentDuring(10_000)).toBe(10);
+    notices.flush();
+    expect(sentDuring(1000)).toBe(6);
   });
 
   it('come at once after a rest, and always once more after the last movement', () => {

@@ -15,7 +15,9 @@ export type ProgressNotices = {
 };
 
 /** Slightly more than 100 ms, so that ten gaps exceed one second even if a timer fires a little early. */
-const gapMs = 105;
+const minGapMs = 105;
+/** Redrawing the live screen at that rate takes a fifth of a core from training, so the gap grows with each notification until a flush. */
+const [gapGrowthMs, maxGapMs] = [20, 1000];
 
 const realPace: Pace = {
   now: () => performance.now(),
@@ -30,10 +32,12 @@ export function createProgressNotices(notify: (id: string) => void, pace: Pace =
   const waiting = new Set<string>();
   let cancel: (() => void) | null = null;
   let lastMs = -Infinity;
+  let gapMs = minGapMs;
 
   const send = (id: string): void => {
     waiting.delete(id);
     lastMs = pace.now();
+    gapMs = Math.min(maxGapMs, gapMs + gapGrowthMs);
     notify(id);
   };
   const plan = (): void => {
@@ -57,6 +61,7 @@ export function createProgressNotices(notify: (id: string) => void, pace: Pace =
       cancel?.();
       cancel = null;
       for (const id of waiting) send(id);
+      gapMs = minGapMs;
     },
   };
 }
