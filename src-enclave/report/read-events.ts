@@ -1,12 +1,15 @@
 // Reads a run's metrics.jsonl into events, validating each line. An incomplete last line, which a killed run can leave, is dropped. Any
 // other invalid line causes a Failure with its line number.
 
-import { readFile, stat } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
 import { asFailure, Failure, hasCode } from '../base/failure.ts';
+import { withConfusion } from '../protocol/results/case-figures.ts';
 import { runEventSchema, type RunEvent } from '../protocol/results/run-events.ts';
 
-/** An event has a few hundred bytes, so a million steps stay below this limit. */
-const maxFileBytes = 512 * 1024 * 1024;
+/** A confusion matrix of 2,000 classes takes 8 MB, and other events take far less. */
+const maxLineLength = 2 ** 27;
+/** Larger confusion matrices of the validation set are not loaded. Nothing shows them, and a long run has hundreds. */
+const maxValidationClasses = 100;
 
 /** Returns the event in a line, or null if the line is not a valid event. */
 function parseLine(line: string): RunEvent | null {
@@ -18,6 +21,13 @@ function parseLine(line: string): RunEvent | null {
   }
 }
 
+const withoutLargeMatrix = (event: RunEvent): RunEvent =>
+  event.kind === 'evaluation' &&
+  event.split === 'validation' &&
+  (event.confusion?.labels.length ?? 0) > maxValidationClasses
+    ? { ...event, metrics: withConfusion(event.metrics, event.confusion), confusion: null }
+    : event;
+
 function invalidLine(number: number): Failure {
   return new Failure(
     'run-invalid',
@@ -25,12 +35,24 @@ function invalidLine(number: number): Failure {
   );
 }
 
-async function readBounded(path: string): Promise<string> {
+/** Yields the parts of the file between newlines. The last one is empty unless the last line is incomplete. */
+async function* linesOf(path: string): AsyncGenerator<{ readonly line: string; readonly isComplete: boolean }> {
   try {
-    const { size } = await stat(path);
-    if (size > maxFileBytes)
-      throw new Failure('run-invalid', `${path} is too large to be a run’s event log. Specify a run folder.`);
-    return await readFile(path, 'utf8');
+    let rest = '';
+    for await (const chunk of createReadStream(path, { encoding: 'utf8', highWaterMark: 2 ** 20 })) {
+      const [first = '', ...others] = String(chunk).split('\n');
+      rest += first;
+      if (rest.length > maxLineLength)
+        throw new Failure(
+          'run-invalid',
+          `${path} has a line that is too large for a run’s event log. Specify a run folder.`,
+        );
+      for (const next of others) {
+        yield { line: rest, isComplete: true };
+        rest = next;
+      }
+    }
+    yield { line: rest, isComplete: false };
   } catch (error) {
     if (hasCode(error, 'ENOENT'))
       throw new Failure('run-missing', `${path} does not exist. Specify a run folder.`, { cause: error });
@@ -49,12 +71,13 @@ export async function readEvents(
   isWanted: (line: string) => boolean = () => true,
 ): Promise<readonly RunEvent[]> {
   const events: RunEvent[] = [];
-  const lines = (await readBounded(path)).split('\n');
-  for (const [index, line] of lines.entries()) {
+  let number = 0;
+  for await (const { line, isComplete } of linesOf(path)) {
+    number++;
     if (line.trim() === '' || !isWanted(line)) continue;
     const event = parseLine(line);
-    if (event !== null) events.push(event);
-    else if (index < lines.length - 1) throw invalidLine(index + 1);
+    if (event !== null) events.push(withoutLargeMatrix(event));
+    else if (isComplete) throw invalidLine(number);
   }
   return events;
 }

@@ -25,6 +25,15 @@ describe('readEvents', () => {
     expect(await readEvents(await fileOf(whole))).toEqual(events);
   });
 
+  it('reads lines of megabytes, and keeps a large confusion matrix only for the test set', async () => {
+    const labels = Array.from({ length: 800 }, (_, at) => `ä${at}`);
+    const confusion = { labels, counts: labels.map((one) => labels.map((other) => Number(one === other))) };
+    const evaluation = events.find(({ kind }) => kind === 'evaluation');
+    const lines = ['validation', 'test'].map((split) => JSON.stringify({ ...evaluation, split, confusion }));
+    const read = await readEvents(await fileOf(lines.join('\n')));
+    expect(read.map((event) => event.kind === 'evaluation' && event.confusion?.labels)).toEqual([undefined, labels]);
+  });
+
   it('drops a last line that a stop tore, at every length', async () => {
     const last = JSON.stringify(events.at(-1));
     for (let kept = 1; kept < last.length; kept += 97)
