@@ -9,8 +9,8 @@ import { hashOf } from './readers/column-stats.ts';
 import type { NumberedRecord } from './readers/source-types.ts';
 
 const namedRows = 5;
-/** The number of texts that are remembered for finding repeats with other spans. */
-const maxRememberedTexts = 100_000;
+/** The number of texts that are remembered for finding repeats with other spans. No import or run accepts more rows. */
+const maxRememberedTexts = 5_000_000;
 
 export class RowOutcomes {
   readonly #target: TargetSpec;
