@@ -80,6 +80,9 @@ it('refuses what the memory cannot hold, with what would fit', () => {
     () =>
       expectMemory(large, definition, [textOf(tokens, tokens - 9)], arithmetic, { memory, rowBytes });
   expect(fit(128, 64e9)).not.toThrow();
+  expect(() => expectMemory(large, definition, [], 'float32', { memory: 16e9, isStudy: true })).toThrow(
+    'a smaller model in new terms from the study office',
+  );
   expect(fit(128, 16e9)).toThrow(
     /needs at least 32\.4 GB .* Only 16(\.0)? GB can be used here\. It would fit with --weights int8, or with a smaller/,
   );

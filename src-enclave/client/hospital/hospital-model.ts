@@ -15,6 +15,7 @@ import { expectPlausible } from '../../data/plausibility.ts';
 import type { TaskDataset } from '../../data/task-data.ts';
 import type { HospitalJob } from '../../protocol/study/hospital-job.ts';
 import type { InvitationBody, StudyTerms } from '../../protocol/study/study.ts';
+import { linearStageIn } from '../../protocol/wire/linear-sums.ts';
 import { expectRoom } from '../../runs/plan/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../runs/run-model.ts';
@@ -223,7 +224,7 @@ async function rowsFor(
     | 'rowCounts'
   >
 > {
-  const { recipe, steps, linear, hospitals, counts } = terms;
+  const { recipe, steps, hospitals, counts } = terms;
   const { labels: asked } = recipe;
   const { checkpoint, definition } = model;
   const dataset = await rowsOf(job, kept, recipe, data);
@@ -256,7 +257,7 @@ async function rowsFor(
     throw new Failure('run-invalid', 'The data file has changed since this run began. Start a new run.');
   // A virtual hospital uses its run's engine, and the run has already checked the memory.
   const isOwnEngine = job.lender === undefined && !job.validates;
-  const ownStage = recipe.form ? undefined : (steps?.linear ?? linear);
+  const ownStage = recipe.form ? undefined : linearStageIn(terms);
   const sizes = sizesOf(Object.values(encoded).flatMap(({ texts }) => texts));
   const space = isOwnEngine
     ? await expectRowSpace(sizes, ownStage?.usesAllRows ? { ...ownStage, width: checkpoint.config.hiddenSize } : null)
@@ -264,6 +265,7 @@ async function rowsFor(
   if (space !== null)
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'), {
       rowBytes: space.memoryBytes,
+      isStudy: true,
     });
   const passes = studyPasses(terms, train, checkpoint.config.layers);
   expectLabelMemory(definition, [examples.validation, examples.test], null);
@@ -274,7 +276,7 @@ async function rowsFor(
       : null;
   const validation = encoded.validation.texts;
   const place = hospitals.indexOf(job.hospital ?? '');
-  const stage = steps?.linear ?? linear ?? recipe.split?.linear;
+  const stage = linearStageIn(terms) ?? recipe.split?.linear;
   // Virtual hospitals share one validation set. Release 0.2.0 also divided that of a real hospital, and its running studies must keep
   // their rows, or the hospital would stop contributing exact sums (linear-part.ts). The linear extractor uses no validation rows.
   const isDealt = stage !== undefined && (job.data.rows !== null || stage.revision === undefined);

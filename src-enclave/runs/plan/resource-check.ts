@@ -25,7 +25,7 @@ export function expectMemory(
   definition: ModelDefinition,
   texts: readonly EncodedText[],
   arithmetic: Arithmetic,
-  { memory = bufferBytes(), rowBytes = 0 } = {},
+  { memory = bufferBytes(), rowBytes = 0, isStudy = false } = {},
 ): void {
   const step = largestBytes(definition, texts);
   const heldIn = (way: Arithmetic): number => weightBytes(weights, step < maxInt16StepBytes ? way : 'float32');
@@ -36,12 +36,13 @@ export function expectMemory(
   const ofShort = weightBytes(weights, arithmetic);
   const left = ofShort < held ? Math.min(room - ofShort, maxInt16StepBytes - 1) : room - held;
   const tokens = tokensWithin(definition.config, left, true);
+  const byOffice = isStudy ? ' in new terms from the study office' : '';
   const ways = [
     ...(heldIn('int16') + step <= room ? ['--arithmetic int16'] : []),
     ...(form === undefined ? [] : [`--weights ${form}`]),
-    ...(stepBytes(definition.config, tokens, tokens) <= left ? [`--max-tokens ${tokens}`] : []),
+    ...(stepBytes(definition.config, tokens, tokens) <= left ? [`--max-tokens ${tokens}${byOffice}`] : []),
     ...(held + step <= room + rowBytes ? ['fewer rows (--most-rows)'] : []),
-    'a smaller model (cloister model suggest)',
+    `a smaller model${byOffice} (cloister model suggest)`,
   ];
   throw new Failure(
     'option-invalid',
