@@ -99,6 +99,22 @@ def word_logits(tensors, *texts):
         logits = [logit + sum(v / length * weight[i][label] for i, v in values.items()) for label, logit in enumerate(logits)]
     return logits
 
+def along_curve(curve, logit):
+    if not curve:
+        return logit
+    at = sum(logit > x for x, _ in curve[1:-1])
+    (x, y), (next_x, next_y) = curve[at : at + 2]
+    return y + (logit - x) * (next_y - y) / (next_x - x)
+
+
+def decide_each(logits, decision):  # multi-label
+    sigmoid = lambda logit: (1 + math.tanh(logit / 2)) / 2
+    each = decision.get("labels") or [{"scale": 1, "shift": 0, "threshold": 0.5}] * len(logits)
+    scaled = [own["scale"] * logit + own["shift"] for own, logit in zip(each, logits)]
+    given = [label for label, own in enumerate(each) if sigmoid(scaled[label]) >= own["threshold"]]
+    return given, [sigmoid(along_curve(decision.get("curve"), logit)) for logit in scaled]
+
+
 def decide(logits, decision):
     finding = decision.get("finding")
     scaled = [decision.get("scale", 1) * logit for logit in logits]
@@ -205,9 +221,8 @@ class Classifier:
         if self.words:
             logits += word_logits(self.words, *texts)
         if self.card.get("problem_type") == "multi_label_classification":
-            rules = self.decision.get("labels") or [{"scale": 1, "shift": 0, "threshold": 0.5}] * len(logits)
-            shares = [(1 + math.tanh((rule["scale"] * logit + rule["shift"]) / 2)) / 2 for rule, logit in zip(rules, logits)]
-            given = [name for name, share, rule in zip(self.card["labels"], shares, rules) if share >= rule["threshold"]]
+            found, shares = decide_each(logits.tolist(), self.decision)
+            given = [self.card["labels"][label] for label in found]
             return {"labels": given, "probabilities": dict(zip(self.card["labels"], shares))}
         label, probabilities = decide(logits.tolist(), self.decision)
         return {"label": self.card["labels"][label], "probabilities": dict(zip(self.card["labels"], probabilities))}

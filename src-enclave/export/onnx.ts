@@ -14,6 +14,8 @@ import { lowerGraph } from '../tensor/lowering.ts';
 import { operators } from '../tensor/operators.ts';
 import { withDynamicShapes, integers, node } from './dynamic-axes.ts';
 import { licenceFiles, tokenizerJson } from './base-files.ts';
+import type { CalibrationCurve } from '../protocol/results/decision.ts';
+import { piecesOf } from '../training/evaluation/calibration-curve.ts';
 import { classifierFiles, isMultiLabel, stepsOutsideNetwork } from './classifier-files.ts';
 import {
   cannotHold,
@@ -105,6 +107,30 @@ function network(trained: Trained): { readonly model: OnnxModel; readonly data: 
   return { model, data: tensorFile(dataFile, new Uint8Array(), placed, alignment) };
 }
 
+/** Computes `calibrated` from `shifted`. A calibration curve is its first piece plus a ramp for each change of slope. */
+function curveGraph(curve: CalibrationCurve | undefined): Pick<OnnxModel, 'nodes' | 'initializers'> {
+  if (curve === undefined) return { nodes: [node('Identity', ['shifted'], 'calibrated')], initializers: [] };
+  const pieces = piecesOf(curve);
+  const scalar = (name: string, value: number) => floats(name, [1], Float32Array.of(value));
+  return {
+    nodes: [
+      ...pieces.flatMap((_, at) => [
+        node('Sub', ['shifted', `curve_x${at}`], `curve_offset${at}`),
+        node(at === 0 ? 'Identity' : 'Relu', [`curve_offset${at}`], `curve_ramp${at}`),
+        node('Mul', [`curve_ramp${at}`, `curve_slope${at}`], `curve_term${at}`),
+      ]),
+      node('Sum', ['curve_y', ...pieces.map((_, at) => `curve_term${at}`)], 'calibrated'),
+    ],
+    initializers: [
+      scalar('curve_y', expectDefined(pieces[0], 'piece').y),
+      ...pieces.flatMap(({ x, slope }, at) => [
+        scalar(`curve_x${at}`, x),
+        scalar(`curve_slope${at}`, slope - (pieces[at - 1]?.slope ?? 0)),
+      ]),
+    ],
+  };
+}
+
 /**
  * Adds the calibrated output `probabilities`. If the model uses word counts, their logits are a required input, because the prediction
  * would differ without them.
@@ -119,6 +145,7 @@ function withProbabilities(model: OnnxModel, trained: Trained): OnnxModel {
   );
   const shifts = scales.map((_, label) => decision?.labels?.[label]?.shift ?? 0);
   if (decision?.finding) shifts[decision.finding.label] = decision.finding.shift;
+  const curve = curveGraph(decision?.curve);
   return {
     inputs: [...model.inputs, ...(hasWords ? [byClass('word_logits', definition.head)] : [])],
     nodes: [
@@ -126,10 +153,16 @@ function withProbabilities(model: OnnxModel, trained: Trained): OnnxModel {
       node('Sum', ['logits', ...(hasWords ? ['word_logits'] : [])], 'summed'),
       node('Mul', ['summed', 'scales'], 'scaled'),
       node('Add', ['scaled', 'shifts'], 'shifted'),
-      node(isMultiLabel(trained) ? 'Sigmoid' : 'Softmax', ['shifted'], 'probabilities'),
+      ...curve.nodes,
+      node(isMultiLabel(trained) ? 'Sigmoid' : 'Softmax', ['calibrated'], 'probabilities'),
     ],
     outputs: [...model.outputs, byClass('probabilities', definition.head)],
-    initializers: [...model.initializers, floats('scales', [classes], scales), floats('shifts', [classes], shifts)],
+    initializers: [
+      ...model.initializers,
+      ...curve.initializers,
+      floats('scales', [classes], scales),
+      floats('shifts', [classes], shifts),
+    ],
   };
 }
 

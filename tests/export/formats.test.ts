@@ -180,13 +180,16 @@ it.each<[string, Training]>([
   await session.release();
 });
 
-it('ONNX of several labels gives each its own sigmoid', async () => {
-  const adapter = await trainedModel('bert', severalLabels);
+const bent = [-9, -3, -1, 0, 1, 9].map((x): [number, number] => [x, Math.cbrt(x) + 1]);
+
+it.each([{}, { curve: bent }])('ONNX of several labels gives each its own sigmoid: %j', async (more) => {
+  const decision = { ...expectDefined(severalLabels.decision ?? undefined, 'decision'), ...more };
+  const adapter = await trainedModel('bert', { ...severalLabels, decision });
   const session = await InferenceSession.create(join(await exported(adapter, { format: 'onnx' }), 'model.onnx'));
   const row = (values: readonly number[]) => new Tensor('int64', BigInt64Array.from(values, BigInt), [1, ids.length]);
   const inputs = { input_ids: row(ids), attention_mask: row(ids.map(() => 1)), token_type_ids: row(ids.map(() => 0)) };
   const { probabilities } = await session.run(inputs);
-  const expected = decide(await engineLogits({ adapter }, ids), severalLabels.decision ?? null).probabilities;
+  const expected = decide(await engineLogits({ adapter }, ids), decision).probabilities;
   expect([0, 1].map((label) => probabilities?.data[label])).toEqual(
     Array.from(expected, (share) => expect.closeTo(share, 5)),
   );
@@ -196,6 +199,6 @@ it('ONNX of several labels gives each its own sigmoid', async () => {
 it('classify.py cuts, counts and decides with the Python of the docs', () => {
   const read = (path: string): string => readFileSync(join(import.meta.dirname, '../..', path), 'utf8');
   const [docs, script] = [read('docs/adapter-format.md'), read('assets/export/classify.py')];
-  for (const name of ['pieces', 'passages', 'cut', 'word_logits', 'decide'])
+  for (const name of ['pieces', 'passages', 'cut', 'word_logits', 'along_curve', 'decide_each', 'decide'])
     expect(script).toContain(new RegExp(`^def ${name}\\(.*\\n(?: .*\\n)+`, 'm').exec(docs)?.[0]);
 });

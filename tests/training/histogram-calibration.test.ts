@@ -5,6 +5,8 @@ import { fitDecisions } from '../../src-enclave/training/linear/fit-blend.ts';
 import { histogramOf } from '../../src-enclave/training/linear/histograms.ts';
 import { outputCount, toClasses, type Outputs } from '../../src-enclave/training/linear/outputs.ts';
 import { binCount, binWidth } from '../../src-enclave/training/linear/sums.ts';
+import { decisionSchema } from '../../src-enclave/protocol/results/decision.ts';
+import { decide, fitHistograms, thresholdOf } from '../../src-enclave/tasks/multi-label/decision.ts';
 import { evaluatorOf } from '../../src-enclave/tasks/index.ts';
 
 /** Returns the counts of a label whose logits are twice as large as they should be. They lie in 120 bins. */
@@ -55,6 +57,43 @@ it('calibrates twelve million rows', () => {
     scale: expect.closeTo(0.5, 2),
     shift: expect.closeTo(0, 2),
   });
+});
+
+/** The share of positives at each logit. It is nearly level within each of two clusters, which no sigmoid is. */
+const clusters = [
+  [-6, 0.01],
+  [-5, 0.012],
+  [0, 0.7],
+  [1, 0.75],
+  [2, 0.8],
+  [3, 0.85],
+] as const;
+const clustered = (labels: number) =>
+  Array.from({ length: labels }, () =>
+    clusters.flatMap(([score, share]) =>
+      [true, false].map((isCase) => ({ score, isCase, rows: Math.round(500 * (isCase ? share : 1 - share)) })),
+    ),
+  );
+
+it('follows clustered logits of many labels', () => {
+  const decision = decisionSchema.parse(fitHistograms(clustered(40)));
+  for (const [score, share] of clusters) expect(decide([score], decision).probabilities[0]).toBeCloseTo(share, 3);
+  // The best threshold is half of the achievable F1, which is 0.87 here.
+  expect(thresholdOf(decision, 0)).toBeCloseTo(0.435, 2);
+  for (let score = -9; score < 9; score += 0.1) {
+    const {
+      labels,
+      probabilities: [probability = 0],
+    } = decide([score], decision);
+    expect(labels).toEqual(probability >= thresholdOf(decision, 0) ? [0] : []);
+    expect(labels).toEqual(decide([score], { ...decision, curve: undefined }).labels);
+  }
+  expect(decisionSchema.safeParse({ ...decision, curve: decision.curve?.toReversed() }).success).toBe(false);
+});
+
+it('adds no curve for few labels, or where the sigmoid fits', () => {
+  expect(fitHistograms(clustered(32))).not.toHaveProperty('curve');
+  expect(decisionOf(labelSets(40), () => overconfident(100))).not.toHaveProperty('curve');
 });
 
 it('fits nothing on corrupted totals', () => {

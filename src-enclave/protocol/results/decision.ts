@@ -29,6 +29,17 @@ export function pointAtSensitivity<Point extends Pick<OperatingPoint, 'found' | 
   return enough.findLast(({ falseAlarms }) => falseAlarms === enough[0]?.falseAlarms);
 }
 
+const curveSchema = z
+  .array(z.tuple([z.number(), z.number()]))
+  .min(2)
+  .max(100)
+  .refine(
+    (points) =>
+      points.every((point, at) => point.every((value, axis) => value > (points[at - 1]?.[axis] ?? -Infinity))),
+    'must rise',
+  );
+export type CalibrationCurve = z.infer<typeof curveSchema>;
+
 export const decisionSchema = z.object({
   schema: z.literal(1),
   /** The number of held-out rows that the decision was fitted on. */
@@ -64,6 +75,11 @@ export const decisionSchema = z.object({
     .nullable(),
   /** For multi-label tasks: each label is predicted if sigmoid(scale · logit + shift) is at least its threshold. */
   labels: z.array(z.object({ scale: z.number(), shift: z.number(), threshold: probability })).optional(),
+  /**
+   * With many labels: points that map scale · logit + shift to the logit of the reported probability. The thresholds in `labels` apply
+   * before it, so a reader that does not know the curve predicts the same labels.
+   */
+  curve: curveSchema.optional(),
 });
 export type Decision = z.infer<typeof decisionSchema>;
 

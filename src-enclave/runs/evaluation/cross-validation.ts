@@ -6,6 +6,7 @@ import type { RunEvent } from '../../protocol/results/run-events.ts';
 import type { TrainOptions } from '../../protocol/options/run-options.ts';
 import { isActivelySampled } from '../../protocol/datasets/dataset.ts';
 import { baselineLogits, besideWords, fitOwnBaseline } from '../../training/evaluation/baseline.ts';
+import { thresholdOf } from '../../tasks/multi-label/decision.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import type { Evaluation } from '../../training/evaluation/evaluation.ts';
 import { foldsOf } from '../../training/evaluation/folds.ts';
@@ -23,8 +24,8 @@ const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Mat
 
 /** Returns a label's threshold as log-odds: the margin that its calibrated logit needs over the others, or over 0 in a multi-label task. */
 function thresholdLogOdds(decision: Decision | null, label: number): number {
-  const { finding = null, labels } = decision ?? {};
-  return logOdds(labels?.[label]?.threshold ?? (label === finding?.label ? finding.threshold : 0.5));
+  const { finding = null } = decision ?? {};
+  return logOdds(label === finding?.label ? finding.threshold : thresholdOf(decision, label));
 }
 
 /**
@@ -110,8 +111,14 @@ export function crossValidated({ prepared, state }: RunContext, fineTuning: Fine
   const rowsOf = (whose: 'model' | 'words' | 'linear'): readonly Float32Array[] =>
     state.folds.flatMap((fold) => (fold[whose] ? rowsIn(fold[whose], labels.length) : []));
   const logits = rowsOf('model').map((row) => row.map((logit, label) => logit + thresholdLogOdds(decision, label)));
-  const each = decision?.labels?.map(({ threshold }) => ({ scale: 1, shift: 0, threshold }));
-  const asPooled = decision && { ...decision, labels: each, scale: 1, finding: finding && { ...finding, shift: 0 } };
+  const each = decision?.labels?.map((_, label) => ({ scale: 1, shift: 0, threshold: thresholdOf(decision, label) }));
+  const asPooled = decision && {
+    ...decision,
+    labels: each,
+    curve: undefined,
+    scale: 1,
+    finding: finding && { ...finding, shift: 0 },
+  };
   const judgement = evaluator.judge(logits, test, asPooled);
   const metrics = besideWords(judgement, evaluator.judge(rowsOf('words'), test, null), { test, evaluator });
   // Folds that an earlier release journalled have no logits of the linear stage.

@@ -6,9 +6,11 @@ import { sumBy, sumOf } from '../../base/sums.ts';
 import { sigmoid } from '../../model/objectives/label-set.ts';
 import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
+import { maxDenseLabels } from '../../protocol/wire/linear-sums.ts';
 import type { Histogram } from '../../training/evaluation/evaluation.ts';
 import { binned } from '../../training/linear/histograms.ts';
 import { mixOfCounts } from '../../training/linear/label-prior.ts';
+import { alongCurve, fitCurve } from '../../training/evaluation/calibration-curve.ts';
 
 type Two = readonly [number, number];
 type Point = { readonly x: Two; readonly isCase: boolean; readonly rows: number };
@@ -33,18 +35,23 @@ const precisions = { ofAll: [0.5, 0.5], ofOne: [10, 4] } as const;
 /** The weight of macro-F1 relative to micro-F1. It lowers the thresholds of rare labels at almost no cost to the common ones. */
 const macroWeight = 0.25;
 
-/** Returns a label's threshold. Without a fitted decision it is 0.5, applied to the plain sigmoid of the logit. */
-export const thresholdOf = (decision: Decision | null, label: number): number =>
+const storedThreshold = (decision: Decision | null, label: number): number =>
   decision?.labels?.[label]?.threshold ?? 0.5;
 
+const curved = (curve: Decision['curve'], probability: number): number =>
+  curve ? sigmoid(alongCurve(curve)(Math.log(probability / (1 - probability)))) : probability;
+
+/** Returns the reported probability from which a label is predicted. Without a fitted decision it is 0.5. */
+export const thresholdOf = (decision: Decision | null, label: number): number =>
+  curved(decision?.curve, storedThreshold(decision, label));
+
 export function decide(logits: ArrayLike<number>, decision: Decision | null) {
+  const [calibrate, labels] = [alongCurve(decision?.curve), new Array<number>()];
   const probabilities = Float64Array.from(logits, (logit, label) => {
     const { scale = 1, shift = 0 } = decision?.labels?.[label] ?? {};
-    return sigmoid(scale * logit + shift);
+    if (sigmoid(scale * logit + shift) >= storedThreshold(decision, label)) labels.push(label);
+    return sigmoid(calibrate(scale * logit + shift));
   });
-  const labels = [...probabilities.keys()].filter(
-    (label) => (probabilities[label] ?? 0) >= thresholdOf(decision, label),
-  );
   return { probabilities, labels };
 }
 
@@ -116,15 +123,18 @@ export function fitHistograms(histograms: readonly Histogram[]): Decision | null
   const calibrated = points.map((own, label) => {
     const scores = own.map(({ x, isCase, rows }): Point => ({ x: [ofLogit * x[0] + ofPrior * x[1], 1], isCase, rows }));
     const [times, plus] = logisticWeights(scores, precisions.ofOne, add);
-    const probabilities = scores.map(({ x, isCase, rows }) => ({ score: sigmoid(times * x[0] + plus), isCase, rows }));
-    return { scale: times * ofLogit, shift: times * ofPrior * (prior[label] ?? 0) + plus, probabilities };
+    const logits = scores.map(({ x, isCase, rows }) => ({ score: times * x[0] + plus, isCase, rows }));
+    return { scale: times * ofLogit, shift: times * ofPrior * (prior[label] ?? 0) + plus, logits };
   });
+  // A model with few labels keeps the probabilities that the loading scripts of earlier releases compute.
+  const curve = histograms.length > maxDenseLabels ? fitCurve(calibrated.flatMap(({ logits }) => logits)) : undefined;
+  const [calibrate, inverse] = [alongCurve(curve), curve?.map(([x, y]): [number, number] => [y, x])];
   const thresholds = thresholdsOf(
-    calibrated.map(({ probabilities }) => probabilities),
+    calibrated.map(({ logits }) => logits.map((bin) => ({ ...bin, score: sigmoid(calibrate(bin.score)) }))),
     add,
-  );
+  ).map((threshold) => curved(inverse, threshold));
   const labels = calibrated.map(({ scale, shift }, label) => ({ scale, shift, threshold: thresholds[label] ?? 0.5 }));
-  return { schema: 1, rows: heldOut, scale: 1, finding: null, labels };
+  return { schema: 1, rows: heldOut, scale: 1, finding: null, labels, ...(curve && { curve }) };
 }
 
 /** More logits than this are counted in the bins of the linear stage first, because each takes about 300 bytes during the fit. */

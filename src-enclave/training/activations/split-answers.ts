@@ -17,6 +17,7 @@ import { ModelSession, type AnsweringModel } from '../model-session.ts';
 import type { TextBatch } from '../generation/text-batch.ts';
 import { joined } from '../batching/window-steps.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
+import { alongCurve } from '../evaluation/calibration-curve.ts';
 
 type SplitAnswer = { readonly message: SplitMessage; readonly tensors: NamedTensors | null };
 
@@ -78,9 +79,10 @@ export function frontModel(
 function calibrated(logits: Float32Array, classes: number, decision: Decision | null): Float32Array {
   if (decision === null) return logits;
   const { scale, finding, labels } = decision;
+  const calibrate = alongCurve(decision.curve);
   return logits.map((logit, at) => {
     const own = labels?.[at % classes] ?? { scale, shift: finding?.label === at % classes ? finding.shift : 0 };
-    return own.scale * logit + own.shift;
+    return calibrate(own.scale * logit + own.shift);
   });
 }
 
