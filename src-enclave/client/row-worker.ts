@@ -23,6 +23,7 @@ const jobs: Readonly<Record<JobName, () => Promise<Job<unknown, unknown, unknown
   terms: async () => (await linear()).termsJob,
   features: async () => (await linear()).featuresJob,
   candidates: async () => (await linear()).candidatesJob,
+  profile: async () => (await import('../training/fields/profile.ts')).profileJob,
   ratios: async () => (await linear()).ratiosJob,
   gradient: async () => (await linear()).gradientJob,
   'word-logits': async () => (await linear()).wordLogitsJob,

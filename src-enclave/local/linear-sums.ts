@@ -88,7 +88,7 @@ export function linearSums<Event>(
         const termKey = Buffer.from(membership.shared, 'base64');
         const model = frozen
           ? { ...frozen.labelSpace, encoder: frozen.encoder }
-          : { classes: form?.fields.length ?? 0, isMultiLabel: true, form };
+          : { classes: form?.fields.length ?? 0, isMultiLabel: true, form, countsProfile: terms.countsProfile };
         site = new LinearSite({ ...model, train, validation, termKey, revision: terms.revision });
         check = onSwapped && labelCheck({ ...model, train, revision: terms.revision });
       }

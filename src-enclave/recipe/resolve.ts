@@ -77,6 +77,7 @@ function extractorOnly(recipe: Recipe, form: Form, federation: FederationOptions
     revision,
     usesAllRows: true,
     ...(hasChoices(form) && { countsCues: true as const }),
+    countsProfile: true,
     isFinal: true,
     maxBytes: maxExtractorBytes(form),
   } as const;

@@ -19,6 +19,7 @@ export function linearPlanOf(recipe: Recipe, initial: NamedTensors): LinearPlan 
     form: recipe.form,
     revision: linear.revision,
     countsCues: linear.countsCues,
+    countsProfile: linear.countsProfile,
   };
   return { ...linear, task, initial };
 }

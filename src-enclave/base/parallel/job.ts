@@ -9,6 +9,7 @@ export type JobName =
   | 'terms'
   | 'features'
   | 'candidates'
+  | 'profile'
   | 'ratios'
   | 'gradient'
   | 'word-logits'

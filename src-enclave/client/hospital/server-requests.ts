@@ -23,6 +23,8 @@ const queryOrder: Readonly<Record<LinearQuery['kind'], number>> = {
   gradient: 5,
   fields: 5,
   cues: 5,
+  traits: 5,
+  checks: 5,
   blend: 6,
   histogram: 7,
 };

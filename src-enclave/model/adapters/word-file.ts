@@ -7,7 +7,15 @@ import { basename, join } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../base/named-tensors.ts';
 import { sumBy } from '../../base/sums.ts';
-import { arePlaces, areStarts, countings, type Counting, type TermWeights, type WordHead } from '../heads/word-head.ts';
+import {
+  arePlaces,
+  areStarts,
+  countings,
+  profileWidth,
+  type Counting,
+  type TermWeights,
+  type WordHead,
+} from '../heads/word-head.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
 import { columnsOf, type Form } from '../../protocol/tasks/fields/form.ts';
 
@@ -40,7 +48,7 @@ export const wordColumns = ({
   readonly form?: Form | undefined;
 }): number => (form ? sumBy(form.fields, columnsOf) : labels.length);
 
-export function wordTensors({ bias, chars, counting, ...words }: WordHead): NamedTensors {
+export function wordTensors({ bias, chars, counting, profile, ...words }: WordHead): NamedTensors {
   const entries = (prefix: string, { terms, idf, weight, sparse }: TermWeights): [string, NamedTensor][] => [
     [`${prefix}terms`, vectorOf(terms)],
     [`${prefix}idf`, vectorOf(idf)],
@@ -51,6 +59,7 @@ export function wordTensors({ bias, chars, counting, ...words }: WordHead): Name
     ...entries('', words),
     [biasName(counting), vectorOf(bias)],
     ...(chars ? entries(charPrefix, chars) : []),
+    ...Object.entries(profile ?? {}).map(([name, values]) => [`profile_${name}`, vectorOf(values)] as const),
   ]);
 }
 
@@ -70,8 +79,11 @@ export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | n
   const counting = countings.find((one) => tensors.has(biasName(one)));
   const [words, chars, bias] = [termWeights(''), termWeights(charPrefix), tensors.get(biasName(counting))?.values];
   const hasChars = [...tensors.keys()].some((name) => name.startsWith(charPrefix));
+  const [traits, fields] = ['traits', 'fields'].map((name) => tensors.get(`profile_${name}`)?.values);
+  const fits = words && traits && fields && traits.length * profileWidth === words.terms.length * fields.length;
+  if ((traits ?? fields) && !fits) return null;
   return words && bias?.length === classes && hasChars === (chars !== null)
-    ? { ...words, bias, chars, ...(counting && { counting }) }
+    ? { ...words, bias, chars, ...(counting && { counting }), ...(fits && { profile: { traits, fields } }) }
     : null;
 }
 

@@ -45,12 +45,24 @@ export const timesByLabel = (
 export const countings = ['scoped', 'plain'] as const;
 export type Counting = (typeof countings)[number];
 
+export const profileWidth = 3;
+
+/** What a linear extractor knows about each field's training examples (training/fields/profile.ts). */
+export type ReviewProfile = {
+  /** How familiar each term is beside each field's values. The shape is [terms, fields]. */
+  readonly traits: Float32Array;
+  /** The lowest and the highest usual size, and a bit for each check that applies. The shape is [fields, profileWidth]. */
+  readonly fields: Float32Array;
+};
+
 export type WordHead = TermWeights & {
   readonly bias: Float32Array;
   /** Null in adapters of earlier releases, whose `terms` hold pairs of words as well as words. */
   readonly chars: TermWeights | null;
   /** Absent for the baseline and for the heads of earlier releases, which count plainly and have weights for all terms. */
   readonly counting?: Counting;
+  /** Only linear extractors have it, except those of release 0.2.0. */
+  readonly profile?: ReviewProfile;
 };
 
 /** The positions of a text's terms in a vocabulary, and their TF-IDF. */

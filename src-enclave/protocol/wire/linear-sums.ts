@@ -60,6 +60,10 @@ export const linearQuerySchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('fields') }),
   /** Counts, for each feature and field, the people whose value rests on that feature (training/fields/cues.ts). */
   z.strictObject({ kind: z.literal('cues') }),
+  /** Counts, for each field, the people with each word or unit beside its value, and with each size (training/fields/profile.ts). */
+  z.strictObject({ kind: z.literal('traits') }),
+  /** Counts, for each field, the people whose value fails each check of the rule for review. */
+  z.strictObject({ kind: z.literal('checks') }),
   /** Sums the loss of blends of held-out logits, and its gradient with respect to the blend coefficients. */
   z.strictObject({ kind: z.literal('blend'), positive, scoredBy }),
   /** Sums the histograms of the blended logits for each label. */
@@ -67,7 +71,7 @@ export const linearQuerySchema = z.discriminatedUnion('kind', [
 ]);
 export type LinearQuery = z.infer<typeof linearQuerySchema>;
 
-export const isOfExtractor = ({ kind }: LinearQuery): boolean => kind === 'fields' || kind === 'cues';
+export const isOfExtractor = ({ kind }: LinearQuery): boolean => ['fields', 'cues', 'traits', 'checks'].includes(kind);
 
 export function isAboutWords(query: LinearQuery): boolean {
   const parts = 'parts' in query ? query.parts : 'scoredBy' in query ? query.scoredBy : null;
@@ -91,6 +95,8 @@ export const linearTermsSchema = z.strictObject({
   usesAllRows: z.literal(true).optional(),
   /** True if the linear extractor takes the sum `cues`. */
   countsCues: z.literal(true).optional(),
+  /** True if the linear extractor takes the sums `traits` and `checks`, and counts traits among its terms. */
+  countsProfile: z.literal(true).optional(),
   /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),
   /** The maximum size of a query or a reply. */

@@ -6,10 +6,11 @@ import { expectDefined } from '../../base/expect.ts';
 import { sumBy } from '../../base/sums.ts';
 import { placeOf, type WordHead } from '../../model/heads/word-head.ts';
 import { comparable } from '../../protocol/tasks/fields/comparable.ts';
-import { columnsOf, isSameValue, reviewBelow } from '../../protocol/tasks/fields/form.ts';
+import { columnsOf, isSameValue } from '../../protocol/tasks/fields/form.ts';
 import type { Extracted, Field, FieldValue, Form } from '../../protocol/tasks/fields/form.ts';
 import { candidatesOf, type Candidate, type Candidates } from './candidates.ts';
 import { Letter, nameOf } from './letter.ts';
+import { contenders, reviewsOf, type Offer } from './review.ts';
 import { wordColumns } from '../../model/adapters/word-file.ts';
 
 /** Lists of integers, stored end to end. List `n` is `items[ends[n - 1]]` up to `items[ends[n]]`. */
@@ -102,7 +103,7 @@ export const lossOf = (probabilities: Float64Array, places: readonly number[]): 
 const negligible = 1e-7;
 
 /** Chooses the value whose candidates have the highest total probability, and quotes the likeliest of them. */
-function chosen({ all }: Candidates, probabilities: Float64Array): Extracted {
+function chosen({ all }: Candidates, probabilities: Float64Array): Offer & { readonly confidence: number } {
   const byValue = new Map<FieldValue, { total: number; best: number; candidate: Candidate | undefined }>();
   for (const [at, probability] of probabilities.entries()) {
     if (probability < negligible) continue;
@@ -115,7 +116,7 @@ function chosen({ all }: Candidates, probabilities: Float64Array): Extracted {
   }
   const { total, candidate } = [...byValue.values()].reduce((most, one) => (one.total > most.total ? one : most));
   const { value = null, quote = null, doubt = null } = candidate ?? {};
-  return { value, quote, confidence: Math.min(1, total), review: doubt ?? (total < reviewBelow ? 'unsure' : null) };
+  return { value, quote, confidence: Math.min(1, total), doubt };
 }
 
 /** The result for one field. `loss` is null if the true value is unknown, or if the letter does not offer it. */
@@ -133,13 +134,18 @@ export function linearExtractor(
   const matrix = new Float32Array((terms.length + 1) * widthOf(form));
   matrix.set(weight);
   matrix.set(bias, weight.length);
-  const weights = weightsByField(form, matrix);
+  const [weights, reviews] = [weightsByField(form, matrix), reviewsOf(form, head)];
   return (letter, truth, offered) =>
     form.fields.map((field, at) => {
       const candidates = offered?.[at] ?? candidatesOf(field, letter);
       const probabilities = probabilitiesOf(scorable(candidates, terms), expectDefined(weights[at], 'weights'));
       const places = truth === undefined ? [] : placesOfValue(field, candidates, truth[at] ?? null);
-      return { ...chosen(candidates, probabilities), loss: places.length === 0 ? null : lossOf(probabilities, places) };
+      const others = contenders(field, letter, candidates.all, probabilities);
+      const marked = expectDefined(reviews[at], 'review').mark(letter, {
+        ...chosen(candidates, probabilities),
+        others,
+      });
+      return { ...marked, loss: places.length === 0 ? null : lossOf(probabilities, places) };
     });
 }
 

@@ -18,11 +18,17 @@ import {
 import { Letter } from './letter.ts';
 import type { FilledForm } from '../batching/encode.ts';
 import { tallyPlaces } from './rare-values.ts';
+import { traitsIn } from './surroundings.ts';
 
 /** Returns the features of a letter's candidates, without those of the words in `hidden`. */
-export function featuresIn({ fields }: Form, text: string, hidden: readonly TextRange[]): readonly number[] {
+export function featuresIn(
+  { fields }: Form,
+  text: string,
+  hidden: readonly TextRange[],
+  hasTraits = false,
+): readonly number[] {
   const letter = new Letter(text, hidden);
-  const features = new Set<number>();
+  const features = new Set(hasTraits ? traitsIn(letter) : []);
   for (const field of fields)
     for (const group of candidatesOf(field, letter).groups) for (const one of group) features.add(one);
   return [...features];

@@ -47,9 +47,11 @@ export async function fitAtSite(
   const site = new LinearSite({
     form,
     revision,
+    countsProfile: true,
     classes: form.fields.length,
     isMultiLabel: true,
     train: rowsForExtractor(form, texts),
   });
-  return (await site.run(fitExtractor(form, { revision, countsCues: hasChoices(form) }), progress)).words;
+  const fit = fitExtractor(form, { revision, countsCues: hasChoices(form), countsProfile: true });
+  return (await site.run(fit, progress)).words;
 }

@@ -13,6 +13,7 @@ import { inLockstep, minimise, type Evaluation, type Position } from '../linear/
 import { sum, wideUnits, type Fit } from '../linear/sums.ts';
 import { hasChoices } from './cues.ts';
 import { weightsByField, widthOf, type FieldWeights } from './extractor.ts';
+import { fitProfile, profileBytes } from './profile.ts';
 import { tallyLength } from './rare-values.ts';
 
 /** `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. */
@@ -25,7 +26,8 @@ const vocabularyOutputs = (form: Form): number => Math.ceil(widthOf(form) / 4);
 
 /** Returns an upper bound in bytes for a site's contribution to any sum of the fit, and for the model that it publishes. */
 export function maxExtractorBytes(form: Form): number {
-  const ofWeights = extractorWeightBytes(form, Infinity);
+  const ofWeights =
+    extractorWeightBytes(form, Infinity) + profileBytes(form, maxTerms('words', vocabularyOutputs(form)));
   return Math.max(ofWeights, maxSumBytes({ outputs: vocabularyOutputs(form), width: 0, words: true }));
 }
 
@@ -38,12 +40,16 @@ export function extractorWeightBytes(form: Form, words: number): number {
 }
 
 /** Earlier studies lack these terms, and also learn words from rare values and from letters without a cue. */
-export type ExtractorTerms = Revised & { readonly countsCues?: boolean | undefined };
+export type ExtractorTerms = Revised & {
+  readonly countsCues?: boolean | undefined;
+  readonly countsProfile?: boolean | undefined;
+};
 
-export const maxExtractorSums = (form: Form, { countsCues }: ExtractorTerms): number =>
+export const maxExtractorSums = (form: Form, { countsCues, countsProfile }: ExtractorTerms): number =>
   1 +
   maxVocabularySums(vocabularyOutputs(form)) +
   settings.maxEvaluations +
+  (countsProfile ? 2 : 0) +
   (countsCues ? settings.evaluationsForCues + 1 : 0);
 
 /** Returns the place in the matrix of each of a field's parameters. The last one is its bias. */
@@ -58,7 +64,10 @@ export type FittedExtractor = {
   /** The mean loss of a training row, at the last point that was tried. */ readonly loss: number;
 };
 
-export function* fitExtractor(form: Form, { revision, countsCues }: ExtractorTerms): Fit<FittedExtractor> {
+export function* fitExtractor(
+  form: Form,
+  { revision, countsCues, countsProfile }: ExtractorTerms,
+): Fit<FittedExtractor> {
   const { length: fields } = form.fields;
   const { wide: totals } = yield* sum({ kind: 'counts' }, [], {
     wide: 5 + fields + (revision ? tallyLength(form) : 0),
@@ -122,10 +131,12 @@ export function* fitExtractor(form: Form, { revision, countsCues }: ExtractorTer
     smallCounts.push(['fields/cues', vectorOf(Float32Array.from(narrow, (count) => Number(count >= minTermPeople)))]);
   }
   // This fit starts from zero again, so a feature that is no cue keeps nothing of the first one.
-  const matrix = matrixOf(yield* fit(settings.maxEvaluations));
+  const fitted = yield* fit(settings.maxEvaluations);
+  const matrix = matrixOf(fitted);
+  const profile = countsProfile && (yield* fitProfile(form, terms.length, tensorsAt(fitted)));
   const none = new Float32Array(0);
   const [weight, bias] = [matrix.slice(0, -shape[1]), matrix.slice(-shape[1])];
   // Features are not weighted by their frequency, and the extractor has no character n-grams.
   const words = { terms, idf: terms.map(() => 1), weight, bias, chars: { terms: none, idf: none, weight: none } };
-  return { words, counts, loss };
+  return { words: { ...words, ...(profile && { profile }) }, counts, loss };
 }

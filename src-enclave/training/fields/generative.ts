@@ -3,7 +3,7 @@
 
 import { expectDefined } from '../../base/expect.ts';
 import { Failure } from '../../base/failure.ts';
-import { choicesOf, isSameValue, reviewBelow } from '../../protocol/tasks/fields/form.ts';
+import { choicesOf, isSameValue } from '../../protocol/tasks/fields/form.ts';
 import type { Extracted, Field, FieldValue, Form } from '../../protocol/tasks/fields/form.ts';
 import type { TextRange } from '../../protocol/tasks/spans/words.ts';
 import type { FreshText, Prompting } from '../batching/encode.ts';
@@ -11,10 +11,10 @@ import { generationBatchSize, type ProgressOptions } from '../generation/answers
 import { longestResponse, type ConstrainedWriter } from '../generation/constrained.ts';
 import { encodeFilledForm, fillForms, formConstraint } from '../generation/form-responses.ts';
 import type { FieldResponse, FormQuestion } from '../generation/form-responses.ts';
-import { candidatesOf, type Candidate } from './candidates.ts';
+import { candidatesOf } from './candidates.ts';
 import { Letter } from './letter.ts';
+import { FieldReview, type Offer } from './review.ts';
 
-type Offer = Pick<Candidate, 'value' | 'quote' | 'doubt'>;
 type Window = Required<FormQuestion<Offer>>;
 
 /** Adapters are trained on this wording, so it must not change. It comes before the letter, where a batch computes it only once. */
@@ -131,14 +131,15 @@ export function encodeForm(prompting: Prompting, text: string, values: readonly 
  * Merges a field's responses in all windows. The most confident stated value wins, and a different value in another window lowers its
  * confidence. "Not stated" is as confident as its least confident window.
  */
-export function mergeWindows(field: Field, responses: readonly FieldResponse<Offer>[]): Extracted {
+export function mergeWindows(field: Field, responses: readonly FieldResponse<Offer>[], letter: Letter): Extracted {
   const [best, ...others] = responses
     .flatMap(({ candidate, confidence }) => (candidate === null ? [] : { ...candidate, confidence }))
     .toSorted((a, b) => b.confidence - a.confidence);
   const { value = null, quote = null, doubt = null } = best ?? {};
   const rival = others.find((one) => !isSameValue(field, one.value, value))?.confidence ?? 0;
   const confidence = best ? best.confidence * (1 - rival) : Math.min(...responses.map((one) => one.confidence));
-  return { value, quote, confidence, review: doubt ?? (confidence < reviewBelow ? 'unsure' : null) };
+  const offered = field.type === 'number' ? candidatesOf(field, letter).all : [];
+  return new FieldReview(field, 0, null).mark(letter, { value, quote, doubt, confidence, others: offered });
 }
 
 /** Fills the form from each letter. @throws Failure option-invalid, data-invalid, cancelled. */
@@ -154,15 +155,18 @@ export async function generateForms(
   for (let first = 0; first < letters.length; first += generationBatchSize) {
     const windows = letters.slice(first, first + generationBatchSize).map((text) => formWindows(prompting, text));
     const responses = [...(await fillForms({ ...writer, tokenizer }, form.fields, windows.flat(), progress))];
-    for (const own of windows.map(({ length }) => responses.splice(0, length)))
+    for (const own of windows.map(({ length }) => responses.splice(0, length))) {
+      const letter = new Letter(expectDefined(letters[forms.length], 'letter'));
       forms.push(
         form.fields.map((field, at) =>
           mergeWindows(
             field,
             own.flatMap((window) => window[at] ?? []),
+            letter,
           ),
         ),
       );
+    }
   }
   return forms;
 }

@@ -24,12 +24,13 @@ type Counted = {
   readonly hasScopes: boolean;
   readonly keepsIdentifiers: boolean;
   readonly form: Form | undefined;
+  readonly countsProfile?: boolean | undefined;
 };
 
 /** Returns the distinct terms of each kind in one person's rows. */
 export const termsJob: Job<Counted, readonly Source[], readonly (readonly [TermKind, Int32Array])[]> = {
   name: 'terms',
-  open: async ({ kinds, hasScopes, keepsIdentifiers, form }) => {
+  open: async ({ kinds, hasScopes, keepsIdentifiers, form, countsProfile }) => {
     // The redaction module is slow to load, so it is imported only when it is needed.
     const redaction = keepsIdentifiers ? null : await import('../../data/identifiers/default-redaction.ts');
     // A bag of words was redacted by the hospital that sent it.
@@ -47,7 +48,7 @@ export const termsJob: Job<Counted, readonly Source[], readonly (readonly [TermK
         if (form !== undefined) {
           const features = own
             .flat(2)
-            .flatMap((text) => featuresIn(form, text, redaction?.findIdentifiers(text) ?? []));
+            .flatMap((text) => featuresIn(form, text, redaction?.findIdentifiers(text) ?? [], countsProfile));
           return [['words', Int32Array.from(new Set(features))]];
         }
         const rows = own.map((texts) => texts.map(redacted));

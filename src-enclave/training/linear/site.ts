@@ -27,10 +27,8 @@ import * as jobs from './site-jobs.ts';
 import { SiteTerms } from './site-terms.ts';
 import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type Sums } from './sums.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
-import { weightsByField, widthOf } from '../fields/extractor.ts';
-import { countCues } from '../fields/cues.ts';
-import { FieldSums } from '../fields/field-sums.ts';
-import { tallyLength, tallyOf } from '../fields/rare-values.ts';
+import { extractorSums } from '../fields/site-sums.ts';
+import { tallyOf } from '../fields/rare-values.ts';
 
 export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;
@@ -67,6 +65,7 @@ export type SiteOptions = LabelSpace & {
   readonly termKey?: Uint8Array;
   /** Set for structured extraction. The terms of the kind `words` are then the features of the linear extractor. */
   readonly form?: Form | undefined;
+  readonly countsProfile?: boolean | undefined;
   /** Skips redaction. Only for models that are never saved or sent. */
   readonly keepsIdentifiers?: boolean;
 };
@@ -159,7 +158,9 @@ export class LinearSite {
         return await (this.#many?.gradients(query.parts, tensors) ?? this.#gradients(query, tensors));
       case 'fields':
       case 'cues':
-        return await this.#fieldSums(query.kind, tensors);
+      case 'traits':
+      case 'checks':
+        return await extractorSums(this.#ofForms(), query.kind, tensors);
       case 'blend':
       case 'histogram':
         return await this.#ofBlends(query, tensors, takes);
@@ -187,10 +188,10 @@ export class LinearSite {
 
   #terms(kinds: readonly TermKind[]): Promise<SiteTerms> {
     return this.#remembered('terms', kinds, async () => {
-      const { train, termKey = null, keepsIdentifiers = false, form, revision } = this.#options;
+      const { train, termKey = null, keepsIdentifiers = false, form, revision, countsProfile } = this.#options;
       const terms = new SiteTerms(termKey);
       const inputOf = (own: Texts) => own.map((text) => (form ? [filledOf(text).text] : jobs.sourceOf(text)));
-      const counted = { kinds, hasScopes: Boolean(revision), keepsIdentifiers, form };
+      const counted = { kinds, hasScopes: Boolean(revision), keepsIdentifiers, form, countsProfile };
       const people = { ...this.#progress, items: byPerson(train), inputOf };
       for await (const [, found] of mapInParallel(jobs.termsJob, counted, people))
         for (const [kind, own] of found) terms.addTerms(kind, own);
@@ -239,34 +240,17 @@ export class LinearSite {
     return { wide, narrow };
   }
 
-  async #fieldSums(kind: 'fields' | 'cues', tensors: NamedTensors): Promise<Sums> {
-    const form = expectDefined(this.#options.form, 'form');
-    const terms = tensorIn(tensors, 'words/terms').values;
-    const matrix = tensorIn(tensors, 'fields/weights', (terms.length + 1) * widthOf(form)).values;
-    const [units = 0] = tensorIn(tensors, 'fields/units', 1).values;
-    const rare = this.#options.revision ? tensorIn(tensors, 'fields/rare', tallyLength(form)).values : null;
-    const cells = terms.length * form.fields.length;
-    const cues = tensors.has('fields/cues') ? tensorIn(tensors, 'fields/cues', cells).values : null;
-    const letters = { ...this.#progress, items: this.#options.train, inputOf: filledOf };
-    const rows = await this.#remembered('fields', [terms, rare, cues], () =>
-      listInParallel(jobs.candidatesJob, { form, terms, rare, cues }, letters, (fields) => fields),
-    );
-    const weights = weightsByField(form, matrix);
-    if (kind === 'cues') {
-      const counts = new Int32Array(cells);
-      const people = byPerson(rows.map((fields, row) => ({ fields, person: this.#options.train[row]?.person })));
-      await this.#each(people, (own) =>
-        countCues(
-          counts,
-          own.map(({ fields }) => fields),
-          weights,
-        ),
-      );
-      return { narrow: [counts] };
-    }
-    const sums = new FieldSums(weights, units);
-    await this.#each(rows, (row) => sums.add(row));
-    return { wide: [sums.losses], narrow: [sums.gradient] };
+  #ofForms() {
+    const { form, train } = this.#options;
+    return {
+      ...this.#options,
+      form: expectDefined(form, 'form'),
+      letters: train.map(filledOf),
+      people: () => [...groupBy([...train.keys()], (row) => train[row]?.person ?? row).values()],
+      progress: this.#progress,
+      remembered: this.#remembered.bind(this),
+      each: this.#each.bind(this),
+    };
   }
 
   async #ofBlends(query: Scoring, tensors: NamedTensors, takes: readonly boolean[] | undefined): Promise<Sums> {

@@ -8,6 +8,7 @@ import { encodeExamples } from '../../../src-enclave/tasks/index.ts';
 import { labelledCount } from '../../../src-enclave/training/batching/collate.ts';
 import { windowsOf } from '../../../src-enclave/training/batching/windows.ts';
 import { formWindows, mergeWindows } from '../../../src-enclave/training/fields/generative.ts';
+import { Letter } from '../../../src-enclave/training/fields/letter.ts';
 import { surgeryForm } from '../../support/filled-forms.ts';
 import { goldenJson } from '../../support/golden.ts';
 import { writeRandomModel } from '../../support/random-model.ts';
@@ -63,5 +64,10 @@ it.each([
   [[said('b', 0.5), said('a', 1)], 'a', 0.5, 'unsure'],
   [[said(null, 0.99), said(null, 0.6)], null, 0.6, 'unsure'],
 ])('merges the responses of windows (%#)', (responses, value, confidence, review) => {
-  expect(mergeWindows({ name: 'drug', type: 'text' }, responses)).toEqual({ value, confidence, review, quote: null });
+  expect(mergeWindows({ name: 'drug', type: 'text' }, responses, new Letter(''))).toEqual({
+    value,
+    confidence,
+    review,
+    quote: null,
+  });
 });

@@ -1,0 +1,73 @@
+// Responds to the linear extractor's requests for sums over one site's rows (../linear/site.ts).
+
+import { expectDefined } from '../../base/expect.ts';
+import type { NamedTensors } from '../../base/named-tensors.ts';
+import { listInParallel, sumInParallel, type JobControls } from '../../base/parallel/in-parallel.ts';
+import { profileWidth } from '../../model/heads/word-head.ts';
+import type { Form } from '../../protocol/tasks/fields/form.ts';
+import type { FilledForm } from '../batching/encode.ts';
+import { malformed, tensorIn } from '../linear/request-tensors.ts';
+import { candidatesJob } from '../linear/site-jobs.ts';
+import type { Sums } from '../linear/sums.ts';
+import { countCues } from './cues.ts';
+import { probabilitiesOf, weightsByField, widthOf } from './extractor.ts';
+import { FieldSums } from './field-sums.ts';
+import type { ExtractorTerms } from './fit-extractor.ts';
+import { profileJob } from './profile.ts';
+import { tallyLength } from './rare-values.ts';
+
+type FormSite = ExtractorTerms & {
+  readonly form: Form;
+  readonly letters: readonly FilledForm[];
+  /** Returns the indices of each person's letters. */
+  readonly people: () => readonly (readonly number[])[];
+  readonly progress: JobControls;
+  /** The site's cache, and its loop that can be cancelled. */
+  readonly remembered: <Value>(
+    name: string,
+    inputs: readonly unknown[],
+    compute: () => Promise<Value>,
+  ) => Promise<Value>;
+  readonly each: <Item>(items: readonly Item[], work: (item: Item) => void) => Promise<unknown>;
+};
+
+/** @throws Failure message-invalid for tensors that do not fit the form, or a sum that the terms do not have; cancelled. */
+export async function extractorSums(
+  site: FormSite,
+  kind: 'fields' | 'cues' | 'traits' | 'checks',
+  tensors: NamedTensors,
+): Promise<Sums> {
+  const { form, letters, progress } = site;
+  const given = (name: string, length?: number): Float32Array => tensorIn(tensors, name, length).values;
+  const terms = given('words/terms');
+  const weights = weightsByField(form, given('fields/weights', (terms.length + 1) * widthOf(form)));
+  const rare = site.revision ? given('fields/rare', tallyLength(form)) : null;
+  const cells = terms.length * form.fields.length;
+  const cues = tensors.has('fields/cues') ? given('fields/cues', cells) : null;
+  const all = { ...progress, items: letters, inputOf: (letter: FilledForm) => letter };
+  const rows = await site.remembered('fields', [terms, rare, cues], () =>
+    listInParallel(candidatesJob, { form, terms, rare, cues }, all, (fields) => fields),
+  );
+  if (kind === 'fields') {
+    const sums = new FieldSums(weights, given('fields/units', 1)[0] ?? 0);
+    await site.each(rows, (row) => sums.add(row));
+    return { wide: [sums.losses], narrow: [sums.gradient] };
+  }
+  const fieldsOf = (row: number) => expectDefined(rows[row], 'fields');
+  if (kind === 'cues') {
+    const counts = new Int32Array(cells);
+    await site.each(site.people(), (own) => countCues(counts, own.map(fieldsOf), weights));
+    return { narrow: [counts] };
+  }
+  if (!site.countsProfile) throw malformed();
+  const profile = kind === 'checks' && {
+    traits: given('profile/traits', cells),
+    fields: given('profile/fields', profileWidth * form.fields.length),
+  };
+  const scored = (row: number) => ({
+    ...expectDefined(letters[row], 'letter'),
+    odds: fieldsOf(row).map((field, at) => probabilitiesOf(field, expectDefined(weights[at], 'weights'))),
+  });
+  const people = { ...progress, items: site.people(), inputOf: (own: readonly number[]) => own.map(scored) };
+  return { narrow: await sumInParallel(profileJob, { form, terms, ...(profile && { profile }) }, people) };
+}
