@@ -1,6 +1,7 @@
 // Assigns rows to the training, validation and test sets, either from a split file of row numbers or by a seeded ratio. Rows are counted
 // from zero, excluding the header. No row is ever in two sets.
 
+import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 
 import { z } from 'zod';
@@ -121,6 +122,13 @@ function checkHospitals(
 }
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
+
+/** Returns a fingerprint of which row numbers are in which set. */
+export function splitSha256({ train, validation, test }: Parts<readonly { readonly row: number }[]>): string {
+  const hash = createHash('sha256').update(`${train.length} ${validation.length} `);
+  for (const part of [train, validation, test]) hash.update(Uint32Array.from(part, ({ row }) => row).sort());
+  return hash.digest('hex');
+}
 
 /**
  * Returns a seeded, stratified split as ascending indices into `labels`. The sizes are exact up to rounding, and each label is spread over

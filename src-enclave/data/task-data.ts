@@ -116,6 +116,8 @@ export type TaskDataset = {
   readonly declaredForm?: Form;
   /** The redaction that was applied. Absent if identifiers were not searched for. */
   readonly masking?: Masking;
+  /** A column that seems to identify the patient although it was not named. Only the leakage check uses it. */
+  readonly likelyPatients?: ReadRows['likelyPatients'];
   /** Reads the texts again. It is set if the examples hold no texts because they exceeded `maxCharacters`. */
   readonly readAgain?: ReadAgain;
 };
@@ -196,6 +198,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
     rowsDropped: read.dropped,
     notes: [...notes, ...caution, ...rare, ...zerosNotes(labels), ...textIsLabelNotes(raws)],
     ...(options.masks && { masking: { style: options.masks, version: identifierCheckVersion } }),
+    ...(read.likelyPatients && { likelyPatients: read.likelyPatients }),
     ...(read.readAgain === null ? {} : { readAgain: read.readAgain }),
   };
 }

@@ -26,6 +26,7 @@ import type { LabelHints } from './label-columns.ts';
 import { readLabelSets, type LabelTable } from './label-sets.ts';
 import { readFilledForms, type TableForm } from './forms/read-form.ts';
 import { maskingFor } from '../protocol/tasks/fields/form.ts';
+import { PatientColumnWatch, type LikelyPatients } from './leakage/likely-patients.ts';
 
 const { count } = formatIn('en');
 
@@ -77,6 +78,7 @@ export type ReadRows = {
   readonly raws: readonly Raw[];
   readonly dropped: { readonly withoutText: number; readonly withoutLabel: number; readonly outsideSplit: number };
   readonly notes: readonly DataNote[];
+  readonly likelyPatients: LikelyPatients | undefined;
   /** Null if the rows hold their texts. */
   readonly readAgain: ReadAgain | null;
 };
@@ -120,7 +122,8 @@ export async function readRows(
     used: [columns.first, columns.second, columns.outcome],
     known: options.labelHints?.known ?? options.labels,
   });
-  for await (const raw of rawsOf(options, columns, controls, notes, check)) {
+  const patients = columns.person === null ? new PatientColumnWatch(Object.values(columns)) : undefined;
+  for await (const raw of rawsOf(options, columns, controls, notes, check, patients)) {
     const { row, first, second, outcome } = raw;
     if (row >= (options.firstRows ?? Infinity)) break;
     last = row;
@@ -170,10 +173,11 @@ export async function readRows(
   const drawn = draw.rows;
   if (drawn.length < draw.seen) notes.push(noteOf('rows-drawn', { drawn: drawn.length, rows: draw.seen }));
   const readAgain = (watching: Watching = {}) => masked(rawsOf(options, columns, watching, []), watching);
-  if (!isHeld) return { raws: drawn, dropped, notes, readAgain };
+  const likelyPatients = patients?.found();
+  if (!isHeld) return { raws: drawn, dropped, notes, likelyPatients, readAgain };
   const raws: Raw[] = [];
   for await (const raw of masked(drawn, controls)) raws.push(store.keep(raw));
-  return { raws, dropped, notes, readAgain: null };
+  return { raws, dropped, notes, likelyPatients, readAgain: null };
 }
 
 async function* rawsOf(
@@ -182,6 +186,7 @@ async function* rawsOf(
   controls: Watching,
   notes: DataNote[],
   check?: PlausibilityCheck,
+  patients?: PatientColumnWatch,
 ): AsyncGenerator<Raw, void, void> {
   const asked = [columns.first, columns.second, columns.outcome, columns.person].filter((name) => name !== null);
   const columnOf = new ColumnFinder(basename(path), asked);
@@ -203,6 +208,7 @@ async function* rawsOf(
   for await (const record of records) {
     const { fields, row } = record;
     check?.addFields(fields);
+    patients?.add(row, fields);
     const field = (name: string): string => fields.get(columnOf.find(name, fields)) ?? '';
     const outcome = field(columns.outcome);
     const person = columns.person === null ? '' : field(columns.person).trim();

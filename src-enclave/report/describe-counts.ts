@@ -4,6 +4,7 @@ import type { CountView, Figures } from '../protocol/study/counts.ts';
 import type { StudyTerms } from '../protocol/study/study.ts';
 import { describeCount, type WordedTable } from '../protocol/words/count-words.ts';
 import { modelsTable, sayKept } from '../protocol/words/kept-words.ts';
+import { sayLeakage } from '../protocol/words/leakage-words.ts';
 
 function linesOf({ head, rows }: WordedTable): readonly string[] {
   const all = [head, ...rows];
@@ -19,11 +20,11 @@ export function countLines(count: CountView, terms: StudyTerms): readonly string
   return [heading, ...(table === null ? [] : linesOf(table)), ...notes.map((note) => `  ${note}`)];
 }
 
-/** Says which model a study kept, and compares it with the simpler models on this hospital's test rows. */
+/** Reports any leakage, says which model a study kept, and compares it with the simpler models on this hospital's test rows. */
 export function keptLines(figures: Figures): readonly string[] {
   const table = modelsTable(figures, 'en');
   const compared = table
     ? ['On this hospital’s test rows only:', ...linesOf({ head: table.heads, rows: table.rows })]
     : [];
-  return [...sayKept(figures.fineTuning, 'en'), ...compared];
+  return [...sayLeakage(figures, 'en'), ...sayKept(figures.fineTuning, 'en'), ...compared];
 }

@@ -18,13 +18,18 @@ import type { DataControls } from './run-data.ts';
 /** The encoded texts of one part of the split, in their original order, and the number that were truncated. */
 type EncodedPart = { readonly texts: readonly EncodedText[]; readonly truncated: number };
 
-/** Encodes the training, validation and test sets. @throws Failure cancelled, and as `encodeExamples` does. */
+/**
+ * Encodes the training, validation and test sets.
+ * @param onExample Receives each example with its texts, which saves reading a large file once more.
+ * @throws Failure cancelled, and as `encodeExamples` does.
+ */
 export async function encodeRows(
   dataset: TaskDataset,
   tokenizer: TextTokenizer,
   config: ModelConfig,
   reading: Reading,
   { signal, onReading }: DataControls = {},
+  onExample?: (part: number, place: number, example: Example) => void,
 ): Promise<Parts<EncodedPart>> {
   const parts = [dataset.examples.train, dataset.examples.validation, dataset.examples.test];
   const pool = new TokenPool(config.vocabSize);
@@ -36,7 +41,8 @@ export async function encodeRows(
   const items = readAgain === undefined ? [...placesOf(parts)] : readPlaces(parts, readAgain, { signal, onReading });
   const context = { tokenizer, config, options: { ...reading, task } };
   const rows = { items, inputOf: ({ example }: Placed) => example, signal };
-  for await (const [{ part, place }, text] of mapInParallel(encodeJob, context, rows)) {
+  for await (const [{ part, place, example }, text] of mapInParallel(encodeJob, context, rows)) {
+    onExample?.(part, place, example);
     const into = expectDefined(encoded[part], 'part');
     into.texts[place] = store.keep({ ...text, ids: pool.keep(text.ids), typeIds: pool.keepTypes(text.typeIds) });
     if (text.unread !== undefined) into.truncated++;

@@ -56,6 +56,8 @@ import type { ModelConfig } from '../model/config.ts';
 import type { Proposal } from '../training/federated/recommend-mode.ts';
 import { formNotes } from './fields/form-notes.ts';
 import { expectLabelMemory } from './plan/label-memory.ts';
+import { DatasetLeakage } from '../data/leakage/dataset-leakage.ts';
+import { splitSha256 } from '../data/split.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
@@ -84,6 +86,9 @@ export type PreparedRun = {
   readonly frozen: FrozenModel | null;
   /** A fingerprint of all tokens and labels, their order and their assignment to hospitals. A run can resume only if it is unchanged. */
   readonly inputsSha256: string;
+  /** The fingerprint by which `evaluate` verifies that it has reproduced the run's split. */
+  readonly splitSha256: string;
+  readonly leakage: DatasetLeakage;
   /** The registered dataset. Null if the data is a file or a sample. */
   readonly registered: OpenDataset | null;
   /** Notes about anything unusual that was found while the data and the model were read. */
@@ -243,7 +248,8 @@ async function prepareWith(
   const asked = defineAskedModel(checkpoint, stated, published ?? undefined);
   const tokenizer = checkpoint.tokenizer();
   let reading = chooseReading({ ...options, form: dataset.form }, asked);
-  let encoded = await encodeRows(dataset, tokenizer, config, reading, controls);
+  const leakage = new DatasetLeakage(dataset);
+  let encoded = await encodeRows(dataset, tokenizer, config, reading, controls, leakage.add);
   // With differential privacy the rows must not choose the prompt, because the model would reveal that choice.
   const mayReason = reading.thinking !== true && options.epsilon === null && reasoningLeftOut(encoded.train.texts) > 0;
   if (mayReason && tokenizer.chat().reasoning.isNative) {
@@ -376,6 +382,8 @@ async function prepareWith(
     tokenizer,
     frozen: recipe.headFirst === null ? null : new FrozenModel(session, initial),
     inputsSha256: fingerprint,
+    splitSha256: splitSha256(dataset.examples),
+    leakage,
     registered,
     dataNotes: [
       ...dataset.notes,

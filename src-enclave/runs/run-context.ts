@@ -35,7 +35,7 @@ import {
   warningsOf,
   type RunWarning,
 } from './plan/run-warnings.ts';
-import { leakageWarnings } from './plan/test-leakage.ts';
+import { leakageWarnings } from './evaluation/leakage-result.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../training/resumable-training.ts';
 import { deleteNoiseKeys } from '../registry/run-secrets.ts';
 import { withParents, type Lineage, withFineTuning } from '../protocol/results/provenance.ts';
@@ -186,6 +186,7 @@ export class RunContext {
       ...options,
       ...length,
       pooling,
+      splitSha256: prepared.splitSha256,
       arithmetic: isFound ? options.arithmetic : computing.arithmetic,
       ...dataset,
     };
@@ -209,7 +210,8 @@ export class RunContext {
     else {
       yield* this.emit(event);
       const { prepared } = this;
-      const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...leakageWarnings(prepared.texts)];
+      const leaked = leakageWarnings(prepared.leakage.inTest());
+      const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...leaked];
       const rare = rareLabelWarnings(prepared.plan, prepared.texts.train);
       for (const warning of [...known, ...rare, ...warnings, ...(await longRunWarnings(prepared, this.options))])
         yield* this.emit({ kind: 'warning', ...warning });

@@ -101,7 +101,7 @@ export type DataControls = {
 
 type DataChoices = FileChoices & Pick<TrainOptions, 'dataset' | 'study'>;
 
-type ChosenData = {
+export type ChosenData = {
   readonly dataset: TaskDataset;
   /** The registered dataset. Null if the data is a file or a sample. */
   readonly registered: OpenDataset | null;

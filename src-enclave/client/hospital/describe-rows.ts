@@ -10,7 +10,7 @@ import { firstRoundMaxRows } from '../../federation/summand.ts';
 import { isSecure } from '../../protocol/wire/aggregation-rule.ts';
 import type { StudyTerms } from '../../protocol/study/study.ts';
 import { isUnattested } from '../../protocol/study/unattested.ts';
-import { leakageWarnings } from '../../runs/plan/test-leakage.ts';
+import { leakageWarnings } from '../../runs/evaluation/leakage-result.ts';
 import { textsByPerson } from '../../training/dp/dp-sgd.ts';
 import { formatCount } from '../../report/format.ts';
 import { deltaFor } from '../../privacy/plan-noise.ts';
@@ -30,7 +30,7 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
   // An ε of the hospital's own covers only its own patients.
   const hospitals = terms.recipe.privacy ? terms.hospitals.length : 1;
   const warnings = [
-    ...leakageWarnings(model),
+    ...leakageWarnings(model.leaked),
     ...(privacy ? deltaWarnings(privacy.delta, textsByPerson(train).length, hospitals) : []),
   ];
   return [...lines, ...warnings.map(({ code, message }) => ({ kind: 'warning', code, message }) as const)];

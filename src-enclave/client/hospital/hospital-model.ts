@@ -41,6 +41,7 @@ import { formNotes } from '../../runs/fields/form-notes.ts';
 import { inForm } from '../../data/forms/in-form.ts';
 import { linearForm } from '../../protocol/options/reading.ts';
 import { expectLabelMemory } from '../../runs/plan/label-memory.ts';
+import { leakageOf, noLeakedRows, type LeakedRows } from '../../data/leakage/dataset-leakage.ts';
 
 export type HospitalModel = {
   readonly definition: ModelDefinition;
@@ -49,6 +50,8 @@ export type HospitalModel = {
   /** The validation rows that contribute to the sums by which the study's model is selected. */
   readonly heldOut: readonly EncodedText[];
   readonly test: readonly EncodedText[];
+  /** The test rows that overlap with this hospital's own training rows. */
+  readonly leaked: LeakedRows;
   /** The test rows for which a generative model generates text during evaluation. */
   readonly toAnswer: readonly EncodedText[];
   /** The fields of JSON responses whose F1 the study pools. */
@@ -217,6 +220,7 @@ async function rowsFor(
     | 'validation'
     | 'heldOut'
     | 'test'
+    | 'leaked'
     | 'labels'
     | 'evaluator'
     | 'inputsSha256'
@@ -289,6 +293,7 @@ async function rowsFor(
     jsonFields: counts?.jsonFields ?? [],
     validation,
     test: encoded.test.texts,
+    leaked: job.evaluatesShared && !job.validates ? (await leakageOf(dataset)).inTest() : noLeakedRows,
     labels: dataset.labels,
     evaluator: evaluatorOf(dataset),
     rowCounts: rowCounts(examples, asked.length),

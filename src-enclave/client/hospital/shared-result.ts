@@ -12,6 +12,7 @@ import { evenlySpread, type Evaluation, type Judgement } from '../../training/ev
 import type { Learned } from '../../training/head-first/head-first.ts';
 import type { Decision } from '../../protocol/results/decision.ts';
 import type { HospitalModel } from './hospital-model.ts';
+import { leakageMetrics } from '../../runs/evaluation/leakage-result.ts';
 
 export type Judge = (
   parameters: Float32Array,
@@ -70,5 +71,6 @@ export async function testShared(
   const evaluate = (values: Float32Array, limit: number) => judge(values, evenlySpread(test, limit), null);
   const written = await answersOf(model, parameters, model.toAnswer.length === 0 ? null : await initial(), signal);
   const beside = await withUntrainedPerplexity(metrics, { parameters, initial, evaluate });
-  return { evaluation: { confusion: judgement.confusion, metrics: { ...beside, ...written } }, judgement, baseline };
+  const all = { ...beside, ...written, ...leakageMetrics(model.leaked, judgement, test) };
+  return { evaluation: { confusion: judgement.confusion, metrics: all }, judgement, baseline };
 }

@@ -23,6 +23,9 @@ export function runCardContent({ summary, plan, round, metrics }: RunFacts): Car
   const isFinished = summary.state === 'finished';
   const result = resultOfRun(plan, summary);
   const test = metrics ?? (isFinished ? result.test : null);
+  // The export does not repeat the leakage check, so the run's own finding is given if it concerns the same rows.
+  const leakage =
+    plan.privacy === undefined && test?.examples === result.test?.examples ? result.test?.leakage : undefined;
   return {
     title: `Adapter for ${model.name}${federation === null ? '' : ', SIMULATED federation'}`,
     baseModel: model.name,
@@ -37,7 +40,7 @@ export function runCardContent({ summary, plan, round, metrics }: RunFacts): Car
       {
         title: 'Result',
         fromRows: [
-          ...(test === null ? [] : describeFinding({ test })),
+          ...(test === null ? [] : describeFinding({ test: { ...test, leakage } })),
           metrics === null
             ? 'The exported files were not re-evaluated, because the run’s sample dataset is no longer included with Cloister.'
             : 'These results were measured on the exported files.',

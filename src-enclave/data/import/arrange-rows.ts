@@ -4,9 +4,11 @@
 
 import type { Random } from '../../base/random.ts';
 import type { FixedSplit } from '../split.ts';
-import type { RowIndex } from './row-index.ts';
+import type { RowIndex } from '../leakage/row-index.ts';
 import { RowSorter } from './row-sorter.ts';
-import { signatureBins } from './text-signatures.ts';
+import { signatureBins } from '../leakage/text-signatures.ts';
+import { copiedText, countFlagged, findLeakage } from '../leakage/find-leakage.ts';
+import { NearDuplicates } from '../leakage/near-duplicates.ts';
 
 export const parts = ['train', 'validation', 'test'] as const;
 /** The value in `place` for a row that is left out of the dataset. Other rows have 0, 1 or 2 for the training, validation or test set. */
@@ -19,7 +21,10 @@ export type Arrangement = {
   readonly repeated: number;
   readonly dropped: number;
   readonly exactPairsAcross: number;
+  /** The near-duplicates in different sets that `keepsTogether` would join. Only these refuse an import, because it can correct them. */
   readonly nearPairsAcross: number;
+  /** The number of test rows that the leakage check finds to be duplicates or near-duplicates of training rows. */
+  readonly copiedTestRows: number;
   readonly groupsKeptTogether: number;
 };
 
@@ -59,34 +64,33 @@ export function arrangeRows(index: RowIndex, options: ArrangeOptions): Arrangeme
   if (split.kind === 'fixed') placeByFile(split, options.sourceRows, place);
   else {
     const groups = new Groups(length);
-    forNeighbours(byPerson, place, (a, b) => isSamePerson(index, a, b), groups.join);
+    forNeighbours(byPerson, place, index.isSamePerson, groups.join);
     if (keepsTogether) {
       const isAlike = new Uint8Array(length);
       forNearPairs(index, place, sorter, (a, b) => {
         groups.join(a, b);
         isAlike[a] = 1;
       });
-      forNeighbours(byText, place, (a, b) => isSameText(index, a, b), groups.join);
+      forNeighbours(byText, place, index.isSameText, groups.join);
       groupsKeptTogether = groups.countWith(isAlike);
     }
     placeByShare(index, groups, place, sorter, options.isStratified, split);
   }
   let exactPairsAcross = 0;
-  forNeighbours(
-    byText,
-    place,
-    (a, b) => isSameText(index, a, b),
-    (a, b) => {
-      if (place[a] !== place[b]) exactPairsAcross++;
-    },
-  );
+  forNeighbours(byText, place, index.isSameText, (a, b) => {
+    if (place[a] !== place[b]) exactPairsAcross++;
+  });
   let nearPairsAcross = 0;
-  if (split.kind === 'fixed' || !keepsTogether)
+  if (split.kind === 'fixed' || !keepsTogether) {
+    const near = new NearDuplicates(index);
     forNearPairs(index, place, sorter, (a, b, isKnown) => {
-      if (!isKnown && place[a] !== place[b]) nearPairsAcross++;
+      if (!isKnown && place[a] !== place[b] && near.matches(a, b)) nearPairsAcross++;
     });
+  }
+  const rowsIn = (part: (typeof parts)[number]) => rowsWhere(place, (row) => parts[place[row] ?? 0] === part);
+  const copiedTestRows = countFlagged(findLeakage(index, rowsIn('train'), rowsIn('test')), copiedText);
   const people = countPeople(index, byPerson, place);
-  return { place, people, repeated, dropped, exactPairsAcross, nearPairsAcross, groupsKeptTogether };
+  return { place, people, repeated, dropped, exactPairsAcross, nearPairsAcross, copiedTestRows, groupsKeptTogether };
 }
 
 function rowsWhere(place: Uint8Array, isWanted: (row: number) => boolean): Uint32Array {
@@ -103,7 +107,7 @@ function dropDuplicates(index: RowIndex, order: Uint32Array, place: Uint8Array):
   let before = -1;
   for (const row of order) {
     if (place[row] === leftOut) continue;
-    if (before === -1 || !isSameText(index, before, row)) labels = new Set();
+    if (before === -1 || !index.isSameText(before, row)) labels = new Set();
     before = row;
     const label = index.label[row] ?? -1;
     if (labels.has(label)) {
@@ -129,7 +133,7 @@ function forNeighbours(
 }
 
 /**
- * Calls `found` for pairs of near-duplicate rows, excluding exact duplicates. Candidates are rows whose signatures agree in a band of two
+ * Calls `found` for pairs that agree in seven bins, except exact duplicates. Candidates are rows whose signatures agree in a band of two
  * adjacent bins. `isKnown` is true if the pair also agrees in an earlier band, and so has come up before.
  */
 function forNearPairs(
@@ -163,20 +167,14 @@ function isKnownBefore(index: RowIndex, a: number, b: number, band: number): boo
 }
 
 function isNear(index: RowIndex, a: number, b: number): boolean {
-  if (isSameText(index, a, b)) return false;
+  if (index.isSameText(a, b)) return false;
   let alike = 0;
   for (let bin = 0; bin < signatureBins; bin++)
     if (index.bins[a * signatureBins + bin] === index.bins[b * signatureBins + bin]) alike++;
   return alike >= nearBins;
 }
 
-const isSameText = (index: RowIndex, a: number, b: number): boolean =>
-  index.high[a] === index.high[b] && index.low[a] === index.low[b];
-
 const hasPerson = (index: RowIndex, row: number): boolean => index.personHigh[row] !== 0 || index.personLow[row] !== 0;
-
-const isSamePerson = (index: RowIndex, a: number, b: number): boolean =>
-  index.personHigh[a] === index.personHigh[b] && index.personLow[a] === index.personLow[b];
 
 function countPeople(index: RowIndex, byPerson: Uint32Array, place: Uint8Array): Arrangement['people'] {
   if (byPerson.length === 0) return null;
@@ -187,7 +185,7 @@ function countPeople(index: RowIndex, byPerson: Uint32Array, place: Uint8Array):
   for (const row of byPerson) {
     const part = place[row] ?? leftOut;
     if (part === leftOut) continue;
-    if (before === -1 || !isSamePerson(index, before, row)) {
+    if (before === -1 || !index.isSamePerson(before, row)) {
       seen = new Set();
       all++;
     }

@@ -14,10 +14,10 @@ import { throwIfCancelled } from '../../base/failure.ts';
 import { specOf, type Task } from '../../protocol/tasks/index.ts';
 import { arrangeRows, leftOut, parts, type Arrangement } from './arrange-rows.ts';
 import type { FindingDecisions } from './finding-decisions.ts';
-import { RowIndex } from './row-index.ts';
+import { RowIndex } from '../leakage/row-index.ts';
 import { readStaging, SealedLines, type Staged } from './staging.ts';
 import { suppressSmall } from '../../protocol/results/small-counts.ts';
-import { signatureOf, textHash } from './text-signatures.ts';
+import { signatureOf, textHash } from '../leakage/text-signatures.ts';
 import { sumOf } from '../../base/sums.ts';
 
 type ContentPlan = {
@@ -104,6 +104,7 @@ function factsOf(arrangement: Arrangement, contentBytes: number) {
     dropped: arrangement.dropped,
     exactPairsAcross: arrangement.exactPairsAcross,
     nearPairsAcross: arrangement.nearPairsAcross,
+    copiedTestRows: arrangement.copiedTestRows,
     groupsKeptTogether: arrangement.groupsKeptTogether,
     contentBytes,
   };

@@ -88,6 +88,8 @@ const splitFactsSchema = z.object({
   dropped: count,
   exactPairsAcross: count,
   nearPairsAcross: count,
+  /** The number of test rows whose text is the same, or nearly the same, as that of a training row. */
+  copiedTestRows: count.optional(),
   /** The number of groups of near-duplicate rows that were placed in the same part of the split. */
   groupsKeptTogether: count,
   contentBytes: count,

@@ -43,6 +43,8 @@ export const importProblemCodes = [
   'duplicates-across',
   'split-without-people',
   'people-across',
+  'patient-column-unused',
+  'near-duplicates-across',
   'small-group',
   'statements-unticked',
   'second-signature',

@@ -17,6 +17,7 @@ import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
 import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
 import { hasDates, schemaFileSchema } from '../tasks/fields/form.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
+import { splitWarnings } from './split-warnings.ts';
 
 const line = z.string().trim().min(1).max(300);
 const count = z.int().nonnegative();
@@ -334,8 +335,7 @@ function splitRules({ answers, facts }: ImportState): readonly ImportProblem[] {
   if (split.rows.test === 0) block('no-test-rows');
   if (split.exactPairsAcross + split.nearPairsAcross > 0)
     block('duplicates-across', { exact: split.exactPairsAcross, near: split.nearPairsAcross });
-  if (!split.isByPerson && answers.split?.split.kind !== 'file') tell('split-without-people');
-  if (split.hasOverlap === true) tell('people-across');
+  for (const warning of splitWarnings(split, facts, answers.split?.split.kind === 'file')) tell(...warning);
   const small = facts.reading?.labels?.filter(({ rows }) => rows < 10) ?? [];
   if (small.length > 0) tell('small-group', { labels: small.length });
   return found;

@@ -167,7 +167,7 @@ export const commandOptions = {
       show: whole(1, 50, 'print this many generated responses next to the expected ones, with identifiers redacted', {
         otherwise: 'none',
       }),
-      seed: { ...seed, help: 'random seed for a split by ratio; use the same seed as in training' },
+      seed: { ...seed, help: 'random seed for a split by ratio; the run’s own file is split as in that run' },
       threads,
     },
   },

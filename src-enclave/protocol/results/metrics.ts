@@ -6,6 +6,7 @@ import { operatingPointSchema, targetSensitivitySchema } from './decision.ts';
 import { exactCurvesSchema } from './exact-curves.ts';
 import { unsupportedCountsSchema, writtenScoresSchema } from './generation-metrics.ts';
 import { fineTuningSchema, keptModelSchema } from './kept-model.ts';
+import { leakageSchema } from './leakage.ts';
 
 const count = z.int().nonnegative();
 /** A number of rows. It may be fractional in a mean over hospitals. */
@@ -169,6 +170,8 @@ export const metricsSchema = z.object({
   baselineWithheld: z.literal('differential-privacy').optional(),
   /** The number of cross-validation folds. The metrics then cover all rows, each predicted by the model that did not train on it. */
   folds: z.int().min(2).optional(),
+  /** The overlap of these rows with the training set. Absent if none was found, or if the training rows are not known. */
+  leakage: leakageSchema.optional(),
   /** The fraction of these rows' tokens that truncation cut off. Absent if nothing was truncated. */
   unread: z.number().min(0).max(1).optional(),
   perplexity: z.number().optional(),

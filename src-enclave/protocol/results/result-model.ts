@@ -43,13 +43,14 @@ export type ResultModel = {
 };
 
 /**
- * Removes what a document that states ε must not show: the counts of the training rows, and the simpler models that were fitted on them
- * without noise. The test results remain, and the documents say that ε does not cover them.
+ * Removes what a document that states ε must not show: the counts of the training rows, their overlap with the test rows, and the simpler
+ * models that were fitted on them without noise. The test results remain, and the documents say that ε does not cover them.
  */
 export function besideEpsilon(result: ResultModel): ResultModel {
   const { rows, test } = result;
-  const withoutSimpler = ({ baseline: _baseline, linearStage: _linear, ...metrics }: Metrics): Metrics => metrics;
-  return { ...result, rows: rows && { ...rows, train: null, validation: null }, test: test && withoutSimpler(test) };
+  const covered = ({ baseline: _baseline, linearStage: _linear, leakage: _leakage, ...metrics }: Metrics): Metrics =>
+    metrics;
+  return { ...result, rows: rows && { ...rows, train: null, validation: null }, test: test && covered(test) };
 }
 
 /** Returns the settings of the linear stage that a run planned for its main model. */

@@ -93,6 +93,7 @@ type Noisy = { readonly isNoisy?: true };
 /** Optional details that accompany any verdict. `cases` holds the metrics of a rare positive label, which are then the headline. */
 type FindingDetails = Pick<Metrics, 'folds' | 'unread' | 'fineTuning'> & {
   readonly cases?: CaseFigures;
+  readonly leaked?: Pick<Metrics, 'examples' | 'leakage'> | undefined;
   readonly baseline?: { readonly paired: Paired; readonly examples: number };
   readonly movedToFind?: number;
   readonly movedTo?: number;
@@ -198,7 +199,7 @@ function significantAuroc({ auroc, examples, microF1, commonest = 0 }: Metrics):
 
 function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): FindingDetails {
   if (metrics === null) return {};
-  const { folds, unread, baseline, finding, examples, fineTuning, linearStage } = metrics;
+  const { folds, unread, baseline, finding, examples, fineTuning, linearStage, leakage } = metrics;
   // Without a linear stage there was no choice, so a fine-tuned model needs no remark.
   const isObvious = fineTuning === 'kept' && linearStage === undefined;
   const cases = rareFinding(metrics);
@@ -212,6 +213,7 @@ function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly'
     ...(finding?.movedTo === undefined ? {} : { movedTo: finding.movedTo }),
     ...(metrics.answers === undefined ? {} : { written: { metrics, alone: alone?.rouge1 ?? null } }),
     ...(fineTuning === undefined || isObvious ? {} : { fineTuning }),
+    ...(leakage && { leaked: { examples, leakage } }),
     ...(folds === undefined ? {} : { folds }),
     ...(unread === undefined ? {} : { unread }),
   };

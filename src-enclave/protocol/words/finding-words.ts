@@ -11,6 +11,7 @@ import { labelWords, sayLabelled, sayWeakLabels } from './label-words.ts';
 import { wordsOf, inWords, sentence as sentenceOf } from './sentence.ts';
 import { sayForms } from './form-words.ts';
 import { sayKept } from './kept-words.ts';
+import { sayLeakage } from './leakage-words.ts';
 
 export { resultLanguages, resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 
@@ -75,6 +76,7 @@ export function findingLines(
   const noise = isVain && finding.isNoisy === true ? `${besideNoise.advice} ` : '';
   return [
     sentence,
+    ...(finding.leaked ? sayLeakage(finding.leaked, language) : []),
     ...(isSuspect ? [words.suspect({ share })] : []),
     // If truncation is the likely cause, drop the general advice to train on more rows.
     ...details

@@ -21,6 +21,7 @@ import { paragraphOf, type Wording } from './wording.ts';
 import { formWords, fieldTable } from '../../protocol/words/form-words.ts';
 import { sayKept } from '../../protocol/words/kept-words.ts';
 import { sayAurocError } from '../../protocol/words/count-words.ts';
+import { sayPublishedLeakage } from '../../protocol/words/leakage-words.ts';
 
 export type Writing = { readonly facts: PaperFacts; readonly wording: Wording; readonly exhibits: Exhibits };
 
@@ -153,6 +154,7 @@ function evaluationBlocks(evaluation: Evaluation, writing: Writing): Block[] {
     evaluated,
     finding && say.results.found(count(finding.found), count(finding.cases), finding.label, count(finding.falseAlarms)),
     `${summary.join('; ')} (${tables.map(nameOf).join(', ')}).`,
+    ...sayPublishedLeakage(model, wording.language),
   );
   if (curves === null || finding === undefined)
     return [

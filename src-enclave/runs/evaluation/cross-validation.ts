@@ -19,6 +19,7 @@ import type { Decision } from '../../protocol/results/decision.ts';
 import { hasLabelSets } from '../../protocol/tasks/index.ts';
 import { keptFacts, type FineTuning } from '../../protocol/results/kept-model.ts';
 import { linearComparison } from './linear-comparison.ts';
+import { leakageMetrics } from './leakage-result.ts';
 
 const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
 
@@ -47,9 +48,13 @@ function comparable(
   );
 }
 
-function splitIntoFolds({ texts, plan }: PreparedRun) {
+function assignFolds({ texts, plan }: PreparedRun) {
   const all = [...texts.train, ...texts.validation, ...texts.test];
-  const folds = foldsOf(all, expectDefined(plan.training.folds, 'folds'), plan.seed);
+  return { all, folds: foldsOf(all, expectDefined(plan.training.folds, 'folds'), plan.seed) };
+}
+
+function splitIntoFolds(prepared: PreparedRun) {
+  const { all, folds } = assignFolds(prepared);
   return [...new Set(folds)]
     .toSorted((a, b) => a - b)
     .map((fold) => ({
@@ -127,5 +132,6 @@ export function crossValidated({ prepared, state }: RunContext, fineTuning: Fine
     linear.length === test.length
       ? linearComparison(judgement, evaluator.judge(linear, test, null), fineTuning, { test, evaluator })
       : keptFacts(fineTuning);
-  return { metrics: { ...metrics, ...compared, folds: folds.length }, confusion: judgement.confusion };
+  const leaked = leakageMetrics(prepared.leakage.inFolds(assignFolds(prepared).folds), judgement, test);
+  return { metrics: { ...metrics, ...compared, ...leaked, folds: folds.length }, confusion: judgement.confusion };
 }

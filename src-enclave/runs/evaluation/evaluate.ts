@@ -29,6 +29,9 @@ import { truncatedTextsMessage } from '../plan/run-warnings.ts';
 import { writes } from '../../protocol/tasks/index.ts';
 import { isTokenHead, classesOf } from '../../model/model-definition.ts';
 import { evaluatorOf } from '../../tasks/index.ts';
+import { leakageOf, noLeakedRows } from '../../data/leakage/dataset-leakage.ts';
+import { leakageMetrics } from './leakage-result.ts';
+import { openWithRunSplit } from './run-split.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
@@ -63,21 +66,23 @@ export async function* evaluate(
   const labels = sidecar && sidecar.labels.length > 0 ? sidecar.labels : undefined;
   const isSample = options.data === null && options.dataset === null;
   const controls = { signal, onReading };
-  const { dataset: chosen, registered } = await openChosenData(
-    {
-      ...options,
-      ...(isSample &&
-        options.adapter !== null &&
-        isOfFormerLetters(readLineage(options.adapter)) && { isOfFormerLetters: true }),
-      form: sidecar?.form,
-      splitsByHash: sidecar?.splitsByHash,
-      maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style,
-    },
-    'evaluate',
-    datasets,
-    { labels, isForEvaluation: true },
-    controls,
-  );
+  const open = (choices: EvaluateOptions) =>
+    openChosenData(
+      {
+        ...choices,
+        ...(isSample &&
+          options.adapter !== null &&
+          isOfFormerLetters(readLineage(options.adapter)) && { isOfFormerLetters: true }),
+        form: sidecar?.form,
+        splitsByHash: sidecar?.splitsByHash,
+        maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style,
+      },
+      'evaluate',
+      datasets,
+      { labels, isForEvaluation: true },
+      controls,
+    );
+  const { dataset: chosen, registered, isRunSplit, warnings } = await openWithRunSplit(options, open);
   if (registered === null) expectPlausible(chosen, options.confirmReading);
   const dataset = published === null ? chosen : inPublishedOrder(chosen, published, options.labels !== null);
   const classes = classesOf(definition.head);
@@ -113,6 +118,9 @@ export async function* evaluate(
   const wanted = { ...dataset, examples: { train: [], validation: [], test: examples } };
   const encoded = await encodeRows(wanted, checkpoint.tokenizer(), checkpoint.config, reading, controls);
   const { texts, truncated } = encoded.test;
+  for (const warning of warnings) yield { kind: 'warning', ...warning };
+  const leakage = isRunSplit ? await leakageOf(chosen, signal) : null;
+  const leaked = (options.part === 'validation' ? leakage?.inValidation() : leakage?.inTest()) ?? noLeakedRows;
   if (truncated > 0) {
     yield {
       kind: 'warning',
@@ -159,7 +167,7 @@ export async function* evaluate(
         : await (
             await import('./generated-examples.ts')
           ).shownAnswers(writer, await toAnswer(options.show), isPublic, signal);
-    const metrics = { ...evaluation.metrics, ...written };
+    const metrics = { ...evaluation.metrics, ...written, ...leakageMetrics(leaked, evaluation, texts) };
     const split = options.part === 'validation' ? 'validation' : 'test';
     hasResult = true;
     yield { kind: 'evaluation', setting: 'train', hospital: null, round: null, split, metrics, confusion };

@@ -20,6 +20,7 @@ import type { Decision } from '../../protocol/results/decision.ts';
 import { linearForm } from '../../protocol/options/reading.ts';
 import { outcomeFor, type FineTuning } from '../../protocol/results/kept-model.ts';
 import { linearComparison } from './linear-comparison.ts';
+import { leakageMetrics } from './leakage-result.ts';
 
 export type Split = 'validation' | 'test';
 
@@ -82,7 +83,8 @@ export class RunEvaluator {
     const { linear } = trained;
     const ofLinear = linear && evaluator.judge(await linear.logits(texts.test), texts.test, linear.decision);
     const compared = linearComparison(own, ofLinear, fineTuningOf(this.#prepared, trained), { ...texts, evaluator });
-    const judgement = { ...own, metrics: { ...own.metrics, ...compared } };
+    const leaked = leakageMetrics(this.#prepared.leakage.inTest(), own, texts.test);
+    const judgement = { ...own, metrics: { ...own.metrics, ...compared, ...leaked } };
     const { confusion, said } = judgement;
     if (plan.privacy !== undefined)
       return { evaluation: { metrics: withholdBaseline(judgement.metrics), confusion }, said };

@@ -14,6 +14,7 @@ import { sayStages, stageWords } from '../../protocol/words/stage-words.ts';
 import { RunHistory } from '../../report/run-history.ts';
 import { bullets, type CardSection } from './model-card.ts';
 import { escaped } from './privacy-statements.ts';
+import { sayPublishedLeakage } from '../../protocol/words/leakage-words.ts';
 
 const suppressed = `**Not fit for use.** The test results are suppressed, because they would reveal a group of fewer than ${minShownCount} test rows with or without a label.`;
 
@@ -21,8 +22,11 @@ export function describeFinding(run: Parameters<typeof findingOf>[0]): readonly 
   const [found, metrics] = [findingOf(run), mainMetrics(run)];
   if (metrics !== null && hasSmallTotal(metrics)) return [suppressed];
   // The card's introduction names the kept model.
-  const said = sayFinding({ ...found, fineTuning: undefined }, 'en');
-  return said === null ? [] : [`${showsLearning(found) ? '' : '**Not fit for use.** '}${said.sentence} ${said.detail}`];
+  const said = sayFinding({ ...found, fineTuning: undefined, leaked: undefined }, 'en');
+  if (said === null) return [];
+  // The leakage check reads the training rows without noise, so differential privacy does not cover its result.
+  const leaked = metrics === null || run.hiding ? [] : sayPublishedLeakage(metrics, 'en');
+  return [[...(showsLearning(found) ? [] : ['**Not fit for use.**']), said.sentence, ...leaked, said.detail].join(' ')];
 }
 
 /** Returns the comparison with the baseline and the linear stage as a Markdown table, or no lines if none was recorded or may be shown. */

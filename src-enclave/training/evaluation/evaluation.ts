@@ -25,7 +25,12 @@ export type Judgement = Evaluation & {
   readonly logits: readonly ArrayLike<number>[];
   readonly probabilities: readonly Float64Array[];
   readonly said: readonly Prediction[];
+  /** Each text's loss. Present if the metrics have a perplexity. */
+  readonly losses?: readonly TextLoss[];
 };
+
+/** The summed loss of a text, and the number of targets that it covers. */
+type TextLoss = { readonly sum: number; readonly targets: number };
 
 type Logits = readonly ArrayLike<number>[];
 
@@ -119,6 +124,7 @@ export async function judgeModel(
   if (evaluator.judgeLinear && definition.head.kind !== 'languageModel')
     return evaluator.judgeLinear(definition.words, texts);
   const all: Float32Array[] = texts.map(() => new Float32Array(0));
+  const losses: TextLoss[] = texts.map(() => ({ sum: 0, targets: 0 }));
   let [totalLoss, counted] = [0, 0];
   for (const indices of planByMemory(definition, texts, batchSize)) {
     if (signal?.aborted) throw new Failure('cancelled', 'Stopped on request.');
@@ -129,10 +135,16 @@ export async function judgeModel(
     counted += batch.labelled;
     onBatch();
     const byText = logitsByText(logits, batchTexts, session.definition.head);
-    for (const [row, index] of indices.entries()) all[index] = expectDefined(byText[row], 'logits');
+    let end = 0;
+    for (const [row, index] of indices.entries()) {
+      all[index] = expectDefined(byText[row], 'logits');
+      const targets = labelledCount(batchTexts.slice(row, row + 1), definition.head);
+      losses[index] = { sum: rowLosses.subarray(end, (end += targets)).reduce((sum, one) => sum + one, 0), targets };
+    }
   }
   const loss = totalLoss / Math.max(1, counted);
   if (evaluator.judgeGenerated)
     return await evaluator.judgeGenerated({ session, parameters }, texts, loss, { signal, onHeartbeat: onBatch });
-  return evaluator.judge(all, texts, decision, loss);
+  const judgement = evaluator.judge(all, texts, decision, loss);
+  return judgement.metrics.perplexity === undefined ? judgement : { ...judgement, losses };
 }

@@ -126,7 +126,7 @@ export const remarks = {
   'worse-than-alone-yet':
     'Nach der ersten Runde war das föderierte Modell schlechter als die nur lokal trainierten Modelle.',
   'test-rows-repeated':
-    'Einige Testzeilen sind Duplikate von Trainingszeilen. Auf neuen Daten kann das Ergebnis schlechter sein.',
+    'Einige Testzeilen gleichen Trainingszeilen ganz oder fast. Auf neuen Daten kann das Ergebnis schlechter sein.',
   'test-people-known':
     'Einige Patienten kommen im Trainings- und im Testdatensatz vor. Bei neuen Patienten kann das Ergebnis schlechter sein.',
   'labels-swapped':

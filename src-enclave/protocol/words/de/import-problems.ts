@@ -76,6 +76,10 @@ export const importProblems = {
       'Einige Zeilen kommen im Trainings- und im Testdatensatz vor (gleiche Paare: {{exact}}, fast gleiche Paare: {{near}}). Ordnen Sie jedes Paar nur einem der beiden zu.',
     'split-without-people':
       'Keine Spalte kennzeichnet den Patienten, daher können Zeilen eines Patienten im Trainings- und im Testdatensatz stehen.',
+    'patient-column-unused':
+      'Die Spalte „{{column}}“ scheint den Patienten zu kennzeichnen, und ihre Werte wiederholen sich. Wählen Sie sie als Patientenspalte, sonst können Zeilen eines Patienten im Trainings- und im Testdatensatz stehen.',
+    'near-duplicates-across':
+      'Einige Testzeilen ({{rows}} von {{all}}) haben fast den gleichen Text wie eine Trainingszeile. Ergebnisse werden auch ohne diese Zeilen angegeben.',
     'people-across':
       'Die Aufteilungsdatei legt einige Patienten in mehrere Teile, daher können Ergebnisse die Leistung bei neuen Patienten überschätzen. Korrigieren Sie die Datei, oder teilen Sie nach Anteilen auf.',
     'small-group_one': '{{labels}} Label hat weniger als 10 Zeilen; seine Anzahl wird nirgends gezeigt.',

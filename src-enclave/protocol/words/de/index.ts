@@ -32,6 +32,7 @@ import { lawfulBases } from './lawful-bases.ts';
 import { like } from './like.ts';
 import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
+import { leakage } from './leakage.ts';
 
 type Texts<Part> = { readonly [Key in keyof Part]: Part[Key] extends string ? string : Texts<Part[Key]> };
 
@@ -59,6 +60,7 @@ export const de: Texts<Catalogue> = {
   labels,
   labelTable,
   lawfulBases,
+  leakage,
   machineChecks,
   networkChecks,
   noise,

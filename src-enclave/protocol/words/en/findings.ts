@@ -121,7 +121,7 @@ export const remarks = {
   'begun-again': 'Training restarted with a lower learning rate, because the model learned nothing at first.',
   'learns-nothing-yet': 'The first evaluation showed no clear sign that the model is learning.',
   'worse-than-alone-yet': 'After the first round, the federated model was worse than the local-only models.',
-  'test-rows-repeated': 'Some test rows duplicate training rows. Results on new data may be worse.',
+  'test-rows-repeated': 'Some test rows duplicate training rows exactly or nearly. Results on new data may be worse.',
   'test-people-known':
     'Some patients have rows in both the training and the test set. Results for new patients may be worse.',
   'labels-swapped':

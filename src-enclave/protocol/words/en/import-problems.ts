@@ -73,6 +73,10 @@ export const importProblems = {
       'Some rows are duplicated across the training and test sets (exact pairs: {{exact}}, near-duplicate pairs: {{near}}). Move each pair into one set.',
     'split-without-people':
       'No column identifies the patient, so one patient’s rows may be in both the training and the test set.',
+    'patient-column-unused':
+      'The column “{{column}}” seems to identify the patient, and its values repeat. Choose it as the patient column, or one patient’s rows may be in both the training and the test set.',
+    'near-duplicates-across':
+      'Some test rows ({{rows}} of {{all}}) have nearly the same text as a training row. Results will also give the score without them.',
     'people-across':
       'The split file puts some patients in more than one set, so results may overestimate performance on new patients. Correct the file, or split by ratio.',
     'small-group_one': '{{labels}} label has fewer than 10 rows; its count is not shown anywhere.',

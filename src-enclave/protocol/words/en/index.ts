@@ -31,6 +31,7 @@ import { lawfulBases } from './lawful-bases.ts';
 import { like } from './like.ts';
 import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
+import { leakage } from './leakage.ts';
 
 export const en = {
   adapters,
@@ -56,6 +57,7 @@ export const en = {
   labels,
   labelTable,
   lawfulBases,
+  leakage,
   machineChecks,
   networkChecks,
   noise,

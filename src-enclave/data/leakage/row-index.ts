@@ -1,10 +1,10 @@
-// An in-memory index of all rows, for finding duplicates and splitting. It takes 38 bytes a row and holds no text.
+// An in-memory index of all rows, for finding duplicates and splitting. It takes 102 bytes a row and holds no text.
 
 import { Failure } from '../../base/failure.ts';
-import { signatureBins, type Signature } from './text-signatures.ts';
+import { signatureBins, sketchBins, type Signature } from './text-signatures.ts';
 
 /** The maximum number of rows in one import, which bounds the memory used. */
-const maxRows = 5_000_000;
+const maxImportRows = 5_000_000;
 
 type IndexedRow = {
   readonly signature: Signature;
@@ -20,6 +20,7 @@ export class RowIndex {
   length = 0;
   readonly high: Uint32Array;
   readonly low: Uint32Array;
+  readonly sketches: Uint8Array;
   readonly bins: Uint16Array;
   readonly hasBins: Uint8Array;
   /** With `personLow`, 64 bits of the person's hash. Both are 0 if the row has no person. */
@@ -30,13 +31,14 @@ export class RowIndex {
 
   /**
    * @param rows The capacity of the index.
-   * @throws Failure data-invalid for more than five million rows.
+   * @throws Failure data-invalid if an import has more than five million rows.
    */
-  constructor(rows: number) {
+  constructor(rows: number, maxRows = maxImportRows) {
     if (rows > maxRows)
       throw new Failure('data-invalid', 'The source has more than 5,000,000 usable rows. Import it in parts.');
     this.high = new Uint32Array(rows);
     this.low = new Uint32Array(rows);
+    this.sketches = new Uint8Array(rows * sketchBins);
     this.bins = new Uint16Array(rows * signatureBins);
     this.hasBins = new Uint8Array(rows);
     this.personHigh = new Uint32Array(rows);
@@ -45,10 +47,18 @@ export class RowIndex {
     this.dropped = new Uint8Array(rows);
   }
 
-  add({ signature, person, label, isDropped }: IndexedRow): void {
+  add(indexed: IndexedRow): void {
     const row = this.length++;
+    this.set(row, indexed);
+    this.label[row] = indexed.label;
+    this.dropped[row] = indexed.isDropped ? 1 : 0;
+  }
+
+  /** Stores what the leakage check needs, for rows that arrive out of order. */
+  set(row: number, { signature, person }: Pick<IndexedRow, 'signature' | 'person'>): void {
     this.high[row] = signature.high;
     this.low[row] = signature.low;
+    if (signature.sketch !== null) this.sketches.set(signature.sketch, row * sketchBins);
     if (signature.bins !== null) {
       this.bins.set(signature.bins, row * signatureBins);
       this.hasBins[row] = 1;
@@ -57,7 +67,10 @@ export class RowIndex {
       this.personHigh[row] = Number.parseInt(person.slice(0, 8), 16);
       this.personLow[row] = Number.parseInt(person.slice(8, 16), 16);
     }
-    this.label[row] = label;
-    this.dropped[row] = isDropped ? 1 : 0;
   }
+
+  readonly isSameText = (a: number, b: number): boolean => this.high[a] === this.high[b] && this.low[a] === this.low[b];
+
+  readonly isSamePerson = (a: number, b: number): boolean =>
+    this.personHigh[a] === this.personHigh[b] && this.personLow[a] === this.personLow[b];
 }
