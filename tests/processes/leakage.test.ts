@@ -8,7 +8,7 @@ import type { Metrics } from '../../src-enclave/protocol/results/metrics.ts';
 import { runHere } from '../support/cli-here.ts';
 import { resultOf } from '../support/cli-process.ts';
 import { caseFile } from '../support/form-cases.ts';
-import { openStewardData } from '../support/steward.ts';
+import { importFile, openStewardData, questionAnswers } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeChats } from '../support/tiny-chats.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
@@ -48,9 +48,14 @@ it('patients-in-training-and-test: train and simulate warn, unless the split is 
 it('patients-in-training-and-test: an import names the unused column, and refuses the copies', async () => {
   const data = await openStewardData(temporaryFolder());
   onTestFinished(() => data.close());
-  const { id } = await data.imports.begin(caseFile('patients-in-training-and-test', 'notes.csv'));
-  await data.imports.answer(id, 'fields', { columns: { letter: 'text', readmitted: 'answer' } });
-  await expect(data.imports.sign(id)).rejects.toThrow(/duplicates-across/);
+  const answers = questionAnswers({
+    task: { task: 'classification', dataset: 'notes', title: 'Notes', noun: 'row', description: '', licence: '' },
+    fields: { columns: { letter: 'text', readmitted: 'answer' } },
+    permission: { when: 'later' },
+    split: { split: { kind: 'ratio', train: 0.8, validation: 0.1, test: 0.1, seed: 1 }, duplicates: 'refuse' },
+  });
+  const path = caseFile('patients-in-training-and-test', 'notes.csv');
+  await expect(importFile(data, path, answers)).rejects.toThrow(/duplicates-across/);
   const [view] = await data.imports.list();
   expect(view?.facts.split?.copiedTestRows).toBe(view?.facts.split?.rows.test);
   expect(view?.problems).toContainEqual({
