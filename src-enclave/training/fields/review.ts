@@ -27,10 +27,14 @@ export const checks = [
   ['mentionWithDigits', 'unread'],
   ['mention', 'unread'],
 ] as const satisfies readonly (readonly [string, Doubt])[];
-export type Check = (typeof checks)[number][0];
+type Check = (typeof checks)[number][0];
 
-/** These checks need no training examples, and apply to every field. */
+/** These checks apply to every field, however often its training values fail them. */
 const constantChecks: ReadonlySet<Check> = new Set(['unit', 'size', 'rivalInSentence', 'mentionWithDigits']);
+
+/** Where training values often fail these checks, they still apply below a confidence that was chosen by cross-validation. */
+const weakChecks: ReadonlySet<Check> = new Set(['rivalInLetter', 'mention']);
+const overridingConfidence = 0.98;
 
 /** A trait is `familiar` if enough people have it beside the field's value, and `naming` if it also seldom occurs elsewhere. */
 export const familiarity = { familiar: 1, naming: 2 } as const;
@@ -56,7 +60,11 @@ export function contenders(field: Field, letter: Letter, all: readonly Offer[], 
   return [...best.values()].flatMap((at) => all[at] ?? []);
 }
 
+type Profiled = Pick<WordHead, 'terms' | 'profile'>;
+
 export class FieldReview {
+  /** The reviews of the form's other fields. */
+  readonly #siblings: readonly FieldReview[];
   readonly #field: Field;
   readonly #name: ReturnType<typeof nameOf>;
   readonly #familiarity: (trait: number) => number;
@@ -64,10 +72,11 @@ export class FieldReview {
   readonly #settings: readonly number[];
 
   /** Without a profile, as in a generative extractor or one of release 0.2.0, nothing is unfamiliar. */
-  constructor(field: Field, at: number, head: Pick<WordHead, 'terms' | 'profile'> | null) {
+  constructor(field: Field, at: number, head: Profiled | null, siblings: readonly FieldReview[] = []) {
     const { terms, profile } = head ?? {};
     const fields = (profile?.fields.length ?? 0) / profileWidth;
     this.#field = field;
+    this.#siblings = siblings;
     this.#name = nameOf(field);
     this.#settings = [...(profile?.fields.subarray(at * profileWidth, (at + 1) * profileWidth) ?? anySize)];
     this.#familiarity = (trait) =>
@@ -77,9 +86,15 @@ export class FieldReview {
   /** Adds the reason for review to a value. The reason that its reader gave comes first. */
   mark(letter: Letter, found: Finding & Offer & { readonly confidence: number }): Extracted {
     const { value, quote, confidence, doubt } = found;
-    const [failures, bits] = [this.failures(letter, found), this.#settings[2] ?? 0];
-    const failed = checks.find(([check], at) => failures[check] && (constantChecks.has(check) || (bits >> at) & 1));
-    const review = doubt ?? failed?.[1] ?? (confidence < reviewBelow ? 'unsure' : null);
+    const [failures, bits] = [this.failures(letter, found), this.#settings[2]];
+    const failed = (applies: (check: Check, at: number) => boolean): Doubt | undefined =>
+      checks.find(([check], at) => failures[check] && applies(check, at))?.[1];
+    const review =
+      doubt ??
+      failed((check, at) => constantChecks.has(check) || ((bits ?? 0) & (1 << at)) !== 0) ??
+      (confidence < reviewBelow ? 'unsure' : null) ??
+      failed((check) => weakChecks.has(check) && bits !== undefined && confidence < overridingConfidence) ??
+      null;
     // A reviewer needs to see the mention that was not read.
     const mention = review === 'unread' ? this.#unreadMention(letter) : undefined;
     return { value, confidence, review, quote: mention ? { start: mention.start, end: mention.end } : quote };
@@ -116,9 +131,10 @@ export class FieldReview {
     const field = this.#field;
     const isRead = (token: Token): boolean =>
       around.overlaps(token, quote) && (choicesOf(field) === null || this.#isOption(token));
-    const isNew = (token: Token): boolean =>
-      !isRead(token) && !around.isPlain(token) && !this.#name.names(token) && !this.#familiarity(around.traitOf(token));
+    const isNew = (token: Token): boolean => !isRead(token) && !this.#knows(token);
     const [sentence, own] = [around.sentenceOf(letter, quote), around.sentenceAt(letter, quote)];
+    const unknown = sentence.filter(isNew);
+    const explained = this.#ofOtherFields(letter, unknown, quote);
     const mentioning = new Set(letter.tokens.filter(this.#names).map((token) => token.sentence));
     const before = around.beside(letter, quote, -1, reach);
     const named = before.findLast(this.#name.names);
@@ -149,7 +165,7 @@ export class FieldReview {
         (named !== undefined &&
           [...around.beside(letter, named, -1, 1), ...before.slice(0, before.indexOf(named))].some(isNew)),
       clause: this.#clause(letter, quote).some(isNew),
-      sentence: sentence.some(isNew),
+      sentence: unknown.some((token) => !explained.has(token)),
       otherSentences: letter.tokens.some(
         (token) => token.sentence !== own && mentioning.has(token.sentence) && token.stem !== '#' && isNew(token),
       ),
@@ -200,9 +216,26 @@ export class FieldReview {
     const label = around.beside(letter, second, -1, 3).filter(({ start, isWord }) => isWord && start >= first.end);
     return (
       label.length > 0 &&
-      label.every((token) => around.isPlain(token) || this.#name.names(token)) &&
-      this.#isNamed(letter, first)
+      label.every((token) => (around.isPlain(token) && !/^an?$/.test(token.word)) || this.#name.names(token)) &&
+      (first === quote || this.#name.isWholeIn(around.beside(letter, first, -1, reach)))
     );
+  }
+
+  /** Returns the tokens of a sentence that state other fields in their usual words, as "LVEF 55%" does in "Weight 70 kg, LVEF 55%". */
+  #ofOtherFields(letter: Letter, sentence: readonly Token[], quote: TextRange): ReadonlySet<Token> {
+    const clauses = this.#siblings.flatMap((other) =>
+      sentence.filter(other.#names).flatMap((name) => {
+        const clause = [name, ...around.beside(letter, name, -1, reach), ...around.beside(letter, name, 1, reach)];
+        const isUsual = (token: Token): boolean => token.stem === '#' || other.#isOption(token) || other.#knows(token);
+        return clause.some((token) => around.overlaps(token, quote)) ? [] : clause.filter(isUsual);
+      }),
+    );
+    // A word before a choice, as in "no asthma, diabetes", may apply to it too.
+    return new Set(clauses.filter(({ start }) => choicesOf(this.#field) === null || start >= quote.end));
+  }
+
+  #knows(token: Token): boolean {
+    return around.isPlain(token) || this.#name.names(token) || this.#familiarity(around.traitOf(token)) > 0;
   }
 
   /** True if the field's whole name leads to digits, with nothing but plain words between them. */
@@ -210,7 +243,7 @@ export class FieldReview {
     const next = around
       .beside(letter, mention, 1, reach)
       .find((token) => !around.isPlain(token) && !this.#names(token));
-    return next?.stem === '#';
+    return next?.stem === '#' && this.#name.isWholeIn([mention, ...around.beside(letter, mention, -1, reach)]);
   }
 
   #unreadMention(letter: Letter): Token | undefined {
@@ -224,5 +257,7 @@ export class FieldReview {
   }
 }
 
-export const reviewsOf = ({ fields }: Form, head: Pick<WordHead, 'terms' | 'profile'> | null): readonly FieldReview[] =>
-  fields.map((field, at) => new FieldReview(field, at, head));
+export function reviewsOf({ fields }: Form, head: Profiled | null): readonly FieldReview[] {
+  const alone = fields.map((field, at) => new FieldReview(field, at, head));
+  return fields.map((field, at) => new FieldReview(field, at, head, alone.toSpliced(at, 1)));
+}

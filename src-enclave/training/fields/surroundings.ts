@@ -7,7 +7,7 @@ import { feature, type Letter, type Token } from './letter.ts';
 /** These words do not change what a value means. A word that is missing here can cause a needless review, but never an unmarked error. */
 const plainWords = new Set([
   ...'. , ; : = ( ) • 。 ， \n'.split(' '),
-  ...'a an the of is was are were has at on in and with he she his her patient known today now current currently level value'.split(
+  ...'a an the of is was are were has at on in and with he she his her patient known today now current currently level value concentration measured'.split(
     ' ',
   ),
   ...'der die das ein eine von am bei mit und ist war hat lag beträgt betrug er sie patientin bekannt bekannter heute aktuell wert'.split(

@@ -53,6 +53,7 @@ describe.each([
       ['Weight 70.0 kg. She weighs 82.0 kg.', 'weight_kg', { review: 'rival' }],
       ['The wheelchair weighs 60.0 kg.', 'weight_kg', { review: anyReason }],
       ['Donor:\nWeight 70.0 kg.', 'weight_kg', { review: anyReason }],
+      ['Weight 70.0 kg, LVEF 55%.', 'weight_kg', { value: 70, review: null }],
       ['Known diabetes insipidus.', 'diabetes', { review: anyReason }],
       ['Weight 70.0 kg. She weighs 70.0 kg.', 'weight_kg', { value: 70, review: null }],
     ],
