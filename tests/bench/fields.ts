@@ -17,6 +17,7 @@ import { createRandom } from '../../src-enclave/base/random.ts';
 import { readSidecar } from '../../src-enclave/model/adapters/adapter-files.ts';
 import { metricsSchema, type Metrics } from '../../src-enclave/protocol/results/metrics.ts';
 import { isSameValue } from '../../src-enclave/protocol/tasks/fields/form.ts';
+import { sayReview } from '../../src-enclave/protocol/words/form-words.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { runRealStudy } from '../support/real-study.ts';
 
@@ -93,7 +94,7 @@ function print(
   const fields = form?.fields.map(
     (one, at) => `${one.name} ${percent(one.right, examples)} (F1 ${percent(byLabel[at]?.f1 ?? 0, 1)})`,
   );
-  const review = `${form?.toReview} values to review, ${form?.wrongUnmarked} wrong among the others`;
+  const review = form ? sayReview(form, examples, 'en').slice(0, -1) : '';
   process.stdout.write(
     `${name}: whole forms ${percent(form?.right ?? 0, examples)}, ${form?.baseline ?? 'keyword'} baseline ${percent(form?.baselineRight ?? 0, examples)}; ${fields?.join(', ')}; ${review}${more}\n`,
   );
@@ -128,10 +129,13 @@ async function measureLetters(size: number, seed: number): Promise<void> {
         );
       }),
   );
+  const marks = tested.flatMap((row, at) =>
+    fields.filter(({ name }) => row[name] !== null).map(({ name }) => filled[at]?.[`${name} (review)`]),
+  );
   print(
     `${size} letters, seed ${seed}`,
     metrics,
-    `; checked by people ${percent(checked.filter(Boolean).length, checked.length)} of ${checked.length}`,
+    `; stated values marked ${percent(marks.filter(Boolean).length, marks.length)} of ${marks.length}; checked by people ${percent(checked.filter(Boolean).length, checked.length)} of ${checked.length}`,
   );
   if (!values.study) return;
 

@@ -29,5 +29,13 @@ export function formFiguresOf({ fields }: Form, counts: readonly number[]): Form
       ? { ...named, stated, right: ownRight, missed, invented, baselineRight: ofBaseline }
       : [];
   });
-  return { right, baselineRight, toReview, wrongUnmarked, fields: each };
+  const suppressedFields = fields.length - each.length;
+  return {
+    right,
+    baselineRight,
+    toReview,
+    wrongUnmarked,
+    ...(suppressedFields > 0 && { suppressedFields }),
+    fields: each,
+  };
 }

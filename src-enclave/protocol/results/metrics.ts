@@ -76,6 +76,8 @@ const formFiguresSchema = z.object({
   /** The number of values that are marked for review, and the number of wrong values among the others. */
   toReview: rows,
   wrongUnmarked: rows,
+  /** The number of fields that the totals above include, but that `fields` leaves out for their small counts. */
+  suppressedFields: z.int().nonnegative().optional(),
   fields: z.array(
     z.object({
       name: z.string(),

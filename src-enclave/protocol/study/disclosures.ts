@@ -104,6 +104,13 @@ const takesSteps = ({ mode, terms }: Study): boolean => mode === 'steps' && !lin
 
 const ifAbandoned = (content: Sentence): Sentence => sentence('disclosures.ifAbandoned', { content });
 
+function wordSums(terms: StudyTerms): Sentence {
+  const { maxBytes: size, countsCues, countsProfile } = linearStageIn(terms) ?? {};
+  if (!terms.recipe.form) return sentence('disclosures.wordSums', { size });
+  const sums = sentence(`forms.terms.${countsCues ? 'wordSumsAndCues' : 'wordSums'}`, { size });
+  return countsProfile ? sentence('forms.terms.wordSumsAndProfile', { sums }) : sums;
+}
+
 function linearSum({ mode, terms, hasNoise }: Study, content: Sentence, reveals: Argument): Entry | false {
   return (
     (mode === 'steps' || (mode === 'rounds' && !hasNoise)) &&
@@ -291,14 +298,7 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
     linearStageIn(study.terms)?.words === true &&
     linearSum(
       study,
-      sentence(
-        study.terms.recipe.form
-          ? `forms.terms.${linearStageIn(study.terms)?.countsCues ? 'wordSumsAndCues' : 'wordSums'}`
-          : 'disclosures.wordSums',
-        {
-          size: linearStageIn(study.terms)?.maxBytes,
-        },
-      ),
+      wordSums(study.terms),
       sentence(
         study.terms.recipe.form
           ? 'forms.terms.wordSumsReveal'

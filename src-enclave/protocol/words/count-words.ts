@@ -23,7 +23,7 @@ import { noteInWords } from './note-words.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { inWords, wordsOf } from './sentence.ts';
-import { formWords, wholeForms } from './form-words.ts';
+import { formWords, sayReview, wholeForms } from './form-words.ts';
 import { verdictWords } from './verdict-words.ts';
 
 const words = wordsOf('counts');
@@ -248,6 +248,7 @@ function describeFigures(
       ]),
     },
     notes: given([
+      lead.form && sayReview(lead.form, lead.examples, language),
       ...fieldLines(terms.counts?.jsonFields, rows, language),
       terms.recipe.privacy && say.exact,
       !writes(terms.recipe.task) && say.intervals,

@@ -26,6 +26,22 @@ export function wholeForms({ right }: FormFigures, examples: number) {
   return { share, ...intervalOf({ share, examples }) };
 }
 
+/** Returns the share of values that are marked, and the error rate among the others, if any. "Not stated" counts as a value. */
+export function reviewCost({ toReview, wrongUnmarked, fields, suppressedFields = 0 }: FormFigures, examples: number) {
+  const values = examples * (fields.length + suppressedFields);
+  const errorRate = values > toReview ? wrongUnmarked / (values - toReview) : null;
+  return { values, marked: toReview / Math.max(1, values), errorRate };
+}
+
+export function sayReview(form: FormFigures, examples: number, language: ResultLanguage): string {
+  const [{ percent }, words] = [resultNumbers(language), formWords[language]];
+  const { values, marked, errorRate } = reviewCost(form, examples);
+  const cost = words.review({ toReview: form.toReview, values, share: percent(marked) });
+  return errorRate === null
+    ? cost
+    : `${cost} ${words.unmarked({ wrong: form.wrongUnmarked, share: percent(errorRate) })}`;
+}
+
 /** Returns the headline, and the details on its uncertainty, the baseline and the values to review. */
 export function sayForms(
   form: FormFigures,
@@ -34,14 +50,14 @@ export function sayForms(
 ): readonly [string, string, string] {
   const { percent, interval } = resultNumbers(language);
   const words = formWords[language];
-  const { right, baselineRight, toReview, wrongUnmarked: wrong, fields } = form;
+  const { right, baselineRight } = form;
   const whole = wholeForms(form, examples);
   return [
     areTooFewForVerdict(examples)
       ? words.few({ right, examples })
       : words.reached({ right, examples, share: percent(whole.share) }),
     `${words.interval({ interval: interval(whole) })} ${words[form.baseline === 'linear' ? 'linearBaseline' : 'baseline']({ share: percent(baselineRight / examples) })}`,
-    words.review({ toReview, values: examples * fields.length, wrong }),
+    sayReview(form, examples, language),
   ];
 }
 

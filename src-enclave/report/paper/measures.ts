@@ -4,7 +4,7 @@ import { intervalOf, type Interval } from '../../protocol/results/confidence-int
 import type { Figures } from '../../protocol/study/counts.ts';
 import { aurocIntervalOf } from '../../protocol/results/auroc.ts';
 import type { Wording } from './wording.ts';
-import { wholeForms } from '../../protocol/words/form-words.ts';
+import { reviewCost, wholeForms } from '../../protocol/words/form-words.ts';
 
 export type Estimate = { readonly value: number; readonly range: Interval | null };
 
@@ -26,6 +26,8 @@ const measures = {
   npv: ['share', ({ finding }) => ranged(finding?.npv)],
   accuracy: ['share', ({ accuracy, examples }) => plain(accuracy, intervalOf({ share: accuracy ?? 0, examples }))],
   forms: ['share', ({ form, examples }) => (form ? plain(form.right / examples, wholeForms(form, examples)) : null)],
+  marked: ['share', ({ form, examples }) => plain(form && reviewCost(form, examples).marked)],
+  unmarkedErrors: ['share', ({ form, examples }) => plain(form && reviewCost(form, examples).errorRate)],
   f1: ['share', ({ finding }) => plain(finding?.f1)],
   microF1: ['share', ({ microF1, microF1Interval }) => plain(microF1, microF1Interval)],
   precision: ['share', ({ microPrecision }) => plain(microPrecision)],

@@ -8,10 +8,13 @@ import type { Evaluation, PaperFacts } from './facts.ts';
 function without(labels: ReadonlySet<string>, figures: Figures): Figures {
   if (labels.size === 0) return figures;
   const { byLabel, form, macroF1: _macroF1, ...rest } = figures;
+  const fields = form?.fields.filter(({ name }) => !labels.has(name)) ?? [];
   return {
     ...rest,
     ...(byLabel && { byLabel: byLabel.filter(({ label }) => !labels.has(label)) }),
-    ...(form && { form: { ...form, fields: form.fields.filter(({ name }) => !labels.has(name)) } }),
+    ...(form && {
+      form: { ...form, fields, suppressedFields: (form.suppressedFields ?? 0) + form.fields.length - fields.length },
+    }),
   };
 }
 

@@ -187,6 +187,8 @@ export const de: PaperWords = {
     accuracy: 'Genauigkeit',
     f1: 'F1',
     forms: 'Ganze Formulare richtig',
+    marked: 'Zur Prüfung markierte Werte',
+    unmarkedErrors: 'Fehlerrate der nicht markierten Werte',
     microF1: 'Mikro-F1',
     precision: 'Precision',
     recall: 'Recall',

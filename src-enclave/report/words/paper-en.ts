@@ -188,6 +188,8 @@ export const en = {
     accuracy: 'Accuracy',
     f1: 'F1',
     forms: 'Whole forms right',
+    marked: 'Values marked for review',
+    unmarkedErrors: 'Error rate of unmarked values',
     microF1: 'Micro-F1',
     precision: 'Precision',
     recall: 'Recall',

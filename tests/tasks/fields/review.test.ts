@@ -1,8 +1,10 @@
 // The rule for review marks what is unlike a field's training examples, leaves plain values alone, and stores nothing about few people.
 
 import { describe, expect, it } from 'vitest';
+import { formFiguresOf } from '../../../src-enclave/federation/counts/form-counts.ts';
 import { wordHeadOf, wordTensors } from '../../../src-enclave/model/adapters/word-file.ts';
 import type { Field, FieldValue, Form } from '../../../src-enclave/protocol/tasks/fields/form.ts';
+import { sayReview } from '../../../src-enclave/protocol/words/form-words.ts';
 import { linearExtractor } from '../../../src-enclave/training/fields/extractor.ts';
 import { fitAtSite } from '../../../src-enclave/training/fields/fit-at-site.ts';
 import { fitExtractor } from '../../../src-enclave/training/fields/fit-extractor.ts';
@@ -136,4 +138,14 @@ it('marks a number that a generative model left unread, and a second value', () 
     'unread',
     'rival',
   ]);
+});
+
+it('states the cost of review over all fields, including one whose own counts are suppressed', () => {
+  const pooled = formFiguresOf({ fields: [dose, { name: 'rare', type: 'date' }] }, [40, 0, 20, 2, 50, 45, 0, 0, 0]);
+  expect(sayReview(pooled, 50, 'en')).toBe(
+    '20 of 100 values are marked for review (20.0%). Wrong values among the others: 2 (2.5%).',
+  );
+  expect(sayReview({ ...pooled, toReview: 100, wrongUnmarked: 0 }, 50, 'en')).toBe(
+    '100 of 100 values are marked for review (100.0%).',
+  );
 });

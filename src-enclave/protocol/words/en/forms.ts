@@ -13,7 +13,8 @@ export const forms = {
   baseline: 'A keyword rule, which takes the first value after each field’s name, fills {{share}} without an error.',
   linearBaseline: 'The linear extractor, fitted on the training rows at this site, fills {{share}} without an error.',
   linearHead: 'Linear extractor',
-  review: '{{toReview}} of {{values}} values are marked for review. Wrong values among the others: {{wrong}}.',
+  review: '{{toReview}} of {{values}} values are marked for review ({{share}}).',
+  unmarked: 'Wrong values among the others: {{wrong}} ({{share}}).',
   wholeForms: 'Whole forms right',
   valueF1: 'F1 of stated values',
   valueF1Note: 'over all fields',
@@ -83,6 +84,8 @@ export const forms = {
       'for each feature of the extractor (one word and its position, or the size of a number), how many people’s texts have it, excluding detected identifiers; then about forty sums of losses and gradients, of up to {{size, bytes}} each',
     wordSumsAndCues:
       'for each feature of the extractor (one word and its position, or the size of a number), how many people’s texts have it, excluding detected identifiers, and for how many it explains a field’s value; also about sixty sums of losses and gradients, of up to {{size, bytes}} each',
+    wordSumsAndProfile:
+      '{{sums}}. To mark unusual values for review, also for each field: how many people have each such word or unit beside its value, how many have a number of each size (in steps of about 18%), and how many fail each check',
     wordSumsReveal:
       'The server sees the features disguised by a key that only the hospitals and the study office have. It learns which ones occur in the texts of {{people}} or more people. A server that departs from the protocol could use the gradients to learn about individual rows, whose content may show which hospital has them',
     testCounts:
