@@ -9,7 +9,7 @@ import {
   type FieldValue,
   type NumberField,
 } from '../../protocol/tasks/fields/form.ts';
-import { numberReader } from '../../protocol/tasks/fields/numbers.ts';
+import { misprintsOf, numberReader } from '../../protocol/tasks/fields/numbers.ts';
 import type { TextRange } from '../../protocol/tasks/spans/words.ts';
 import { counter, feature, Letter, nameOf, positionFeatures, stemFeatures, type Placed, type Token } from './letter.ts';
 
@@ -89,9 +89,10 @@ function ofNumbers(field: NumberField, letter: Letter): Candidates {
     const kind = fits ? 'fits' : number.unit === 'any' ? `${mention.unit?.dimension}` : number.unit;
     const shared =
       groups.push([...features, ...named(placed, kind), feature('unit again', `${kind} ${again(kind)}`)]) - 1;
-    // Letters misprint units, as in "sodium 137 mg/dL", so a converted number is also offered as written, for review.
-    const asWritten = { value: read({ ...mention, unit: null }).value, doubt: 'unit', unit: 'misprinted' } as const;
-    return (number.unit === 'converted' ? [number, asWritten] : [number]).map(({ value, doubt, unit }) => {
+    const misprints = (number.unit === 'converted' ? misprintsOf(mention) : []).map(
+      (one) => ({ value: read(one).value, doubt: 'unit', unit: 'misprinted' }) as const,
+    );
+    return [number, ...misprints].map(({ value, doubt, unit }) => {
       const size = Math.log2(Math.abs(value) + 0.01);
       groups.push([
         ...thrice(feature('unit', unit === 'misprinted' ? 'other' : kind)),

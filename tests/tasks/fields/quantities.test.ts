@@ -5,6 +5,7 @@ import { findDates } from '../../../src-enclave/protocol/tasks/fields/dates.ts';
 import { unitInLetters, unitOfField } from '../../../src-enclave/protocol/tasks/fields/field-unit.ts';
 import { numberReader } from '../../../src-enclave/protocol/tasks/fields/numbers.ts';
 import { formNotes } from '../../../src-enclave/runs/fields/form-notes.ts';
+import { candidatesOf } from '../../../src-enclave/training/fields/candidates.ts';
 import { Letter } from '../../../src-enclave/training/fields/letter.ts';
 
 const shown = (all: readonly { value: unknown; doubt: string | null }[]): string =>
@@ -40,13 +41,39 @@ it.each([
   [
     'kg',
     71.7,
-    ['11 st 4 lb', '11st4', '11 stone 4', '158 [lb_av]', 'Weight (lb): 158', 'Weight in pounds: 158', '158 (lbs)'],
+    [
+      '11 st 4 lb',
+      '11st4',
+      '11 stone 4',
+      '158 [lb_av]',
+      'Weight (lb): 158',
+      'Weight in pounds: 158',
+      '158 (lbs)',
+      '158#',
+      'Weight (lb):\n158',
+    ],
   ],
   ['kg', 69.9, ['11 stone']],
+  ['months', 27, ['2 years, 3 months old']],
+  ['in', 71.5, [`5' 11 1/2"`]],
   ['g', 3450, ['3kg450', '3 kg 450 g']],
   ['days', 268, ['38+2 weeks', '38w2d', '38 weeks and 2 days', '38 weeks + 2', '38+2 SSW']],
   ['min', 90, ['1h30', '1 h 30 min', '1½ hours', '1 1/2 hours', 'one and a half hours']],
-  ['mm', 120, ['12 x 8 cm', '8×12cm', '3 x 12 x 8 cm', '12 cm x 80 mm', '8 by 12 cm', '12*8 cm', '12 x 10 cm']],
+  [
+    'mm',
+    120,
+    [
+      '12 x 8 cm',
+      '8×12cm',
+      '3 x 12 x 8 cm',
+      '12 cm x 80 mm',
+      '8 by 12 cm',
+      '12- x 8-cm',
+      '12 (AP) x 8 cm',
+      '12*8 cm',
+      '12 x 10 cm',
+    ],
+  ],
   [
     'copies/mL',
     1_200_000,
@@ -59,6 +86,7 @@ it.each([
       '1.2×10⁶ copies/mL',
       '1.2×106 copies/mL',
       '1.2E+06',
+      '1 200 000',
       '1.2 million',
       '1.2 million/mL',
       '1200000 {copies}/mL',
@@ -87,6 +115,7 @@ it.each([
       'in excess of 55%',
       'no better than 55%',
       '55%+',
+      'max. 55%',
       '55% at best.',
       '>/= 55%',
       '55% and above.',
@@ -97,8 +126,9 @@ it.each([
   ['range', 'cm', ['5 ft 10 in to 6 ft']],
   ['partial', 'mg', ['2 x 500 mg', '500 mg x 2', '1/2 mg', '1 g 500']],
   ['partial', '°C', ['38°5']],
+  ['partial', '', ['two thousand five hundred']],
   ['unit', 'copies/mL', ['4.5 log copies/mL', '4.5 log10', '45 IU/mL']],
-  ['ambiguous', 'cm', ['71 in clinic', '12 and 8 mm']],
+  ['ambiguous', 'cm', ['172. 5 cm', '71 in clinic', '12 and 8 mm']],
 ])('gives the doubt %s to a value in %s', (doubt, unit, texts) => {
   expect(texts.map((text) => [text, readAll(text, unit)[0]?.doubt])).toEqual(texts.map((text) => [text, doubt]));
 });
@@ -117,6 +147,11 @@ it.each([
   ['/min', 'Heart rate (HR) 72, on 3 May 80', '72; 3; 80'],
 ])('leaves a plain value in %s alone: %j', (unit, text, expected) => {
   expect(shown(readAll(text, unit))).toBe(expected);
+});
+
+it('offers a concentration whose µ was misprinted, for review', () => {
+  const field = { name: 'creatinine', type: 'number', unit: 'mg/dL', decimals: 1 } as const;
+  expect(shown(candidatesOf(field, new Letter('Creatinine 88 mmol/L')).all)).toBe('995.5; 88 unit; 1 unit');
 });
 
 it('counts the completed weeks of a gestational age', () => {
@@ -174,6 +209,10 @@ it.each([
       creat_umol_l_peak: 'umol/l',
       lesion_2_mm: 'mm',
       height_in: 'in',
+      weight_in_kg: 'kg',
+      clamp_time_hours: 'hours',
+      serum_k_mmol_l: 'mmol/l',
+      platelets_k_ul: 'k/ul',
       fluid_in: null,
       sodium_min: null,
       dose_per_day: null,
@@ -200,6 +239,10 @@ it.each([
       'Nodes larger than 10 mm': null,
       'Weight (kg or lb)': null,
       'Stage (UICC)': null,
+      'Number of lesion(s)': null,
+      'Pain in foot': null,
+      'Seizures/month': null,
+      'Dose mg/day': 'mg/day',
       'HR (resting)': null,
     },
   ],

@@ -50,7 +50,9 @@ function partsOf(text: string, one: Numeral, other: Numeral): readonly [Numeral,
   }
   const isJoined =
     first.unit?.dimension === 'time'
-      ? second.unit.dimension === 'time' && /^[^\S\n]?(?:and |und |\+ ?|-)?$/.test(gap)
+      ? second.unit.dimension === 'time' &&
+        (/^[^\S\n]?(?:and |und |\+ ?|-)?$/.test(gap) ||
+          (gap === ', ' && /^(?:[.,;)]|$|[ -]old)/.test(text.slice(second.unitEnd, second.unitEnd + 4))))
       : known && isSameUnit(known.smaller, second.unit) && /^[.,-]?[^\S\n]?(?:and |und )?$/.test(gap);
   return isJoined ? [first, second] : null;
 }
@@ -67,7 +69,7 @@ function compoundAt(text: string, all: readonly Numeral[], at: number): readonly
   ];
 }
 
-export const isTimesSign = (gap: string): boolean => /^[\s-]?(?:[x×✕*]|by|mal)[\s-]?$/iu.test(gap);
+export const isTimesSign = (gap: string): boolean => /^(?: ?\(\p{L}+\))?-?\s?(?:[x×✕*]|by|mal)[\s-]?$/iu.test(gap);
 
 const maxDimensions = 4;
 

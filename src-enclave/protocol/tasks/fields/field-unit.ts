@@ -28,6 +28,8 @@ function unitsIn(text: string): readonly { readonly unit: string; readonly isInt
     const dimension = parseUnit(unit)?.dimension;
     const isChoice = /^ (?:or|oder) /.test(after) && leadingUnit(after.replace(/^ \w+ /, '')) !== null;
     if (dimension === undefined || isChoice || /^-?[\p{L}\d]/u.test(after)) return [];
+    // "Lesion(s)" is a plural, and "in foot" and "in year" name a place and a period.
+    if (/\p{L}\(s$| in (?:foot|unit|second|day|week|month|year)$/u.test(text.slice(0, end))) return [];
     if (counted.test(before) && (dimension === 'time' || !example.test(before))) return [];
     const isApart = /(?:^|[([,;:–-]) ?$/.test(before) && /^ ?(?:$|[()[\],;.:])/.test(after);
     // "In MS" names a disease, and "in week 12" a visit.
@@ -64,7 +66,7 @@ function unitInText(text: string): string | undefined {
 
 /** Returns the unit among the words of a name such as `creatinine_mg_dl` or `weight_kg_admission`. */
 function unitInWords(name: string): string | undefined {
-  if (/ (?:or|oder) /.test(name)) return undefined;
+  if (/ (?:or|oder) |(?:\/| in )(?:day|week|month|year)$/.test(name)) return undefined;
   const words = wordsOfName(name);
   const isPhrase = name.includes(' ');
   for (let start = 1; start < words.length; start++)
@@ -74,7 +76,7 @@ function unitInWords(name: string): string | undefined {
       // A word such as "min" or "d" rarely names a unit, and neither does "day" in "dose_per_day" or in "weight_kg_day_1".
       if (
         dimension === undefined ||
-        /^(?:min|unit|foot|[^gm%])$|^\d/.test(unit) ||
+        /^(?:min|unit|foot|[^gm%])$|^(?:\d|(?:in|[bx]|k(?!\/(?:ul|mcl|mm3))|time|log\d*)\/)/.test(unit) ||
         words[start] === 'per' ||
         before === 'per'
       )

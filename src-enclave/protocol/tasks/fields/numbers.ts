@@ -37,6 +37,14 @@ function jointOf(text: string, one: Quantity | undefined, other: Quantity | unde
   if (isRangeJoint(gap, textBefore(text, one))) return isRepeated ? null : 'range';
   // "2 x 500 mg" may mean either number or their product, but "x 3 days" is a duration.
   if (isTimesSign(gap)) return other.unit?.dimension === 'time' ? null : 'partial';
+  // A scanned letter may have "72. 5 kg" for 72.5 kg.
+  if (
+    !one.unit &&
+    other.unit &&
+    other.unit.dimension !== 'time' &&
+    /^(?:\. | [.,] ?)\d$/.test(text.slice(one.end, other.end))
+  )
+    return 'ambiguous';
   const isFraction = other.unit !== null && /^[1-3]\/[2-4]$/.test(text.slice(one.start, other.end));
   // Two numbers that only a unit or a sign separates, as in "37°5", are one quantity in an unknown notation, unlike in "E4V3M5".
   const isCode = /\p{L}/u.test(text.charAt(one.start - 1));
@@ -45,7 +53,7 @@ function jointOf(text: string, one: Quantity | undefined, other: Quantity | unde
 
 /** True if a number that nothing explains follows, as in "70 kg 500". A reference range or a time of day explains itself. */
 function isContinued(text: string, one: Quantity, next: Quantity | undefined): boolean {
-  if (/^(?:[⁰¹²³⁴-⁹]| and a half)/u.test(text.slice(one.unitEnd, one.unitEnd + 11))) return true;
+  if (/^(?:[⁰¹²³⁴-⁹]| and a half| hundred)/u.test(text.slice(one.unitEnd, one.unitEnd + 11))) return true;
   if (!next || !/^ \d$/.test(text.slice(one.unitEnd, next.start + 1))) return false;
   if (next.unit) return one.role === 'compound' && next.unit.dimension === one.unit?.dimension;
   return !/^ ?[-–:/] ?\d|^\p{L}/u.test(text.slice(next.end, next.end + 4));
@@ -56,7 +64,7 @@ function unitOfLabel(text: string, one: Quantity): Unit | null {
   const before = textBefore(text, one);
   const [, bracketed] =
     /^ ?[([]([^()[\]]+)[)\]]/.exec(text.slice(one.end, one.end + 20)) ??
-    /(?<!\d ?)[([](?:in )?([^()[\]]+)[)\]][ \t:=|]*$/.exec(before) ??
+    /(?<!\d ?)[([](?:in )?([^()[\]]+)[)\]](?:[ \t:=|]*|:\s+)$/.exec(before) ??
     [];
   // "(H)" and "(min)" flag a result, and "(HR)" and "(Mg)" name one.
   if (bracketed !== undefined)
@@ -135,6 +143,12 @@ export function findNumbers(
     place++;
     return mentionsOf(text, one, wholes[place - 1], wholes[place + 1]);
   });
+}
+
+/** Returns what a number may mean if its unit is misprinted: no unit in "sodium 137 mg/dL", and µmol/L in "creatinine 88 mmol/L". */
+export function misprintsOf(mention: NumberMention): readonly NumberMention[] {
+  const units = /^m?mol\/l$/i.test(mention.unitText) ? [null, parseUnit('µmol/L')] : [null];
+  return units.map((unit) => ({ ...mention, unit, nearby: null }));
 }
 
 export type FieldNumber = {

@@ -1,7 +1,7 @@
 // Finds the numerals of a text: digits with their separators, fractions and multipliers, and the unit that follows. ./numbers.ts joins
 // neighbouring numerals into quantities.
 
-import { analyteNames, leadingUnit, multiplierNamed, type Unit } from './units.ts';
+import { analyteNames, homonymAt, leadingUnit, multiplierNamed, type Unit } from './units.ts';
 
 export type DecimalMark = '.' | ',';
 type Reading = readonly [value: number, name: string];
@@ -24,7 +24,7 @@ export type Numeral = {
 
 /** Thin spaces, no-break spaces and apostrophes group thousands. An ordinary space does so only before 000. */
 const digits =
-  /[1-9]\d{0,2}(?:(?:[\u00A0\u2009\u202F'’]\d{3}| 000)(?!\d))+(?:[.,]\d+)?|[1-9]\d{0,2}(?:(?:,\d{3})+\.\d+|(?:\.\d{3})+,\d+|(?:,\d{3}){2,}|(?:\.\d{3}){2,})(?!\d)|\d+(?:[.,·]\d+)?|(?<![\p{L}\d.)%\]])\.\d+|[¼-¾⅓⅔]/gu;
+  /[1-9]\d{0,2}(?:(?:[\u00A0\u2009\u202F'’]\d{3}|(?: \d{3})? 000)(?!\d))+(?:[.,]\d+)?|[1-9]\d{0,2}(?:(?:,\d{3})+\.\d+|(?:\.\d{3})+,\d+|(?:,\d{3}){2,}|(?:\.\d{3}){2,})(?!\d)|\d+(?:[.,·]\d+)?|(?<![\p{L}\d.)%\]])\.\d+|[¼-¾⅓⅔]/gu;
 const isTwoWays = (written: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(written);
 
 function unitAfter(text: string, end: number): Pick<Numeral, 'unit' | 'unitEnd' | 'unitText'> {
@@ -85,7 +85,9 @@ function fractionOf(written: string): number {
 function fractionAfter(text: string, end: number): string {
   const [found = ''] =
     /^(?: ?[¼-¾⅓⅔]|[ -]and[ -]a[ -]half|[ -](?:1\/[234]|2\/3|3\/4)(?!\d))/u.exec(text.slice(end, end + 12)) ?? [];
-  return found.includes('/') && unitAfter(text, end + found.length).unit === null ? '' : found;
+  return found.includes('/') && !unitAfter(text, end + found.length).unit && !homonymAt(text, end + found.length)
+    ? ''
+    : found;
 }
 
 const exponent = String.raw`(?:(?:\^|\*\*?|[eE])([-−+]?\d\d?)(?!\d)|(⁻?[⁰¹²³⁴-⁹]{1,2}))`;

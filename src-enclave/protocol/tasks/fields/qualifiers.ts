@@ -9,11 +9,11 @@ const wordsBefore = [
   String.raw`(?:\p{L}+er|less|more|worse) than(?: or equal to)?`,
   // "120 over 80" is a blood pressure.
   String.raw`below|above|under|(?<!\d )over|beyond|up ?to|at (?:least|most|best|worst)|exceed(?:s|ed|ing)?|(?:in excess|upwards?|short) of`,
-  String.raw`(?:${germanComparative})(?: als| gleich)?|(?:unter|über)|(?:unter|ober)halb(?: von)?|bis zu|mind\.|(?:mindes|höchs|wenigs)tens|übersteigt`,
+  String.raw`(?:${germanComparative})(?: als| gleich)?|(?:unter|über)|(?:unter|ober)halb(?: von)?|bis zu|(?:mind?|max)\.|(?:mindes|höchs|wenigs)tens|übersteigt`,
   '(?:plus|moins|más|menos|mayor|menor) (?:de|que)|au moins|al menos|(?:sup|inf)(?:érieure? à|erior al?)',
 ].join('|');
 const boundBefore = new RegExp(
-  String.raw`(?:[<>≤≥⩽⩾≦≧＜＞](?: ?(?:\/|or )?=)?|&[lg][te];=?|(?<!\p{L})(?:${wordsBefore}))\s*[-−]?$`,
+  String.raw`(?:[<>≤≥⩽⩾≦≧＜＞](?: ?(?:\/|or )?=)?|&[lg][te];=?|(?<!\p{L})(?:${wordsBefore}))\s*(?:~|ca\. |about )?[-−]?$`,
   'iu',
 );
 

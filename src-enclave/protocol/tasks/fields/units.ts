@@ -11,11 +11,10 @@ const day = secondsPerDay;
 
 const multipliers = new Map(
   Object.entries({
-    hundred: 100,
     'k thousand thou tausend tsd': 1e3,
     'lakh lakhs': 1e5,
     'million millions millionen millones mio mill': 1e6,
-    'billion milliarde milliarden mrd': 1e9,
+    'billion bn milliarde milliarden mrd': 1e9,
   }).flatMap(([names, factor]) => names.split(' ').map((name) => [name, factor] as const)),
 );
 
@@ -198,9 +197,10 @@ export function parseUnit(text: string): Unit | null {
 
 /** Signs and words that are units only beside the right kind of value: "101 F" is a temperature, but "65 F" may be a woman's age. */
 const homonyms = Object.entries({
-  in: /^ ?(?:["”″]|['’′]{2}|in(?!\p{L}))/u,
+  in: /^ ?(?:["”″]|['’′]{2}|in(?!\p{L}| (?:\d{4}|the|her|his|der)))/u,
   ft: /^ ?['’′](?!s)/u,
   '[stone_av]': /^ ?(?:stones?|st)(?!\p{L})/u,
+  lb: /^#(?!\d)/,
   '°F': /^ ?[o˚⁰]?F(?!\p{L})/u,
   '°C': /^ ?[o˚⁰]?C(?!\p{L})/u,
   weeks: /^ ?(?:w|SSW)(?![\p{L}/])/u,
