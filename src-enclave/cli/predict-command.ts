@@ -19,6 +19,7 @@ import { createReadingLine } from './reading-line.ts';
 import { reportError } from './report-error.ts';
 import { createTransferPresenter } from './transfer-presenter.ts';
 import { patientOptions } from '../runs/fields/patient-table.ts';
+import { projectForm } from '../runs/fields/redcap-file.ts';
 
 const real = (path: string): string =>
   existsSync(path) || dirname(path) === path ? realpathSync(path) : join(real(dirname(path)), basename(path));
@@ -62,7 +63,10 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
     own: [unfinishedFolder(out)],
     writableFolders: [dirname(out)],
   });
-  const model = await openPredictor({ ...options, engine: 'auto', hasPair: pair !== null });
+  // An adapter has its own form, so a schema only says how REDCap stores its fields.
+  const dictionary = options.redcap && options.adapter !== null ? options.schema : null;
+  const choice = dictionary === null ? options : { ...options, schema: null };
+  const model = await openPredictor({ ...choice, engine: 'auto', hasPair: pair !== null });
   const reading = createReadingLine(context, isJson, data);
   const presenter = createTransferPresenter(context, isJson);
   const watch = watchInterrupts(context, () => presenter.note('Stopping. Press Ctrl-C again to quit immediately.'));
@@ -70,7 +74,8 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
   let written = 0;
   try {
     const format = extname(out).toLowerCase() === '.xlsx' ? 'xlsx' : 'csv';
-    const patients = patientOptions(model.form, { ...options, isWorkbook: format === 'xlsx' });
+    const project = model.form && dictionary !== null ? await projectForm(model.form, dictionary) : undefined;
+    const patients = patientOptions(model.form, { ...options, project, isWorkbook: format === 'xlsx' });
     const job = await planPrediction(
       model,
       {

@@ -162,6 +162,8 @@ type PlannedStudy = {
   readonly proposal: Proposal | null;
   /** The speed of the slowest hospital's connection in Mbit/s. */
   readonly line: number;
+  /** Warnings about the fields of the schema, such as those that are left out. */
+  readonly aboutForm: readonly string[];
 };
 
 /**
@@ -189,7 +191,7 @@ export async function planStudy(
   const { hospitals, ...namesAndCounts } = hospitalsOf(chosen);
   // A validation study takes the form from its adapter.
   const choice = givenForm ?? { label: chosen.labels ?? undefined, schema: chosen.schema ?? undefined };
-  const form = hasFields(chosen.task) && chosen.validate === null ? (await readForm(choice, null)).form : undefined;
+  const { form, notes = [] } = hasFields(chosen.task) && chosen.validate === null ? await readForm(choice, null) : {};
   const labels =
     form?.fields.map(({ name }) => name) ??
     namedLabels ??
@@ -232,5 +234,6 @@ export async function planStudy(
     proposal,
     line,
     like,
+    aboutForm: notes.map(({ message }) => message),
   };
 }

@@ -67,7 +67,7 @@ function placeFlags(given: GivenFlags, terms: ServerTerms & Pick<StudyTerms, 'fl
 export async function makeStudy(path: string, asked: Invocation): Promise<void> {
   const { isJson, context, print } = asked;
   const { passphraseFile: _passphraseFile, ...given } = asked.given;
-  const { choices, proposal, like, line: megabitsPerSecond } = await planStudy(given, context);
+  const { choices, proposal, like, aboutForm, line: megabitsPerSecond } = await planStudy(given, context);
   const place = placeFlags(given, choices);
   const aboutAdapter: string[] = [];
   const terms = await createStudy(path, choices, {
@@ -75,6 +75,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
     warn: (line) => aboutAdapter.push(line),
   });
   const warnings = [
+    ...aboutForm,
     ...aboutAdapter,
     ...unattestedCautions(terms).map((caution) => `${inWords(caution)}.`),
     ...flowerAppWarnings(given, terms),

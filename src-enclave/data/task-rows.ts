@@ -203,7 +203,7 @@ async function* rawsOf(
   const records = hasLabelSets(task)
     ? readLabelSets(path, options, { ...controls, onFinish }, sets, notes)
     : tableForm
-      ? readFilledForms(path, options, { ...controls, onFinish }, tableForm)
+      ? readFilledForms(path, options, { ...controls, onFinish }, tableForm, notes)
       : readRecords(path, options, { ...controls, onFinish });
   for await (const record of records) {
     const { fields, row } = record;

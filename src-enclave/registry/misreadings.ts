@@ -68,6 +68,13 @@ const mayHaveAnnotators = (card: Card): boolean =>
 const hasNumbersOrDates = ({ form }: Card): boolean =>
   form?.fields.some(({ type }) => type === 'number' || type === 'date') === true;
 
+const hasFormsInEvents = ({ form, columns = [] }: Card): boolean =>
+  form !== undefined && columns.some(({ name }) => name === 'redcap_event_name' || name === 'Event Name');
+
+const hasOnlyPlus = ({ form }: Card): boolean =>
+  form?.fields.some((field) => field.type === 'category' && field.options.every(({ label }) => label.endsWith('+'))) ===
+  true;
+
 const faults: readonly Fault[] = [
   { code: 'misread-documents', fixedInVersion: 2, kinds: ['text-folder', 'fhir-ndjson'] },
   { code: 'misread-attachments', fixedInVersion: 2, kinds: ['fhir-ndjson'] },
@@ -88,6 +95,8 @@ const faults: readonly Fault[] = [
   { code: 'misread-parts', fixedInVersion: 3, kinds: ['omop'] },
   { code: 'misread-embedded', fixedInVersion: 3, kinds: ['fhir-ndjson', 'text-folder'] },
   { code: 'misread-form-values', fixedInVersion: 4, kinds: labelled, applies: hasNumbersOrDates },
+  { code: 'misread-form-events', fixedInVersion: 5, kinds: tables, applies: hasFormsInEvents },
+  { code: 'misread-form-signs', fixedInVersion: 5, kinds: labelled, applies: hasOnlyPlus },
 ];
 
 /** Returns a note for each known bug that may affect the dataset, or an empty list. */

@@ -87,7 +87,7 @@ export async function openInferenceModel(options: EvaluateChoice): Promise<Infer
   const { adapter, model, task, schema = null } = options;
   if (schema !== null && (adapter !== null || (task !== undefined && !hasFields(task))))
     throw new Failure('option-invalid', '--schema needs the task fields and a generative --model without --adapter.');
-  const choice = { schema: schema ?? undefined, label: options.label ?? undefined };
+  const choice = { schema: schema ?? undefined, label: options.label ?? undefined, isUntrained: true };
   const form =
     schema === null ? null : (await (await import('../data/forms/read-form.ts')).readForm(choice, null)).form;
   if (adapter !== null) return { ...(await openAdapter({ ...options, adapter })), published: null };

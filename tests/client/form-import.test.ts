@@ -43,6 +43,22 @@ it('matches the columns to a schema, and refuses an invalid field by name and a 
   expect(schemaColumns).toEqual(['weight_kg', 'surgery', 'side', 'fever', 'drug']);
 });
 
+it('imports a REDCap export with labels as headings, with the bytes of its dictionary', async () => {
+  const { imported, load } = await setUp(
+    filledLetters(40).map(({ patient, text }, row) => ({
+      patient,
+      text,
+      Weight: row === 0 ? 'UNK' : 70,
+      Side: 'left',
+    })),
+  );
+  const schema = { name: 'dictionary.txt', base64: Buffer.from(surgeryDictionary, 'utf16le').toString('base64') };
+  const { form } = await imported({ columns: { ...columns, Weight: 'answer', Side: 'answer' }, schema });
+  expect(form?.fields.map(({ name }) => name)).toEqual(['weight_kg', 'side']);
+  const stated = Object.values((await load()).examples).flatMap((part) => part.flatMap((row) => row.annotations ?? []));
+  expect(stated.filter(({ value }) => value === 70)).toHaveLength(39);
+});
+
 it('allows differential privacy only for a dataset whose form a schema defines', async () => {
   const { imported, load } = await setUp();
   const options = { splitsByHash: true, labels: null, split: null, data: null, dataset: 'hips' } as const;

@@ -7,13 +7,14 @@ import type { ImportAnswer, ImportAnswers, ImportStepId } from '../../protocol/d
 import { importStepIds } from '../../protocol/datasets/import-steps.ts';
 import type { ImportProgress, ImportView } from '../../protocol/datasets/import-view.ts';
 import type { FailureRecord } from '../../protocol/results/run-record.ts';
-import type { SchemaFile } from '../../protocol/tasks/fields/form.ts';
+import type { Declared } from '../../data/forms/declared.ts';
 import type { WorkControls } from '../../registry/import-context.ts';
 import type { Imports } from '../../registry/imports.ts';
 import type { TryTraining } from '../../registry/training-sample.ts';
 import { sanitiseFailure } from '../sanitise-errors.ts';
 import { Failure } from '../../base/failure.ts';
-import { columnsInSchema } from '../../data/forms/read-schema.ts';
+import { readSchema } from '../../data/forms/read-schema.ts';
+import { columnsInSchema } from '../../data/forms/select-form.ts';
 
 type ImportWorkOptions = {
   /** @throws Failure vault-locked. */
@@ -75,7 +76,7 @@ export class ImportWork {
     return await this.#inTurn(async () => {
       const imports = this.#options.imports();
       // An invalid schema is refused before anything is stored or stopped.
-      const schemaColumns = schema && schemaColumnsOf(await imports.view(id), schema, uses);
+      const schemaColumns = schema && schemaColumnsOf(await imports.view(id), await readSchema(schema), uses);
       await this.#end(id);
       let view: ImportView | undefined;
       for (const step of importStepIds)
@@ -165,7 +166,7 @@ export class ImportWork {
 }
 
 /** Returns the source's columns that are fields of the schema. @throws Failure option-invalid. */
-function schemaColumnsOf({ facts }: ImportView, schema: SchemaFile, uses: ImportAnswer<'fields'>['columns']): string[] {
+function schemaColumnsOf({ facts }: ImportView, schema: Declared, uses: ImportAnswer<'fields'>['columns']): string[] {
   const columns = facts.source?.columns.map(({ name }) => name) ?? [];
   const others = columns.filter((name) => uses[name] === 'text' || uses[name] === 'person');
   return columnsInSchema(schema, columns, others);

@@ -1,8 +1,8 @@
 // Handles the app's calls for defining, filling and reviewing forms.
 
 import { createSerialQueue } from '../../base/serial-queue.ts';
-import { formOfSchema } from '../../data/forms/read-schema.ts';
-import { findColumn } from '../../data/readers/column-names.ts';
+import { readSchema } from '../../data/forms/read-schema.ts';
+import { selectForm } from '../../data/forms/select-form.ts';
 import type { Emit, Handlers } from '../../protocol/contracts/contract.ts';
 import type { EnclaveContract } from '../../protocol/contracts/enclave-contract.ts';
 import type { FormFiller, formReviewCalls } from '../../protocol/contracts/form-review-calls.ts';
@@ -38,9 +38,9 @@ export function formHandlers({ use, storedData, nowMs, emit }: FormHandlerOption
     return await use(chosen, async (model, signal) => await work(review, extractorOf(filler, model, signal)));
   };
   return {
-    readForm: ({ schema, columns, others }) => {
-      const { form, notes } = formOfSchema(schema, undefined, others);
-      return { form, notes: [...notes], columns: form.fields.flatMap(({ name }) => findColumn(columns, name) ?? []) };
+    readForm: async ({ schema, columns: heads, others, confirmed }) => {
+      const { form, notes, columns } = selectForm(await readSchema(schema), { heads, others, confirmed });
+      return { form, notes: [...notes], columns: form.fields.flatMap(({ name }) => columns.get(name) ?? []) };
     },
     formQueue: async (asked) =>
       await reviewing(asked, async (review, model) => await review.queue(model, asked, nowMs())),

@@ -6,6 +6,7 @@ import { fieldFailure, type Field, type FieldValue, type Form } from '../../prot
 import { findColumn } from '../readers/column-names.ts';
 import { withFields } from '../../storage/row-store.ts';
 import type { Example, TaskDataset } from '../task-data.ts';
+import { plainLabel } from './redcap-dictionary.ts';
 
 /** Writes a value as a table would. Yes and no become 1 and 0, which a form may also use as codes or numbers. */
 export function cellOf(own: Field, wanted: Field, value: FieldValue): string {
@@ -47,7 +48,11 @@ export function inForm(dataset: TaskDataset, form: Form | undefined = dataset.fo
     );
     return (example: Example): FieldValue => {
       const written = cellIn(example);
-      if (known.has(written)) return written;
+      // Earlier releases kept HTML entities and embedded fields in the labels of a dictionary.
+      const option = [written, plainLabel(written)].find((one) => known.has(one));
+      if (option !== undefined) return option;
+      // A value from a long list of options is a quotation, which the import may have replaced by a placeholder.
+      if (written !== '' && own.type === 'text' && own.options && field.type === 'text') return written;
       const cell = read(written);
       if ('problem' in cell) throw fieldFailure(field.name, `in the dataset ${name} ${cell.problem}`, 'data-invalid');
       return cell.value;

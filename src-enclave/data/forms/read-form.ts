@@ -1,57 +1,31 @@
 // Determines the form of a structured extraction from the user's schema or from the columns of the table, and reads each row's values.
 
-import { basename } from 'node:path';
 import { Failure } from '../../base/failure.ts';
-import { cellReader, decimalsIn, inferField, statedCells, type CellRow } from '../../protocol/tasks/fields/cells.ts';
 import { checkedForm, fieldFailure, type Field, type Form, type SchemaFile } from '../../protocol/tasks/fields/form.ts';
 import { formColumn, outcomeOf, unfilled } from '../../protocol/tasks/fields/index.ts';
-import type { DataNote } from '../../protocol/words/note-words.ts';
+import { decimalsIn } from '../../protocol/tasks/fields/infer-field.ts';
+import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
 import { findColumn } from '../readers/column-names.ts';
 import { selectedColumns } from '../readers/read-context.ts';
 import { readRecords } from '../readers/read-records.ts';
+import { eventOf } from '../readers/redcap-rows.ts';
 import type { NumberedRecord, ReadControls, ReadOptions } from '../readers/source-types.ts';
-import { formOfSchema, openSchema } from './read-schema.ts';
+import type { Named } from './declared.ts';
+import { columnsOfFields } from './field-columns.ts';
+import { incompleteEvents } from './form-events.ts';
+import { boxLabel } from './redcap-dictionary.ts';
+import { selectForm } from './select-form.ts';
+import { fieldOfColumn, tableColumn } from './table-column.ts';
+import { headsOf, sampleOf, withForm, type Sample, type Table } from './table-sample.ts';
 
-/** Types and notations are inferred from the first rows, and units from fewer letters. */
-const [sampledRows, sampledLetters] = [20_000, 200];
+const noSample: Sample = { heads: new Map(), columns: new Map(), rows: [] };
 
-type Table = {
-  readonly path: string;
-  /** `named` lists the columns that are not fields. */
-  readonly options: ReadOptions;
-  /** The columns with the letter and with the patient ID. */
-  readonly text?: string | null | undefined;
-  readonly person?: string | null | undefined;
-  readonly signal?: AbortSignal | undefined;
-};
+const namesOf = (fields: readonly Named[]): string[] => fields.map(({ name }) => name);
 
-/** The cells of each field's column. */
-type Columns = ReadonlyMap<string, readonly string[]>;
-
-/** Reads the first rows of the named columns. @throws Failure option-invalid if one is missing. */
-async function sampleOf(
-  table: Table | null,
-  names: readonly string[],
-): Promise<{ readonly columns: Columns; readonly rows: readonly CellRow[] }> {
-  if (table === null) return { columns: new Map(), rows: [] };
-  const { path, options, text, person, signal } = table;
-  const [columns, rows] = [new Map(names.map((name) => [name, new Array<string>()])), new Array<CellRow>()];
-  const [heads, columnOf] = [new Set<string>(), new Map<string, string | undefined>()];
-  for await (const { fields, row } of readRecords(path, withNamed(options, names), { signal })) {
-    const known = heads.size;
-    for (const head of fields.keys()) heads.add(head);
-    if (heads.size > known)
-      for (const name of [...names, text, person]) if (name) columnOf.set(name, findColumn(heads, name));
-    const cell = (name: string | null | undefined) => (name ? fields.get(columnOf.get(name) ?? name) : undefined);
-    for (const [name, own] of columns) own.push(cell(name) ?? '');
-    rows.push({ person: cell(person)?.trim(), letter: row < sampledLetters ? cell(text) : undefined });
-    if (row >= sampledRows) break;
-  }
-  const missing = names.find((name) => columnOf.get(name) === undefined);
-  if (missing === undefined) return { columns, rows };
-  const { quoteIfSafe } = await import('../readers/safe-to-quote.ts');
-  const problem = `has no column in ${basename(path)}. Add the column, or choose the fields with --label. The columns are: ${quoteIfSafe([...heads])}.`;
-  throw fieldFailure(missing, problem, 'option-invalid');
+async function sampleFor(table: Table | null, fields: readonly Named[]): Promise<Sample> {
+  if (table === null) return noSample;
+  const heads = await headsOf(table, namesOf(fields));
+  return await sampleOf(table, fields, columnsOfFields(fields, heads), heads);
 }
 
 /** Turns an inferred category into a text field if an option holds an identifier, because options are never redacted. */
@@ -72,14 +46,16 @@ export type FormChoice = {
   readonly schema?: string | SchemaFile | undefined;
   /** The form of a trained model or a study, which is used as it is. */
   readonly form?: Form | undefined;
+  /** True if a published model fills the form without learning it. */
+  readonly isUntrained?: boolean;
 };
 
 export type TableForm = {
   readonly form: Form;
   /** The form as its schema alone defines it, so that nothing in it depends on the rows. Absent if there is no schema. */
   readonly declared?: Form;
-  /** The first cells of each field, which show its notation. Empty if the table has no columns for the fields. */
-  readonly columns: Columns;
+  /** The first rows, which show each field's notation. Empty if the table has no columns for the fields. */
+  readonly sample: Sample;
   readonly notes: readonly DataNote[];
 };
 
@@ -87,12 +63,15 @@ export type TableForm = {
  * @param table The letters with their forms, if there are any. With a schema and an empty list of labels, it has only letters.
  * @throws Failure option-invalid or data-invalid, which name the field.
  */
-export async function readForm({ label, schema, form }: FormChoice, table: Table | null): Promise<TableForm> {
+export async function readForm(
+  { label, schema, form, isUntrained }: FormChoice,
+  table: Table | null,
+): Promise<TableForm> {
   const asked = typeof label === 'string' ? label.split(',').map((name) => name.trim()) : label;
   if (form !== undefined) {
-    const names = form.fields.map(({ name }) => name);
+    const names = namesOf(form.fields);
     if (schema === undefined && (asked ?? []).every((name) => findColumn(names, name)))
-      return { form, columns: (await sampleOf(table, names)).columns, notes: [] };
+      return { form, sample: await sampleFor(table, form.fields), notes: [] };
     throw new Failure(
       'option-invalid',
       `The form is fixed and has the fields ${names.join(', ')}. Remove --label and --schema.`,
@@ -104,30 +83,39 @@ export async function readForm({ label, schema, form }: FormChoice, table: Table
         'option-invalid',
         `Structured extraction needs a form. ${table === null ? 'Give' : 'Name its columns with --label a,b,c, or give'} a JSON Schema or a REDCap data dictionary with --schema.`,
       );
-    const { columns, rows } = await sampleOf(table, asked);
-    const fields = await withoutIdentifiers(asked.map((name) => inferField(name, columns.get(name) ?? [], rows)));
-    return { form: checkedForm({ fields }), columns, notes: [] };
+    const sample = await sampleFor(
+      table,
+      asked.map((name) => ({ name })),
+    );
+    const inferred = asked.map((name) => fieldOfColumn(name, sample.columns.get(name) ?? [], sample.rows));
+    return { form: checkedForm({ fields: await withoutIdentifiers(inferred) }), sample, notes: [] };
   }
-  const file = typeof schema === 'string' ? await openSchema(schema) : schema;
-  const hasColumns = asked?.length !== 0;
-  const others = table === null ? [] : selectedColumns(table.options);
-  const { form: declared, open, notes } = formOfSchema(file, hasColumns ? asked : undefined, others);
-  const { columns } = await sampleOf(
-    hasColumns ? table : null,
-    declared.fields.map(({ name }) => name),
-  );
-  const fields = declared.fields.map((field) =>
-    field.type === 'number' && open.includes(field.name)
-      ? { ...field, decimals: decimalsIn(statedCells(columns.get(field.name) ?? [])) ?? field.decimals }
-      : field,
-  );
-  return { form: { ...declared, fields }, declared, columns, notes };
+  // Imported lazily because it loads the tables of all encodings.
+  const all = await (await import('./read-schema.ts')).readSchema(schema);
+  const filled = asked?.length === 0 ? null : table;
+  const heads = filled === null ? [] : await headsOf(filled, asked ?? namesOf(all.entries));
+  const {
+    form: declared,
+    open,
+    columns,
+    notes,
+  } = selectForm(all, {
+    asked: asked?.length === 0 ? undefined : asked,
+    heads,
+    others: table === null ? [] : selectedColumns(table.options),
+    needsColumns: filled !== null,
+    // Earlier releases imported no checkboxes, so a script that creates a study must not begin to ask hospitals for them.
+    omitsCheckboxes: table === null && typeof schema === 'string',
+    isUntrained,
+  });
+  const sample = filled === null ? noSample : await sampleOf(filled, declared.fields, columns, heads);
+  const fields = declared.fields.map((field) => {
+    if (field.type !== 'number' || !open.includes(field.name)) return field;
+    const { cells } = tableColumn(field, sample.columns.get(field.name) ?? [], sample.rows);
+    return { ...field, decimals: decimalsIn(cells) ?? field.decimals };
+  });
+  return { form: { ...declared, fields }, declared, sample, notes };
 }
-
-const withNamed = ({ columns, ...options }: ReadOptions, names: readonly string[]): ReadOptions => ({
-  ...options,
-  named: [...selectedColumns({ ...options, columns }).filter((name) => name !== formColumn), ...names],
-});
 
 /**
  * A row whose cells are all empty has not been filled in. In a form with fewer fields than this, it means "not stated" instead, because
@@ -137,29 +125,55 @@ const minFieldsToBeUnfilled = 3;
 
 /**
  * Like `readRecords`, but adds each record's values as the field `formColumn`.
+ * @param notes Receives the notes on how the cells were read.
  * @throws Failure data-invalid for a cell that does not fit its field, and those of `readRecords`.
  */
 export async function* readFilledForms(
   path: string,
   options: ReadOptions,
   controls: ReadControls,
-  { form, columns }: TableForm,
+  { form, declared, sample: { heads, columns, rows } }: TableForm,
+  notes: DataNote[],
 ): AsyncGenerator<NumberedRecord, void, void> {
   const readers = form.fields.flatMap((field) => {
-    const column = columns.get(field.name);
-    return column ? { field, read: cellReader(field, statedCells(column)) } : [];
+    const [head, cells = []] = [heads.get(field.name), columns.get(field.name)];
+    const missing = { count: 0, codes: new Set<string>() };
+    return head === undefined
+      ? []
+      : { field, head, missing, isBox: boxLabel(field) !== undefined, ...tableColumn(field, cells, rows) };
   });
+  const incomplete = incompleteEvents(
+    rows.map(({ event }) => event),
+    columns,
+  );
+  notes.push(...readers.flatMap((reader) => reader.notes), ...incomplete.notes);
   const canBeUnfilled = readers.length === 0 || readers.length >= minFieldsToBeUnfilled;
-  for await (const record of readRecords(path, withNamed(options, [...columns.keys()]), controls)) {
-    const { fields, file, line } = record;
-    let isUnfilled = canBeUnfilled;
-    const values = readers.map(({ field: { name, type }, read }) => {
-      const written = fields.get(name) ?? fields.get(findColumn(fields.keys(), name) ?? name) ?? '';
-      isUnfilled &&= written.trim() === '';
-      const cell = read(written);
-      if ('problem' in cell) throw fieldFailure(name, `in line ${line} of ${file} ${cell.problem}`, 'data-invalid');
-      return [name, cell.value, type === 'text'] as const;
-    });
-    yield { ...record, fields: new Map(fields).set(formColumn, isUnfilled ? unfilled : outcomeOf(values)) };
+  // REDCap also exports the boxes of an untouched form as unchecked, so the other fields decide if there are enough of them.
+  const ignoresUnchecked = readers.filter(({ isBox }) => !isBox).length >= minFieldsToBeUnfilled;
+  const advice = declared ? '' : ' A schema (--schema) can give the field another type.';
+  try {
+    for await (const record of readRecords(path, withForm(options, [...heads.values()]), controls)) {
+      const { fields, file, line } = record;
+      let isUnfilled = canBeUnfilled;
+      const values = readers.map(({ field: { name, type }, head, read, missing, isBox }) => {
+        const written = fields.get(head) ?? fields.get(findColumn(fields.keys(), head) ?? head) ?? '';
+        const cell = read(written);
+        if ('problem' in cell)
+          throw fieldFailure(name, `in line ${line} of ${file} ${cell.problem}${advice}`, 'data-invalid');
+        isUnfilled &&= isBox && cell.value === false ? ignoresUnchecked : written.trim() === '';
+        if (cell.code !== undefined) {
+          missing.count++;
+          missing.codes.add(cell.code);
+        }
+        return [name, cell.value, type === 'text'] as const;
+      });
+      const outcome = isUnfilled || incomplete.events.has(eventOf(fields)) ? unfilled : outcomeOf(values);
+      yield { ...record, fields: new Map(fields).set(formColumn, outcome) };
+    }
+  } finally {
+    for (const { field, missing } of readers.filter((reader) => reader.missing.count > 0))
+      notes.push(
+        noteOf('missing-codes', { field: field.name, count: missing.count, codes: [...missing.codes].join(', ') }),
+      );
   }
 }

@@ -156,7 +156,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     hasLabelSets(task.task) && !isToLabel
       ? readLabelSets(options.path, reading, controls, labelSource, notes)
       : form
-        ? readFilledForms(options.path, reading, controls, form)
+        ? readFilledForms(options.path, reading, controls, form, notes)
         : readRecords(options.path, reading, controls);
   async function* usableRows(): AsyncGenerator<UncheckedRow, void, void> {
     for await (const record of records) {

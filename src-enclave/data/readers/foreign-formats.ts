@@ -133,7 +133,7 @@ function describeOld(name: string): string {
  */
 export async function isWorkbook(file: SourceFile, head: Buffer): Promise<boolean> {
   if (file.isGzip || !isZip(head.subarray(0, 4).toString('latin1'))) return false;
-  const zip = await ZipPackage.open(file.name, file.path);
+  const zip = await ZipPackage.open(file.name, file.bytes ?? file.path);
   try {
     return (
       zip.parts.some((part) => /^xl\/workbook\d*\.xml$/.test(part)) ||
@@ -146,7 +146,7 @@ export async function isWorkbook(file: SourceFile, head: Buffer): Promise<boolea
 
 async function describeZip(file: SourceFile): Promise<string> {
   if (file.isGzip) return `${file.name} ${packed('zip')}`;
-  const zip = await ZipPackage.open(file.name, file.path);
+  const zip = await ZipPackage.open(file.name, file.bytes ?? file.path);
   const type = await zip.smallText('mimetype').finally(() => zip.close());
   if (type.includes('opendocument.base')) return `${file.name} ${database('a LibreOffice Base database')}`;
   if (zip.parts.some((part) => part.startsWith('Index/')))

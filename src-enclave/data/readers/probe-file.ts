@@ -45,11 +45,11 @@ const workbookNames = /\.(xlsx|xlsm|ods)$/;
 const jsonNames = /\.(jsonl|ndjson|json)$/;
 
 /**
- * Detects a file's format. `path` must be a real path.
+ * Detects a file's format. A path must be a real path.
  * @throws Failure data-empty, data-invalid, and those of `openSourceFile`.
  */
-export async function probeFile(path: string, options: ReadOptions): Promise<ProbedFile> {
-  const file = await openSourceFile(path);
+export async function probeFile(source: string | SourceFile, options: ReadOptions): Promise<ProbedFile> {
+  const file = typeof source === 'string' ? await openSourceFile(source) : source;
   if (file.sizeBytes === 0) throw empty(file);
   const head = await headOf(file);
   const extension = file.name.toLowerCase().replace(/\.gz$/, '');

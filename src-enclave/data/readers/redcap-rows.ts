@@ -3,6 +3,7 @@
 // empty.
 // The first column is the record ID. An export with labels has "Repeat Instrument" in place of redcap_repeat_instrument.
 
+import { noteOf } from '../../protocol/words/note-words.ts';
 import { findColumn } from './column-names.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import type { SourceRecord } from './source-types.ts';
@@ -20,6 +21,19 @@ export const isOfRedcap = (columns: readonly string[]): boolean =>
 
 /** True unless the cell is blank or a marker for a missing value, such as R's NA. */
 const isFilled = (value = ''): boolean => !/^\s*(?:NA|NaN|NULL)?$/.test(value);
+
+/** Returns a row's event, or '' if it has none. */
+export const eventOf = (fields: SourceRecord['fields']): string =>
+  fields.get('redcap_event_name') ?? fields.get('Event Name') ?? '';
+
+/** Returns those of REDCap's own cells that say to which event and instance a row belongs, by their headings. */
+export const placeOf = (fields: SourceRecord['fields']): ReadonlyMap<string, string> =>
+  new Map(
+    [...fields]
+      .filter(([head]) => Object.values(names).some((name) => name.test(head)))
+      // pandas writes the instance 2 as 2.0.
+      .map(([head, cell]) => [head, isFilled(cell) ? cell.trim().replace(/\.0$/, '') : '']),
+  );
 
 /** Yields each row that has a value in a wanted column, filled in with the values from its record's non-repeating forms. */
 export async function* filledForms(records: Records, sample: readonly SourceRecord[], context: ReadContext): Records {
@@ -48,6 +62,8 @@ class Forms {
   readonly #wanted: readonly string[];
   /** The columns that are filled in at most one event. Their values apply to the other events too. */
   readonly #once: ReadonlySet<string>;
+  /** The fields of a structured extraction whose copying has not been noted yet. */
+  readonly #unnoted: Set<string>;
 
   constructor(sample: readonly SourceRecord[], { log, options }: ReadContext) {
     const all = [...(sample[0]?.fields.keys() ?? [])];
@@ -66,7 +82,14 @@ class Forms {
           .filter(({ fields }) => isFilled(fields.get(name)))
           .map((row) => this.#of(row, 'event').replace(/_arm_\d+$| \(Arm \d+.*$/, '')),
       );
-    this.#once = new Set(this.#asked.filter((name) => eventsOf(name).size <= 1));
+    // In structured extraction, a value stays with the letter of its own event, unless that event has no letters.
+    const { formColumns = [] } = options;
+    const [text = ''] = wanted;
+    const withLetters = formColumns.length === 0 ? new Set() : eventsOf(text);
+    const stays = (name: string): boolean =>
+      (name === text || formColumns.includes(name)) && [...eventsOf(name)].some((event) => withLetters.has(event));
+    this.#once = new Set(this.#asked.filter((name) => eventsOf(name).size <= 1 && !stays(name)));
+    this.#unnoted = new Set(formColumns);
   }
 
   areOfOne(one: SourceRecord, other: SourceRecord): boolean {
@@ -99,6 +122,7 @@ class Forms {
       if (value === undefined || isFilled(fields.get(name))) continue;
       fields.set(name, value);
       isChanged = true;
+      if (this.#unnoted.delete(name)) this.#log.tell(noteOf('field-copied', { field: name }));
     }
     if (isChanged) this.#log.note('repeating-forms');
     return { ...row, fields };

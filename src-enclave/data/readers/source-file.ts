@@ -23,7 +23,13 @@ export type SourceFile = {
   readonly modifiedMs: number;
   readonly inode: number;
   readonly isGzip: boolean;
+  /** The content of a small file that is already in memory, and has no path. */
+  readonly bytes?: Buffer;
 };
+
+export function fileInMemory(name: string, bytes: Buffer): SourceFile {
+  return { name, path: '', sizeBytes: bytes.length, modifiedMs: 0, inode: 0, isGzip: false, bytes };
+}
 
 const pieceBytes = 256 * 1024;
 
@@ -75,6 +81,7 @@ export async function* readBytes(
   progress: ReadProgress,
   sampleBytes = Number.POSITIVE_INFINITY,
 ): AsyncGenerator<Buffer, void, undefined> {
+  if (file.bytes) return yield file.bytes;
   let given = 0;
   const source = file.isGzip ? unpack(file, progress, sampleBytes) : readRaw(file, progress, sampleBytes);
   for await (const piece of source) {
@@ -86,6 +93,7 @@ export async function* readBytes(
 
 /** Returns the bytes from `start` up to `end`, or fewer at the end of the file. It serves formats that need random access. */
 export async function readRange(file: SourceFile, start: number, end: number): Promise<Buffer> {
+  if (file.bytes) return file.bytes.subarray(start, end);
   return withHandle(file.path, async (handle) => {
     const buffer = Buffer.alloc(Math.max(0, Math.min(end, file.sizeBytes) - start));
     let filled = 0;
@@ -100,6 +108,7 @@ export async function readRange(file: SourceFile, start: number, end: number): P
 
 /** @throws Failure data-invalid if the file has changed since it was opened. */
 export async function checkUnchanged(file: SourceFile): Promise<void> {
+  if (file.bytes) return;
   const now = await stat(file.path).catch(() => null);
   if (now?.size !== file.sizeBytes || now.mtimeMs !== file.modifiedMs || now.ino !== file.inode)
     throw changedWhileRead();

@@ -19,6 +19,8 @@ export type ReadOptions = {
   readonly columns?: readonly string[] | undefined;
   /** Column names that the user typed. A leading row that contains them is the header, however it looks. */
   readonly named?: readonly string[] | undefined;
+  /** The columns with the fields of a form. Their values belong to the letter of their own REDCap event. */
+  readonly formColumns?: readonly string[] | undefined;
   /** The columns whose values may be codes. A JSON number in them keeps its trailing zeros. */
   readonly codes?: readonly string[] | undefined;
   /**
@@ -88,6 +90,7 @@ export const sourceNoteCodes = [
   'decoded',
   'blobs-left-out',
   'repeating-forms',
+  'field-copied',
   'empty-parts',
   'parts-without-names',
   'scans',

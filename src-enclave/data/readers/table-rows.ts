@@ -2,7 +2,7 @@
 // blank rows, footers, and the totals, titles and repeated headers between the pages of a report. Any other malformed record is rejected
 // with its line number, because a guess could attribute one patient's text to another.
 
-import { nameColumns } from './column-names.ts';
+import { findColumn, nameColumns } from './column-names.ts';
 import { extent, type TableRecord } from './header.ts';
 import { isPageLine } from './page-lines.ts';
 import type { RowLog } from './row-log.ts';
@@ -73,7 +73,9 @@ export class TableRows {
   *end(): Generator<SourceRecord, void, undefined> {
     let below = this.#after.filter(({ cells }) => extent(cells) > 0).length;
     this.#after = [];
-    if (this.#last !== null && isTotal([...this.#last.fields.values()])) {
+    // The last row of a data dictionary may define a field such as total_score.
+    const isDictionary = findColumn(this.#layout.columns, 'Field Type') !== undefined;
+    if (this.#last !== null && !isDictionary && isTotal([...this.#last.fields.values()])) {
       this.#last = null;
       below++;
     }

@@ -123,7 +123,7 @@ function sheetNote(sheets: readonly Sheet[], read: readonly Sheet[], alike: read
 export async function* readWorkbook(file: SourceFile, form: WorkbookForm, context: ReadContext): Records {
   const isSample = Number.isFinite(context.sampleBytes);
   const texts = new TextStore();
-  const zip = await ZipPackage.open(file.name, file.path);
+  const zip = await ZipPackage.open(file.name, file.bytes ?? file.path);
   try {
     const opened = await openSheets(zip, texts);
     const parts = [form, ...form.more].map((part) => {
@@ -174,7 +174,7 @@ const openSheets = async (zip: ZipPackage, texts: TextStore): Promise<readonly S
 
 async function withSheets<T>(file: SourceFile, use: (sheets: readonly Sheet[]) => Promise<T>): Promise<T> {
   const texts = new TextStore();
-  const zip = await ZipPackage.open(file.name, file.path);
+  const zip = await ZipPackage.open(file.name, file.bytes ?? file.path);
   try {
     return await use(await openSheets(zip, texts));
   } finally {

@@ -71,7 +71,13 @@ export type ReviewedForm = z.infer<typeof reviewedFormSchema>;
 export const formReviewCalls = {
   /** Returns the form that a schema defines, and those `columns` of a table that are its fields. `others` have another use. */
   readForm: invoke(
-    z.object({ schema: schemaFileSchema, columns: z.array(z.string()), others: z.array(z.string()) }),
+    z.object({
+      schema: schemaFileSchema,
+      columns: z.array(z.string()),
+      others: z.array(z.string()),
+      /** The columns that the user has chosen as fields. A field that is flagged as an identifier needs this. */
+      confirmed: z.array(z.string()).optional(),
+    }),
     z.object({ form: formSchema, notes: z.array(dataNoteSchema), columns: z.array(z.string()) }),
   ),
   /** Measures the model, and returns the next rows that nobody has reviewed, from the row `start` on. */

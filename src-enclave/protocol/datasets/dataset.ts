@@ -16,7 +16,7 @@ const line = z.string().trim().min(1).max(300);
 export const minCellSize = 10;
 
 /** Increase this when the file readers' output changes for the same file. registry/misreadings.ts lists the faults of earlier versions. */
-export const readersVersion = 4;
+export const readersVersion = 5;
 
 /** A dataset's id, which is also the name of its folder and its name in commands. */
 export const datasetIdSchema = z

@@ -204,7 +204,7 @@ export const commandOptions = {
         { otherwise: 'one row for each text' },
       ),
       redcap: toggle(
-        'with --per-patient, write a file for REDCap’s Data Import Tool, without the values that are marked for review',
+        'with --per-patient, write a file for REDCap’s Data Import Tool, without the values that are marked for review; --schema may give the project’s data dictionary',
       ),
       resume: toggle('resume an interrupted prediction; the output is identical to an uninterrupted one'),
       overwrite: toggle('replace an existing output file once the new one is complete'),

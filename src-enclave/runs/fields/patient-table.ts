@@ -6,12 +6,14 @@ import { writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { Failure } from '../../base/failure.ts';
 import { findColumn } from '../../data/readers/column-names.ts';
-import { fieldFailure, type Field, type FieldValue, type Form } from '../../protocol/tasks/fields/form.ts';
+import { fieldFailure, type Form } from '../../protocol/tasks/fields/form.ts';
 import { formWords } from '../../protocol/words/form-words.ts';
+import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
 import type { ResultLanguage } from '../../protocol/words/result-numbers.ts';
-import type { NewRow } from '../predict/new-rows.ts';
-import { tableWriter, type Cell, type TableWriter } from '../predict/table-formats.ts';
+import type { NewRow, Survey } from '../predict/new-rows.ts';
+import type { Cell, TableWriter } from '../predict/table-formats.ts';
 import { fieldCells, formHeads, type FilledValue } from './form-lines.ts';
+import { placeOfField, redcapFile, redcapNotes } from './redcap-file.ts';
 
 const ruleNames = ['first', 'last', 'highest', 'lowest'] as const;
 type Rule = (typeof ruleNames)[number];
@@ -21,6 +23,8 @@ export type PatientOptions = {
   readonly rules: readonly Rule[];
   /** The name of REDCap's record ID field, or null for an ordinary table. */
   readonly recordId: string | null;
+  /** The form's fields as the REDCap project defines them, if its dictionary was given. */
+  readonly project?: Form;
 };
 
 const invalid = (message: string): Failure => new Failure('option-invalid', message);
@@ -62,12 +66,13 @@ type Asked = {
   readonly redcap: boolean;
   readonly id: string | null;
   readonly isWorkbook: boolean;
+  readonly project?: Form | undefined;
 };
 
 /** Returns null if each letter gets its own row. @throws Failure option-invalid. */
 export function patientOptions(
   form: Form | undefined,
-  { perPatient, redcap, id, isWorkbook }: Asked,
+  { perPatient, redcap, id, isWorkbook, project }: Asked,
 ): PatientOptions | null {
   if (perPatient === null && !redcap) return null;
   if (form === undefined)
@@ -79,14 +84,28 @@ export function patientOptions(
     );
   if (!redcap) return { rules: rulesOf(form, perPatient), recordId: null };
   if (isWorkbook) throw invalid('REDCap imports CSV files. Give --out a name that ends in .csv.');
-  const foreign = form.fields.find(({ name }) => !/^[a-z][a-z\d_]*$/.test(name));
+  const foreign = (project ?? form).fields.find(({ name }) => !/^[a-z][a-z\d_]*$/.test(name));
   if (foreign)
     throw fieldFailure(
       foreign.name,
-      'is not a REDCap variable name. Train with the project’s data dictionary as --schema.',
+      'is not a REDCap variable name. Give the project’s data dictionary as --schema.',
       'option-invalid',
     );
-  return { rules: rulesOf(form, perPatient), recordId: form.recordId ?? id };
+  return { rules: rulesOf(form, perPatient), recordId: (project ?? form).recordId ?? id, ...(project && { project }) };
+}
+
+/** Returns the notes on how the letters are merged. @throws Failure data-invalid if REDCap could not import the result. */
+export function patientNotes(
+  form: Form,
+  { rules, recordId, project }: PatientOptions,
+  origins: Survey['origins'],
+): readonly DataNote[] {
+  const [first] = origins.values();
+  const isByName = first?.file !== undefined && rules.some((rule) => rule === 'first' || rule === 'last');
+  return [
+    ...(isByName ? [noteOf('letters-ordered')] : []),
+    ...(recordId === null ? [] : redcapNotes(project ?? form, [...(first?.place.keys() ?? [])])),
+  ];
 }
 
 type Letter = { readonly row: number; readonly id: string; readonly values: readonly FilledValue[] };
@@ -97,63 +116,71 @@ export const letterLine = ({ row, id }: NewRow, values: readonly FilledValue[]):
   JSON.stringify({ row, id: id?.trim() ?? '', values } satisfies Letter),
 ];
 
+const byNumbers = new Intl.Collator('en', { numeric: true });
+
 /** A stated value always replaces "not stated". If no letter states one, the least certain "not stated" is kept. */
-function replaces(rule: Rule | undefined, next: FilledValue, kept: FilledValue): boolean {
+function replaces(rule: Rule | undefined, next: Kept, kept: Kept, origins: Survey['origins']): boolean {
   if (next.value === null) return kept.value === null && next.confidence < kept.confidence;
-  if (kept.value === null || rule === 'last') return true;
-  return rule === 'highest' ? next.value > kept.value : rule === 'lowest' && next.value < kept.value;
+  if (kept.value === null) return true;
+  if (rule === 'highest' || rule === 'lowest')
+    return rule === 'highest' ? next.value > kept.value : next.value < kept.value;
+  // Without its extension, "letter.txt" precedes "letter (2).txt".
+  const [one = '', other = ''] = [next, kept].map(({ row }) => origins.get(row)?.file?.replace(/\.\w+$/, ''));
+  const isLater = byNumbers.compare(one, other) >= 0;
+  return isLater === (rule === 'last');
 }
 
-async function patientsIn(lines: string, rules: readonly Rule[]) {
-  const patients = new Map<string, { letters: number; readonly kept: (Kept | undefined)[] }>();
+type Patient = {
+  readonly id: string;
+  readonly place: readonly string[];
+  letters: number;
+  readonly kept: (Kept | undefined)[];
+};
+
+/** For REDCap, a patient has one row for each event and instance. */
+async function patientsIn(
+  lines: string,
+  form: Form,
+  { rules, recordId, project = form }: PatientOptions,
+  origins: Survey['origins'],
+) {
+  const patients = new Map<string, Patient>();
   for await (const line of createInterface({ input: createReadStream(lines), crlfDelay: Infinity })) {
     if (line === '') continue;
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- `letterLine` wrote this line
     const { row, id, values } = JSON.parse(line) as Letter;
-    const patient = patients.get(id) ?? { letters: 0, kept: rules.map(() => undefined) };
-    patients.set(id, patient);
-    if (values.length > 0) patient.letters++;
-    for (const [at, value] of values.entries()) {
-      const kept = patient.kept[at];
-      if (kept === undefined || replaces(rules[at], value, kept)) patient.kept[at] = { ...value, row };
+    for (const [at, field] of project.fields.entries()) {
+      const place = recordId === null ? [] : placeOfField(field, origins.get(row)?.place);
+      const key = JSON.stringify([id, ...place]);
+      const patient = patients.get(key) ?? { id, place, letters: 0, kept: rules.map(() => undefined) };
+      patients.set(key, patient);
+      const [value, kept] = [values[at], patient.kept[at]];
+      if (value === undefined) continue;
+      if (at === 0) patient.letters++;
+      const next = { ...value, row };
+      if (kept === undefined || replaces(rules[at], next, kept, origins)) patient.kept[at] = next;
     }
   }
-  return [...patients];
+  return [...patients.values()];
 }
-
-/** Returns a value as REDCap's Data Import Tool expects it: an option's code, 1 or 0 for yes or no, and a date as YYYY-MM-DD. */
-export function redcapCell(field: Field, value: FieldValue): string {
-  if (field.type === 'number' && typeof value === 'number') {
-    const written = value.toFixed(field.decimals);
-    return field.hasDecimalComma ? `"${written.replace('.', ',')}"` : written;
-  }
-  const code = field.type === 'category' ? field.options.find(({ label }) => label === value)?.code : undefined;
-  return csvCell(code ?? (typeof value === 'boolean' ? Number(value) : (value ?? '')));
-}
-
-export const csvCell = (cell: Cell): string => tableWriter('csv', 'en').line([cell]).trimEnd();
 
 /** Returns a writer that takes the lines of `letterLine` and merges them into the final file. */
 export function patientWriter(
   form: Form,
-  { rules, recordId }: PatientOptions,
+  options: PatientOptions,
+  origins: Survey['origins'],
   table: TableWriter,
   language: ResultLanguage,
 ): TableWriter {
   const pack = async (lines: string, file: string): Promise<void> => {
-    const patients = await patientsIn(lines, rules);
+    const [{ recordId, project }, patients] = [options, await patientsIn(lines, form, options, origins)];
     const write = async (path: string, text: readonly string[]) =>
       await writeFile(path, text, { mode: 0o600, flush: true });
     if (recordId !== null) {
-      // REDCap has no place for a doubt, so a value that is marked for review is left empty.
-      const rows = patients.map(([id, { kept }]) => [
-        csvCell(id),
-        ...form.fields.map((field, at) => redcapCell(field, kept[at]?.review === null ? kept[at].value : null)),
-      ]);
-      const heads = [recordId, ...form.fields.map(({ name }) => name)].map(csvCell);
+      const [first] = origins.values();
       return await write(
         file,
-        [heads, ...rows].map((cells) => `${cells.join(',')}\r\n`),
+        redcapFile(form, { ...(project ?? form), recordId }, [...(first?.place.keys() ?? [])], patients),
       );
     }
     const words = formWords[language].table;
@@ -162,7 +189,7 @@ export function patientWriter(
       words.letters,
       ...formHeads(form, language).flatMap((own) => [...own, `${own[0]} (${words.row})`]),
     ];
-    const rows = patients.map(([id, { letters, kept }]) => [
+    const rows = patients.map(({ id, letters, kept }) => [
       id,
       letters,
       ...kept.flatMap((one) => [...fieldCells(one, language), one?.row ?? '']),

@@ -2,11 +2,13 @@
 // readable and measures its size and content.
 
 import { createHash } from 'node:crypto';
+import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { Failure } from '../../base/failure.ts';
 import { matchLabels } from '../../data/match-labels.ts';
 import { PlausibilityCheck } from '../../data/plausibility.ts';
 import { readRecords } from '../../data/readers/read-records.ts';
+import { placeOf } from '../../data/readers/redcap-rows.ts';
 import type { ReadControls } from '../../data/readers/source-types.ts';
 import { ColumnFinder } from '../../data/task-rows.ts';
 import { labelOf, LabelSpelling } from '../../protocol/datasets/label-spelling.ts';
@@ -23,9 +25,14 @@ import { readLabelSets } from '../../data/label-sets.ts';
 export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
   readonly path: string;
   readonly reading: { readonly hiddenRows?: HiddenRows | null };
+  /** True to record where each row comes from, for merging a patient's letters. */
+  readonly hasOrigins?: boolean;
 };
 
 export const nameOf = ({ path }: NewSource): string => basename(path);
+
+/** A letter's file in a folder, and the cells that give its REDCap event and instance. */
+type Origin = { readonly file: string | undefined; readonly place: ReadonlyMap<string, string> };
 
 export type NewRow = Case & {
   /** The row number, counted from 1 below the header. Unreadable rows are counted too. */
@@ -33,6 +40,7 @@ export type NewRow = Case & {
   readonly id: string | null;
   /** The true label as it is written in the file. Null if no label column was named. */
   readonly truth: string | null;
+  readonly origin?: Origin;
 };
 
 export const charactersOf = ({ text, pair }: Case): number => text.length + (pair?.length ?? 0);
@@ -74,7 +82,7 @@ async function* withModelCodes(
 }
 
 async function* fileRows(
-  { path, reading, columns }: NewSource,
+  { path, reading, columns, hasOrigins = false }: NewSource,
   { task, labels }: Pick<ModelFacts, 'task' | 'labels'>,
   controls: ReadControls,
 ): AsyncGenerator<NewRow, void, void> {
@@ -95,12 +103,14 @@ async function* fileRows(
     label !== null && hasLabelSets(task)
       ? readLabelSets(path, options, controls, { name: label, columns: [label], names: labels, known: labels }, [])
       : readRecords(path, options, controls);
+  const isFolder = hasOrigins && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
   for await (const { fields, row } of records) {
     const cell = (name: string | null): string | null =>
       name === null ? null : (fields.get(finder.find(name, fields)) ?? '');
     const read = { row: row + 1, id: cell(id), text: cell(text) ?? '', pair: cell(pair), truth: cell(label) };
     if (finder.hasSearchedLong) await finder.end();
-    yield read;
+    const file = isFolder ? fields.get('file') : undefined;
+    yield hasOrigins ? { ...read, origin: { file, place: placeOf(fields) } } : read;
   }
   await finder.end();
 }
@@ -144,6 +154,8 @@ export type Survey = {
   readonly sha256: string;
   readonly notes: readonly DataNote[];
   readonly firstWithoutId: number | null;
+  /** The origin of each row that has one, by its number. */
+  readonly origins: ReadonlyMap<number, Origin>;
 };
 
 /** Reads the whole file once to count and hash its rows. @throws Failure data-empty, label-unknown, and as `newRows` does. */
@@ -155,7 +167,9 @@ export async function surveyRows(source: NewSource, model: ModelFacts, controls:
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
   let [rows, characters, hasText] = [0, 0, false];
   let firstWithoutId: number | null = null;
-  for await (const row of newRows(source, model, { ...controls, onFinish }, notes)) {
+  const origins = new Map<number, Origin>();
+  for await (const { origin, ...row } of newRows(source, model, { ...controls, onFinish }, notes)) {
+    if (origin && (origin.file !== undefined || origin.place.size > 0)) origins.set(row.row, origin);
     hash.update(JSON.stringify(row));
     votes.add(row.truth ?? '');
     if (row.text.trim() !== '') check.add({ first: row.text, second: row.pair, outcome: '' });
@@ -176,5 +190,5 @@ export async function surveyRows(source: NewSource, model: ModelFacts, controls:
       `The column "${label}" does not contain this adapter’s labels (${model.labels.slice(0, 10).join(', ') || 'the adapter has no labels'}). Choose another column for the true labels, or none.`,
     );
   notes.push(...(await check.notes()));
-  return { rows, characters, sha256: hash.digest('hex'), notes, firstWithoutId };
+  return { rows, characters, sha256: hash.digest('hex'), notes, firstWithoutId, origins };
 }

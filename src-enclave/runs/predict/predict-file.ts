@@ -31,7 +31,7 @@ import { addText, noTexts, shiftFrom } from './text-profile.ts';
 import { openTable, type Counted, type TablePlace, type UnfinishedTable } from './unfinished-table.ts';
 import { countLabels } from './label-lines.ts';
 import { countValues } from '../fields/form-lines.ts';
-import { patientWriter } from '../fields/patient-table.ts';
+import { patientNotes, patientWriter } from '../fields/patient-table.ts';
 import { generationBatchSize } from '../../training/generation/answers.ts';
 
 /** The size limits of a chunk, which bound the work lost in an interruption: a few seconds with the built-in model. */
@@ -71,14 +71,15 @@ export async function planPrediction(
       'option-invalid',
       'A form has no single column of true labels. Choose none, or measure the model with cloister evaluate.',
     );
-  const survey = await surveyRows(request, model, controls);
+  const survey = await surveyRows({ ...request, hasOrigins: Boolean(request.patients) }, model, controls);
   if (request.patients && survey.firstWithoutId !== null)
     throw new Failure(
       'data-invalid',
       `Row ${survey.firstWithoutId} of ${nameOf(request)} has no ID, so it cannot be assigned to a patient. Add the ID, or remove the row.`,
     );
   expectRoom(survey.rows, request);
-  return { ...request, model, survey };
+  const merging = model.form && request.patients ? patientNotes(model.form, request.patients, survey.origins) : [];
+  return { ...request, model, survey: { ...survey, notes: [...survey.notes, ...merging] } };
 }
 
 /** Returns everything about a model that determines its predictions. */
@@ -240,7 +241,8 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
   const { model, survey } = job;
   const { heads, linesOf } = tableFor(model, job);
   const plain = tableWriter(job.format, job.language);
-  const writer = model.form && job.patients ? patientWriter(model.form, job.patients, plain, job.language) : plain;
+  const writer =
+    model.form && job.patients ? patientWriter(model.form, job.patients, survey.origins, plain, job.language) : plain;
   const start = writer.start + writer.line(heads);
   const table = await openTable(place, fingerprintOf(job), { ...writer, start });
   let predictor: Predictor | undefined;

@@ -24,8 +24,8 @@ function csv(language: ResultLanguage): TableWriter {
   const [separator, point] = language === 'de' ? [';', ','] : [',', '.'];
   const written = (cell: Cell): string => {
     if (typeof cell === 'number') return String(cell).replace('.', point);
-    // Escape text that a spreadsheet would treat as a formula (OWASP, "CSV Injection"). A negative integer is safe.
-    const text = /^(?:\s*[=+\-@＝＋－＠]|[\t\r])/.test(cell) && !/^-\d+$/.test(cell) ? `'${cell}` : cell;
+    // Escape text that a spreadsheet would treat as a formula (OWASP, "CSV Injection"). A negative integer and a lone sign are safe.
+    const text = /^(?:\s*[=+\-@＝＋－＠]|[\t\r])/.test(cell) && !/^(?:-\d*|\+)$/.test(cell) ? `'${cell}` : cell;
     // Cells with commas or semicolons are always quoted, because the spreadsheet may expect either separator.
     return /["\r\n\t,;]|^[\d\s]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   };

@@ -5,7 +5,7 @@
 
 import { Failure } from '../../base/failure.ts';
 import { redactedValue, type DatasetTable, type JoinedRow } from '../../registry/table/dataset-table.ts';
-import { csvCell, redcapCell } from '../fields/patient-table.ts';
+import { csvCell, redcapCell } from '../fields/redcap-file.ts';
 
 const refuse = (why: string): Failure => new Failure('option-invalid', `${why} Export it as CSV or Excel instead.`);
 

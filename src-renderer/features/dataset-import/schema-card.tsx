@@ -15,12 +15,14 @@ import { FieldEditor } from '../forms/field-editor.tsx';
 import { FormFields } from '../forms/form-fields.tsx';
 import { SchemaButton } from '../forms/schema-pick.tsx';
 import type { PageProps } from './page-props.ts';
+import { useNoteWords } from './problem-words.ts';
 import { withSchema } from './schema-answer.ts';
 
 type SchemaCardProps = Pick<PageProps, 'view' | 'forms' | 'change' | 'whileSaving'>;
 
 export function SchemaCard({ view, forms, change, whileSaving }: SchemaCardProps): ReactElement | null {
   const { t } = useTexts();
+  const noteWords = useNoteWords();
   const [error, setError] = useState<string>();
   const newest = useRef(forms.fields);
   useEffect(() => {
@@ -32,7 +34,7 @@ export function SchemaCard({ view, forms, change, whileSaving }: SchemaCardProps
     Object.entries(fields.columns).flatMap(([name, use]) => (uses.includes(use) ? name : []));
   const [columns, others] = [usedAs('answer'), usedAs('text', 'person')];
   const { answer: read } = useCallResult(
-    async () => file && (await api.models.readForm({ schema: file, columns, others })),
+    async () => file && (await api.models.readForm({ schema: file, columns, others, confirmed: columns })),
     JSON.stringify([file, columns, others]),
   );
   if (!hasFields(forms.task.task)) return null;
@@ -67,6 +69,11 @@ export function SchemaCard({ view, forms, change, whileSaving }: SchemaCardProps
             {error}
           </Note>
         )}
+        {read?.notes.map((note) => (
+          <Note key={note.code} tone="caution">
+            {noteWords(note)}
+          </Note>
+        ))}
         {file && columns.length === 0 && <Note>{t('forms.noColumns')}</Note>}
         {read && columns.length > 0 && read.columns.length < read.form.fields.length && (
           <Note

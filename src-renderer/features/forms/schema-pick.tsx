@@ -1,4 +1,4 @@
-// Lets the user choose a JSON Schema or a REDCap data dictionary. It holds no records, so the window reads it.
+// Lets the user choose a JSON Schema or a REDCap data dictionary. It holds no records, so the window reads its bytes.
 
 import { useState, type ReactElement } from 'react';
 import { FileTrigger } from 'react-aria-components/FileTrigger';
@@ -15,16 +15,10 @@ type SchemaPickProps = {
   readonly onPick: (schema: SchemaFile) => void;
 };
 
-/** Excel saves an edited data dictionary in the Windows code page. */
-function decoded(bytes: ArrayBuffer): string {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder('windows-1252').decode(bytes);
-  }
-}
+const base64Of = (bytes: ArrayBuffer): string =>
+  btoa(Array.from(new Uint8Array(bytes), (byte) => String.fromCodePoint(byte)).join(''));
 
-const accepted = ['.json', '.csv'];
+const accepted = ['.json', '.csv', '.tsv', '.txt', '.xlsx', '.ods'];
 
 type SchemaButtonProps = Pick<SchemaPickProps, 'onPick'> & { readonly onRefuse: (reason: string | undefined) => void };
 
@@ -34,7 +28,7 @@ function useSchemaReader({ onPick, onRefuse }: SchemaButtonProps): (file: File |
     if (file === undefined) return;
     const fits = file.size <= maxSchemaCharacters;
     onRefuse(fits ? undefined : t('forms.schemaTooLarge', { size: format.bytes(maxSchemaCharacters) }));
-    if (fits) onPick({ name: file.name, text: decoded(await file.arrayBuffer()) });
+    if (fits) onPick({ name: file.name, base64: base64Of(await file.arrayBuffer()) });
   };
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formOfSchema } from '../../../src-enclave/data/forms/read-schema.ts';
+import { readForm } from '../../../src-enclave/data/forms/read-form.ts';
 import {
   draftsOf,
   fieldProblems,
@@ -10,7 +10,7 @@ import {
 
 const fields = (...all: Partial<FieldDraft>[]): FieldDraft[] => all.map((one) => ({ ...newField, ...one }));
 
-it('defines fields of every kind in their order, and reopens them', () => {
+it('defines fields of every kind in their order, and reopens them', async () => {
   const drafts = fields(
     { title: 'Größe', unit: 'cm', description: 'Without shoes' },
     { title: '2', kind: 'integer' },
@@ -20,7 +20,7 @@ it('defines fields of every kind in their order, and reopens them', () => {
     { title: 'Drug', kind: 'text' },
   );
   expect(fieldProblems(drafts, [])).toEqual(drafts.map(() => null));
-  const { form } = formOfSchema(schemaOf(drafts), undefined, []);
+  const { form } = await readForm({ schema: schemaOf(drafts) }, null);
   expect(form.fields.map(({ name }) => name)).toEqual(['größe', 'field_2', 'proto', 'side', 'day_of_surgery', 'drug']);
   expect(draftsOf(form)).toEqual(drafts);
 });

@@ -80,7 +80,7 @@ it.each([
   [{ type: 'array' }, 'has the type array'],
   [{ type: 'number', minimum: 'low' }, 'has an invalid minimum'],
   [{ $ref: '#/$defs/Gone' }, 'has a $ref that cannot be resolved'],
-  [{ anyOf: [{ type: 'number' }, { type: 'string' }] }, 'has several types'],
+  [{ anyOf: [{ type: 'number' }, { type: 'boolean' }] }, 'has several types'],
   [{ enum: ['a', 'A'] }, 'is invalid (options'],
 ])('refuses the property %j by name', async (size, problem) => {
   const schema = written('form.json', { properties: { size } });

@@ -1,7 +1,8 @@
 // Numbers, units and dates as letters write them give the right value or carry a doubt, and cells give their field's type.
 
 import { expect, it } from 'vitest';
-import { cellReader, inferField, statedCells } from '../../../src-enclave/protocol/tasks/fields/cells.ts';
+import { inferField } from '../../../src-enclave/protocol/tasks/fields/infer-field.ts';
+import { cellReader, statedCells } from '../../../src-enclave/protocol/tasks/fields/cells.ts';
 import { findDates } from '../../../src-enclave/protocol/tasks/fields/dates.ts';
 import { findNumbers, numberReader } from '../../../src-enclave/protocol/tasks/fields/numbers.ts';
 import { parseUnit } from '../../../src-enclave/protocol/tasks/fields/units.ts';

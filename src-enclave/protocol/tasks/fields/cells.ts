@@ -1,121 +1,60 @@
-// Reads the cells of a filled form's table, and infers a field from its column. Messages name the field and never quote a cell.
+// Reads the cells of a filled form's table. Messages name the field and never quote a cell.
 
 import { groupBy } from '../../../base/group-by.ts';
 import { dateOrderIn, findDates, type DateOrder } from './dates.ts';
 import { comparable } from './comparable.ts';
-import { fieldFailure, maxDecimals, type Field, type FieldValue } from './form.ts';
+import { maxDecimals, optionsOf, type Field, type FieldValue, type Options } from './form.ts';
 import { decimalMarkIn, findNumbers, numberReader, type DecimalMark, type NumberMention } from './numbers.ts';
-import { parseUnit, unitInName } from './units.ts';
 
 const notStated = /^(?:|-|–|na|n\/a|nan|null|not stated|k\. ?a\.|nicht angegeben)$/i;
-const yes = /^(?:1(?:\.0)?|y|yes|true|j|ja|wahr)$/i;
-const no = /^(?:0(?:\.0)?|n|no|false|nein|falsch)$/i;
-
-/**
- * A column of words is a category if it has at most this many values, and each occurs for at least `minPeople` people. The options are
- * stored in models and study terms, so a rarer value could identify a patient.
- */
-const [maxInferredOptions, minPeople] = [20, 5];
+const yes = /^(?:1(?:[.,]0+)?|y|yes|true|checked|j|ja|wahr)$/i;
+const no = /^(?:0(?:[.,]0+)?|n|no|false|unchecked|nein|falsch)$/i;
+const minus = /^[-–−]$/;
 const maxTextLength = 200;
 
-export const statedCells = (cells: readonly string[]): readonly string[] =>
-  cells.map((cell) => cell.trim()).filter((cell) => !notStated.test(cell));
+export const yesOrNo = (cell: string): boolean | undefined => yes.test(cell) || (no.test(cell) ? false : undefined);
+
+/** Beside cells such as "+" and "2+", a dash is a negative finding and not a missing value. */
+const hasSigns = (cells: readonly string[]): boolean =>
+  cells.some((cell) => /^\s*(?:\++|[1-4]\+|\(\+\))\s*$/.test(cell));
+
+export function statedCells(cells: readonly string[]): readonly string[] {
+  const isSigned = hasSigns(cells);
+  return cells.map((cell) => cell.trim()).filter((cell) => !notStated.test(cell) || (isSigned && minus.test(cell)));
+}
 
 /** How a column writes numbers and dates. A cell such as 1,250 or 03/04/2021 is read as the column's other cells are. */
 type Notation = { readonly mark: DecimalMark | null; readonly order: DateOrder | null };
 
-function notationOf(cells: readonly string[]): Notation {
+export function notationOf(cells: readonly string[]): Notation {
   const all = cells.join('\n');
   return { mark: decimalMarkIn(all) ?? (all.includes(',') ? null : '.'), order: dateOrderIn(all) };
 }
 
 /** Returns the readings of a cell that holds one number, with or without a unit. */
-function numbersIn(cell: string, { mark }: Notation): readonly NumberMention[] {
+export function numbersIn(cell: string, { mark }: Notation): readonly NumberMention[] {
   const plain = cell.replace(/^-/, '−').replace(/^\+/, '');
-  return findNumbers(plain, [], mark).filter(({ start, unitEnd }) => start === 0 && unitEnd === plain.length);
+  return findNumbers(plain, [], mark).filter(
+    ({ start, unitEnd, role, doubt }) =>
+      start === 0 && unitEnd === plain.length && role !== 'largest' && doubt !== 'partial',
+  );
 }
 
 /** Returns the readings of a cell that holds one date. A time of day after it is ignored. */
-const datesIn = (cell: string, { order }: Notation) =>
+export const datesIn = (cell: string, { order }: Notation) =>
   findDates(cell, order).filter(({ start, end }) => start === 0 && /^(?:$|[T ]\d\d?:\d\d)/.test(cell.slice(end)));
 
-function mostDecimals(numbers: readonly NumberMention[]): number | null {
-  const places = numbers.map(({ value }) => String(Number(value.toFixed(maxDecimals))).split('.')[1]?.length ?? 0);
-  return places.length === 0 ? null : places.reduce((most, one) => Math.max(most, one));
-}
-
-/** Returns the largest number of decimal places in a column of numbers, or null if it has no numbers. */
-export function decimalsIn(cells: readonly string[]): number | null {
-  const notation = notationOf(cells);
-  return mostDecimals(cells.flatMap((cell) => numbersIn(cell, notation)));
-}
-
-/** What else is known about a cell's row. A row without a patient ID counts as one person. */
-export type CellRow = { readonly person?: string | undefined; readonly letter?: string | undefined };
-
-const peopleIn = (rows: readonly CellRow[]): number => new Set(rows.map(({ person }, at) => person || at)).size;
-
-/** Returns the unit that the letters write after a column's values, if at least half of them have one and nearly all of those agree. */
-function unitInLetters(
-  rows: readonly (CellRow & { readonly numbers: readonly NumberMention[] })[],
-): string | undefined {
-  const read = rows.filter(({ letter }) => letter !== undefined);
-  const found = read.flatMap(({ letter = '', numbers: [own], person }) => {
-    const mention = findNumbers(letter).find(({ value, end, unitEnd }) => value === own?.value && unitEnd > end);
-    const written = letter.slice(mention?.end ?? 0, mention?.unitEnd ?? 0).replace(/^[\s‐‑–-]+/u, '');
-    const unit = parseUnit(written);
-    return unit ? { person, written, size: `${unit.dimension} ${unit.factor.toPrecision(6)}` } : [];
-  });
-  const [usual = []] = [...groupBy(found, ({ size }) => size).values()].toSorted((a, b) => b.length - a.length);
-  if (peopleIn(usual) < minPeople || 2 * usual.length < read.length || usual.length < 0.8 * found.length)
-    return undefined;
-  return [...groupBy(usual, ({ written }) => written)].toSorted(([, a], [, b]) => b.length - a.length)[0]?.[0];
-}
-
-/**
- * Infers a field from its column. If most of the stated cells are numbers or dates, that is the type, and `cellReader` then refuses the
- * others.
- * @throws Failure data-invalid if the column is empty.
- */
-export function inferField(name: string, column: readonly string[], rows: readonly CellRow[] = []): Field {
-  const stated = column
-    .map((cell, at) => ({ ...rows[at], cell: cell.trim() }))
-    .filter(({ cell }) => !notStated.test(cell));
-  const cells = stated.map(({ cell }) => cell);
-  if (cells.length === 0)
-    throw fieldFailure(
-      name,
-      'is empty in every row, so its type is unknown. Leave it out, or define it in a schema.',
-      'data-invalid',
-    );
-  if (cells.every((cell) => yes.test(cell) || no.test(cell))) return { name, type: 'boolean' };
-  const notation = notationOf(cells);
-  if (2 * cells.filter((cell) => datesIn(cell, notation).length > 0).length >= cells.length)
-    return { name, type: 'date' };
-  const numeric = stated
-    .map((row) => ({ ...row, numbers: numbersIn(row.cell, notation) }))
-    .filter(({ numbers }) => numbers.length > 0);
-  if (2 * numeric.length >= cells.length) {
-    const [written] = numeric.flatMap(({ cell, numbers }) =>
-      numbers.flatMap(({ unit, end }) => (unit ? cell.slice(end).trim() : [])),
-    );
-    const unit = unitInName(name) ?? written ?? unitInLetters(numeric);
-    const decimals = mostDecimals(numeric.flatMap(({ numbers }) => numbers)) ?? 0;
-    return { name, type: 'number', ...(unit !== undefined && { unit }), decimals };
-  }
-  const groups = [...groupBy(stated, ({ cell }) => comparable(cell)).values()];
-  if (groups.length > maxInferredOptions || groups.some((group) => peopleIn(group) < minPeople))
-    return { name, type: 'text' };
-  const labels = groups.map(([first]) => first?.cell ?? '');
-  return { name, type: 'category', options: labels.toSorted((a, b) => (a < b ? -1 : 1)).map((label) => ({ label })) };
-}
-
 /** A cell's value, or what is wrong with the cell and how to correct it. */
-type ReadCell = { readonly value: FieldValue } | { readonly problem: string };
+export type ReadCell = { readonly value: FieldValue } | { readonly problem: string };
 
 const mixed = (expected: string): ReadCell => ({
-  problem: `has values of mixed types: this one is not ${expected}. Correct or empty the cell, or set the field’s type in a schema (--schema).`,
+  problem: `has values of mixed types: this one is not ${expected}. Correct the cell, or empty it if it is a code for missing data.`,
 });
+
+const noOption: ReadCell = {
+  problem:
+    'has a value that is not one of its options. Correct the cell, empty it if it is a code for missing data, or add the option to the schema.',
+};
 
 function statedReader(field: Field, notation: Notation): (cell: string) => ReadCell {
   switch (field.type) {
@@ -138,6 +77,8 @@ function statedReader(field: Field, notation: Notation): (cell: string) => ReadC
     case 'date':
       return (cell) => {
         const [date] = datesIn(cell, notation);
+        if (/^\d{5}(?:[.,]\d+)?$/.test(cell))
+          return { problem: 'has a number that may be a spreadsheet’s serial date. Format the column as YYYY-MM-DD.' };
         if (date === undefined) return mixed('a complete date');
         return date.doubt === null
           ? date
@@ -146,10 +87,9 @@ function statedReader(field: Field, notation: Notation): (cell: string) => ReadC
     case 'boolean':
       return (cell) => (yes.test(cell) || no.test(cell) ? { value: yes.test(cell) } : mixed('yes or no'));
     case 'category':
-      return () => ({
-        problem: 'has a value that is not one of its options. Correct the cell, or add the option to the schema.',
-      });
+      return () => noOption;
     case 'text':
+      if (field.options) return () => noOption;
       return (cell) =>
         cell.length <= maxTextLength
           ? { value: cell }
@@ -159,19 +99,39 @@ function statedReader(field: Field, notation: Notation): (cell: string) => ReadC
   }
 }
 
+/** Spreadsheets and pandas write the code 2 as 2.0 or 2,0, and the code 01 as 1. */
+function looseKey(cell: string): string {
+  const key = comparable(cell).replaceAll(/[–−]/g, '-');
+  return /^-?\d{1,15}(?:[.,]\d+)?$/.test(key) ? String(Number(key.replace(',', '.'))) : key;
+}
+
+function optionFinder(options: Options, column: readonly string[]): (cell: string) => string | undefined {
+  const by = (keyOf: (option: Options[number]) => string) => {
+    const exact = new Map(options.map((option) => [comparable(keyOf(option)), option.label]));
+    const loose = groupBy(options, (option) => looseKey(keyOf(option)));
+    return (cell: string): string | undefined => {
+      const [only, other] = loose.get(looseKey(cell)) ?? [];
+      return exact.get(comparable(cell)) ?? (other ? undefined : only?.label);
+    };
+  };
+  const [byLabel, byCode] = [by(({ label }) => label), by(({ label, code = label }) => code)];
+  // REDCap exports either codes or labels. A column with a label in it is read as labels, even if one equals another option's code.
+  const isCoded = column.every((cell) => byCode(cell) !== undefined || byLabel(cell) === undefined);
+  return (cell) => (isCoded ? (byCode(cell) ?? byLabel(cell)) : (byLabel(cell) ?? byCode(cell)));
+}
+
 /** Returns a function that reads a field's cells. @param column The stated cells of the column, which show its notation. */
 export function cellReader(field: Field, column: readonly string[]): (cell: string) => ReadCell {
-  const read = statedReader(field, notationOf(column));
-  const options = field.type === 'category' ? field.options : [];
-  // REDCap exports either codes or labels. A column that holds only labels is read as labels, even if one equals another option's code.
-  const byLabel = options.map(({ label }) => [comparable(label), label] as const);
-  const byCode = options.map(({ label, code = label }) => [comparable(code), label] as const);
-  const codes = new Map(byCode);
-  const isCoded = column.every((cell) => codes.has(comparable(cell)));
-  const labels = new Map(isCoded ? [...byLabel, ...byCode] : [...byCode, ...byLabel]);
+  const [read, options] = [statedReader(field, notationOf(column)), optionsOf(field)];
+  const [optionOf, isSigned] = [options.length === 0 ? null : optionFinder(options, column), hasSigns(column)];
   return (written) => {
     const cell = written.trim();
-    const value = labels.get(comparable(cell));
-    return value !== undefined ? { value } : notStated.test(cell) ? { value: null } : read(cell);
+    const value = optionOf?.(cell);
+    if (value !== undefined) return { value };
+    if (isSigned && field.type === 'boolean' && (cell === '+' || minus.test(cell))) return { value: cell === '+' };
+    if (notStated.test(cell) && !(isSigned && field.type === 'text' && minus.test(cell))) return { value: null };
+    return options.some(({ label, code }) => label === `${cell} (${code})`)
+      ? { problem: 'has a label that several of its options share. Export the table with codes instead of labels.' }
+      : read(cell);
   };
 }

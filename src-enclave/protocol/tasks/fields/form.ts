@@ -7,7 +7,7 @@ import { parseUnit } from './units.ts';
 import type { Masking } from '../../datasets/masking.ts';
 import { comparable } from './comparable.ts';
 
-const [maxFields, maxOptions] = [200, 100];
+export const [maxFields, maxOptions] = [200, 100];
 export const maxDecimals = 6;
 
 const line = z.string().trim().min(1).max(400);
@@ -17,7 +17,16 @@ const named = {
   /** The field's name for people, such as a REDCap field label. */
   title: line.optional(),
   description: z.string().max(2000).optional(),
+  /** The REDCap instrument that the field is on. */
+  instrument: line.optional(),
 };
+
+/** `code` is what REDCap stores for the option. */
+const optionsSchema = z
+  .array(z.strictObject({ label: line, code: line.optional() }))
+  .min(1)
+  .refine((all) => new Set(all.map(({ label }) => comparable(label))).size === all.length, 'must all differ');
+export type Options = z.infer<typeof optionsSchema>;
 
 export const fieldSchema = z.discriminatedUnion('type', [
   z.strictObject({
@@ -33,21 +42,15 @@ export const fieldSchema = z.discriminatedUnion('type', [
     hasDecimalComma: z.literal(true).optional(),
   }),
   z.strictObject({ ...named, type: z.literal('date') }),
-  z.strictObject({
-    ...named,
-    type: z.literal('category'),
-    /** `code` is what REDCap stores for the option. */
-    options: z
-      .array(z.strictObject({ label: line, code: line.optional() }))
-      .min(1)
-      .max(maxOptions)
-      .refine((all) => new Set(all.map(({ label }) => comparable(label))).size === all.length, 'must all differ'),
-  }),
+  z.strictObject({ ...named, type: z.literal('category'), options: optionsSchema.max(maxOptions) }),
   z.strictObject({ ...named, type: z.literal('boolean') }),
-  z.strictObject({ ...named, type: z.literal('text') }),
+  // A text has options if a schema lists too many for a category.
+  z.strictObject({ ...named, type: z.literal('text'), options: optionsSchema.max(5000).optional() }),
 ]);
 export type Field = z.infer<typeof fieldSchema>;
 export type NumberField = Extract<Field, { type: 'number' }>;
+
+export const optionsOf = (field: Field): Options => ('options' in field ? (field.options ?? []) : []);
 
 export const formSchema = z.strictObject({
   fields: z.array(fieldSchema).min(1).max(maxFields),
@@ -57,11 +60,11 @@ export const formSchema = z.strictObject({
 export type Form = z.infer<typeof formSchema>;
 
 export const maxSchemaCharacters = 500_000;
-/** A JSON Schema or a REDCap data dictionary that the app has read. */
-export const schemaFileSchema = z.strictObject({
-  name: z.string().max(400),
-  text: z.string().max(maxSchemaCharacters),
-});
+/** A JSON Schema or a REDCap data dictionary in the app: the text from its editor, or the bytes of a file. */
+export const schemaFileSchema = z.union([
+  z.strictObject({ name: z.string().max(400), text: z.string().max(maxSchemaCharacters) }),
+  z.strictObject({ name: z.string().max(400), base64: z.string().max(4 * Math.ceil(maxSchemaCharacters / 3)) }),
+]);
 export type SchemaFile = z.infer<typeof schemaFileSchema>;
 
 /** A number in the field's unit, a date as YYYY-MM-DD, an option's label, yes or no, or a text. Null means "not stated". */

@@ -29,6 +29,7 @@ import { labelTable } from './label-table.ts';
 import { jsonFields } from './json-fields.ts';
 import { lawfulBases } from './lawful-bases.ts';
 import { like } from './like.ts';
+import { formTableNotes } from './form-tables.ts';
 import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
 import { leakage } from './leakage.ts';
@@ -61,7 +62,7 @@ export const en = {
   machineChecks,
   networkChecks,
   noise,
-  notes: { ...notes, ...formNotes },
+  notes: { ...notes, ...formNotes, ...formTableNotes },
   numbers,
   options,
   predicted,
