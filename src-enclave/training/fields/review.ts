@@ -5,7 +5,7 @@
 import { placeOf, profileWidth, type WordHead } from '../../model/heads/word-head.ts';
 import { choicesOf, isSameValue, reviewBelow } from '../../protocol/tasks/fields/form.ts';
 import type { Doubt, Extracted, Field, Form } from '../../protocol/tasks/fields/form.ts';
-import type { NumberMention } from '../../protocol/tasks/fields/numbers.ts';
+import { numberReader, type NumberMention } from '../../protocol/tasks/fields/numbers.ts';
 import type { TextRange } from '../../protocol/tasks/spans/words.ts';
 import type { Candidate } from './candidates.ts';
 import { nameOf, type Letter, type Token } from './letter.ts';
@@ -26,6 +26,7 @@ export const checks = [
   ['otherSentences', 'context'],
   ['mentionWithDigits', 'unread'],
   ['mention', 'unread'],
+  ['fittingNumber', 'unread'],
 ] as const satisfies readonly (readonly [string, Doubt])[];
 type Check = (typeof checks)[number][0];
 
@@ -96,7 +97,7 @@ export class FieldReview {
       failed((check) => weakChecks.has(check) && bits !== undefined && confidence < overridingConfidence) ??
       null;
     // A reviewer needs to see the mention that was not read.
-    const mention = review === 'unread' ? this.#unreadMention(letter) : undefined;
+    const mention = review === 'unread' ? (this.#unreadMention(letter) ?? this.#fittingNumber(letter)) : undefined;
     return { value, confidence, review, quote: mention ? { start: mention.start, end: mention.end } : quote };
   }
 
@@ -125,6 +126,7 @@ export class FieldReview {
       const mention = this.#unreadMention(letter);
       return {
         mention: mention !== undefined,
+        fittingNumber: this.#fittingNumber(letter) !== undefined,
         mentionWithDigits: value === null && mention !== undefined && this.#hasDigits(letter, mention),
       };
     }
@@ -244,6 +246,20 @@ export class FieldReview {
       .beside(letter, mention, 1, reach)
       .find((token) => !around.isPlain(token) && !this.#names(token));
     return next?.stem === '#' && this.#name.isWholeIn([mention, ...around.beside(letter, mention, -1, reach)]);
+  }
+
+  /** Finds a number of the usual size that has the field's unit, as in "BW 154 lb", or follows letters of its name, as in "Wt 70". */
+  #fittingNumber(letter: Letter): TextRange | undefined {
+    if (this.#field.type !== 'number') return undefined;
+    const [read, name] = [numberReader(this.#field), this.#field.name.toLowerCase()];
+    const shortens = (word = ''): boolean =>
+      /^[a-z]{2,5}$/.test(word) && new RegExp(`^${word.split('').join('[a-z]*')}`).test(name);
+    return letter.numbers.find(({ mention, head }) => {
+      const number = read(mention);
+      return (
+        this.#isPossible(number) && (number.unit === 'same' || number.unit === 'converted' || shortens(head?.word))
+      );
+    })?.mention;
   }
 
   #unreadMention(letter: Letter): Token | undefined {

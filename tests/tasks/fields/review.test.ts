@@ -56,6 +56,8 @@ describe.each([
       ['The wheelchair weighs 60.0 kg.', 'weight_kg', { review: anyReason }],
       ['Donor:\nWeight 70.0 kg.', 'weight_kg', { review: anyReason }],
       ['Weight 70.0 kg, LVEF 55%.', 'weight_kg', { value: 70, review: null }],
+      ['Wt 70.', 'weight_kg', { review: anyReason }],
+      ['BW 154 lb.', 'weight_kg', { review: anyReason }],
       ['Known diabetes insipidus.', 'diabetes', { review: anyReason }],
       ['Weight 70.0 kg. She weighs 70.0 kg.', 'weight_kg', { value: 70, review: null }],
     ],
