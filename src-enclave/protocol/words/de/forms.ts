@@ -88,7 +88,7 @@ export const forms = {
     wordSumsAndCues:
       'für jedes Merkmal des Extraktors (ein Wort und seine Position oder die Größe einer Zahl), in den Texten wie vieler Personen es vorkommt, ohne erkannte Identifikatoren, und bei wie vielen es den Wert eines Feldes erklärt; außerdem etwa sechzig Summen von Verlusten und Gradienten mit jeweils bis zu {{size, bytes}}',
     wordSumsAndProfile:
-      '{{sums}}. Um ungewöhnliche Werte zur Prüfung zu markieren, zusätzlich für jedes Feld: bei wie vielen Personen jedes dieser Wörter und jede Einheit neben dem Wert steht, wie viele eine Zahl jeder Größe haben (in Stufen von etwa 18 %) und bei wie vielen jede Prüfregel anschlägt',
+      '{{sums}}. Um ungewöhnliche Werte zur Prüfung zu markieren, zusätzlich für jedes Feld: bei wie vielen Personen jedes dieser Wörter und jede Einheit neben dem Wert steht, wie viele eine Zahl jeder Größe haben (in Stufen von etwa 18 %), bei wie vielen der Wert verneint oder unsicher ist oder eine frühere Zeit oder eine andere Person betrifft, und bei wie vielen jede Prüfregel anschlägt',
     wordSumsReveal:
       'Der Server sieht die Merkmale durch einen Schlüssel verschleiert, den nur die Krankenhäuser und die Studienleitung haben. Er erfährt, welche in den Texten von mindestens {{people}} Personen vorkommen. Ein Server, der vom Protokoll abweicht, könnte aus den Gradienten etwas über einzelne Zeilen erfahren, deren Inhalt zeigen kann, welches Krankenhaus sie hat',
     testCounts:

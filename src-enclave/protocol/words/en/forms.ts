@@ -85,7 +85,7 @@ export const forms = {
     wordSumsAndCues:
       'for each feature of the extractor (one word and its position, or the size of a number), how many people’s texts have it, excluding detected identifiers, and for how many it explains a field’s value; also about sixty sums of losses and gradients, of up to {{size, bytes}} each',
     wordSumsAndProfile:
-      '{{sums}}. To mark unusual values for review, also for each field: how many people have each such word or unit beside its value, how many have a number of each size (in steps of about 18%), and how many fail each check',
+      '{{sums}}. To mark unusual values for review, also for each field: how many people have each such word or unit beside its value, how many have a number of each size (in steps of about 18%), how many have a value that is negated, uncertain, earlier or another person’s, and how many fail each check',
     wordSumsReveal:
       'The server sees the features disguised by a key that only the hospitals and the study office have. It learns which ones occur in the texts of {{people}} or more people. A server that departs from the protocol could use the gradients to learn about individual rows, whose content may show which hospital has them',
     testCounts:
