@@ -1,6 +1,7 @@
 // Determines the form of a structured extraction from the user's schema or from the columns of the table, and reads each row's values.
 
 import { Failure } from '../../base/failure.ts';
+import { unitInLetters } from '../../protocol/tasks/fields/field-unit.ts';
 import { checkedForm, fieldFailure, type Field, type Form, type SchemaFile } from '../../protocol/tasks/fields/form.ts';
 import { formColumn, outcomeOf, unfilled } from '../../protocol/tasks/fields/index.ts';
 import { decimalsIn } from '../../protocol/tasks/fields/infer-field.ts';
@@ -37,6 +38,23 @@ async function withoutIdentifiers(fields: readonly Field[]): Promise<Field[]> {
       ? { name: field.name, type: 'text' }
       : field,
   );
+}
+
+/** Takes what a schema leaves open from the table: a number's unit from the letters, and its decimal places from the cells. */
+function completed(field: Field, { columns, rows }: Sample, lacksDecimals: boolean): Field {
+  if (field.type !== 'number' || (field.unit !== undefined && !lacksDecimals)) return field;
+  const column = columns.get(field.name) ?? [];
+  const { cells, read } = tableColumn(field, column, rows);
+  const values = rows.flatMap((row, at) => {
+    const cell = row.letter === undefined ? null : read(column[at] ?? '');
+    return cell && 'value' in cell && typeof cell.value === 'number' ? { ...row, value: cell.value } : [];
+  });
+  const unit = field.unit ?? unitInLetters(values);
+  return {
+    ...field,
+    ...(unit !== undefined && { unit }),
+    decimals: (lacksDecimals ? decimalsIn(cells) : null) ?? field.decimals,
+  };
 }
 
 export type FormChoice = {
@@ -109,11 +127,7 @@ export async function readForm(
     isUntrained,
   });
   const sample = filled === null ? noSample : await sampleOf(filled, declared.fields, columns, heads);
-  const fields = declared.fields.map((field) => {
-    if (field.type !== 'number' || !open.includes(field.name)) return field;
-    const { cells } = tableColumn(field, sample.columns.get(field.name) ?? [], sample.rows);
-    return { ...field, decimals: decimalsIn(cells) ?? field.decimals };
-  });
+  const fields = declared.fields.map((field) => completed(field, sample, open.includes(field.name)));
   return { form: { ...declared, fields }, declared, sample, notes };
 }
 

@@ -224,20 +224,6 @@ export const wordsOfName = (name: string): readonly string[] =>
     .toLowerCase()
     .match(/[\p{L}\p{N}%]+/gu) ?? [];
 
-/** Returns the unit that a column's name states, as in "Weight (kg)" or `creatinine_mg_dl`. An age is in years unless it says otherwise. */
-export function unitInName(name: string): string | null {
-  const bracketed = /[([]([^()[\]]+)[)\]]\W*$/.exec(name)?.[1]?.trim();
-  if (bracketed !== undefined && parseUnit(bracketed) !== null) return bracketed;
-  const words = wordsOfName(name);
-  for (let start = Math.max(1, words.length - 3); start < words.length; start++) {
-    const unit = words.slice(start).join('/').replace('per/', '');
-    // A last word such as "min" or "d" rarely names a unit, and neither does "day" in "dose_per_day".
-    if (/^(?:min|[^gm%])$/.test(unit) || words[start] === 'per' || words[start - 1] === 'per') continue;
-    if (parseUnit(unit) !== null) return unit;
-  }
-  return /^(?:age|alter|edad)$/.test(words[0] ?? '') ? 'years' : null;
-}
-
 /** Converts a value between units. Returns null if that is not possible. @param subject The field's name, which may name an analyte. */
 export function converted(value: number, from: Unit, to: Unit, subject: string): number | null {
   const base = value * from.factor + (from.offset ?? 0) - (to.offset ?? 0);
