@@ -94,7 +94,7 @@ export function patientOptions(
   return { rules: rulesOf(form, perPatient), recordId: (project ?? form).recordId ?? id, ...(project && { project }) };
 }
 
-/** Returns the notes on how the letters are merged. @throws Failure data-invalid if REDCap could not import the result. */
+/** Returns the notes on how the letters are merged. */
 export function patientNotes(
   form: Form,
   { rules, recordId, project }: PatientOptions,

@@ -1,7 +1,6 @@
 // Writes filled forms for REDCap's Data Import Tool, which takes codes instead of labels, and one row for each record, event and instance
 // (https://bdeveer.github.io/REDCap_KB_RAG/RC-IMP-04_Record-Data-CSV-Import/).
 
-import { Failure } from '../../base/failure.ts';
 import { cellOf } from '../../data/forms/in-form.ts';
 import { readForm } from '../../data/forms/read-form.ts';
 import { cellReader, type ReadCell } from '../../protocol/tasks/fields/cells.ts';
@@ -80,13 +79,8 @@ export function placeOfField({ instrument }: Field, place: ReadonlyMap<string, s
     .map(([head, cell]) => (isElsewhere && head !== 'redcap_event_name' ? '' : cell));
 }
 
-/** @param places The input's headings for events and instances. @throws Failure data-invalid if it has only the labels of its events. */
+/** @param places The input's headings for events and instances. */
 export function redcapNotes({ fields }: Form, places: readonly string[]): readonly DataNote[] {
-  if (places.includes('Event Name') && !places.includes('redcap_event_name'))
-    throw new Failure(
-      'data-invalid',
-      'The column "Event Name" has the labels of the events, but REDCap imports only their unique names. Export the letters as raw data.',
-    );
   const noteOn = (code: string, names: readonly string[], more = '') =>
     names.length === 0 ? [] : [noteOf(code, { names: names.join(', ') }, more)];
   const uncoded = fields.flatMap((field) =>
@@ -95,6 +89,7 @@ export function redcapNotes({ fields }: Form, places: readonly string[]): readon
   const lookedUp = fields.flatMap((field) => (field.type === 'text' && field.options ? field.name : []));
   return [
     ...noteOn('redcap-places', places.filter(isRaw)),
+    ...(places.includes('Event Name') && !places.includes('redcap_event_name') ? [noteOf('redcap-events-merged')] : []),
     ...(places.includes('Repeat Instance') ? [noteOf('redcap-instances-merged')] : []),
     ...noteOn('redcap-without-codes', uncoded, 'To write codes, add the project’s data dictionary as --schema.'),
     ...noteOn('redcap-unlisted', lookedUp),

@@ -33,6 +33,8 @@ export const formTableNotes = {
     '„first“ und „last“ richten sich nach den Dateinamen, wobei Zahlen nach ihrem Wert sortiert werden. Ist das nicht die zeitliche Reihenfolge, beginnen Sie jeden Namen mit JJJJ-MM-TT.',
   'redcap-places':
     'Die REDCap-Datei behält die Spalten {{names}}, daher werden nur Briefe zusammengeführt, die darin übereinstimmen. Entfernen Sie eine Spalte aus der Eingabe, um darüber hinweg zusammenzuführen.',
+  'redcap-events-merged':
+    'Die Spalte „Event Name“ enthält die Labels der Events. REDCap importiert nur deren eindeutige Namen, daher werden die Events zusammengeführt. Exportieren Sie Rohdaten, um sie getrennt zu halten.',
   'redcap-instances-merged':
     'Die Eingabe hat die Labels von REDCap als Überschriften, daher werden die Instanzen eines wiederholten Instruments zusammengeführt. Exportieren Sie Rohdaten, um sie getrennt zu halten.',
   'redcap-without-codes':

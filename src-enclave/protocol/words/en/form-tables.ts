@@ -32,6 +32,8 @@ export const formTableNotes = {
     '“First” and “last” follow the names of the files, with numbers in numerical order. If that is not the order of their dates, begin each name with YYYY-MM-DD.',
   'redcap-places':
     'The REDCap file keeps the columns {{names}}, so only letters that agree in them are merged. Remove a column from the input to merge across it.',
+  'redcap-events-merged':
+    'The column "Event Name" has the labels of the events, but REDCap imports only their unique names, so the events are merged. Export the letters as raw data to keep them apart.',
   'redcap-instances-merged':
     'The input has REDCap’s labels as headings, so the instances of a repeating instrument are merged. Export raw data to keep them apart.',
   'redcap-without-codes':
