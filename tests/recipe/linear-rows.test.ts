@@ -44,7 +44,7 @@ it('keeps every form with a rare value, without changing the mean gradient', () 
   }));
   const sample = linearRows(all, current, { width: 0, form, maxRows: 300 });
   expect([sample.length, sample.filter(({ filled }) => filled?.values[0]).length]).toEqual([300, 30]);
-  const terms = Float32Array.from(featuresIn(form, 'Fever was measured.', [])).sort();
+  const terms = Float32Array.from(featuresIn(form, { text: 'Fever was measured.', values: [] }, [])).sort();
   const meanGradient = (texts: typeof sample): readonly number[] => {
     const sums = new FieldSums(weightsByField(form, new Float32Array((terms.length + 1) * widthOf(form))), 1e6);
     for (const { filled } of texts)

@@ -7,9 +7,8 @@ import { z } from 'zod';
 import { expectDefined } from '../../src-enclave/base/expect.ts';
 import { loadForms } from '../../src-enclave/data/forms/load-forms.ts';
 import type { Extracted } from '../../src-enclave/protocol/tasks/fields/form.ts';
-import { linearExtractor } from '../../src-enclave/training/fields/extractor.ts';
+import { formFiller } from '../../src-enclave/training/fields/fill-form.ts';
 import { fitAtSite } from '../../src-enclave/training/fields/fit-at-site.ts';
-import { Letter } from '../../src-enclave/training/fields/letter.ts';
 
 export const caseFile = (name: string, file: string): string =>
   resolve(import.meta.dirname, '../fixtures/forms', name, file);
@@ -31,9 +30,9 @@ export async function trainOnCase(name: string, { label, schema, data = 'letters
     const values = form.fields.map((_, at) => annotations?.find((one) => one.label === at)?.value ?? null);
     return { ids: [row], typeIds: [], target: { kind: 'labels', labels: [] } as const, filled: { text, values } };
   });
-  const extract = linearExtractor(form, await fitAtSite(form, texts, {}));
+  const extract = formFiller(form, await fitAtSite(form, texts, {}));
   const fill = async (letter: string, field: string): Promise<Extracted> => {
-    const filled = await Promise.resolve(extract(new Letter(letter)));
+    const filled = await extract(letter);
     return expectDefined(filled[form.fields.findIndex((one) => one.name === field)], field);
   };
   return { dataset, form, fill };

@@ -66,7 +66,7 @@ export class HospitalResult {
       try {
         const { evaluator, session, frozen } = this.#opened.model;
         if (evaluator.judgeLinear && linearForm(this.#opened.invitation.terms.recipe))
-          return evaluator.judgeLinear(words, texts);
+          return await evaluator.judgeLinear(words, texts, { signal });
         if (!isComplete)
           return await judgeModel(
             session(),

@@ -83,7 +83,7 @@ async function* trainAndEvaluateLocalOnly(
 ): AsyncGenerator<HospitalEvent, Judgement, void> {
   const { definition, train, validation, test, inputsSha256 } = model;
   const [{ layout }, form, { judgeLinear }] = [definition, linearForm(invitation.terms.recipe), model.evaluator];
-  if (form && judgeLinear) return judgeLinear(await fitAtSite(form, train, { signal }), test);
+  if (form && judgeLinear) return await judgeLinear(await fitAtSite(form, train, { signal }), test, { signal });
   const isHeadFirst = isReadWhole(invitation.terms.recipe) && hasLinearHead(definition);
   const tune: Tune<HospitalEvent> = async function* (
     texts,

@@ -25,6 +25,7 @@ const queryOrder: Readonly<Record<LinearQuery['kind'], number>> = {
   cues: 5,
   traits: 5,
   checks: 5,
+  assertions: 5,
   blend: 6,
   histogram: 7,
 };

@@ -3,9 +3,9 @@
 
 import { isSameValue, type Field, type FieldValue, type Form } from '../../protocol/tasks/fields/form.ts';
 import type { FilledValue } from '../../protocol/results/filled-form.ts';
-import { linearExtractor } from '../../training/fields/extractor.ts';
+import type { Filled } from '../../training/fields/extractor.ts';
+import { fillLinearForms } from '../../training/fields/fill-form.ts';
 import { fitAtSite } from '../../training/fields/fit-at-site.ts';
-import { Letter } from '../../training/fields/letter.ts';
 
 /** A letter with the values that a person gave it, in the order of the fields. */
 export type KnownForm = { readonly text: string; readonly person: string; readonly values: readonly FieldValue[] };
@@ -45,14 +45,16 @@ export async function measure(form: Form, unseen: readonly KnownForm[], fill: Fi
 }
 
 /** Returns a function that holds the weights, but none of the letters that they were learned from. */
-function fillWith(form: Form, head: Parameters<typeof linearExtractor>[1]): Fill {
-  const extract = linearExtractor(form, head);
-  const valuesOf = (text: string): FilledValue[] =>
-    extract(new Letter(text)).flatMap(({ loss: _loss, ...found }, at) => {
+function fillWith(form: Form, head: Parameters<typeof fillLinearForms>[1]): Fill {
+  const valuesOf = (filled: readonly Filled[]): FilledValue[] =>
+    filled.flatMap(({ loss: _loss, ...found }, at) => {
       const field = form.fields[at];
       return field === undefined ? [] : { ...found, field };
     });
-  return async (texts) => await Promise.resolve(texts.map(valuesOf));
+  return async (texts) => {
+    const letters = texts.map((text) => ({ text }));
+    return (await fillLinearForms(form, head, letters)).map(valuesOf);
+  };
 }
 
 async function fitted(form: Form, known: readonly KnownForm[]): Promise<Fill> {

@@ -48,7 +48,7 @@ export const wordColumns = ({
   readonly form?: Form | undefined;
 }): number => (form ? sumBy(form.fields, columnsOf) : labels.length);
 
-export function wordTensors({ bias, chars, counting, profile, ...words }: WordHead): NamedTensors {
+export function wordTensors({ bias, chars, counting, profile, usualAssertions, ...words }: WordHead): NamedTensors {
   const entries = (prefix: string, { terms, idf, weight, sparse }: TermWeights): [string, NamedTensor][] => [
     [`${prefix}terms`, vectorOf(terms)],
     [`${prefix}idf`, vectorOf(idf)],
@@ -59,6 +59,7 @@ export function wordTensors({ bias, chars, counting, profile, ...words }: WordHe
     ...entries('', words),
     [biasName(counting), vectorOf(bias)],
     ...(chars ? entries(charPrefix, chars) : []),
+    ...(usualAssertions ? [['usual_assertions', vectorOf(usualAssertions)] as const] : []),
     ...Object.entries(profile ?? {}).map(([name, values]) => [`profile_${name}`, vectorOf(values)] as const),
   ]);
 }
@@ -82,8 +83,16 @@ export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | n
   const [traits, fields] = ['traits', 'fields'].map((name) => tensors.get(`profile_${name}`)?.values);
   const fits = words && traits && fields && traits.length * profileWidth === words.terms.length * fields.length;
   if ((traits ?? fields) && !fits) return null;
+  const usualAssertions = tensors.get('usual_assertions')?.values;
   return words && bias?.length === classes && hasChars === (chars !== null)
-    ? { ...words, bias, chars, ...(counting && { counting }), ...(fits && { profile: { traits, fields } }) }
+    ? {
+        ...words,
+        bias,
+        chars,
+        ...(counting && { counting }),
+        ...(usualAssertions && { usualAssertions }),
+        ...(fits && { profile: { traits, fields } }),
+      }
     : null;
 }
 

@@ -63,6 +63,8 @@ export type WordHead = TermWeights & {
   readonly counting?: Counting;
   /** Only linear extractors have it, except those of release 0.2.0. */
   readonly profile?: ReviewProfile;
+  /** Present with `profile`. It has the bits of the usual assertions of each value (training/fields/usual-assertions.ts). */
+  readonly usualAssertions?: Float32Array;
 };
 
 /** The positions of a text's terms in a vocabulary, and their TF-IDF. */

@@ -64,6 +64,8 @@ export const linearQuerySchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('traits') }),
   /** Counts, for each field, the people whose value fails each check of the rule for review. */
   z.strictObject({ kind: z.literal('checks') }),
+  /** Counts, for each field and option, the people whose value is negated, a relative's and so on (training/fields/usual-assertions.ts). */
+  z.strictObject({ kind: z.literal('assertions') }),
   /** Sums the loss of blends of held-out logits, and its gradient with respect to the blend coefficients. */
   z.strictObject({ kind: z.literal('blend'), positive, scoredBy }),
   /** Sums the histograms of the blended logits for each label. */
@@ -71,7 +73,8 @@ export const linearQuerySchema = z.discriminatedUnion('kind', [
 ]);
 export type LinearQuery = z.infer<typeof linearQuerySchema>;
 
-export const isOfExtractor = ({ kind }: LinearQuery): boolean => ['fields', 'cues', 'traits', 'checks'].includes(kind);
+export const isOfExtractor = ({ kind }: LinearQuery): boolean =>
+  ['fields', 'cues', 'traits', 'checks', 'assertions'].includes(kind);
 
 export function isAboutWords(query: LinearQuery): boolean {
   const parts = 'parts' in query ? query.parts : 'scoredBy' in query ? query.scoredBy : null;
@@ -95,7 +98,7 @@ export const linearTermsSchema = z.strictObject({
   usesAllRows: z.literal(true).optional(),
   /** True if the linear extractor takes the sum `cues`. */
   countsCues: z.literal(true).optional(),
-  /** True if the linear extractor takes the sums `traits` and `checks`, and counts traits among its terms. */
+  /** True if the linear extractor takes the sums `traits`, `checks` and `assertions`, and has terms for traits, assertions and codes. */
   countsProfile: z.literal(true).optional(),
   /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),

@@ -59,7 +59,8 @@ export class RunEvaluator {
   ): Promise<Judgement> {
     const { session, texts, labels, evaluator, plan } = this.#prepared;
     const chosen = evenlySpread(texts[split], limit);
-    if (evaluator.judgeLinear && linearForm(plan.data)) return evaluator.judgeLinear(words, chosen);
+    if (evaluator.judgeLinear && linearForm(plan.data))
+      return await evaluator.judgeLinear(words, chosen, { signal: this.#signal, onHeartbeat: this.#onHeartbeat });
     if (logits !== undefined) return evaluator.judge(await logits(chosen), chosen, decision);
     const judging = [evaluationBatch, this.#signal, this.#onHeartbeat, decision] as const;
     const judgement = await judgeModel(session, chosen, evaluator, parameters, ...judging);

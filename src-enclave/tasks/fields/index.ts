@@ -15,8 +15,8 @@ import { linearModel } from '../../protocol/tasks/fields/options.ts';
 import { encodeLabelled, type EncodedText, type Prompting } from '../../training/batching/encode.ts';
 import type { Evaluator, Judgement } from '../../training/evaluation/evaluation.ts';
 import { formMetrics, type JudgedForm } from '../../training/evaluation/form-metrics.ts';
-import { candidatesOf } from '../../training/fields/candidates.ts';
-import { byKeyword, linearExtractor } from '../../training/fields/extractor.ts';
+import { byKeyword } from '../../training/fields/extractor.ts';
+import { fillLinearForms } from '../../training/fields/fill-form.ts';
 import { encodeForm, generateForms } from '../../training/fields/generative.ts';
 import { Letter } from '../../training/fields/letter.ts';
 import { ModelSession } from '../../training/model-session.ts';
@@ -35,34 +35,28 @@ function promptingOf(tokenizer: TextTokenizer, config: ModelConfig, { form, maxT
 const filledOf = ({ filled }: EncodedText) => expectDefined(filled, 'filled form');
 
 function formEvaluator(labels: readonly string[], form: Form): Evaluator {
-  const judged = (forms: readonly JudgedForm[], loss: number): Judgement => {
+  const judged = (texts: readonly EncodedText[], given: readonly JudgedForm['given'][], loss: number): Judgement => {
+    const forms = texts.map(filledOf).map(({ text, values: wanted }, row) => {
+      const letter = new Letter(text);
+      const baseline = form.fields.map((field) => byKeyword(field, letter));
+      return { wanted, given: expectDefined(given[row], 'form'), baseline };
+    });
     const { metrics, said } = formMetrics(form, forms);
     return { metrics: { ...metrics, loss }, confusion: null, logits: [], probabilities: [], said };
   };
   return {
     labels,
-    judgeLinear: (words, texts) => {
-      const extract = linearExtractor(form, words);
-      const forms = texts.map(filledOf).map(({ text, values: wanted }) => {
-        const letter = new Letter(text);
-        const offered = form.fields.map((field) => candidatesOf(field, letter));
-        const baseline = form.fields.map((field, at) => byKeyword(field, letter, offered[at]));
-        return { wanted, given: extract(letter, wanted, offered), baseline };
-      });
-      const losses = forms.flatMap(({ given }) => given).flatMap(({ loss }) => loss ?? []);
-      return judged(forms, losses.length === 0 ? 0 : meanOf(losses));
+    judgeLinear: async (words, texts, progress) => {
+      const given = await fillLinearForms(form, words, texts.map(filledOf), progress);
+      const losses = given.flat().flatMap(({ loss }) => loss ?? []);
+      return judged(texts, given, losses.length === 0 ? 0 : meanOf(losses));
     },
     judgeGenerated: async ({ session, parameters }, texts, loss, progress) => {
       if (!(session instanceof ModelSession)) throw new TypeError('constrained decoding needs all layers of the model');
       const prompting = expectDefined(texts[0]?.prompting, 'prompting');
       const letters = texts.map((text) => filledOf(text).text);
       const given = await generateForms({ session, parameters }, prompting, letters, progress);
-      const forms = texts.map(filledOf).map(({ text, values: wanted }, row) => {
-        const letter = new Letter(text);
-        const baseline = form.fields.map((field) => byKeyword(field, letter));
-        return { wanted, given: expectDefined(given[row], 'form'), baseline };
-      });
-      return judged(forms, loss);
+      return judged(texts, given, loss);
     },
     judge: () => {
       throw new TypeError('a form is not filled from logits');
@@ -82,8 +76,8 @@ export async function extractForms(
     return await generateForms(model, promptingOf(checkpoint.tokenizer(), checkpoint.config, model), letters, {
       signal,
     });
-  const extract = linearExtractor(expectDefined(form, 'form'), session.definition.words);
-  return letters.map((text) => extract(new Letter(text)));
+  const rows = letters.map((text) => ({ text }));
+  return await fillLinearForms(expectDefined(form, 'form'), session.definition.words, rows, { signal });
 }
 
 export const fields: TaskKind = {

@@ -15,6 +15,7 @@ import type { TokenIds } from './token-pool.ts';
 import { cutIntoWindows } from './cut-windows.ts';
 import type { FieldValue, Form } from '../../protocol/tasks/fields/form.ts';
 import type { WordBag } from '../../model/heads/word-scopes.ts';
+import type { WordAssertions } from '../assertion/assertion.ts';
 
 /** A letter with the value of each field of its form. */
 export type FilledForm = {
@@ -22,6 +23,8 @@ export type FilledForm = {
   readonly values: readonly FieldValue[];
   /** The letter's weight in the loss, if it was sampled (./stratified-sample.ts). */
   readonly weight?: number;
+  /** A site adds these before it fits the linear extractor (../fields/context.ts). */
+  readonly assertions?: WordAssertions;
 };
 
 /** How a generative extractor is asked to fill a form. */

@@ -73,7 +73,8 @@ export const baselineLogits = ({ words }: Baseline, texts: readonly EncodedText[
 export async function judgeWords(rows: Rows, progress: ProgressOptions): Promise<Judgement | null> {
   const { train, test, evaluator } = rows;
   const form = train[0]?.prompting?.form;
-  if (form && evaluator.judgeLinear) return evaluator.judgeLinear(await fitAtSite(form, train, progress), test);
+  if (form && evaluator.judgeLinear)
+    return await evaluator.judgeLinear(await fitAtSite(form, train, progress), test, progress);
   const canFit = evaluator.labels.length > 1 && train[0]?.source !== undefined;
   const baseline = rows.baseline ?? (canFit ? await fitOwnBaseline(rows, progress) : null);
   return baseline && evaluator.judge(baselineLogits(baseline, test), test, baseline.decision);

@@ -48,8 +48,12 @@ export type Evaluator = {
     decision: Decision | null,
     loss?: number,
   ) => Judgement;
-  /** Present if the task's model can be a word head alone. For such a model it replaces `judge`, and the encoder is not run. */
-  readonly judgeLinear?: (words: WordHead | null, texts: readonly EncodedText[]) => Judgement;
+  /** Present if the task's model can be a word head alone. For such a model it replaces `judge`. */
+  readonly judgeLinear?: (
+    words: WordHead | null,
+    texts: readonly EncodedText[],
+    progress?: ProgressOptions,
+  ) => Promise<Judgement>;
   /** Present if a generative model is measured by what it generates. It replaces `judge`. */
   readonly judgeGenerated?: (
     model: { readonly session: AnsweringModel; readonly parameters: Float32Array },
@@ -122,7 +126,7 @@ export async function judgeModel(
     throw new Failure('data-empty', 'There are no rows to evaluate on. Use a split that includes a test set.');
   const { definition } = session;
   if (evaluator.judgeLinear && definition.head.kind !== 'languageModel')
-    return evaluator.judgeLinear(definition.words, texts);
+    return await evaluator.judgeLinear(definition.words, texts, { signal, onHeartbeat: onBatch });
   const all: Float32Array[] = texts.map(() => new Float32Array(0));
   const losses: TextLoss[] = texts.map(() => ({ sum: 0, targets: 0 }));
   let [totalLoss, counted] = [0, 0];

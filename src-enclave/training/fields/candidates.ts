@@ -11,7 +11,9 @@ import {
 } from '../../protocol/tasks/fields/form.ts';
 import { misprintsOf, numberReader } from '../../protocol/tasks/fields/numbers.ts';
 import type { TextRange } from '../../protocol/tasks/spans/words.ts';
+import { assertions, isDenial } from '../assertion/assertion.ts';
 import { counter, feature, Letter, nameOf, positionFeatures, stemFeatures, type Placed, type Token } from './letter.ts';
+import { optionsIn, type OptionMention } from './options.ts';
 
 export type Candidate = {
   readonly value: FieldValue;
@@ -187,8 +189,11 @@ const negationBefore =
   /^(?:no|not|non|never|without|denie[sd]|negative|absence|kein\w{0,2}|nicht|nie|ohne|ausschluss|sin|sans|pas)$/;
 const negationAfter = /^(?:no|none|negative?|absent|denied|excluded|ruled|nein|nicht|keine?|verneint|ausgeschlossen)$/;
 
-/** True if a negation cue is near the token in its sentence, as in NegEx (Chapman et al. 2001). */
-function isNegated(tokens: readonly Token[], at: number): boolean {
+/**
+ * True if a negation cue is near the token in its sentence, as in NegEx (Chapman et al. 2001). It serves the words that the assertion
+ * model has not judged, other languages, and extractors of release 0.2.0, which were fitted with exactly these lists.
+ */
+export function isNegated(tokens: readonly Token[], at: number): boolean {
   const has = (cue: RegExp, from: number, to: number): boolean =>
     tokens
       .slice(Math.max(0, from), to)
@@ -198,86 +203,68 @@ function isNegated(tokens: readonly Token[], at: number): boolean {
 }
 
 /**
- * Returns how a letter writes an option from the token `at` on, or null if it does not. Letters also extend an option, by an ending as in
- * "IIB" and "linksseitig", or by a prefix as in "pT2".
+ * Returns the features of the places where a letter writes an option. They all use the first column of weights, so that what the model
+ * learns from "stage II" and "NYHA II" holds for the other options too.
  */
-function spellingAt({ text, tokens }: Letter, at: number, option: Letter): 'exact' | 'extended' | null {
-  let isExact = true;
-  for (const [next, own] of option.tokens.entries()) {
-    const token = tokens[at + next];
-    if (token?.word === own.word) continue;
-    if (!token?.word || !own.isWord) return null;
-    isExact = false;
-    const [written, wanted] = [text.slice(token.start, token.end), option.text.slice(own.start, own.end)];
-    const hasPrefix = next === 0 && written.replace(/^\p{Ll}{1,2}(?=\p{Lu})/u, '') === wanted;
-    const hasEnding =
-      next === option.tokens.length - 1 &&
-      (wanted.length > 3 ? token.word.startsWith(own.word) : written.slice(0, -1) === wanted);
-    if (!hasPrefix && !hasEnding) return null;
-  }
-  return option.tokens.length === 0 ? null : isExact ? 'exact' : 'extended';
-}
-
-/**
- * Lists the places where a letter spells out an option. They all use the first column of weights, so that what the model learns from
- * "stage II" and "NYHA II" holds for the other options too.
- */
-function ofSpellings(field: Field, letter: Letter, groups: (readonly number[])[]): readonly Candidate[] {
-  const { names } = nameOf(field);
-  const { tokens } = letter;
-  const labels = field.type === 'category' ? field.options.map(({ label }) => label) : [];
-  const options = labels.toSorted((a, b) => b.length - a.length).map((label) => new Letter(label));
-  const again = counter();
-  return tokens.flatMap((token, at) => {
-    // The longest option wins, because "III" also reads as "II" with an ending.
-    const option = options.find((one) => spellingAt(letter, at, one) !== null);
-    if (option === undefined) return [];
-    const next = at + option.tokens.length;
-    const before = tokens.slice(Math.max(0, at - 4), at).filter(({ sentence }) => sentence === token.sentence);
-    const own = [
-      ...thrice(feature('option', spellingAt(letter, at, option) ?? '')),
+function optionFeatures(
+  field: Field,
+  { tokens }: Letter,
+  mentions: readonly OptionMention[],
+): readonly (readonly number[])[] {
+  const [{ names }, again] = [nameOf(field), counter()];
+  return mentions.map(({ at, next, kind, match }) => {
+    const before = tokens.slice(Math.max(0, at - 4), at).filter(({ sentence }) => sentence === tokens[at]?.sentence);
+    const between = before.slice(before.findLastIndex(names) + 1);
+    const followsName = before.some(names) && between.every(({ stem }) => !/^[#,;]$/.test(stem));
+    // A bare number counts as the label only after the field's name. Elsewhere, the training letters must show what it means.
+    const role = kind === 'code' || (kind === 'numeral' && !followsName) ? 'code' : 'option';
+    return [
+      ...thrice(feature(role, match)),
       ...(isNegated(tokens, at) ? [feature('option negated')] : []),
-      ...(before.some(names) ? thrice(feature('option named')) : []),
-      ...stemFeatures('option left', [tokens[at - 1]]).flatMap(thrice),
-      ...stemFeatures('option right', [tokens[next]]),
-      ...stemFeatures('option before', before),
-      ...stemFeatures('option after', tokens.slice(next, next + 3)),
-      feature('option again', again('any')),
+      ...((role === 'code' ? followsName : before.some(names)) ? thrice(feature(`${role} named`)) : []),
+      ...stemFeatures(`${role} left`, [tokens[at - 1]]).flatMap(thrice),
+      ...stemFeatures(`${role} right`, [tokens[next]]),
+      ...stemFeatures(`${role} before`, before),
+      ...stemFeatures(`${role} after`, tokens.slice(next, next + 3)),
+      feature(`${role} again`, again(role)),
     ];
-    const quote = { start: token.start, end: tokens[next - 1]?.end ?? token.end };
-    return { value: option.text, quote, doubt: null, groups: [groups.push(own) - 1], column: 0 };
   });
 }
 
 function ofChoices(field: Field, choices: readonly (string | boolean)[], letter: Letter): Candidates {
   const { names } = nameOf(field);
   const { tokens } = letter;
+  const mentions = optionsIn(field, letter);
   // A choice may also rest on no word at all, as when a form says "no" for whatever a letter does not mention.
-  const groups: (readonly number[])[] = [thrice(feature('silent'))];
+  const groups: (readonly number[])[] = [thrice(feature('silent')), ...optionFeatures(field, letter, mentions)];
   const all = [
     ...choices.map((value, column): Candidate => ({ value, quote: null, doubt: null, groups: [0], column })),
-    ...ofSpellings(field, letter, groups),
+    ...mentions.map(({ value, quote, doubt }, place) => ({ value, quote, doubt, groups: [1 + place], column: 0 })),
   ];
   const [met, firstWord] = [new Set<string>(), groups.length];
   for (const [at, token] of tokens.entries()) {
     if (token.word === '' || !token.isWord) continue;
-    const negation = isNegated(tokens, at) ? 'negated' : 'affirmed';
+    const assertion = letter.assertions?.[token.start];
+    const negation = (assertion ? isDenial(assertion) : isNegated(tokens, at)) ? 'negated' : 'affirmed';
+    const qualifier = assertion !== negation && assertion;
     const isNear = tokens.slice(Math.max(0, at - 4), at).some(names);
-    const key = `${token.word} ${negation} ${isNear}`;
+    const key = `${token.word} ${assertion ?? negation} ${isNear}`;
     if (met.has(key)) continue;
     met.add(key);
     groups.push([
       feature('word', token.word),
       ...thrice(feature(negation, token.stem)),
       ...(names(token) ? thrice(feature('names field', negation)) : []),
+      ...(qualifier && names(token) ? thrice(feature('names field', qualifier)) : []),
       ...(isNear ? [feature('after name')] : []),
       ...stemFeatures('word left', [tokens[at - 1]]),
       ...stemFeatures('word right', [tokens[at + 1]]),
       feature('word place', Math.floor(Math.log2(met.size))),
     ]);
     const quote = { start: token.start, end: token.end };
+    const doubt = mentions.find((one) => one.at <= at && at < one.next)?.doubt ?? null;
     for (const [column, value] of choices.entries())
-      all.push({ value, quote, doubt: null, groups: [groups.length - 1], column });
+      all.push({ value, quote, doubt, groups: [groups.length - 1], column });
   }
   return { groups, all, firstWord };
 }
@@ -301,11 +288,11 @@ export function candidatesOf(field: Field, letter: Letter): Candidates {
 /** The features that say only how a candidate relates to the form: to the field's name, its unit or its options. */
 export const formFeatures: ReadonlySet<number> = new Set([
   ...['named', 'named head', 'aligned', 'opens named', 'closes named'].map((role) => feature(role)),
-  ...['silent', 'option negated', 'option named'].map((role) => feature(role)),
+  ...['silent', 'option negated', 'option named', 'code named'].map((role) => feature(role)),
   ...['clause', 'next', 'partly', 'sentence', 'nowhere'].map((where) => feature('named where', where)),
   ...[0, 1, 2].flatMap((times) => [feature('named again', times), feature('option again', times)]),
   ...['exact', 'extended'].map((spelling) => feature('option', spelling)),
-  ...['affirmed', 'negated'].map((negation) => feature('names field', negation)),
+  ...assertions.map((assertion) => feature('names field', assertion)),
   feature('unit', 'fits'),
 ]);
 

@@ -156,11 +156,11 @@ const keywordReach = 40;
  * The baseline of the linear extractor, which needs no training. It takes the first number, date or word after the field's name, the first
  * option that the letter spells out, and "yes" if the letter names a yes/no field.
  */
-export function byKeyword(field: Field, letter: Letter, offered?: Candidates): FieldValue {
+export function byKeyword(field: Field, letter: Letter): FieldValue {
   const names = letter.tokens.filter(nameOf(field).names);
   if (field.type === 'boolean') return names.length > 0;
   const follows = (start: number): boolean => names.some(({ end }) => start >= end && start - end <= keywordReach);
-  const found = (offered ?? candidatesOf(field, letter)).all.find(
+  const found = candidatesOf(field, letter).all.find(
     ({ quote, value }) =>
       quote !== null &&
       (field.type === 'category'

@@ -15,6 +15,7 @@ import { hasChoices } from './cues.ts';
 import { weightsByField, widthOf, type FieldWeights } from './extractor.ts';
 import { fitProfile, profileBytes } from './profile.ts';
 import { tallyLength } from './rare-values.ts';
+import { fitAssertions } from './usual-assertions.ts';
 
 /** `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. */
 const settings = { penalty: 0.3, maxEvaluations: 40, evaluationsForCues: 15 };
@@ -49,7 +50,7 @@ export const maxExtractorSums = (form: Form, { countsCues, countsProfile }: Extr
   1 +
   maxVocabularySums(vocabularyOutputs(form)) +
   settings.maxEvaluations +
-  (countsProfile ? 2 : 0) +
+  (countsProfile ? 3 : 0) +
   (countsCues ? settings.evaluationsForCues + 1 : 0);
 
 /** Returns the place in the matrix of each of a field's parameters. The last one is its bias. */
@@ -134,9 +135,14 @@ export function* fitExtractor(
   const fitted = yield* fit(settings.maxEvaluations);
   const matrix = matrixOf(fitted);
   const profile = countsProfile && (yield* fitProfile(form, terms.length, tensorsAt(fitted)));
+  const usualAssertions = countsProfile && (yield* fitAssertions(totals.subarray(5 + fields), tensorsAt(fitted)));
   const none = new Float32Array(0);
   const [weight, bias] = [matrix.slice(0, -shape[1]), matrix.slice(-shape[1])];
   // Features are not weighted by their frequency, and the extractor has no character n-grams.
   const words = { terms, idf: terms.map(() => 1), weight, bias, chars: { terms: none, idf: none, weight: none } };
-  return { words: { ...words, ...(profile && { profile }) }, counts, loss };
+  return {
+    words: { ...words, ...(profile && { profile }), ...(usualAssertions && { usualAssertions }) },
+    counts,
+    loss,
+  };
 }

@@ -7,6 +7,7 @@ import type { Field } from '../../protocol/tasks/fields/form.ts';
 import { findNumbers, type NumberMention } from '../../protocol/tasks/fields/numbers.ts';
 import { analyteNames, parseUnit, wordsOfName } from '../../protocol/tasks/fields/units.ts';
 import type { TextRange } from '../../protocol/tasks/spans/words.ts';
+import type { WordAssertions } from '../assertion/assertion.ts';
 import { numbersIn } from '../evaluation/number-words.ts';
 
 export type Token = TextRange & {
@@ -95,11 +96,14 @@ export function counter(): (key: string) => number {
 export class Letter {
   readonly text: string;
   readonly tokens: readonly Token[];
+  /** See ./context.ts. If this is null, the letter offers the candidates that extractors of release 0.2.0 were fitted on. */
+  readonly assertions: WordAssertions | null;
   #numbers: readonly Placed<NumberMention>[] | undefined;
   #dates: readonly Placed<DateMention>[] | undefined;
 
   /** @param hidden Words in these ranges give no features. */
-  constructor(text: string, hidden: readonly TextRange[] = []) {
+  constructor(text: string, hidden: readonly TextRange[] = [], assertions: WordAssertions | null = null) {
+    this.assertions = assertions;
     this.text = text;
     this.tokens = tokensOf(text, hidden);
   }
@@ -191,7 +195,9 @@ function hasWord({ word, isWord }: Token, wanted: string): boolean {
 }
 
 export function nameOf({ name, title = '' }: Field): FieldName {
-  const phrases = [name, title]
+  // The boxes of a REDCap checkbox share their question, so only its choice names a box.
+  const [, choice] = (name.includes('___') && /\(choice=(.*)\)$/.exec(title)) || [];
+  const phrases = (choice === undefined ? [name, title] : [choice])
     .map((phrase) =>
       wordsOfName(phrase).filter((word, at) => !fillers.has(word) && (at === 0 || parseUnit(word) === null)),
     )

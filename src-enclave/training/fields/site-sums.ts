@@ -1,20 +1,26 @@
 // Responds to the linear extractor's requests for sums over one site's rows (../linear/site.ts).
 
+import { setImmediate as turn } from 'node:timers/promises';
 import { expectDefined } from '../../base/expect.ts';
+import { throwIfCancelled } from '../../base/failure.ts';
 import type { NamedTensors } from '../../base/named-tensors.ts';
 import { listInParallel, sumInParallel, type JobControls } from '../../base/parallel/in-parallel.ts';
 import { profileWidth } from '../../model/heads/word-head.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
+import { assertions } from '../assertion/assertion.ts';
+import { judgeIn } from '../assertion/judge.ts';
 import type { FilledForm } from '../batching/encode.ts';
 import { malformed, tensorIn } from '../linear/request-tensors.ts';
 import { candidatesJob } from '../linear/site-jobs.ts';
 import type { Sums } from '../linear/sums.ts';
+import { assertionsOfNames } from './context.ts';
 import { countCues } from './cues.ts';
 import { probabilitiesOf, weightsByField, widthOf } from './extractor.ts';
 import { FieldSums } from './field-sums.ts';
 import type { ExtractorTerms } from './fit-extractor.ts';
 import { profileJob } from './profile.ts';
 import { tallyLength } from './rare-values.ts';
+import { countAssertions } from './usual-assertions.ts';
 
 type FormSite = ExtractorTerms & {
   readonly form: Form;
@@ -31,10 +37,30 @@ type FormSite = ExtractorTerms & {
   readonly each: <Item>(items: readonly Item[], work: (item: Item) => void) => Promise<unknown>;
 };
 
+async function pause({ signal, onHeartbeat }: JobControls): Promise<void> {
+  await turn();
+  throwIfCancelled(signal);
+  onHeartbeat?.();
+}
+
+/** Has the assertion model read the training letters, as it reads a letter before a prediction. @throws Failure cancelled. */
+export async function withAssertions(
+  form: Form,
+  letters: readonly FilledForm[],
+  progress: JobControls,
+): Promise<readonly FilledForm[]> {
+  const read: FilledForm[] = [];
+  for (const letter of letters) {
+    await pause(progress);
+    read.push({ ...letter, assertions: await assertionsOfNames(form, letter.text, judgeIn(letter.text)) });
+  }
+  return read;
+}
+
 /** @throws Failure message-invalid for tensors that do not fit the form, or a sum that the terms do not have; cancelled. */
 export async function extractorSums(
   site: FormSite,
-  kind: 'fields' | 'cues' | 'traits' | 'checks',
+  kind: 'fields' | 'cues' | 'traits' | 'checks' | 'assertions',
   tensors: NamedTensors,
 ): Promise<Sums> {
   const { form, letters, progress } = site;
@@ -60,6 +86,19 @@ export async function extractorSums(
     return { narrow: [counts] };
   }
   if (!site.countsProfile) throw malformed();
+  if (kind === 'assertions') {
+    const shares = given('fields/shares', tallyLength(form));
+    const counts = new Int32Array(shares.length * assertions.length);
+    const rowAt = (row: number) => {
+      const letter = expectDefined(letters[row], 'letter');
+      return { ...letter, fields: fieldsOf(row), judge: judgeIn(letter.text) };
+    };
+    for (const own of site.people()) {
+      await pause(progress);
+      await countAssertions(counts, own.map(rowAt), { form, weights, shares });
+    }
+    return { narrow: [counts] };
+  }
   const profile = kind === 'checks' && {
     traits: given('profile/traits', cells),
     fields: given('profile/fields', profileWidth * form.fields.length),

@@ -28,7 +28,7 @@ type Counted = {
 };
 
 /** Returns the distinct terms of each kind in one person's rows. */
-export const termsJob: Job<Counted, readonly Source[], readonly (readonly [TermKind, Int32Array])[]> = {
+export const termsJob: Job<Counted, readonly (Source | FilledForm)[], readonly (readonly [TermKind, Int32Array])[]> = {
   name: 'terms',
   open: async ({ kinds, hasScopes, keepsIdentifiers, form, countsProfile }) => {
     // The redaction module is slow to load, so it is imported only when it is needed.
@@ -47,11 +47,11 @@ export const termsJob: Job<Counted, readonly Source[], readonly (readonly [TermK
       each: (own) => {
         if (form !== undefined) {
           const features = own
-            .flat(2)
-            .flatMap((text) => featuresIn(form, text, redaction?.findIdentifiers(text) ?? [], countsProfile));
+            .filter((row) => 'text' in row)
+            .flatMap((row) => featuresIn(form, row, redaction?.findIdentifiers(row.text) ?? [], countsProfile));
           return [['words', Int32Array.from(new Set(features))]];
         }
-        const rows = own.map((texts) => texts.map(redacted));
+        const rows = own.filter((row) => 'length' in row).map((texts) => texts.map(redacted));
         return kinds.map((kind) => [kind, termsIn(kind, rows)]);
       },
     };

@@ -27,7 +27,7 @@ import * as jobs from './site-jobs.ts';
 import { SiteTerms } from './site-terms.ts';
 import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type Sums } from './sums.ts';
 import type { Form } from '../../protocol/tasks/fields/form.ts';
-import { extractorSums } from '../fields/site-sums.ts';
+import { extractorSums, withAssertions } from '../fields/site-sums.ts';
 import { tallyOf } from '../fields/rare-values.ts';
 
 export type ProgressOptions = {
@@ -160,7 +160,8 @@ export class LinearSite {
       case 'cues':
       case 'traits':
       case 'checks':
-        return await extractorSums(this.#ofForms(), query.kind, tensors);
+      case 'assertions':
+        return await extractorSums(await this.#ofForms(), query.kind, tensors);
       case 'blend':
       case 'histogram':
         return await this.#ofBlends(query, tensors, takes);
@@ -190,9 +191,11 @@ export class LinearSite {
     return this.#remembered('terms', kinds, async () => {
       const { train, termKey = null, keepsIdentifiers = false, form, revision, countsProfile } = this.#options;
       const terms = new SiteTerms(termKey);
-      const inputOf = (own: Texts) => own.map((text) => (form ? [filledOf(text).text] : jobs.sourceOf(text)));
+      const letters = form ? (await this.#ofForms()).letters : [];
+      const rows = train.map((text, row) => ({ person: text.person, input: letters[row] ?? jobs.sourceOf(text) }));
+      const inputOf = (own: Readonly<typeof rows>) => own.map(({ input }) => input);
       const counted = { kinds, hasScopes: Boolean(revision), keepsIdentifiers, form, countsProfile };
-      const people = { ...this.#progress, items: byPerson(train), inputOf };
+      const people = { ...this.#progress, items: byPerson(rows), inputOf };
       for await (const [, found] of mapInParallel(jobs.termsJob, counted, people))
         for (const [kind, own] of found) terms.addTerms(kind, own);
       return terms;
@@ -240,12 +243,14 @@ export class LinearSite {
     return { wide, narrow };
   }
 
-  #ofForms() {
-    const { form, train } = this.#options;
+  async #ofForms() {
+    const { train, countsProfile } = this.#options;
+    const [form, letters] = [expectDefined(this.#options.form, 'form'), train.map(filledOf)];
+    const read = () => withAssertions(form, letters, this.#progress);
     return {
       ...this.#options,
-      form: expectDefined(form, 'form'),
-      letters: train.map(filledOf),
+      form,
+      letters: countsProfile ? await this.#remembered('letters', [], read) : letters,
       people: () => [...groupBy([...train.keys()], (row) => train[row]?.person ?? row).values()],
       progress: this.#progress,
       remembered: this.#remembered.bind(this),

@@ -17,7 +17,7 @@ it('fills a form with every type of field, and marks what is not an exact value'
   const texts = filledTexts(70);
   const words = await fitAtSite(surgeryForm, texts.slice(0, 50), {});
   const { metrics } =
-    evaluatorOf({ task: 'fields', labels: [], form: surgeryForm }).judgeLinear?.(words, texts.slice(50)) ?? {};
+    (await evaluatorOf({ task: 'fields', labels: [], form: surgeryForm }).judgeLinear?.(words, texts.slice(50))) ?? {};
   expect(metrics?.form?.right).toBe(20);
 
   const fill = (text: string) => linearExtractor(surgeryForm, words)(new Letter(text));
