@@ -30,7 +30,8 @@ export async function assertionsOfNames({ fields }: Form, text: string, judge: J
       .toSorted((a, b) => b.rank - a.rank)
       .slice(0, maxNamesRead)) {
       const { assertion, language } = await judge(token);
-      if (language === 'english' && (!isDenial(assertion) || hasDenialSign(text, token))) found[token.start] = assertion;
+      if (language === 'english' && (!isDenial(assertion) || hasDenialSign(text, token)))
+        found[token.start] = assertion;
     }
   return found;
 }
