@@ -7,7 +7,7 @@ import type { JobControls } from '../../base/parallel/in-parallel.ts';
 import { sumBy } from '../../base/sums.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import { isSameValue, reviewBelow } from '../../protocol/tasks/fields/form.ts';
-import type { Doubt, FieldValue, Form } from '../../protocol/tasks/fields/form.ts';
+import type { Doubt, Field, FieldValue, Form } from '../../protocol/tasks/fields/form.ts';
 import type { TextRange } from '../../protocol/tasks/spans/words.ts';
 import { assertions, type Assertion, type Judged } from '../assertion/assertion.ts';
 import { judgeIn } from '../assertion/judge.ts';
@@ -28,18 +28,27 @@ const reasons: Readonly<Record<Assertion, Doubt>> = {
   'other-negated': 'person',
 };
 
-/** A value passes if its usual assertions have this probability. For a yes or a no, the assertion is the value itself. */
-const minUsual = { yesOrNo: 0.8, other: 0.5, german: 0.2 };
+/**
+ * A value passes if its usual assertions have this probability. For a yes or a no, the assertion is the value itself. The model was trained
+ * on little German and few free phrases, so it must be surer to mark those.
+ */
+const minUsual = { yesOrNo: 0.8, other: 0.5, littleTrained: 0.2 };
 
 /** `isMisplaced` is true if the mention clearly does not belong in the field, so that another may replace it. */
 type Objection = { readonly review: Doubt; readonly assertion: Assertion; readonly isMisplaced: boolean };
 
 /** @param bits The usual assertions of this value (./usual-assertions.ts). They are 0 if too few people had it. */
-function objectionTo(value: FieldValue, { probabilities, language }: Judged, bits: number): Objection | null {
+function objectionTo(
+  field: Field,
+  value: FieldValue,
+  { probabilities, language }: Judged,
+  bits: number,
+): Objection | null {
   if (language === 'foreign') return null;
   const usual = bits || 1 << assertions.indexOf(isNo(value) ? 'negated' : 'affirmed');
   const unusual = probabilities.map((probability, at) => ((usual >> at) & 1 ? 0 : probability));
-  const needed = minUsual[language === 'german' ? language : isYesOrNo(value) ? 'yesOrNo' : 'other'];
+  const needed =
+    minUsual[language === 'german' || field.type === 'text' ? 'littleTrained' : isYesOrNo(value) ? 'yesOrNo' : 'other'];
   if (1 - sumBy(unusual, (one) => one) >= needed) return null;
   const highest = Math.max(...unusual);
   const assertion = expectDefined(assertions[unusual.indexOf(highest)], 'assertion');
@@ -70,7 +79,7 @@ export function formFiller(
             form,
             form.fields.map((_, own) => (own === at ? value : null)),
           )[at] ?? -1;
-        return objectionTo(value, await judge(mention), usual[place] ?? 0);
+        return objectionTo(field, value, await judge(mention), usual[place] ?? 0);
       };
       if (first.review === 'range' || first.review === 'bound') return first;
       const [objection, { quote, loss }] = [await check(first), first];
