@@ -50,7 +50,7 @@ it('writes a row for each event and instance, with codes as they are', async () 
   await letters('redcap_repeat_instrument,redcap_repeat_instance', 'letters,1', 'letters,2');
   expect(rows()).toMatchObject([{ redcap_repeat_instrument: '', redcap_repeat_instance: '', sex: '2' }]);
   expect(await letters('Event Name', 'Baseline')).toContain('Export the letters as raw data');
-  expect(Object.keys(rows()[0] ?? {}).filter((head) => head.startsWith('redcap_'))).toEqual([]);
+  expect(rows()).toEqual([{ record_id: '1', sex: '1', shift: '-0.5' }]);
 });
 
 it('takes the codes from a dictionary if the model has learned labels', async () => {
