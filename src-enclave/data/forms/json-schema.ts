@@ -46,7 +46,7 @@ const isNumeric = (type: string): boolean => type === 'number' || type === 'inte
 const areOfNumber = (types: readonly string[]): boolean =>
   types.some(isNumeric) && types.every((type) => isNumeric(type) || type === 'string');
 
-/** Returns the one type that a union stands for, apart from "not stated". */
+/** Returns the one type that a union stands for, ignoring null. */
 function ofUnion(all: readonly Property[]): Property | string {
   // zod-to-json-schema writes an absent value as {"not": {}}.
   const parts = all.filter((one) => one.type !== 'null' && one.const !== null && JSON.stringify(one.not) !== '{}');
