@@ -26,7 +26,7 @@ it.each([
 });
 
 it('fits an extractor', async () => {
-  const { terms } = await expectSameWithWorkers(['terms', 'candidates'], () =>
+  const { terms } = await expectSameWithWorkers(['terms', 'candidates', 'profile'], () =>
     fitAtSite(surgeryForm, filledTexts(30), {}),
   );
   expect(terms.length).toBeGreaterThan(0);
