@@ -160,6 +160,7 @@ it('imports forms only with their dates kept, and stores no text value that reda
   }
 });
 
+// This test runs a training, a simulation and two real studies, in which every hospital loads the encoder.
 it('gives a simulation and a study the extractor of one site, pools its results by field, and validates it', async () => {
   const { folder, write, here, read } = setUp();
   const trained = testOf(await here(`train ${data} --schema dictionary.csv --out trained`));
@@ -199,4 +200,4 @@ it('gives a simulation and a study the extractor of one site, pools its results 
     examples: 90,
     form: { right: 90, fields: { length: 5 } },
   });
-});
+}, 900_000);
