@@ -14,7 +14,7 @@ import { wordsOfName } from './units.ts';
  */
 const [maxInferredOptions, minPeople] = [20, 5];
 
-function mostDecimals(numbers: readonly NumberMention[]): number | null {
+function decimalsNeeded(numbers: readonly NumberMention[]): number | null {
   const places = numbers.map(({ value }) => String(Number(value.toFixed(maxDecimals))).split('.')[1]?.length ?? 0);
   return places.length === 0 ? null : places.reduce((most, one) => Math.max(most, one));
 }
@@ -22,7 +22,7 @@ function mostDecimals(numbers: readonly NumberMention[]): number | null {
 /** Returns the largest number of decimal places in a column of numbers, or null if it has no numbers. */
 export function decimalsIn(cells: readonly string[]): number | null {
   const notation = notationOf(cells);
-  return mostDecimals(cells.flatMap((cell) => numbersIn(cell, notation)));
+  return decimalsNeeded(cells.flatMap((cell) => numbersIn(cell, notation)));
 }
 
 /** What else is known about a cell's row. A row without a patient ID counts as one person. */
@@ -66,7 +66,7 @@ export function inferField(name: string, column: readonly string[], rows: readon
     const [written] = numeric.flatMap(({ numbers }) => numbers.flatMap(({ unit, unitText }) => (unit ? unitText : [])));
     const values = numeric.map((row) => ({ ...row, value: row.numbers[0]?.value ?? 0 }));
     const unit = unitOfField({ name }) ?? written ?? unitInLetters(values);
-    const decimals = mostDecimals(numeric.flatMap(({ numbers }) => numbers)) ?? 0;
+    const decimals = decimalsNeeded(numeric.flatMap(({ numbers }) => numbers)) ?? 0;
     return { name, type: 'number', ...(unit !== undefined && { unit }), decimals };
   }
   const groups = [...groupBy(stated, ({ cell }) => comparable(cell)).values()];
