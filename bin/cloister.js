@@ -73,7 +73,7 @@ if (Number.parseInt(process.versions.node, 10) >= neededVersion) {
   process.env.NODE_COMPILE_CACHE ??= join(homedir(), '.cache', 'cloister');
   nodeModule.enableCompileCache(process.env.NODE_COMPILE_CACHE);
   await import('./strip-types.js');
-  await import('../src-enclave/cli/main.ts');
+  await import('../src-enclave/programs/cli/main.ts');
 } else {
   const program = broughtNode();
   if (program === null) refuse();

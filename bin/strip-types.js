@@ -1,5 +1,5 @@
 // Loads Cloister's TypeScript sources. Every process and thread that runs them imports this file first
-// (src-enclave/base/source-program.ts). Node's own loader refuses TypeScript under node_modules, where an installed Cloister is, and spends
+// (src-enclave/common/base/source-program.ts). Node's own loader refuses TypeScript under node_modules, where an installed Cloister is, and spends
 // a fifth of a process's start-up on resolving imports that already name their file. The hooks are described in Node's documentation of
 // `module.registerHooks`.
 

@@ -6,7 +6,7 @@ import { copyFile, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Arch, type AfterPackContext } from 'electron-builder';
 import { z } from 'zod';
-import { enclaveProgram } from '../src-enclave/base/enclave-program.ts';
+import { enclaveProgram } from '../src-enclave/common/base/enclave-program.ts';
 import { archivedPackages, billOfMaterials, bundledListName, packageId } from './bill-of-materials.ts';
 import { keepNativeParts } from './native-parts.ts';
 

@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { extractFile, listPackage, statFile } from '@electron/asar';
 import { z } from 'zod';
-import { sha256Hex } from '../src-enclave/base/digest.ts';
+import { sha256Hex } from '../src-enclave/common/base/digest.ts';
 
 /** The file in `dist` in which the build lists the packages that its bundles contain. */
 export const bundledListName = 'bundled-packages.json';

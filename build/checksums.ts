@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sha256Hex } from '../src-enclave/base/digest.ts';
+import { sha256Hex } from '../src-enclave/common/base/digest.ts';
 
 /** Covers the installers and bills of materials, whose names hold the version, and the update descriptions. */
 export function writeChecksums(folder: string, version: string): void {

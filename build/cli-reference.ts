@@ -4,10 +4,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
-import { jsonFlag, type Flag } from '../src-enclave/cli/flags.ts';
-import { programNotes } from '../src-enclave/cli/help-texts.ts';
-import { descriptionOf, type CommandText } from '../src-enclave/cli/program-parts.ts';
-import { commands } from '../src-enclave/cli/program.ts';
+import { jsonFlag, type Flag } from '../src-enclave/programs/cli/flags.ts';
+import { programNotes } from '../src-enclave/programs/cli/help-texts.ts';
+import { descriptionOf, type CommandText } from '../src-enclave/programs/cli/program-parts.ts';
+import { commands } from '../src-enclave/programs/cli/program.ts';
 
 export const referencePath = join(import.meta.dirname, '../docs/cli.md');
 

@@ -1,12 +1,12 @@
 // Generates docs/combinations.md from the table of combinations. `node build/combinations-page.ts` writes the page, and
-// tests/protocol/combinations.test.ts fails when it is out of date.
+// tests/common/options/combinations.test.ts fails when it is out of date.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
-import { reasonText } from '../src-enclave/protocol/combinations/refusals.ts';
-import { definitionOf } from '../src-enclave/protocol/combinations/settings.ts';
-import { rules, type Rule } from '../src-enclave/protocol/combinations/table.ts';
+import { reasonText } from '../src-enclave/common/options/combinations/refusals.ts';
+import { definitionOf } from '../src-enclave/common/options/combinations/settings.ts';
+import { rules, type Rule } from '../src-enclave/common/options/combinations/table.ts';
 
 export const pagePath = join(import.meta.dirname, '../docs/combinations.md');
 
@@ -25,7 +25,7 @@ const table = (isInherent: boolean): string =>
 export async function combinationsPage(): Promise<string> {
   const page = `# Combining settings
 
-<!-- Do not edit this page. Change src-enclave/protocol/combinations/table.ts, and run \`node build/combinations-page.ts\`. -->
+<!-- Do not edit this page. Change src-enclave/common/options/combinations/table.ts, and run \`node build/combinations-page.ts\`. -->
 
 Task, adapter, training mode, executor, protections and transport are independent settings. You can combine them freely, except as listed here.
 Cloister refuses a listed combination before it reads any data, with the same reason on the command line and in the app.
@@ -60,9 +60,9 @@ ${table(false)}
 
 | test | what it covers |
 | - | - |
-| \`tests/protocol/combinations.test.ts\` | Every refusal above, with a model that does not exist, and the same reasons in the app's forms. |
-| \`tests/processes/pairwise.test.ts\` | Trains every allowed pair of mode, task, adapter, frozen layers, shielding, secure aggregation and differential privacy. |
-| \`tests/processes/pairwise-studies.test.ts\` | Creates a study for each of those settings with pads, Flower and an unattested server. Trains those with an unattested server or synchronous Flower. \`npm run soak\` also trains those with pads and with rounds on Flower. |
+| \`tests/common/options/combinations.test.ts\` | Every refusal above, with a model that does not exist, and the same reasons in the app's forms. |
+| \`tests/processes/pairwise.study.test.ts\` | Trains every allowed pair of mode, task, adapter, frozen layers, shielding, secure aggregation and differential privacy. |
+| \`tests/processes/pairwise-studies.study.test.ts\` | Creates a study for each of those settings with pads, Flower and an unattested server. Trains those with an unattested server or synchronous Flower. \`npm run soak\` also trains those with pads and with rounds on Flower. |
 `;
   return await format(page, { ...(await resolveConfig(pagePath)), filepath: pagePath });
 }

@@ -4,7 +4,7 @@
 import { dirname, join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { InlineConfig, Plugin } from 'vite';
-import { releaseDigestOf } from '../src-enclave/base/release.ts';
+import { releaseDigestOf } from '../src-enclave/common/base/release.ts';
 
 export const rootFolder = dirname(import.meta.dirname);
 export const distFolder = join(rootFolder, 'dist');
@@ -61,20 +61,20 @@ export function browserShellConfig(plugin: Plugin): InlineConfig {
   return nodeConfig({ 'browser-shell': 'src-main/browser-shell/main.ts' }, 'es', plugin);
 }
 
-/** Flat, because a program or thread is looked for beside the module that starts it (src-enclave/base/source-program.ts). */
+/** Flat, because a program or thread is looked for beside the module that starts it (src-enclave/common/base/source-program.ts). */
 const enclavePrograms = {
-  enclave: 'src-enclave/client/client-enclave.ts',
-  hospital: 'src-enclave/client/hospital/hospital-process.ts',
-  accelerator: 'src-enclave/client/accelerator-process.ts',
-  office: 'src-enclave/cli/office-process.ts',
-  marks: 'src-enclave/client/marks-process.ts',
-  probe: 'src-enclave/client/probe-process.ts',
+  enclave: 'src-enclave/programs/desktop/client-enclave.ts',
+  hospital: 'src-enclave/programs/hospital/hospital-process.ts',
+  accelerator: 'src-enclave/programs/support/accelerator-process.ts',
+  office: 'src-enclave/programs/office/office-process.ts',
+  marks: 'src-enclave/programs/support/marks-process.ts',
+  probe: 'src-enclave/programs/support/probe-process.ts',
   'document-worker': 'src-enclave/data/readers/document-worker.ts',
-  'row-worker': 'src-enclave/client/row-worker.ts',
-  'onnx-worker': 'src-enclave/engine/onnx/worker.ts',
-  'wasm-worker': 'src-enclave/engine/wasm/worker.ts',
-  'wasm-helper': 'src-enclave/engine/wasm/run/helper.ts',
-  'ring-worker': 'src-enclave/engine/shielded/ring-worker.ts',
+  'row-worker': 'src-enclave/programs/support/row-worker.ts',
+  'onnx-worker': 'src-enclave/ml/engine/onnx/worker.ts',
+  'wasm-worker': 'src-enclave/ml/engine/wasm/worker.ts',
+  'wasm-helper': 'src-enclave/ml/engine/wasm/run/helper.ts',
+  'ring-worker': 'src-enclave/ml/engine/shielded/ring-worker.ts',
 };
 
 export function enclaveConfig(plugin: Plugin): InlineConfig {
@@ -83,7 +83,7 @@ export function enclaveConfig(plugin: Plugin): InlineConfig {
 
 /** The command line with the programs it starts, and others, for tests: from one file each, they start in a third of the time. */
 export function commandConfig(others: Readonly<Record<string, string>>, folder: string): InlineConfig {
-  const config = nodeConfig({ ...enclavePrograms, cloister: 'src-enclave/cli/main.ts', ...others }, 'es', {
+  const config = nodeConfig({ ...enclavePrograms, cloister: 'src-enclave/programs/cli/main.ts', ...others }, 'es', {
     name: 'none',
   });
   return { ...config, build: { ...config.build, outDir: folder } };

@@ -1,5 +1,8 @@
 // The project's own lint rules, as a plugin in ESLint's form, which oxlint runs.
 
+import { relative, sep } from 'node:path';
+import { refusalOfImport } from './layers.ts';
+
 type Node = {
   readonly type: string;
   readonly name?: string;
@@ -10,11 +13,14 @@ type Node = {
   readonly property?: Node;
   readonly expression?: Node;
   readonly discriminant?: Node;
-  readonly source?: Node;
+  readonly source?: Node | null;
   readonly specifiers?: readonly Node[];
   readonly imported?: Node;
 };
-type Context = { readonly report: (problem: { readonly node: Node; readonly message: string }) => void };
+type Context = {
+  readonly filename: string;
+  readonly report: (problem: { readonly node: Node; readonly message: string }) => void;
+};
 
 /** `task`, `plan.data.task`, `card?.task`, `datasetTask`, `task ?? other`. */
 function isTask(node: Node | undefined): boolean {
@@ -26,7 +32,7 @@ function isTask(node: Node | undefined): boolean {
 const isText = (node: Node | undefined): boolean => node?.type === 'Literal' && typeof node.value === 'string';
 
 const message =
-  'Do not tell tasks apart by their names: ask for what matters (specOf, supports, writes, hasPair in protocol/tasks), or add it to the spec.';
+  'Do not tell tasks apart by their names: ask for what matters (specOf, supports, writes, hasPair in common/schemas/tasks), or add it to the spec.';
 
 const noTaskLiteral = {
   create: (context: Context) => ({
@@ -51,7 +57,24 @@ const noBareRename = {
   }),
 };
 
+const layers = {
+  create(context: Context) {
+    const file = relative(`${import.meta.dirname}/..`, context.filename).replaceAll(sep, '/');
+    function check({ source }: Node): void {
+      if (typeof source?.value !== 'string') return;
+      const refusal = refusalOfImport(file, source.value);
+      if (refusal !== undefined) context.report({ node: source, message: refusal });
+    }
+    return {
+      ImportDeclaration: check,
+      ImportExpression: check,
+      ExportNamedDeclaration: check,
+      ExportAllDeclaration: check,
+    };
+  },
+};
+
 export default {
   meta: { name: 'cloister' },
-  rules: { 'no-task-literal': noTaskLiteral, 'no-bare-rename': noBareRename },
+  rules: { 'no-task-literal': noTaskLiteral, 'no-bare-rename': noBareRename, layers },
 };

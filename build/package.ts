@@ -8,7 +8,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, isAbsolute, join } from 'node:path';
-import { productVersion } from '../src-enclave/base/assets.ts';
+import { productVersion } from '../src-enclave/common/base/assets.ts';
 import { isBuildFresh } from '../src-main/start/freshness.ts';
 import { writeChecksums } from './checksums.ts';
 import { distFolder, rootFolder } from './configs.ts';

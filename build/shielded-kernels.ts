@@ -233,7 +233,7 @@ const literal = async (isShared: boolean): Promise<string> => {
 
 if (import.meta.main)
   writeFileSync(
-    join(import.meta.dirname, '../src-enclave/engine/shielded/kernel-bytes.ts'),
+    join(import.meta.dirname, '../src-enclave/ml/engine/shielded/kernel-bytes.ts'),
     `// Made by build/shielded-kernels.ts, which is its source; a test keeps them equal.
 
 /** For memory that threads share. */

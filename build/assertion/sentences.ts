@@ -2,9 +2,9 @@
 // list, and `{a|b}` draws one alternative. «…» encloses a mention. It is affirmed, unless it was drawn within a class, as in `<N:name>`.
 
 import { readFileSync } from 'node:fs';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { Random } from '../../src-enclave/base/random.ts';
-import type { Assertion } from '../../src-enclave/training/assertion/assertion.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { Random } from '../../src-enclave/common/base/random.ts';
+import type { Assertion } from '../../src-enclave/ml/training/assertion/assertion.ts';
 
 const classes: Readonly<Record<string, Assertion>> = {
   A: 'affirmed',

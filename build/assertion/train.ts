@@ -3,19 +3,19 @@
 // --frozen trains only the head, on the clinical encoder's vectors, for comparison.
 
 import { parseArgs } from 'node:util';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { flatParameters, splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
-import { cpuExecutor } from '../../src-enclave/engine/processor-executor.ts';
-import { readDistillation } from '../../src-enclave/model/built-in.ts';
-import { noTag } from '../../src-enclave/model/objectives/token-tags.ts';
-import { writeSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
-import { assertions, languages } from '../../src-enclave/training/assertion/assertion.ts';
-import { AssertionModel } from '../../src-enclave/training/assertion/assertion-model.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
-import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { linearSchedule } from '../../src-enclave/training/optimizer/schedule.ts';
-import { Trainer } from '../../src-enclave/training/trainer.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { flatParameters, splitParameters } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
+import { readDistillation } from '../../src-enclave/ml/model/built-in.ts';
+import { noTag } from '../../src-enclave/ml/model/objectives/token-tags.ts';
+import { writeSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
+import { assertions, languages } from '../../src-enclave/ml/training/assertion/assertion.ts';
+import { AssertionModel } from '../../src-enclave/ml/training/assertion/assertion-model.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
+import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
+import { linearSchedule } from '../../src-enclave/ml/training/optimizer/schedule.ts';
+import { Trainer } from '../../src-enclave/ml/training/trainer.ts';
 import { compose } from './sentences.ts';
 
 const { positionals, values } = parseArgs({

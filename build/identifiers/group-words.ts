@@ -7,8 +7,8 @@ import { join } from 'node:path';
 
 import { z } from 'zod';
 
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { groupCount, packGroups } from '../../src-enclave/data/identifiers/tagger/word-groups.ts';
 
 const folder = join(process.argv[2] ?? '', 'paraphrase-multilingual-MiniLM-L12-v2');

@@ -1,7 +1,7 @@
 // Made-up texts for training the tagger: sentences of ./sentences and marked letters, their names and towns exchanged for others
 // of everywhere, their drugs, eponyms and German nouns for others of the lists.
 
-import type { Random } from '../../src-enclave/base/random.ts';
+import type { Random } from '../../src-enclave/common/base/random.ts';
 import { eponyms } from '../../src-enclave/data/identifiers/gazetteer/medical-words.ts';
 import type { WordPools } from './lists.ts';
 import { nameTag, placeTag, type Tag } from '../../src-enclave/data/identifiers/tagger/features.ts';

@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 
 import { z } from 'zod';
 
-import { createRandom, restoreRandom, type Random } from '../../src-enclave/base/random.ts';
+import { createRandom, restoreRandom, type Random } from '../../src-enclave/common/base/random.ts';
 import { subjectOf, type Subject, type Word } from '../../src-enclave/data/identifiers/subject.ts';
 import {
   contextFeatures,

@@ -1,6 +1,6 @@
 // Composes the made-up clinic letters of the app's "Fill a form" sample. The second half have their forms filled in.
 
-import type { Random } from '../../src-enclave/base/random.ts';
+import type { Random } from '../../src-enclave/common/base/random.ts';
 import type { Row } from './rows.ts';
 
 const count = 80;

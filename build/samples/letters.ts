@@ -2,8 +2,8 @@
 // diagnosed in this stay. The label decides one sentence of a letter, which either affirms a clot or mentions one without affirming it.
 // Everything else must be drawn without regard to the label, so that a model finds no shortcut.
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { Random } from '../../src-enclave/base/random.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { Random } from '../../src-enclave/common/base/random.ts';
 import { Draft, oneOf, readPhrases, type Phrases } from './phrases.ts';
 import type { Part, Row } from './rows.ts';
 

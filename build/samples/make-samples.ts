@@ -5,7 +5,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createRandom } from '../../src-enclave/base/random.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { heartLetters } from './heart-letters.ts';
 import { letters } from './letters.ts';
 import { answers, pairs } from './questions.ts';

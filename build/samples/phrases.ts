@@ -4,8 +4,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { Random } from '../../src-enclave/base/random.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { Random } from '../../src-enclave/common/base/random.ts';
 
 type List = { readonly fields: readonly string[]; readonly entries: string[] };
 export type Phrases = ReadonlyMap<string, List>;

@@ -1,6 +1,6 @@
 // Pairs of a question as somebody asks it and a known one, and questions with their answers.
 
-import type { Random } from '../../src-enclave/base/random.ts';
+import type { Random } from '../../src-enclave/common/base/random.ts';
 import { Draft, readPhrases } from './phrases.ts';
 import type { Part, Row } from './rows.ts';
 

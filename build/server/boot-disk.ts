@@ -2,8 +2,8 @@
 // "FAT Specification"), which holds EFI/BOOT/BOOTX64.EFI and nothing else. No time and no random number is in it.
 
 import { crc32 } from 'node:zlib';
-import { roundUp } from '../../src-enclave/image/pe.ts';
-import { guid } from '../../src-enclave/image/snp-digest.ts';
+import { roundUp } from '../../src-enclave/programs/server/image/pe.ts';
+import { guid } from '../../src-enclave/programs/server/image/snp-digest.ts';
 
 const sector = 512;
 const mebibyte = 1 << 20;

@@ -15,11 +15,15 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { asError, Failure, hasCode, orFail } from '../../src-enclave/base/failure.ts';
-import { machineFileName, readMachineFile, studyFileOf } from '../../src-enclave/image/guest/machine-file.ts';
-import { blankMark } from '../../src-enclave/image/guest/state-header.ts';
-import { listArchive } from '../../src-enclave/image/guest/tar.ts';
-import { roundUp } from '../../src-enclave/image/pe.ts';
+import { asError, Failure, hasCode, orFail } from '../../src-enclave/common/base/failure.ts';
+import {
+  machineFileName,
+  readMachineFile,
+  studyFileOf,
+} from '../../src-enclave/programs/server/image/guest/machine-file.ts';
+import { blankMark } from '../../src-enclave/programs/server/image/guest/state-header.ts';
+import { listArchive } from '../../src-enclave/programs/server/image/guest/tar.ts';
+import { roundUp } from '../../src-enclave/programs/server/image/pe.ts';
 
 const [mebibyte, gibibyte] = [2 ** 20, 2 ** 30];
 /** Google requires this name inside its archive. */

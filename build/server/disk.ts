@@ -1,7 +1,7 @@
 // node build/server/disk.ts SOURCE DISK: writes the boot disk, a study disk or a state disk in a platform's format (docs/server-platforms.md).
 
 import { Command } from 'commander';
-import { Failure } from '../../src-enclave/base/failure.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
 import { diskExtensions, writeDisk, writeStateDisk } from './disk-formats.ts';
 
 const command = new Command('node build/server/disk.ts')

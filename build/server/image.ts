@@ -16,13 +16,13 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
 import { build, mergeConfig } from 'vite';
-import { sha256Hex } from '../../src-enclave/base/digest.ts';
-import { Failure, orFail } from '../../src-enclave/base/failure.ts';
-import { ownRelease } from '../../src-enclave/base/release.ts';
-import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
-import { snpFlags } from '../../src-enclave/cli/image-flags.ts';
-import { describeImage, measure, snpMachineOf } from '../../src-enclave/cli/policy-command.ts';
-import { makeImage, readImage } from '../../src-enclave/image/unified-image.ts';
+import { sha256Hex } from '../../src-enclave/common/base/digest.ts';
+import { Failure, orFail } from '../../src-enclave/common/base/failure.ts';
+import { ownRelease } from '../../src-enclave/common/base/release.ts';
+import type { GivenFlags } from '../../src-enclave/programs/cli/invocation.ts';
+import { snpFlags } from '../../src-enclave/programs/cli/image-flags.ts';
+import { describeImage, measure, snpMachineOf } from '../../src-enclave/programs/cli/policy-command.ts';
+import { makeImage, readImage } from '../../src-enclave/programs/server/image/unified-image.ts';
 import { commandConfig } from '../configs.ts';
 import { bootDisk } from './boot-disk.ts';
 import { makeInitrd } from './initrd.ts';
@@ -50,7 +50,7 @@ function download(folder: string): void {
 }
 
 async function bundle(folder: string): Promise<void> {
-  const config = commandConfig({ init: 'src-enclave/image/guest/init.ts' }, folder);
+  const config = commandConfig({ init: 'src-enclave/programs/server/image/guest/init.ts' }, folder);
   // These comments would name where the sources lie, and the order of imports would go by where a linked node_modules does.
   const rolldownOptions = { experimental: { attachDebugInfo: 'none' } };
   await build(mergeConfig(config, { resolve: { preserveSymlinks: true }, build: { rolldownOptions } }));

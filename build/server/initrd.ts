@@ -5,8 +5,8 @@ import { execFileSync } from 'node:child_process';
 import { globSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { constants, zstdCompressSync } from 'node:zlib';
-import { allDrivers, dependenciesFileName } from '../../src-enclave/image/guest/drivers.ts';
-import { roundUp } from '../../src-enclave/image/pe.ts';
+import { allDrivers, dependenciesFileName } from '../../src-enclave/programs/server/image/guest/drivers.ts';
+import { roundUp } from '../../src-enclave/programs/server/image/pe.ts';
 import { rootFolder } from '../configs.ts';
 
 const nodeLibraries = 'libc.so.6 libdl.so.2 libm.so.6 libpthread.so.0 librt.so.1 libgcc_s.so.1 libstdc++.so.6';

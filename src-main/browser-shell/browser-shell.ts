@@ -3,8 +3,8 @@
 
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { Failure } from '../../src-enclave/base/failure.ts';
-import type { Fork } from '../../src-enclave/host/enclave-process.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
+import type { Fork } from '../../src-enclave/workflows/host/enclave-process.ts';
 import type { Shell } from '../services/shell.ts';
 import type { Downloads } from './downloads.ts';
 
@@ -22,10 +22,10 @@ export function productFiles(moduleFile: string): ProductFiles {
   if (moduleFile.endsWith('.ts')) {
     const root = join(folder, '../..');
     return {
-      enclaveModule: join(root, 'src-enclave', 'client', 'client-enclave.ts'),
-      hospitalModule: join(root, 'src-enclave', 'client', 'hospital', 'hospital-process.ts'),
-      acceleratorModule: join(root, 'src-enclave', 'client', 'accelerator-process.ts'),
-      probeModule: join(root, 'src-enclave', 'client', 'probe-process.ts'),
+      enclaveModule: join(root, 'src-enclave', 'programs', 'desktop', 'client-enclave.ts'),
+      hospitalModule: join(root, 'src-enclave', 'programs', 'hospital', 'hospital-process.ts'),
+      acceleratorModule: join(root, 'src-enclave', 'programs', 'support', 'accelerator-process.ts'),
+      probeModule: join(root, 'src-enclave', 'programs', 'support', 'probe-process.ts'),
       rendererFolder: join(root, 'dist', 'renderer'),
     };
   }

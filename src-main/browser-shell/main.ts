@@ -4,9 +4,9 @@
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { dataFolders, dataRoot } from '../../src-enclave/base/data-root.ts';
-import { Failure } from '../../src-enclave/base/failure.ts';
-import { nodeFork } from '../../src-enclave/host/node-fork.ts';
+import { dataFolders, dataRoot } from '../../src-enclave/common/base/data-root.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
+import { nodeFork } from '../../src-enclave/workflows/host/node-fork.ts';
 import { openAppServices, type AppServices } from '../services/app-services.ts';
 import { browserShell, productFiles } from './browser-shell.ts';
 import { Downloads } from './downloads.ts';

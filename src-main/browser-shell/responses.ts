@@ -3,7 +3,7 @@
 
 import { createHash } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
-import type { Reply } from '../../src-enclave/protocol/contracts/contract.ts';
+import type { Reply } from '../../src-enclave/common/ipc/contract.ts';
 import { contentPolicy, responseHeaders } from '../electron/security.ts';
 
 const pagePolicy = contentPolicy.replace("connect-src 'none'", "connect-src 'self'");

@@ -3,7 +3,7 @@
 // routed, and responses never echo any part of a request.
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { hasCode } from '../../src-enclave/base/failure.ts';
+import { hasCode } from '../../src-enclave/common/base/failure.ts';
 import type { AppServices } from '../services/app-services.ts';
 import { readStaticFile } from '../static-files.ts';
 import { answer, sendJson, sendPage, type PlainPage } from './responses.ts';

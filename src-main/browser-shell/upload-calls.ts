@@ -1,7 +1,7 @@
 // Implements the calls of the upload contract (src-main/contract/uploads.ts) on top of `Uploads`.
 
-import { Failure } from '../../src-enclave/base/failure.ts';
-import { createDispatch, type Dispatch, type Handlers } from '../../src-enclave/protocol/contracts/contract.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
+import { createDispatch, type Dispatch, type Handlers } from '../../src-enclave/common/ipc/contract.ts';
 import { uploadContract, type UploadContract } from '../contract/uploads.ts';
 import type { AppServices } from '../services/app-services.ts';
 import { maxCallBytes } from './read-json.ts';

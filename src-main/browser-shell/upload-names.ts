@@ -1,7 +1,7 @@
 // Validates the file names of an upload: they must be safe on every supported file system and stay inside the upload's folder. Only names
 // are checked here; the contents are checked when the model is added.
 
-import { Failure } from '../../src-enclave/base/failure.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
 import type { UploadBegin } from '../contract/uploads.ts';
 
 const maxDepth = 8;

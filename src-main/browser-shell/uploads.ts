@@ -8,8 +8,8 @@ import { mkdir, readdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { Transform, type Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { expectRoom, freeDiskBytes, type FreeBytes } from '../../src-enclave/base/disk-space.ts';
-import { asFailure, Failure } from '../../src-enclave/base/failure.ts';
+import { expectRoom, freeDiskBytes, type FreeBytes } from '../../src-enclave/common/base/disk-space.ts';
+import { asFailure, Failure } from '../../src-enclave/common/base/failure.ts';
 import type { UploadBegin } from '../contract/uploads.ts';
 import { uploadSegments } from './upload-names.ts';
 

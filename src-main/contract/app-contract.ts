@@ -4,7 +4,7 @@
 // (imports.findings), and redacted texts of a sample (imports.sample), of the model's mistakes (models.mistakes) or for labelling.
 
 import { z } from 'zod';
-import { chatCalls, tuningCalls } from '../../src-enclave/protocol/contracts/generation-calls.ts';
+import { chatCalls, tuningCalls } from '../../src-enclave/common/ipc/generation-calls.ts';
 import {
   checkLineSchema,
   datasetSchema,
@@ -16,8 +16,8 @@ import {
   padIdSchema,
   savedSchema,
   shieldingCostSchema,
-} from '../../src-enclave/protocol/contracts/app-records.ts';
-import { invoke, notify } from '../../src-enclave/protocol/contracts/contract.ts';
+} from '../../src-enclave/common/ipc/app-records.ts';
+import { invoke, notify } from '../../src-enclave/common/ipc/contract.ts';
 import {
   auditCalls,
   datasetCalls,
@@ -26,13 +26,13 @@ import {
   recordCalls,
   vaultCalls,
   withdrawalCalls,
-} from '../../src-enclave/protocol/contracts/data-calls.ts';
-import { runCalls } from '../../src-enclave/protocol/contracts/run-calls.ts';
-import { labelCalls } from '../../src-enclave/protocol/contracts/label-calls.ts';
-import { importViewSchema } from '../../src-enclave/protocol/datasets/import-view.ts';
-import { certificateIdSchema } from '../../src-enclave/protocol/datasets/records.ts';
-import { runIdSchema } from '../../src-enclave/protocol/results/run-record.ts';
-import { textLengthsSchema } from '../../src-enclave/protocol/datasets/text-lengths.ts';
+} from '../../src-enclave/common/ipc/data-calls.ts';
+import { runCalls } from '../../src-enclave/common/ipc/run-calls.ts';
+import { labelCalls } from '../../src-enclave/common/ipc/label-calls.ts';
+import { importViewSchema } from '../../src-enclave/common/schemas/datasets/import-view.ts';
+import { certificateIdSchema } from '../../src-enclave/common/schemas/datasets/records.ts';
+import { runIdSchema } from '../../src-enclave/common/schemas/results/run-record.ts';
+import { textLengthsSchema } from '../../src-enclave/common/schemas/datasets/text-lengths.ts';
 import {
   fileToCheckSchema,
   labelledTrialSchema,
@@ -40,14 +40,14 @@ import {
   trialReadingSchema,
   trialTextsSchema,
   trialViewSchema,
-} from '../../src-enclave/protocol/results/trial.ts';
-import { checkedReadingSchema } from '../../src-enclave/protocol/datasets/plausibility.ts';
+} from '../../src-enclave/common/schemas/results/trial.ts';
+import { checkedReadingSchema } from '../../src-enclave/common/schemas/datasets/plausibility.ts';
 import {
   pageRequestSchema,
   reportRequestSchema,
   tryingCalls,
-} from '../../src-enclave/protocol/results/tried-models.ts';
-import { formReviewCalls } from '../../src-enclave/protocol/contracts/form-review-calls.ts';
+} from '../../src-enclave/common/schemas/results/tried-models.ts';
+import { formReviewCalls } from '../../src-enclave/common/ipc/form-review-calls.ts';
 import { chosenFileSchema, format, ticket } from './files.ts';
 import { menuActions } from './menu.ts';
 import { proxyLoginSchema, settingsChangeSchema, settingsViewSchema } from './settings.ts';
@@ -55,7 +55,7 @@ import { paperCalls } from './paper-calls.ts';
 import { predictionCalls } from './predictions.ts';
 import { officeCalls, studyCalls } from './study-calls.ts';
 import { updatesSchema } from './updates.ts';
-import { exportedAs } from '../../src-enclave/protocol/results/export-formats.ts';
+import { exportedAs } from '../../src-enclave/common/schemas/results/export-formats.ts';
 
 const count = z.int().nonnegative();
 const id = z.object({ id: runIdSchema });

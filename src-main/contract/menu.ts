@@ -1,5 +1,5 @@
 // The single definition of the menus, shared by the native menu bar, the title bar's menus and the keyboard shortcuts. The labels are in
-// src-enclave/protocol/words/en/desktop.ts. `Mod` means Ctrl, or ⌘ on macOS.
+// src-enclave/common/i18n/en/desktop.ts. `Mod` means Ctrl, or ⌘ on macOS.
 
 export type MenuAction =
   | 'start-simulation'

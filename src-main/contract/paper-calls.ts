@@ -1,18 +1,18 @@
 // The window's calls for the report for a journal.
 
 import { z } from 'zod';
-import { savedSchema } from '../../src-enclave/protocol/contracts/app-records.ts';
-import { invoke } from '../../src-enclave/protocol/contracts/contract.ts';
+import { savedSchema } from '../../src-enclave/common/ipc/app-records.ts';
+import { invoke } from '../../src-enclave/common/ipc/contract.ts';
 import {
   paperExport,
   paperLanguage,
   paperOfRunSchema,
   paperOfStudySchema,
-} from '../../src-enclave/protocol/contracts/paper-calls.ts';
-import { paperEditSchema, paperSchema } from '../../src-enclave/protocol/results/paper.ts';
-import { officeIdSchema } from '../../src-enclave/protocol/study/office-record.ts';
+} from '../../src-enclave/common/ipc/paper-calls.ts';
+import { paperEditSchema, paperSchema } from '../../src-enclave/common/schemas/results/paper.ts';
+import { officeIdSchema } from '../../src-enclave/common/schemas/study/office-record.ts';
 
-export * from '../../src-enclave/protocol/results/paper.ts';
+export * from '../../src-enclave/common/schemas/results/paper.ts';
 
 /** What a report is about: a run, a study in which this hospital took part, or a study of which this computer is the office. */
 const subjectSchema = z.discriminatedUnion('of', [

@@ -1,17 +1,17 @@
 // The calls and state for batch prediction, in which a trained model processes a file of new texts.
 
 import { z } from 'zod';
-import { invoke, notify } from '../../src-enclave/protocol/contracts/contract.ts';
+import { invoke, notify } from '../../src-enclave/common/ipc/contract.ts';
 import {
   fileColumnsSchema,
   predictedSchema,
   predictionProgressSchema,
   predictionRequestSchema,
   restRequestSchema,
-} from '../../src-enclave/protocol/results/predictions.ts';
-import { failureSchema } from '../../src-enclave/protocol/results/run-record.ts';
-import { trialReadingSchema } from '../../src-enclave/protocol/results/trial.ts';
-import { triedModelSchema } from '../../src-enclave/protocol/results/tried-models.ts';
+} from '../../src-enclave/common/schemas/results/predictions.ts';
+import { failureSchema } from '../../src-enclave/common/schemas/results/run-record.ts';
+import { trialReadingSchema } from '../../src-enclave/common/schemas/results/trial.ts';
+import { triedModelSchema } from '../../src-enclave/common/schemas/results/tried-models.ts';
 
 const predictionStateSchema = z.object({
   tried: triedModelSchema,

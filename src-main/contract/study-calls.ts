@@ -2,16 +2,16 @@
 // office.
 
 import { z } from 'zod';
-import { savedSchema } from '../../src-enclave/protocol/contracts/app-records.ts';
-import { invoke, notify, withLongInput } from '../../src-enclave/protocol/contracts/contract.ts';
+import { savedSchema } from '../../src-enclave/common/ipc/app-records.ts';
+import { invoke, notify, withLongInput } from '../../src-enclave/common/ipc/contract.ts';
 import {
   officeIdSchema,
   officeRecordSchema,
   officeActionSchema,
-} from '../../src-enclave/protocol/study/office-record.ts';
-import { trainingHoursSchema } from '../../src-enclave/protocol/study/training-hours.ts';
-import { membersCodeSchema } from '../../src-enclave/protocol/study/members.ts';
-import { epsilonSchema } from '../../src-enclave/protocol/dp/dp-plan.ts';
+} from '../../src-enclave/common/schemas/study/office-record.ts';
+import { trainingHoursSchema } from '../../src-enclave/common/schemas/study/training-hours.ts';
+import { membersCodeSchema } from '../../src-enclave/common/schemas/study/members.ts';
+import { epsilonSchema } from '../../src-enclave/common/schemas/dp/dp-plan.ts';
 import {
   columnChoiceSchema,
   columnLabelsSchema,
@@ -21,12 +21,12 @@ import {
   studyDatasetSchema,
   studyIdSchema,
   studyViewSchema,
-} from '../../src-enclave/protocol/study/study-record.ts';
-import { costCall, ownWeightsSchema } from '../../src-enclave/protocol/study/study-cost.ts';
-import { studyDraftSchema, studyFormSchema } from '../../src-enclave/protocol/study/study-form.ts';
-import { pageRequestSchema } from '../../src-enclave/protocol/results/tried-models.ts';
+} from '../../src-enclave/common/schemas/study/study-record.ts';
+import { costCall, ownWeightsSchema } from '../../src-enclave/common/schemas/study/study-cost.ts';
+import { studyDraftSchema, studyFormSchema } from '../../src-enclave/common/schemas/study/study-form.ts';
+import { pageRequestSchema } from '../../src-enclave/common/schemas/results/tried-models.ts';
 import { chosenFileSchema, format, ticket } from './files.ts';
-import { exportedAs } from '../../src-enclave/protocol/results/export-formats.ts';
+import { exportedAs } from '../../src-enclave/common/schemas/results/export-formats.ts';
 
 const study = z.object({ id: studyIdSchema });
 const office = z.object({ id: officeIdSchema });

@@ -4,7 +4,7 @@
 // `models.choose` does in Electron. An upload that is aborted, interrupted or left idle is deleted.
 
 import { z } from 'zod';
-import { invoke } from '../../src-enclave/protocol/contracts/contract.ts';
+import { invoke } from '../../src-enclave/common/ipc/contract.ts';
 import { chosenFileSchema } from './files.ts';
 
 const maxUploadFiles = 1000;

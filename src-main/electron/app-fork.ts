@@ -3,9 +3,9 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { enclaveProgram } from '../../src-enclave/base/enclave-program.ts';
-import type { Fork } from '../../src-enclave/host/enclave-process.ts';
-import { programFork } from '../../src-enclave/host/node-fork.ts';
+import { enclaveProgram } from '../../src-enclave/common/base/enclave-program.ts';
+import type { Fork } from '../../src-enclave/workflows/host/enclave-process.ts';
+import { programFork } from '../../src-enclave/workflows/host/node-fork.ts';
 
 const holdingRecords: ReadonlySet<string> = new Set(['enclave.js', 'hospital.js']);
 

@@ -3,9 +3,9 @@
 
 import { join } from 'node:path';
 import { app, Menu, nativeTheme, powerMonitor, powerSaveBlocker, utilityProcess } from 'electron';
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { dataFolders } from '../../src-enclave/base/data-root.ts';
-import { electronFork } from '../../src-enclave/host/electron-fork.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import { dataFolders } from '../../src-enclave/common/base/data-root.ts';
+import { electronFork } from '../../src-enclave/workflows/host/electron-fork.ts';
 import type { MenuAction } from '../contract/menu.ts';
 import { settingsSchema, type Settings } from '../contract/settings.ts';
 import { openAppServices, type AppServices } from '../services/app-services.ts';

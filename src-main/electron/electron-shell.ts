@@ -2,7 +2,7 @@
 // fixed text, never user content.
 
 import { app, dialog, Notification, safeStorage, shell, type BrowserWindow } from 'electron';
-import type { Fork } from '../../src-enclave/host/enclave-process.ts';
+import type { Fork } from '../../src-enclave/workflows/host/enclave-process.ts';
 import type { ProxyLogin } from '../contract/settings.ts';
 import type { Shell } from '../services/shell.ts';
 import { fileDialogs } from './file-dialogs.ts';

@@ -2,7 +2,7 @@
 // window.
 
 import { ipcMain, type BrowserWindow, type IpcMainInvokeEvent } from 'electron';
-import type { Reply } from '../../src-enclave/protocol/contracts/contract.ts';
+import type { Reply } from '../../src-enclave/common/ipc/contract.ts';
 import type { AppServices } from '../services/app-services.ts';
 import { callChannel, dropChannel, notifyChannel } from './channels.ts';
 import { isTrustedSender } from './security.ts';

@@ -4,8 +4,8 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { App } from 'electron';
-import { writeFileAtomically } from '../../src-enclave/base/atomic-file.ts';
-import { asFailure, Failure } from '../../src-enclave/base/failure.ts';
+import { writeFileAtomically } from '../../src-enclave/common/base/atomic-file.ts';
+import { asFailure, Failure } from '../../src-enclave/common/base/failure.ts';
 
 /** Quotes a path for the Exec key. Backslashes are escaped twice: for the argument and for the value ("Desktop Entry Specification"). */
 function quoted(path: string): string {

@@ -4,8 +4,8 @@
 import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { app, dialog, protocol } from 'electron';
-import { dataFolders, dataRoot } from '../../src-enclave/base/data-root.ts';
-import { Failure } from '../../src-enclave/base/failure.ts';
+import { dataFolders, dataRoot } from '../../src-enclave/common/base/data-root.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
 import { openLog } from '../log/log.ts';
 import { privilegedScheme } from './app-protocol.ts';
 import { CloisterApp } from './cloister-app.ts';

@@ -1,5 +1,5 @@
 // Keeps the computer awake during a run, and delays log-off or shutdown until the run is journalled. Sleep cannot be delayed, so runs
-// journal in advance (src-enclave/training/resumable-training.ts).
+// journal in advance (src-enclave/ml/training/resumable-training.ts).
 
 import type { PowerSaveBlocker } from 'electron';
 

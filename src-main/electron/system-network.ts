@@ -1,8 +1,8 @@
 // Gives the main process network access through the system's proxy settings and certificate authorities.
 
 import { net, session } from 'electron';
-import { createNetRequestFetch } from '../../src-enclave/host/hub/net-request-fetch.ts';
-import { chooseProxy } from '../../src-enclave/host/proxy-list.ts';
+import { createNetRequestFetch } from '../../src-enclave/workflows/host/hub/net-request-fetch.ts';
+import { chooseProxy } from '../../src-enclave/workflows/host/proxy-list.ts';
 import type { ProxyLogin } from '../contract/settings.ts';
 import type { Shell } from '../services/shell.ts';
 

@@ -1,7 +1,7 @@
 // Selects the language of the text shown outside the renderer: native menus, dialogs, notifications and the crash page. Any language other
 // than German gets English. These texts never include user content.
 
-import { catalogues } from '../../src-enclave/protocol/words/sentence.ts';
+import { catalogues } from '../../src-enclave/common/i18n/sentence.ts';
 import type { Settings } from '../contract/settings.ts';
 
 export type Words = typeof catalogues.de.desktop;

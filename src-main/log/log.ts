@@ -4,7 +4,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import electronLog from 'electron-log/node.js';
-import { asFailure } from '../../src-enclave/base/failure.ts';
+import { asFailure } from '../../src-enclave/common/base/failure.ts';
 import { redact } from './redact.ts';
 
 type Value = string | number | boolean | null;

@@ -3,12 +3,12 @@
 
 import { availableParallelism, totalmem } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
-import { pinnedVersion, productVersion } from '../../src-enclave/base/assets.ts';
-import { systemClock } from '../../src-enclave/base/clock.ts';
-import { type Check, verdictOf } from '../../src-enclave/host/checkup/check.ts';
-import { checkNetwork, type NetworkCheckId } from '../../src-enclave/host/checkup/network-checks.ts';
-import { readServer } from '../../src-enclave/host/checkup/server-checks.ts';
-import type { Confinement } from '../../src-enclave/protocol/contracts/app-records.ts';
+import { pinnedVersion, productVersion } from '../../src-enclave/common/base/assets.ts';
+import { systemClock } from '../../src-enclave/common/base/clock.ts';
+import { type Check, verdictOf } from '../../src-enclave/workflows/host/checkup/check.ts';
+import { checkNetwork, type NetworkCheckId } from '../../src-enclave/workflows/host/checkup/network-checks.ts';
+import { readServer } from '../../src-enclave/workflows/host/checkup/server-checks.ts';
+import type { Confinement } from '../../src-enclave/common/ipc/app-records.ts';
 import type { AppInfo, CheckLine, Isolation, Updates } from '../contract/index.ts';
 import type { Shell } from './shell.ts';
 

@@ -1,10 +1,10 @@
 // Starts accelerator processes for the enclave's shielded runs, because the enclave cannot start processes itself. The main process only
 // passes on an address; it sees neither the accelerators' inputs nor their outputs.
 
-import { startAccelerators, type Accelerators } from '../../src-enclave/host/accelerator-host.ts';
-import { asError } from '../../src-enclave/base/failure.ts';
-import type { Client } from '../../src-enclave/protocol/contracts/contract.ts';
-import type { AcceleratorRequest, EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { startAccelerators, type Accelerators } from '../../src-enclave/workflows/host/accelerator-host.ts';
+import { asError } from '../../src-enclave/common/base/failure.ts';
+import type { Client } from '../../src-enclave/common/ipc/contract.ts';
+import type { AcceleratorRequest, EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
 import type { Shell } from './shell.ts';
 
 export class AcceleratorProcesses {

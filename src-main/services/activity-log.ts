@@ -3,8 +3,8 @@
 
 import { appendFile, mkdir, open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { asFailure } from '../../src-enclave/base/failure.ts';
-import { rename } from '../../src-enclave/base/rename.ts';
+import { asFailure } from '../../src-enclave/common/base/failure.ts';
+import { rename } from '../../src-enclave/common/base/rename.ts';
 import { activityEntrySchema, type ActivityEntry } from '../contract/app-contract.ts';
 
 const maxEntries = 2000;

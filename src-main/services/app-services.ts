@@ -2,19 +2,14 @@
 // are the same in Electron and in the browser shell. `dispose` closes everything that is opened here.
 
 import { homedir } from 'node:os';
-import { systemClock } from '../../src-enclave/base/clock.ts';
-import { dataFolders } from '../../src-enclave/base/data-root.ts';
-import { openFileBroker } from '../../src-enclave/host/file-broker.ts';
-import {
-  createDispatch,
-  listenToAll,
-  type Dispatch,
-  type Emit,
-} from '../../src-enclave/protocol/contracts/contract.ts';
-import { enclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
-import { causeOf, type RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
-import type { StudyRecord } from '../../src-enclave/protocol/study/study-record.ts';
-import { productVersion } from '../../src-enclave/base/assets.ts';
+import { systemClock } from '../../src-enclave/common/base/clock.ts';
+import { dataFolders } from '../../src-enclave/common/base/data-root.ts';
+import { openFileBroker } from '../../src-enclave/workflows/host/file-broker.ts';
+import { createDispatch, listenToAll, type Dispatch, type Emit } from '../../src-enclave/common/ipc/contract.ts';
+import { enclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
+import { causeOf, type RunSummary } from '../../src-enclave/common/schemas/results/run-record.ts';
+import type { StudyRecord } from '../../src-enclave/common/schemas/study/study-record.ts';
+import { productVersion } from '../../src-enclave/common/base/assets.ts';
 import {
   appContract,
   type AppContract,

@@ -1,7 +1,7 @@
 // Decides which setting changes go into the audit log: those that affect whom this computer contacts or trusts. Appearance and close
 // behaviour are not audited. For a secret, only whether it is set is recorded.
 
-import { auditName } from '../../src-enclave/protocol/datasets/audit-event.ts';
+import { auditName } from '../../src-enclave/common/schemas/datasets/audit-event.ts';
 import { settingsSchema, type Settings } from '../contract/settings.ts';
 
 type Asked = { readonly [Name in keyof Settings]?: Settings[Name] | undefined };

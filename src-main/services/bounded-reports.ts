@@ -1,7 +1,7 @@
 // Rate-limits repeated reports so that they cannot flood the log. The first reports in each time window pass through; the rest are counted,
 // and the count is reported when the next window begins.
 
-import type { Clock } from '../../src-enclave/base/clock.ts';
+import type { Clock } from '../../src-enclave/common/base/clock.ts';
 
 type BoundedReports = {
   readonly clock: Clock;

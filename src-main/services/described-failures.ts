@@ -1,8 +1,8 @@
 // Sanitises errors before they reach the renderer. An expected failure keeps its code and message, unless the message contains a local path
 // or a command-line flag. For an unexpected error, the renderer learns only that one occurred.
 
-import { describeCallError } from '../../src-enclave/host/enclave-host.ts';
-import type { DescribeError } from '../../src-enclave/protocol/contracts/contract.ts';
+import { describeCallError } from '../../src-enclave/workflows/host/enclave-host.ts';
+import type { DescribeError } from '../../src-enclave/common/ipc/contract.ts';
 
 /** Matches an absolute POSIX or Windows path, but not the slashes in a URL or in `org/name`. */
 const path = /(^|[\s"'`(])(?:[A-Za-z]:\\|\\\\|~?\/)\S/;

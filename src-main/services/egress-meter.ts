@@ -2,7 +2,7 @@
 // request lines, headers and bodies, and exclude headers that the network stack adds, TLS, TCP and retries. A failed request is counted as
 // sent.
 
-import type { StudyEgress } from '../../src-enclave/protocol/datasets/data-view.ts';
+import type { StudyEgress } from '../../src-enclave/common/schemas/datasets/data-view.ts';
 import type { Egress } from '../contract/app-contract.ts';
 import { trafficClasses } from '../contract/app-contract.ts';
 

@@ -1,17 +1,12 @@
 // Supervises the enclave process: it starts it, restarts it after an unexpected exit, gives up after repeated crashes, and holds calls
 // until it is ready. The enclave itself resumes an interrupted run from its journal.
 
-import { systemClock, type Clock } from '../../src-enclave/base/clock.ts';
-import { EnclaveHost, launchFailed, stopped, type EnclaveExit } from '../../src-enclave/host/enclave-host.ts';
-import type { FileBroker } from '../../src-enclave/host/file-broker.ts';
-import { driverSettings, scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
-import {
-  createClient,
-  RemoteFailure,
-  type Bridge,
-  type Client,
-} from '../../src-enclave/protocol/contracts/contract.ts';
-import { enclaveContract, type EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { systemClock, type Clock } from '../../src-enclave/common/base/clock.ts';
+import { EnclaveHost, launchFailed, stopped, type EnclaveExit } from '../../src-enclave/workflows/host/enclave-host.ts';
+import type { FileBroker } from '../../src-enclave/workflows/host/file-broker.ts';
+import { driverSettings, scrubbedEnvironment } from '../../src-enclave/workflows/host/scrubbed-environment.ts';
+import { createClient, RemoteFailure, type Bridge, type Client } from '../../src-enclave/common/ipc/contract.ts';
+import { enclaveContract, type EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
 import type { EnclaveStatus } from '../contract/app-contract.ts';
 import { residentBytes } from './resident-memory.ts';
 import type { Shell } from './shell.ts';

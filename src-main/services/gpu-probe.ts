@@ -2,9 +2,9 @@
 // result.
 
 import { availableParallelism } from 'node:os';
-import { createSerialQueue } from '../../src-enclave/base/serial-queue.ts';
-import { probeGpu } from '../../src-enclave/host/probes.ts';
-import { usualThreads } from '../../src-enclave/protocol/options/run-options.ts';
+import { createSerialQueue } from '../../src-enclave/common/base/serial-queue.ts';
+import { probeGpu } from '../../src-enclave/workflows/host/probes.ts';
+import { usualThreads } from '../../src-enclave/common/options/run-options.ts';
 import type { Shell } from './shell.ts';
 
 export function gpuProbe(

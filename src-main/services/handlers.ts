@@ -3,11 +3,11 @@
 
 import { rm, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { asFailure, Failure } from '../../src-enclave/base/failure.ts';
-import { freeName } from '../../src-enclave/host/save-place.ts';
-import type { Client, Emit, Handlers } from '../../src-enclave/protocol/contracts/contract.ts';
-import type { EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
-import { sampleSimulation } from '../../src-enclave/protocol/contracts/run-calls.ts';
+import { asFailure, Failure } from '../../src-enclave/common/base/failure.ts';
+import { freeName } from '../../src-enclave/workflows/host/save-place.ts';
+import type { Client, Emit, Handlers } from '../../src-enclave/common/ipc/contract.ts';
+import type { EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
+import { sampleSimulation } from '../../src-enclave/common/ipc/run-calls.ts';
 import type { ActivityEntry, AppContract, CheckLine, ChosenFile, Saved } from '../contract/index.ts';
 import type { ActivityLog } from './activity-log.ts';
 import { appInfo, checkupOfMain, isolationOf, versionLine } from './about.ts';

@@ -5,18 +5,25 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { productVersion } from '../../src-enclave/base/assets.ts';
-import { systemClock } from '../../src-enclave/base/clock.ts';
-import { dataFolders } from '../../src-enclave/base/data-root.ts';
-import { codeOf, failed, fine, makeCheck, notChecked, type Check } from '../../src-enclave/host/checkup/check.ts';
-import { checkUp } from '../../src-enclave/host/checkup/check-up.ts';
-import { EnclaveHost } from '../../src-enclave/host/enclave-host.ts';
-import { scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
-import type { CheckLine } from '../../src-enclave/protocol/contracts/app-records.ts';
-import { createListen, RemoteFailure } from '../../src-enclave/protocol/contracts/contract.ts';
-import { enclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
-import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
-import type { RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
+import { productVersion } from '../../src-enclave/common/base/assets.ts';
+import { systemClock } from '../../src-enclave/common/base/clock.ts';
+import { dataFolders } from '../../src-enclave/common/base/data-root.ts';
+import {
+  codeOf,
+  failed,
+  fine,
+  makeCheck,
+  notChecked,
+  type Check,
+} from '../../src-enclave/workflows/host/checkup/check.ts';
+import { checkUp } from '../../src-enclave/workflows/host/checkup/check-up.ts';
+import { EnclaveHost } from '../../src-enclave/workflows/host/enclave-host.ts';
+import { scrubbedEnvironment } from '../../src-enclave/workflows/host/scrubbed-environment.ts';
+import type { CheckLine } from '../../src-enclave/common/ipc/app-records.ts';
+import { createListen, RemoteFailure } from '../../src-enclave/common/ipc/contract.ts';
+import { enclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
+import { simulationChoiceSchema } from '../../src-enclave/common/ipc/run-calls.ts';
+import type { RunSummary } from '../../src-enclave/common/schemas/results/run-record.ts';
 import type { Shell } from './shell.ts';
 import { releaseSource, type ReleaseSource, UpdateFailure } from './updates/release-source.ts';
 import { type Updater } from './updates/updater.ts';

@@ -2,8 +2,8 @@
 // renderer or in a log.
 
 import { rm } from 'node:fs/promises';
-import { writeFileAtomically } from '../../src-enclave/base/atomic-file.ts';
-import { readIfThere } from '../../src-enclave/base/read-if-exists.ts';
+import { writeFileAtomically } from '../../src-enclave/common/base/atomic-file.ts';
+import { readIfThere } from '../../src-enclave/common/base/read-if-exists.ts';
 import type { Shell } from './shell.ts';
 
 export class StoredSecret {

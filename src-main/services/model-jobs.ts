@@ -4,13 +4,17 @@
 import { randomUUID } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { checkHubRequest, downloadModel, type HubRequest } from '../../src-enclave/host/hub/download-model.ts';
-import type { HubFetch } from '../../src-enclave/host/hub/hub-client.ts';
-import { withoutDownload } from '../../src-enclave/host/hub/hub-cache.ts';
-import { discardIfUnrecoverable } from '../../src-enclave/host/hub/partial-downloads.ts';
-import type { Client } from '../../src-enclave/protocol/contracts/contract.ts';
-import type { EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
-import type { FailureRecord } from '../../src-enclave/protocol/results/run-record.ts';
+import {
+  checkHubRequest,
+  downloadModel,
+  type HubRequest,
+} from '../../src-enclave/workflows/host/hub/download-model.ts';
+import type { HubFetch } from '../../src-enclave/workflows/host/hub/hub-client.ts';
+import { withoutDownload } from '../../src-enclave/workflows/host/hub/hub-cache.ts';
+import { discardIfUnrecoverable } from '../../src-enclave/workflows/host/hub/partial-downloads.ts';
+import type { Client } from '../../src-enclave/common/ipc/contract.ts';
+import type { EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
+import type { FailureRecord } from '../../src-enclave/common/schemas/results/run-record.ts';
 import type { Job } from '../contract/index.ts';
 import type { TicketedPath } from './tickets.ts';
 

@@ -1,10 +1,15 @@
 // Implements the calls for the report for a journal. The enclave builds and exports every report. The main process saves only a study
 // office's texts, because they belong in the office's folder, where the command line finds them and where the enclave cannot write.
 
-import { createSerialQueue } from '../../src-enclave/base/serial-queue.ts';
-import { officePaperFolder, readPaperTexts, withEdit, writePaperTexts } from '../../src-enclave/host/paper-texts.ts';
-import type { Client, Handlers } from '../../src-enclave/protocol/contracts/contract.ts';
-import type { EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { createSerialQueue } from '../../src-enclave/common/base/serial-queue.ts';
+import {
+  officePaperFolder,
+  readPaperTexts,
+  withEdit,
+  writePaperTexts,
+} from '../../src-enclave/workflows/host/paper-texts.ts';
+import type { Client, Handlers } from '../../src-enclave/common/ipc/contract.ts';
+import type { EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
 import type { AppContract, Saved } from '../contract/index.ts';
 import type { PaperSubject } from '../contract/paper-calls.ts';
 

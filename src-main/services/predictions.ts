@@ -2,16 +2,16 @@
 // leave or reload the page, and the job can resume after a stop or an enclave restart.
 
 import { rm } from 'node:fs/promises';
-import { Failure } from '../../src-enclave/base/failure.ts';
-import type { Client } from '../../src-enclave/protocol/contracts/contract.ts';
-import type { EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
+import type { Client } from '../../src-enclave/common/ipc/contract.ts';
+import type { EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
 import type {
   PredictionProgress,
   PredictionRequest,
   RestRequest,
-} from '../../src-enclave/protocol/results/predictions.ts';
-import type { FailureRecord } from '../../src-enclave/protocol/results/run-record.ts';
-import type { TriedModel } from '../../src-enclave/protocol/results/tried-models.ts';
+} from '../../src-enclave/common/schemas/results/predictions.ts';
+import type { FailureRecord } from '../../src-enclave/common/schemas/results/run-record.ts';
+import type { TriedModel } from '../../src-enclave/common/schemas/results/tried-models.ts';
 import type { Saved } from '../contract/index.ts';
 import type { PredictionState } from '../contract/predictions.ts';
 import type { Tickets } from './tickets.ts';

@@ -1,7 +1,7 @@
 // Translates changes of run state into activity kinds, which drive the activity log and notifications. It does no I/O and remembers only
 // each run's last state.
 
-import type { RunState, RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
+import type { RunState, RunSummary } from '../../src-enclave/common/schemas/results/run-record.ts';
 import type { ActivityEntry } from '../contract/app-contract.ts';
 
 type Kind = ActivityEntry['kind'];

@@ -2,10 +2,10 @@
 
 import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { writeFileAtomically } from '../../src-enclave/base/atomic-file.ts';
-import { dataFolders } from '../../src-enclave/base/data-root.ts';
-import { samples, type SampleName } from '../../src-enclave/protocol/datasets/samples.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import { writeFileAtomically } from '../../src-enclave/common/base/atomic-file.ts';
+import { dataFolders } from '../../src-enclave/common/base/data-root.ts';
+import { samples, type SampleName } from '../../src-enclave/common/schemas/datasets/samples.ts';
 
 /** Returns the path of a copy for the run to own, so that it can resume after the installation has moved or been updated. */
 export async function copySample(name: SampleName | 'forms', dataRoot: string): Promise<string> {

@@ -3,9 +3,9 @@
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeFileAtomically } from '../../src-enclave/base/atomic-file.ts';
-import { asFailure } from '../../src-enclave/base/failure.ts';
-import { readIfThere } from '../../src-enclave/base/read-if-exists.ts';
+import { writeFileAtomically } from '../../src-enclave/common/base/atomic-file.ts';
+import { asFailure } from '../../src-enclave/common/base/failure.ts';
+import { readIfThere } from '../../src-enclave/common/base/read-if-exists.ts';
 import {
   proxyLoginSchema,
   settingsSchema,

@@ -1,7 +1,7 @@
 // The interface that the services need from their host: Electron's main process, or the Node process of the browser shell. The services
 // import neither directly.
 
-import type { Fork } from '../../src-enclave/host/enclave-process.ts';
+import type { Fork } from '../../src-enclave/workflows/host/enclave-process.ts';
 import type { AppInfo } from '../contract/app-contract.ts';
 import type { Updater } from './updates/updater.ts';
 

@@ -4,7 +4,7 @@
 import { randomBytes } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { RemoteFailure } from '../../src-enclave/protocol/contracts/contract.ts';
+import { RemoteFailure } from '../../src-enclave/common/ipc/contract.ts';
 import type { ChosenFile } from '../contract/files.ts';
 
 const maxTickets = 32;

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { runEventSchema, type RunResult } from '../../src-enclave/protocol/results/run-events.ts';
+import { runEventSchema, type RunResult } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { answersSplit } from './public-sets.ts';
 
 const { positionals, values } = parseArgs({
@@ -178,7 +178,7 @@ const cases: readonly Case[] = [
 
 async function run(args: readonly string[], seed: string): Promise<RunResult> {
   const out = mkdtempSync(join(scratch, 'run-'));
-  const main = join(import.meta.dirname, '../../src-enclave/cli/main.ts');
+  const main = join(import.meta.dirname, '../../src-enclave/programs/cli/main.ts');
   const child = spawn(process.execPath, [main, ...args, '--seed', seed, '--out', join(out, 'run'), '--json'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { _electron, type ElectronApplication } from '@playwright/test';
 import { electronProgram, ownEnvironment } from '../support/electron-app.ts';
-import { median } from '../../src-enclave/bench/bench-report.ts';
+import { median } from '../../src-enclave/programs/bench/bench-report.ts';
 
 const { values } = parseArgs({ options: { runs: { type: 'string', default: '5' } } });
 const runs = Number(values.runs);

@@ -2,20 +2,20 @@
 // times beside float32's, how far the gradients are from its, and what writing takes. Models are those of the store, folders or files.
 
 import { homedir } from 'node:os';
-import { dataFolders, dataRoot } from '../../src-enclave/base/data-root.ts';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { median } from '../../src-enclave/bench/bench-report.ts';
-import { cpuExecutor } from '../../src-enclave/engine/processor-executor.ts';
-import { relativeDistance } from '../../src-enclave/engine/relative-distance.ts';
-import { isEncoder } from '../../src-enclave/model/config.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { arithmeticSchema } from '../../src-enclave/protocol/results/run-events.ts';
-import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { defineModel, initialParameters, openNamedModel } from '../../src-enclave/runs/run-model.ts';
-import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { greedy } from '../../src-enclave/training/generation/sampling.ts';
-import { loadSample } from '../../src-enclave/runs/run-data.ts';
-import { kindOf } from '../../src-enclave/tasks/index.ts';
+import { dataFolders, dataRoot } from '../../src-enclave/common/base/data-root.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { median } from '../../src-enclave/programs/bench/bench-report.ts';
+import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
+import { relativeDistance } from '../../src-enclave/ml/engine/relative-distance.ts';
+import { isEncoder } from '../../src-enclave/ml/model/config.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { arithmeticSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
+import { defineModel, initialParameters, openNamedModel } from '../../src-enclave/workflows/runs/run-model.ts';
+import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
+import { greedy } from '../../src-enclave/ml/training/generation/sampling.ts';
+import { loadSample } from '../../src-enclave/workflows/runs/run-data.ts';
+import { kindOf } from '../../src-enclave/ml/tasks/index.ts';
 
 const [batch, tokens, warmUps, laps, threads] = [8, 64, 2, 5, 2];
 const storeRoot = dataFolders(dataRoot(process.env, process.platform, homedir())).models;

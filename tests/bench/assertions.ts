@@ -4,12 +4,12 @@
 
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { isDenial } from '../../src-enclave/training/assertion/assertion.ts';
-import { openAssertionModel } from '../../src-enclave/training/assertion/judge.ts';
-import { hasDenialSign } from '../../src-enclave/training/assertion/sentence.ts';
-import { isNegated } from '../../src-enclave/training/fields/candidates.ts';
-import { Letter } from '../../src-enclave/training/fields/letter.ts';
-import { tokenAt } from '../../src-enclave/training/fields/surroundings.ts';
+import { isDenial } from '../../src-enclave/ml/training/assertion/assertion.ts';
+import { openAssertionModel } from '../../src-enclave/ml/training/assertion/judge.ts';
+import { hasDenialSign } from '../../src-enclave/ml/training/assertion/sentence.ts';
+import { isNegated } from '../../src-enclave/ml/training/fields/candidates.ts';
+import { Letter } from '../../src-enclave/ml/training/fields/letter.ts';
+import { tokenAt } from '../../src-enclave/ml/training/fields/surroundings.ts';
 import { assertedSentences } from '../support/asserted-sentences.ts';
 
 const { values } = parseArgs({

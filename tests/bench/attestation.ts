@@ -2,8 +2,8 @@
 // with it. `--runs N` sets how often (200).
 
 import { parseArgs } from 'node:util';
-import { casesNamed, filesOf, verifyFiles } from '../attestation/evidence-cases.ts';
-import { median } from '../../src-enclave/bench/bench-report.ts';
+import { casesNamed, filesOf, verifyFiles } from '../security/attestation/evidence-cases.ts';
+import { median } from '../../src-enclave/programs/bench/bench-report.ts';
 
 const { values } = parseArgs({ options: { runs: { type: 'string', default: '200' } } });
 const runs = Number(values.runs);

@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { openAuditLog, type AuditLog } from '../../src-enclave/ledger/audit-log.ts';
-import { spendPrivacy } from '../../src-enclave/registry/privacy-account.ts';
+import { openAuditLog, type AuditLog } from '../../src-enclave/security/ledger/audit-log.ts';
+import { spendPrivacy } from '../../src-enclave/data/registry/privacy-account.ts';
 
 const { values } = parseArgs({ options: { entries: { type: 'string', default: '1000,10000,100000' } } });
 const counts = { enclaveTotal: 1, relayTotal: 1, received: 1 };

@@ -6,10 +6,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { createPadBook, PadBook } from '../../src-enclave/channel/pad-book.ts';
-import { padOverheadBytes, PadReader, PadWriter } from '../../src-enclave/channel/pad-records.ts';
-import { chunkPayloadBytes, RecordReader, RecordWriter } from '../../src-enclave/channel/records.ts';
-import { median } from '../../src-enclave/bench/bench-report.ts';
+import { createPadBook, PadBook } from '../../src-enclave/security/channel/pad-book.ts';
+import { padOverheadBytes, PadReader, PadWriter } from '../../src-enclave/security/channel/pad-records.ts';
+import { chunkPayloadBytes, RecordReader, RecordWriter } from '../../src-enclave/security/channel/records.ts';
+import { median } from '../../src-enclave/programs/bench/bench-report.ts';
 
 const { values } = parseArgs({ options: { runs: { type: 'string', default: '60' } } });
 const runs = Number(values.runs);

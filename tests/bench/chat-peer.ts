@@ -7,11 +7,11 @@ import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
-import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
-import { planEpoch } from '../../src-enclave/training/batching/batches.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { splitParameters } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
+import { prepareRun } from '../../src-enclave/workflows/runs/prepare-run.ts';
+import { planEpoch } from '../../src-enclave/ml/training/batching/batches.ts';
 
 const [python = '', model = '', data = '', split = ''] = process.argv.slice(2);
 const choices = trainSchema.parse({ model, data, split, task: 'chat', engine: 'onnx', arithmetic: 'float32' });

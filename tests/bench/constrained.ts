@@ -10,19 +10,19 @@ import { createServer } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { sumBy } from '../../src-enclave/base/sums.ts';
-import { median } from '../../src-enclave/bench/bench-report.ts';
-import { cpuExecutor } from '../../src-enclave/engine/processor-executor.ts';
-import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { completionStart } from '../../src-enclave/model/objectives/next-token.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { untrained } from '../../src-enclave/runs/open-adapter.ts';
-import { askedText } from '../../src-enclave/runs/predict/encode-prompt.ts';
-import { initialParameters } from '../../src-enclave/runs/run-model.ts';
-import { generationBatchSize } from '../../src-enclave/training/generation/answers.ts';
-import { fillForms } from '../../src-enclave/training/generation/form-responses.ts';
-import { ModelSession } from '../../src-enclave/training/model-session.ts';
+import { sumBy } from '../../src-enclave/common/base/sums.ts';
+import { median } from '../../src-enclave/programs/bench/bench-report.ts';
+import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
+import { openCheckpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { completionStart } from '../../src-enclave/ml/model/objectives/next-token.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { untrained } from '../../src-enclave/workflows/runs/open-adapter.ts';
+import { askedText } from '../../src-enclave/workflows/runs/predict/encode-prompt.ts';
+import { initialParameters } from '../../src-enclave/workflows/runs/run-model.ts';
+import { generationBatchSize } from '../../src-enclave/ml/training/generation/answers.ts';
+import { fillForms } from '../../src-enclave/ml/training/generation/form-responses.ts';
+import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,

@@ -10,12 +10,12 @@ import { homedir, tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { dataFolders, dataRoot } from '../../src-enclave/base/data-root.ts';
-import { roundUp } from '../../src-enclave/base/round-up.ts';
-import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
-import { startAccelerators } from '../../src-enclave/host/accelerator-host.ts';
-import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { measureShieldedCosts } from '../../src-enclave/runs/compute/shielded-costs.ts';
+import { dataFolders, dataRoot } from '../../src-enclave/common/base/data-root.ts';
+import { roundUp } from '../../src-enclave/common/base/round-up.ts';
+import { fasterIntegers } from '../../src-enclave/ml/engine/choose-arithmetic.ts';
+import { startAccelerators } from '../../src-enclave/workflows/host/accelerator-host.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
+import { measureShieldedCosts } from '../../src-enclave/workflows/runs/compute/shielded-costs.ts';
 import { writeRandomModel } from './random-model.ts';
 
 const { values, positionals } = parseArgs({

@@ -11,29 +11,34 @@ import { createInterface } from 'node:readline';
 import { setImmediate } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { WebSocket } from 'ws';
-import { systemClock } from '../../src-enclave/base/clock.ts';
-import { createSerialQueue } from '../../src-enclave/base/serial-queue.ts';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { makeInvitation, parseStudySecret, readInvitation, termsHash } from '../../src-enclave/channel/invitation.ts';
-import { Slots, PartialTransfers, TransferTransport } from '../../src-enclave/channel/transfers.ts';
-import type { Transport } from '../../src-enclave/channel/transport.ts';
-import { AttestedConnection } from '../../src-enclave/channel/attested-connection.ts';
-import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
-import { Participant, type Train } from '../../src-enclave/federation/participant.ts';
-import { inOneProcess, summingOf } from '../../src-enclave/federation/sum-part.ts';
-import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
-import { HospitalConnection } from '../../src-enclave/client/hospital/hospital-connection.ts';
-import { studyFiles } from '../../src-enclave/protocol/study/study.ts';
-import { encodeTensorFrame } from '../../src-enclave/protocol/wire/tensor-frame.ts';
-import { socketPipe } from '../../src-enclave/server/socket-pipe.ts';
-import { writeStudy } from '../../src-enclave/studies/create-study.ts';
+import { systemClock } from '../../src-enclave/common/base/clock.ts';
+import { createSerialQueue } from '../../src-enclave/common/base/serial-queue.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import {
+  makeInvitation,
+  parseStudySecret,
+  readInvitation,
+  termsHash,
+} from '../../src-enclave/security/channel/invitation.ts';
+import { Slots, PartialTransfers, TransferTransport } from '../../src-enclave/security/channel/transfers.ts';
+import type { Transport } from '../../src-enclave/security/channel/transport.ts';
+import { AttestedConnection } from '../../src-enclave/security/channel/attested-connection.ts';
+import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
+import { Participant, type Train } from '../../src-enclave/federation/participants/participant.ts';
+import { inOneProcess, summingOf } from '../../src-enclave/federation/participants/secure-participant.ts';
+import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
+import { HospitalConnection } from '../../src-enclave/programs/hospital/hospital-connection.ts';
+import { studyFiles } from '../../src-enclave/common/schemas/study/study.ts';
+import { encodeTensorFrame } from '../../src-enclave/common/wire/tensor-frame.ts';
+import { socketPipe } from '../../src-enclave/federation/server/socket-pipe.ts';
+import { writeStudy } from '../../src-enclave/workflows/studies/create-study.ts';
 import { openGate } from '../support/federation/open-gate.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
-import { connected } from '../channel/parties.ts';
+import { connected } from '../security/channel/parties.ts';
 import { WebSocketServer } from 'ws';
-import { median } from '../../src-enclave/bench/bench-report.ts';
+import { median } from '../../src-enclave/programs/bench/bench-report.ts';
 
 const { values } = parseArgs({
   options: {
@@ -152,7 +157,7 @@ async function manySites(count: number): Promise<void> {
   await writeStudy(folder, terms, adapter);
   const policyFile = join(folder, 'policy.json');
   await writeFile(policyFile, simulatedPolicy);
-  const program = join(import.meta.dirname, '../../src-enclave/cli/main.ts');
+  const program = join(import.meta.dirname, '../../src-enclave/programs/cli/main.ts');
   const words = ['--study', folder, '--policy', policyFile, '--state', join(folder, 'state'), '--json'];
   const child = spawn(
     process.execPath,

@@ -13,11 +13,11 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { readSidecar } from '../../src-enclave/model/adapters/adapter-files.ts';
-import { metricsSchema, type Metrics } from '../../src-enclave/protocol/results/metrics.ts';
-import { isSameValue } from '../../src-enclave/protocol/tasks/fields/form.ts';
-import { sayReview } from '../../src-enclave/protocol/words/form-words.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { readSidecar } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
+import { metricsSchema, type Metrics } from '../../src-enclave/common/schemas/results/metrics.ts';
+import { isSameValue } from '../../src-enclave/common/schemas/tasks/fields/form.ts';
+import { sayReview } from '../../src-enclave/common/i18n/form-words.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { runRealStudy } from '../support/real-study.ts';
 

@@ -8,15 +8,15 @@ import { Agent, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { termsHash } from '../../src-enclave/channel/invitation.ts';
-import { takingPart, type Train } from '../../src-enclave/federation/participant.ts';
-import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
-import { FleetClient, type Post } from '../../src-enclave/flower/fleet-client.ts';
-import { FlowerNode } from '../../src-enclave/flower/flower-node.ts';
-import { FlowerTransport } from '../../src-enclave/flower/flower-transport.ts';
-import { TakenMessageFile } from '../../src-enclave/flower/pending-message.ts';
-import { readStudyFiles } from '../../src-enclave/server/study-files.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { termsHash } from '../../src-enclave/security/channel/invitation.ts';
+import { takingPart, type Train } from '../../src-enclave/federation/participants/participant.ts';
+import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
+import { FleetClient, type Post } from '../../src-enclave/federation/flower/fleet-client.ts';
+import { FlowerNode } from '../../src-enclave/federation/flower/flower-node.ts';
+import { FlowerTransport } from '../../src-enclave/federation/flower/flower-transport.ts';
+import { TakenMessageFile } from '../../src-enclave/federation/flower/pending-message.ts';
+import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -83,7 +83,7 @@ def serve():
 
 def take_part(own):
     # Only hospitals import PyTorch. Importing pytorch_peer redirects stdout to stderr.
-    sys.path.insert(0, os.path.join(os.path.dirname(__file__), "../../src-enclave/bench"))
+    sys.path.insert(0, os.path.join(os.path.dirname(__file__), "../../src-enclave/programs/bench"))
     import torch
     from pytorch_peer import PooledEncoder
 

@@ -8,10 +8,10 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { meanOf } from '../../src-enclave/base/sums.ts';
-import { embeddedModels } from '../../src-enclave/model/built-in.ts';
-import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { generalModel } from '../../src-enclave/protocol/options/built-in-models.ts';
+import { meanOf } from '../../src-enclave/common/base/sums.ts';
+import { embeddedModels } from '../../src-enclave/ml/model/built-in.ts';
+import { openCheckpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import { generalModel } from '../../src-enclave/common/options/built-in-models.ts';
 import { builtProgram } from '../support/built-programs.ts';
 
 const { positionals, values } = parseArgs({

@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { groupBy } from '../../src-enclave/base/group-by.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { groupBy } from '../../src-enclave/common/base/group-by.ts';
 
 const program = resolve(process.argv[2] ?? join(import.meta.dirname, '../../bin/cloister.js'));
 const cases = join(import.meta.dirname, '../fixtures/forms');

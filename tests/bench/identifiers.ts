@@ -6,14 +6,14 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { findIdentifiers } from '../../src-enclave/data/identifiers/find-identifiers.ts';
 import type { Finding } from '../../src-enclave/data/identifiers/identifier-class.ts';
 import { measureRecall, type Miss } from '../support/identifier-recall.ts';
 import { syntheticLetters } from '../support/made-up-letters/letters.ts';
 import { scoreSets } from '../support/marked-sets.ts';
-import { median } from '../../src-enclave/bench/bench-report.ts';
+import { median } from '../../src-enclave/programs/bench/bench-report.ts';
 
 const { values } = parseArgs({
   options: {

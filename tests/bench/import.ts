@@ -18,18 +18,18 @@ import { parseArgs } from 'node:util';
 import { parse } from 'csv-parse';
 import { z } from 'zod';
 
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { identifierClasses } from '../../src-enclave/data/identifiers/identifier-class.ts';
 import { readRecords } from '../../src-enclave/data/readers/read-records.ts';
-import { median } from '../../src-enclave/bench/bench-report.ts';
+import { median } from '../../src-enclave/programs/bench/bench-report.ts';
 import { writeWorkbook } from '../support/large-workbook.ts';
 
 type Reader = 'import' | 'reading' | 'csv-parse' | 'json' | 'python';
 const measuredSchema = z.object({ rows: z.int(), seconds: z.number(), peakMb: z.number() });
 type Measured = z.infer<typeof measuredSchema>;
 
-const program = join(import.meta.dirname, '../../src-enclave/cli/main.ts');
+const program = join(import.meta.dirname, '../../src-enclave/programs/cli/main.ts');
 const { values } = parseArgs({
   options: {
     mb: { type: 'string', default: '200' },
@@ -231,7 +231,7 @@ if (values.child !== undefined && values.file !== undefined) {
   const seconds = (user + system) / 1e6;
   process.stdout.write(JSON.stringify({ rows, seconds, peakMb: process.resourceUsage().maxRSS / 1000 }));
 } else if (values.spans !== undefined) {
-  const others = values.against === undefined ? [] : [join(values.against, 'src-enclave/cli/main.ts')];
+  const others = values.against === undefined ? [] : [join(values.against, 'src-enclave/programs/cli/main.ts')];
   for (let run = 0; run < Number(values.runs); run++)
     for (const main of [program, ...others]) {
       const { rows, seconds, peakMb } = await wholeImport(values.spans, main);

@@ -6,20 +6,20 @@
 
 import { randomBytes } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
-import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { sealRecords } from '../../src-enclave/storage/sealed-records.ts';
-import { Graph } from '../../src-enclave/tensor/graph.ts';
-import { operators } from '../../src-enclave/tensor/operators.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
-import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { addNoise, decodeStates, encodeStates } from '../../src-enclave/training/activations/state-bytes.ts';
-import { encodeExamples } from '../../src-enclave/tasks/index.ts';
-import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { OnnxExecutor } from '../../src-enclave/ml/engine/onnx/onnx-executor.ts';
+import { openCheckpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { sealRecords } from '../../src-enclave/security/storage/sealed-records.ts';
+import { Graph } from '../../src-enclave/ml/tensor/graph.ts';
+import { operators } from '../../src-enclave/ml/tensor/operators.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
+import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
+import { addNoise, decodeStates, encodeStates } from '../../src-enclave/ml/training/activations/state-bytes.ts';
+import { encodeExamples } from '../../src-enclave/ml/tasks/index.ts';
+import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts';
 import { ridge } from './ridge.ts';
 import { publicRows } from './public-sets.ts';
 

@@ -2,12 +2,12 @@
 // encoder is a stand-in of six features. Usage: node tests/bench/label-calibration.ts [--rows 20000] [--labels 500]
 
 import { parseArgs } from 'node:util';
-import { plusWords } from '../../src-enclave/model/heads/word-head.ts';
-import { labelsOf } from '../../src-enclave/model/objectives/objective.ts';
-import { revisionFor } from '../../src-enclave/protocol/wire/linear-sums.ts';
-import { decide } from '../../src-enclave/tasks/multi-label/decision.ts';
-import { fitLinearStage } from '../../src-enclave/training/linear/fit-linear.ts';
-import { LinearSite } from '../../src-enclave/training/linear/site.ts';
+import { plusWords } from '../../src-enclave/ml/model/heads/word-head.ts';
+import { labelsOf } from '../../src-enclave/ml/model/objectives/objective.ts';
+import { revisionFor } from '../../src-enclave/common/wire/linear-sums.ts';
+import { decide } from '../../src-enclave/ml/tasks/multi-label/decision.ts';
+import { fitLinearStage } from '../../src-enclave/ml/training/linear/fit-linear.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/site.ts';
 import { codedRows } from '../support/coded-rows.ts';
 import { adapterLogits, initialAdapter, linearTask, toyEncoder } from '../support/linear-rows.ts';
 

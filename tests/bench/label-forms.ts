@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readSource } from '../../src-enclave/data/import/read-source.ts';
-import { importAnswerSchemas } from '../../src-enclave/protocol/datasets/import-steps.ts';
+import { importAnswerSchemas } from '../../src-enclave/common/schemas/datasets/import-steps.ts';
 
 const rows = Number(process.argv[2] ?? 20_000);
 const codes = ['E11.9', 'I10', 'J45.9', 'K21.0', 'N18.3', 'F32.9', 'M10.0', 'D64.9'];

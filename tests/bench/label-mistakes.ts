@@ -6,10 +6,10 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { disagreementOf, outOfFoldOdds } from '../../src-enclave/runs/label-mistakes.ts';
-import { openTextReader } from '../../src-enclave/runs/labelling/text-reader.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { disagreementOf, outOfFoldOdds } from '../../src-enclave/workflows/runs/label-mistakes.ts';
+import { openTextReader } from '../../src-enclave/workflows/runs/labelling/text-reader.ts';
 
 const sample = readFileSync(assetPath('samples', 'sample-letters.csv'));
 const letters = createRandom(1, 'letters')

@@ -6,8 +6,8 @@
 // --vectors keeps the encoded texts for later runs.
 
 import { parseArgs } from 'node:util';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { meanOf } from '../../src-enclave/base/sums.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { meanOf } from '../../src-enclave/common/base/sums.ts';
 import { meanAndDeviation, meanAuroc, openCodiEsp, startSession } from './labelling-sessions.ts';
 
 const { values, positionals } = parseArgs({

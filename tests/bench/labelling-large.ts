@@ -8,10 +8,10 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { createDataService } from '../../src-enclave/client/data/data-service.ts';
-import { labellingProgressSchema } from '../../src-enclave/protocol/datasets/labelling.ts';
-import { openTextReader } from '../../src-enclave/runs/labelling/text-reader.ts';
-import { noKeystore } from '../../src-enclave/storage/keystore.ts';
+import { createDataService } from '../../src-enclave/programs/desktop/data/data-service.ts';
+import { labellingProgressSchema } from '../../src-enclave/common/schemas/datasets/labelling.ts';
+import { openTextReader } from '../../src-enclave/workflows/runs/labelling/text-reader.ts';
+import { noKeystore } from '../../src-enclave/security/storage/keystore.ts';
 import { importFile, modelsInTest, passphrase, prepareStore } from '../support/steward.ts';
 import { hasDelirium, labellingAnswers, writeUnlabelledLetters } from '../support/unlabelled-letters.ts';
 

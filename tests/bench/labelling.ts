@@ -6,9 +6,9 @@
 // --vectors keeps the encoded texts for later runs.
 
 import { parseArgs } from 'node:util';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { sumBy } from '../../src-enclave/base/sums.ts';
-import { fitLabelModel } from '../../src-enclave/runs/labelling/label-model.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { sumBy } from '../../src-enclave/common/base/sums.ts';
+import { fitLabelModel } from '../../src-enclave/workflows/runs/labelling/label-model.ts';
 import { meanAndDeviation, meanAuroc, openCodiEsp, startSession } from './labelling-sessions.ts';
 
 const { values, positionals } = parseArgs({

@@ -7,15 +7,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { WasmExecutor } from '../../src-enclave/engine/wasm/wasm-executor.ts';
-import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { weightBytes } from '../../src-enclave/model/weights/weight-bytes.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { untrained } from '../../src-enclave/runs/open-adapter.ts';
-import { initialParameters } from '../../src-enclave/runs/run-model.ts';
-import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { gradientNorm } from '../../src-enclave/training/optimizer/clip.ts';
+import { WasmExecutor } from '../../src-enclave/ml/engine/wasm/wasm-executor.ts';
+import { openCheckpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { weightBytes } from '../../src-enclave/ml/model/weights/weight-bytes.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { untrained } from '../../src-enclave/workflows/runs/open-adapter.ts';
+import { initialParameters } from '../../src-enclave/workflows/runs/run-model.ts';
+import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
+import { gradientNorm } from '../../src-enclave/ml/training/optimizer/clip.ts';
 import { writeRandomModel } from './random-model.ts';
 
 const shapes = new Map([

@@ -1,16 +1,16 @@
 // The part of large-vocabulary.ts that runs in Electron. Its arguments are the model, the arithmetic and the format of the weights.
 
-import { cpuExecutor } from '../../src-enclave/engine/processor-executor.ts';
-import { openCheckpoint, withInt4Weights, withInt8Weights } from '../../src-enclave/model/checkpoint.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { expectFiniteWeights } from '../../src-enclave/model/weights/expect-numbers.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { arithmeticSchema } from '../../src-enclave/protocol/results/run-events.ts';
-import { untrained } from '../../src-enclave/runs/open-adapter.ts';
-import { initialParameters } from '../../src-enclave/runs/run-model.ts';
-import { greedy } from '../../src-enclave/training/generation/sampling.ts';
-import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { gradientNorm } from '../../src-enclave/training/optimizer/clip.ts';
+import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
+import { openCheckpoint, withInt4Weights, withInt8Weights } from '../../src-enclave/ml/model/checkpoint.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { expectFiniteWeights } from '../../src-enclave/ml/model/weights/expect-numbers.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { arithmeticSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { untrained } from '../../src-enclave/workflows/runs/open-adapter.ts';
+import { initialParameters } from '../../src-enclave/workflows/runs/run-model.ts';
+import { greedy } from '../../src-enclave/ml/training/generation/sampling.ts';
+import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
+import { gradientNorm } from '../../src-enclave/ml/training/optimizer/clip.ts';
 
 function say(what: string): void {
   const peak = (1024 * process.resourceUsage().maxRSS) / 1e9;

@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from 'vite';
 import { commandConfig, rootFolder } from '../../build/configs.ts';
-import { elementCount } from '../../src-enclave/base/named-tensors.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { ggufLayoutOf } from '../../src-enclave/model/weights/gguf-model.ts';
+import { elementCount } from '../../src-enclave/common/base/named-tensors.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { ggufLayoutOf } from '../../src-enclave/ml/model/weights/gguf-model.ts';
 import { ggufPieces } from '../support/gguf-writer.ts';
 import { tensorsOf, writeBf16Folder } from '../support/large-models.ts';
 

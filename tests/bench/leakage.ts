@@ -1,10 +1,10 @@
 // Measures the leakage check on made-up letters of 360 words: a shared opening and 20 of 200 sentences. One in ten test letters is a copy
 // of a training letter with one sentence added. Usage: node tests/bench/leakage.ts [LETTERS]
 
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { findLeakage } from '../../src-enclave/data/leakage/find-leakage.ts';
-import { RowIndex } from '../../src-enclave/data/leakage/row-index.ts';
-import { signatureOf } from '../../src-enclave/data/leakage/text-signatures.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { findLeakage } from '../../src-enclave/data/rows/leakage/find-leakage.ts';
+import { RowIndex } from '../../src-enclave/data/rows/leakage/row-index.ts';
+import { signatureOf } from '../../src-enclave/data/rows/leakage/text-signatures.ts';
 
 const letters = Number(process.argv[2] ?? 100_000);
 const firstTest = Math.round(0.9 * letters);

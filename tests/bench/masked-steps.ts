@@ -4,23 +4,23 @@
 // Usage: node tests/bench/masked-steps.ts [--hospitals 4,32] [--steps 24] [--delay 100]
 
 import { parseArgs } from 'node:util';
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { systemClock as clock } from '../../src-enclave/base/clock.ts';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
-import type { OutgoingFrame } from '../../src-enclave/federation/coordinator-step.ts';
-import { maskingOf } from '../../src-enclave/federation/masked-part.ts';
-import { openCoordinator } from '../../src-enclave/federation/open-coordinator.ts';
-import { StepPart } from '../../src-enclave/federation/step-part.ts';
-import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
-import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { defaultAggregation } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
-import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
-import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
-import { StepGradients } from '../../src-enclave/training/federated/step-gradients.ts';
-import { steppingPlan } from '../../src-enclave/training/federated/stepping-plan.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import { systemClock as clock } from '../../src-enclave/common/base/clock.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { splitParameters } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import type { OutgoingFrame } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
+import { maskingOf } from '../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
+import { openCoordinator } from '../../src-enclave/federation/coordinators/open-coordinator.ts';
+import { StepPart } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
+import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
+import { defaultAggregation } from '../../src-enclave/common/wire/aggregation-rule.ts';
+import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
+import { prepareRun } from '../../src-enclave/workflows/runs/prepare-run.ts';
+import { StepGradients } from '../../src-enclave/ml/training/federated/step-gradients.ts';
+import { steppingPlan } from '../../src-enclave/ml/training/federated/stepping-plan.ts';
 import { deliver, planHash } from '../federation/toy-federation.ts';
-import { invited } from '../secagg/step-views.ts';
+import { invited } from '../security/secagg/step-views.ts';
 
 const { values } = parseArgs({
   options: {

@@ -7,17 +7,17 @@ import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, rmSync, writeF
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { elementCount } from '../../src-enclave/base/named-tensors.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { cpuExecutor } from '../../src-enclave/engine/processor-executor.ts';
-import { arithmeticSchema } from '../../src-enclave/protocol/results/run-events.ts';
-import { sharedFloats } from '../../src-enclave/engine/parameter-layout.ts';
-import { initialValues } from '../../src-enclave/model/adapters/adapter.ts';
-import { openCheckpoint, withInt4Weights, withInt8Weights } from '../../src-enclave/model/checkpoint.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { adapterConfig, benchCases, caseInputs } from '../../src-enclave/bench/bench-cases.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { elementCount } from '../../src-enclave/common/base/named-tensors.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
+import { arithmeticSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { sharedFloats } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import { initialValues } from '../../src-enclave/ml/model/adapters/adapter.ts';
+import { openCheckpoint, withInt4Weights, withInt8Weights } from '../../src-enclave/ml/model/checkpoint.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { adapterConfig, benchCases, caseInputs } from '../../src-enclave/programs/bench/bench-cases.ts';
 
 const shapes = {
   '0.5b': { hidden_size: 896, intermediate_size: 4864, num_hidden_layers: 24, num_attention_heads: 14 },

@@ -1,7 +1,7 @@
 // Made-up, model-labelled notes for tasks that need what the clinical encoder leaves out: a denied disease, or that of a relative.
 
 import { oneOf } from '../../build/samples/phrases.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
 
 const frames = {
   affirmed:

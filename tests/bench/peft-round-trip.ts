@@ -7,14 +7,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
-import { joinParameters, sharedFloats } from '../../src-enclave/engine/parameter-layout.ts';
-import { initialValues } from '../../src-enclave/model/adapters/adapter.ts';
-import { loadAdapter, saveAdapter, type LoadedAdapter } from '../../src-enclave/model/adapters/adapter-files.ts';
-import { publishedPooling } from '../../src-enclave/model/adapters/stored-head.ts';
-import { openCheckpoint, type Checkpoint } from '../../src-enclave/model/checkpoint.ts';
-import { isEncoder } from '../../src-enclave/model/config.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
+import { joinParameters, sharedFloats } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import { initialValues } from '../../src-enclave/ml/model/adapters/adapter.ts';
+import { loadAdapter, saveAdapter, type LoadedAdapter } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
+import { publishedPooling } from '../../src-enclave/ml/model/adapters/stored-head.ts';
+import { openCheckpoint, type Checkpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import { isEncoder } from '../../src-enclave/ml/model/config.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { goldenNames, goldenPath } from '../support/golden.ts';
 import { makeExecutor, runOnce } from '../support/golden-models.ts';
 

@@ -1,9 +1,9 @@
 // What it costs to bound each person's part in a step: in turns with a plain step on the same texts, as `cloister train` has them by itself.
 // Usage: node tests/bench/personal-step.ts [ROWS]
 
-import { median } from '../../src-enclave/bench/bench-report.ts';
-import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { prepareRun } from '../../src-enclave/runs/prepare-run.ts';
+import { median } from '../../src-enclave/programs/bench/bench-report.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
+import { prepareRun } from '../../src-enclave/workflows/runs/prepare-run.ts';
 
 const rows = Number(process.argv[2] ?? 16);
 const choices = trainSchema.parse({ engine: 'onnx', arithmetic: 'float32', threads: 2 });

@@ -2,8 +2,8 @@
 // prints the findings of the plausibility check. It exits with code 1 if there are any, because these sets are read correctly.
 
 import { join } from 'node:path';
-import { readRows } from '../../src-enclave/data/task-rows.ts';
-import type { Task } from '../../src-enclave/protocol/tasks/index.ts';
+import { readRows } from '../../src-enclave/data/rows/task-rows.ts';
+import type { Task } from '../../src-enclave/common/schemas/tasks/index.ts';
 
 type Use = readonly [file: string, task: Task, text: string, target: string, pair?: string];
 

@@ -1,12 +1,12 @@
 // Measures how far the pooled AUROC of grouped scores lies from the exact one, and how often its interval contains the true AUROC, on
 // simulated scores (docs/study-results.md). Run it with: node tests/bench/pooled-auroc.ts
 
-import { createRandom, type Random } from '../../src-enclave/base/random.ts';
-import { meanOf, sumOf } from '../../src-enclave/base/sums.ts';
+import { createRandom, type Random } from '../../src-enclave/common/base/random.ts';
+import { meanOf, sumOf } from '../../src-enclave/common/base/sums.ts';
 import { binOf, groupedScores, groupingError } from '../../src-enclave/federation/counts/score-histogram.ts';
-import { aurocIntervalOf, histogramAuroc } from '../../src-enclave/protocol/results/auroc.ts';
-import { caseFigures } from '../../src-enclave/protocol/results/case-figures.ts';
-import { intervalFromVariance } from '../../src-enclave/protocol/results/confidence-intervals.ts';
+import { aurocIntervalOf, histogramAuroc } from '../../src-enclave/common/schemas/results/auroc.ts';
+import { caseFigures } from '../../src-enclave/common/schemas/results/case-figures.ts';
+import { intervalFromVariance } from '../../src-enclave/common/schemas/results/confidence-intervals.ts';
 
 const [repeats, bins] = [500, 4096];
 type Row = { readonly isCase: boolean; readonly score: number };

@@ -12,7 +12,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { parseArgs } from 'node:util';
 import { parse } from 'csv-parse/sync';
-import { assetPath } from '../../src-enclave/base/assets.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { adapter: { type: 'string' } } });
@@ -28,7 +28,7 @@ if (isMainThread) process.on('exit', () => {
 
 /** What it took, in words. */
 function cloister(words: readonly string[]): string {
-  const main = join(import.meta.dirname, '../../src-enclave/cli/main.ts');
+  const main = join(import.meta.dirname, '../../src-enclave/programs/cli/main.ts');
   const all = ['--import', `data:text/javascript,${encodeURIComponent(usage)}`, main, ...words, '--threads', '1'];
   const printed = execFileSync(process.execPath, all, { encoding: 'utf8', maxBuffer: 1e8 });
   return printed.trim().split('\n').at(-1) ?? '';

@@ -1,4 +1,4 @@
-// The table of docs/privacy.md and of protocol/dp/noise-costs.ts: `train` and `simulate` with their defaults, with noise and without.
+// The table of docs/privacy.md and of common/schemas/dp/noise-costs.ts: `train` and `simulate` with their defaults, with noise and without.
 // Usage: node tests/bench/private-accuracy.ts DATA_FOLDER [--tasks ade,rqe] [--seeds 1,2,3] [--ways 'train 8;steps 3'] [--rows N] [--keep FILE]
 // With --meanings, training starts from the descriptions below. A task may also be one of the rare ICD-10 codes below, as a binary
 // task; `rare` stands for all of them in turn, and `findings` for one multi-label task with all of them.
@@ -11,17 +11,17 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { deserialize, serialize } from 'node:v8';
 import { z } from 'zod';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { sumOf } from '../../src-enclave/base/sums.ts';
-import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
-import { noiseCost, plannedNoise } from '../../src-enclave/protocol/dp/noise-costs.ts';
-import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
-import { samples } from '../../src-enclave/protocol/datasets/samples.ts';
-import { samplePath, splitBeside } from '../../src-enclave/runs/run-data.ts';
-import { train } from '../../src-enclave/runs/train.ts';
-import { simulate } from '../../src-enclave/simulation/simulate.ts';
-import { FrozenModel, isLinearProbe } from '../../src-enclave/training/head-first/frozen-model.ts';
-import { ModelSession } from '../../src-enclave/training/model-session.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { sumOf } from '../../src-enclave/common/base/sums.ts';
+import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import { noiseCost, plannedNoise } from '../../src-enclave/common/schemas/dp/noise-costs.ts';
+import type { RunPlan } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { samples } from '../../src-enclave/common/schemas/datasets/samples.ts';
+import { samplePath, splitBeside } from '../../src-enclave/workflows/runs/run-data.ts';
+import { train } from '../../src-enclave/workflows/runs/train.ts';
+import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
+import { FrozenModel, isLinearProbe } from '../../src-enclave/ml/training/head-first/frozen-model.ts';
+import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { loadDataset, type TaskDataset } from '../../src-enclave/data/task-data.ts';
-import { samples } from '../../src-enclave/protocol/datasets/samples.ts';
+import { loadDataset, type TaskDataset } from '../../src-enclave/data/rows/task-data.ts';
+import { samples } from '../../src-enclave/common/schemas/datasets/samples.ts';
 
 /** Sixteen diagnoses that 2.5 to 4.6% of CodiEsp's reports have. */
 export const rareCodes = 'A15 B19 C64 E66 E78 F10 F32 G40 I25 I48 I82 J18 J90 K56 N17 R13'.split(' ');

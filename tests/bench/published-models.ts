@@ -10,15 +10,15 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
-import { openCheckpoint, type Checkpoint } from '../../src-enclave/model/checkpoint.ts';
-import { publishedClassifier } from '../../src-enclave/model/heads/published-classifier.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { floatTensor, readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { OnnxExecutor } from '../../src-enclave/ml/engine/onnx/onnx-executor.ts';
+import { openCheckpoint, type Checkpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import { publishedClassifier } from '../../src-enclave/ml/model/heads/published-classifier.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { floatTensor, readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 import { integerTensor } from '../support/integer-tensor.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { initialParameters } from '../../src-enclave/runs/run-model.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { initialParameters } from '../../src-enclave/workflows/runs/run-model.ts';
 
 const models = [
   'sentence-transformers/all-MiniLM-L6-v2',
@@ -116,7 +116,7 @@ const scratch = mkdtempSync(join(tmpdir(), 'cloister-models-'));
 const environment = { ...process.env, CLOISTER_HOME: join(scratch, 'home'), HF_HOME: join(scratch, 'cache') };
 
 function cloister(...words: readonly string[]): string {
-  const program = [join(root, 'src-enclave/cli/main.ts'), ...words];
+  const program = [join(root, 'src-enclave/programs/cli/main.ts'), ...words];
   const end = spawnSync(process.execPath, program, { encoding: 'utf8', env: environment });
   if (end.status === 0) return end.stdout;
   throw new Error(end.stderr.trim().split('\n').at(-1));

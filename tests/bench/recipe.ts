@@ -15,14 +15,14 @@ import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { partitionDirichlet } from '../../src-enclave/data/partition.ts';
-import { validationShare } from '../../src-enclave/local/linear-sums.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { partitionDirichlet } from '../../src-enclave/data/rows/partition.ts';
+import { validationShare } from '../../src-enclave/federation/local/linear-sums.ts';
 import { mentionNotes, type Mention } from './mention-notes.ts';
 import { killInTraining, runRealStudy } from '../support/real-study.ts';
-import type { Pooled } from '../../src-enclave/protocol/study/counts.ts';
-import { runEventSchema, type Metrics, type RunResult } from '../../src-enclave/protocol/results/run-events.ts';
+import type { Pooled } from '../../src-enclave/common/schemas/study/counts.ts';
+import { runEventSchema, type Metrics, type RunResult } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { rareCodes } from './public-sets.ts';
 
 const { positionals, values } = parseArgs({
@@ -205,7 +205,7 @@ const tasks: Readonly<Record<string, (seed: number) => Data>> = {
 };
 
 async function run(args: readonly string[]): Promise<RunResult> {
-  const main = join(import.meta.dirname, '../../src-enclave/cli/main.ts');
+  const main = join(import.meta.dirname, '../../src-enclave/programs/cli/main.ts');
   const child = spawn(process.execPath, [main, ...args, '--json'], { stdio: ['ignore', 'pipe', 'inherit'] });
   let result: RunResult | undefined;
   for await (const line of createInterface({ input: child.stdout })) {

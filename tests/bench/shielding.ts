@@ -1,5 +1,5 @@
 // What shielding does to accuracy: the same training plain, in float32, and shielded, on public medical text sets.
-// Masks cancel exactly and a shielded run ends with the same bits whatever they were (tests/processes/shielded.test.ts), so that
+// Masks cancel exactly and a shielded run ends with the same bits whatever they were (tests/processes/shielded.study.test.ts), so that
 // they are taken off here before the product: one multiplication instead of two, and everything else as it is.
 // Usage: node tests/bench/shielding.ts DATA_FOLDER [--seeds 1,2,3] [--tasks qtype,rqe] [--epochs 1] [--rows 800] [--threads 1]
 //   [--results FILE]   a training whose result the file has is not done again
@@ -10,14 +10,14 @@ import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { dataFolders, dataRoot } from '../../src-enclave/base/data-root.ts';
-import { parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
-import { WasmExecutor } from '../../src-enclave/engine/wasm/wasm-executor.ts';
-import { RingThread } from '../../src-enclave/engine/shielded/ring-thread.ts';
-import { ShieldedExecutor } from '../../src-enclave/engine/shielded/shielded-executor.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { openPlainEngine, type OpenEngine } from '../../src-enclave/runs/compute/run-engine.ts';
-import { train } from '../../src-enclave/runs/train.ts';
+import { dataFolders, dataRoot } from '../../src-enclave/common/base/data-root.ts';
+import { parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import { WasmExecutor } from '../../src-enclave/ml/engine/wasm/wasm-executor.ts';
+import { RingThread } from '../../src-enclave/ml/engine/shielded/ring-thread.ts';
+import { ShieldedExecutor } from '../../src-enclave/ml/engine/shielded/shielded-executor.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { openPlainEngine, type OpenEngine } from '../../src-enclave/workflows/runs/compute/run-engine.ts';
+import { train } from '../../src-enclave/workflows/runs/train.ts';
 import { withoutMasks } from '../support/multipliers.ts';
 
 const { positionals, values } = parseArgs({

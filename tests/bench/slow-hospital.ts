@@ -11,10 +11,10 @@ import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { dataFolders } from '../../src-enclave/base/data-root.ts';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { jsonOrNull } from '../../src-enclave/base/json.ts';
-import { officeViewSchema } from '../../src-enclave/protocol/study/office.ts';
+import { dataFolders } from '../../src-enclave/common/base/data-root.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { jsonOrNull } from '../../src-enclave/common/base/json.ts';
+import { officeViewSchema } from '../../src-enclave/common/schemas/study/office.ts';
 import { freePort } from '../support/free-port.ts';
 import { Parties, startTimes, testHardware } from './letter-study.ts';
 

@@ -3,7 +3,7 @@
 // Usage: node tests/bench/study-size.ts [--hospitals 4,32] [--threads 1] [--every 1]
 
 import { parseArgs } from 'node:util';
-import { sumOf } from '../../src-enclave/base/sums.ts';
+import { sumOf } from '../../src-enclave/common/base/sums.ts';
 import { dealLetters, Parties, runLetterStudy, testHardware } from './letter-study.ts';
 
 const { values } = parseArgs({

@@ -5,16 +5,16 @@
 import { spawnSync } from 'node:child_process';
 import { homedir } from 'node:os';
 import { parseArgs } from 'node:util';
-import { dataFolders, dataRoot } from '../../src-enclave/base/data-root.ts';
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
-import { isEncoder } from '../../src-enclave/model/config.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { suggestedModels } from '../../src-enclave/protocol/results/suggested-models.ts';
-import { MemoryWatch } from '../../src-enclave/runs/compute/memory-watch.ts';
-import { defineModel, initialParameters, openNamedModel } from '../../src-enclave/runs/run-model.ts';
-import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
+import { dataFolders, dataRoot } from '../../src-enclave/common/base/data-root.ts';
+import { OnnxExecutor } from '../../src-enclave/ml/engine/onnx/onnx-executor.ts';
+import { isEncoder } from '../../src-enclave/ml/model/config.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { trainSchema } from '../../src-enclave/common/options/run-options.ts';
+import { suggestedModels } from '../../src-enclave/common/schemas/results/suggested-models.ts';
+import { MemoryWatch } from '../../src-enclave/workflows/runs/compute/memory-watch.ts';
+import { defineModel, initialParameters, openNamedModel } from '../../src-enclave/workflows/runs/run-model.ts';
+import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
+import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts';
 
 const { values: options } = parseArgs({
   options: { model: { type: 'string' } },

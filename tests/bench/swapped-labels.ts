@@ -5,12 +5,12 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { dot } from '../../src-enclave/base/sums.ts';
-import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
-import { openTextReader } from '../../src-enclave/runs/labelling/text-reader.ts';
-import type { Encoder } from '../../src-enclave/training/linear/site.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { dot } from '../../src-enclave/common/base/sums.ts';
+import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts';
+import { openTextReader } from '../../src-enclave/workflows/runs/labelling/text-reader.ts';
+import type { Encoder } from '../../src-enclave/ml/training/linear/site.ts';
 import { checkedLabels } from '../support/label-checks.ts';
 import { shapes } from '../support/linear-rows.ts';
 

@@ -6,12 +6,12 @@ import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { sumOf } from '../../src-enclave/base/sums.ts';
-import { median } from '../../src-enclave/bench/bench-report.ts';
-import { openNamedModel } from '../../src-enclave/runs/run-model.ts';
-import { encodeExamples } from '../../src-enclave/tasks/index.ts';
-import { windowsOf } from '../../src-enclave/training/batching/windows.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { sumOf } from '../../src-enclave/common/base/sums.ts';
+import { median } from '../../src-enclave/programs/bench/bench-report.ts';
+import { openNamedModel } from '../../src-enclave/workflows/runs/run-model.ts';
+import { encodeExamples } from '../../src-enclave/ml/tasks/index.ts';
+import { windowsOf } from '../../src-enclave/ml/training/batching/windows.ts';
 import { freePort } from '../support/free-port.ts';
 import { dealLetters, Parties, runLetterStudy, startTimes, testHardware, type Letter } from './letter-study.ts';
 

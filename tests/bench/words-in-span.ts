@@ -5,25 +5,25 @@
 
 import { randomBytes } from 'node:crypto';
 import { parseArgs } from 'node:util';
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
-import { flatParameters, splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
-import { readTotals, summandOf } from '../../src-enclave/federation/summand.ts';
-import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { planNoise } from '../../src-enclave/privacy/plan-noise.ts';
-import { initialParameters } from '../../src-enclave/runs/run-model.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
-import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { DpSgdGradients } from '../../src-enclave/training/dp/dp-sgd.ts';
-import { linearSchedule } from '../../src-enclave/training/optimizer/schedule.ts';
-import { Trainer } from '../../src-enclave/training/trainer.ts';
-import { stepViews } from '../secagg/step-views.ts';
-import { maskedView } from '../secagg/summing.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { OnnxExecutor } from '../../src-enclave/ml/engine/onnx/onnx-executor.ts';
+import { flatParameters, splitParameters } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import { readTotals, summandOf } from '../../src-enclave/federation/shared/summand.ts';
+import { openCheckpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { planNoise } from '../../src-enclave/security/privacy/plan-noise.ts';
+import { initialParameters } from '../../src-enclave/workflows/runs/run-model.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
+import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
+import { DpSgdGradients } from '../../src-enclave/ml/training/dp/dp-sgd.ts';
+import { linearSchedule } from '../../src-enclave/ml/training/optimizer/schedule.ts';
+import { Trainer } from '../../src-enclave/ml/training/trainer.ts';
+import { stepViews } from '../security/secagg/step-views.ts';
+import { maskedView } from '../security/secagg/summing.ts';
 import { judgeWords, WordFinder } from '../support/words-in-span.ts';
-import { encodeExamples } from '../../src-enclave/tasks/index.ts';
+import { encodeExamples } from '../../src-enclave/ml/tasks/index.ts';
 import { publicRows } from './public-sets.ts';
 
 const { positionals, values } = parseArgs({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { failureCodes } from '../../src-enclave/base/failure.ts';
+import { failureCodes } from '../../src-enclave/common/base/failure.ts';
 import {
   contractCodes,
   menuActions,

@@ -10,7 +10,7 @@ import {
   notify,
   RemoteFailure,
   type Handlers,
-} from '../../src-enclave/protocol/contracts/contract.ts';
+} from '../../src-enclave/common/ipc/contract.ts';
 
 const contract = {
   sum: {

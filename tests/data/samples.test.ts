@@ -4,10 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it } from 'vitest';
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import { hospitalName } from '../../src-enclave/protocol/words/hospital-names.ts';
-import { formerLettersFile, hospitalsOfLetters, samples } from '../../src-enclave/protocol/datasets/samples.ts';
-import { loadSample, samplePath } from '../../src-enclave/runs/run-data.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import { hospitalName } from '../../src-enclave/common/i18n/hospital-names.ts';
+import { formerLettersFile, hospitalsOfLetters, samples } from '../../src-enclave/common/schemas/datasets/samples.ts';
+import { loadSample, samplePath } from '../../src-enclave/workflows/runs/run-data.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const clot = /\b(dvt|pe|vte|clots?|thromb(us|osis|oembolism)|embol\w+)\b/;

@@ -1,7 +1,7 @@
 // How long hospitals train together, and how fast, from their losses alone.
 
 import { describe, expect, it } from 'vitest';
-import type { Stepping } from '../../src-enclave/federation/coordinator-snapshot.ts';
+import type { Stepping } from '../../src-enclave/federation/coordinators/coordinator-snapshot.ts';
 import {
   restartedStepping,
   hasCollapsed,
@@ -9,7 +9,7 @@ import {
   rateOfStep,
   stepsOfNext,
   withStep,
-} from '../../src-enclave/federation/adaptive-schedule.ts';
+} from '../../src-enclave/federation/coordinators/adaptive-schedule.ts';
 
 const share = (participant: string, labels?: number[]) => ({
   participant,

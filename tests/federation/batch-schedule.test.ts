@@ -7,7 +7,7 @@ import {
   withPart,
   withRows,
   type Share,
-} from '../../src-enclave/federation/batch-schedule.ts';
+} from '../../src-enclave/federation/coordinators/batch-schedule.ts';
 
 /** What each hospital's gradients stood for over so many steps, and how often it took part. */
 function course(rows: readonly number[], batch: number, steps: number) {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { combineStep, outliersOf } from '../../src-enclave/federation/combine-step.ts';
-import { withRows, type Share } from '../../src-enclave/federation/batch-schedule.ts';
+import { combineStep, outliersOf } from '../../src-enclave/federation/coordinators/combine-step.ts';
+import { withRows, type Share } from '../../src-enclave/federation/coordinators/batch-schedule.ts';
 
 const names = ['ash', 'birch', 'cedar'];
 const clip = 2;

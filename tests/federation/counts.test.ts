@@ -1,8 +1,8 @@
 // Counts that add up over hospitals: their figures are those of all rows in one place.
 
 import { describe, expect, it } from 'vitest';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { meanOf } from '../../src-enclave/base/sums.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { meanOf } from '../../src-enclave/common/base/sums.ts';
 import { packFiles, unpackFiles } from '../../src-enclave/federation/counts/model-files.ts';
 import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figures.ts';
 import {
@@ -18,7 +18,7 @@ import {
   testCountsLength,
   type Counted,
 } from '../../src-enclave/federation/counts/test-counts.ts';
-import { addTo } from '../../src-enclave/secagg/masks.ts';
+import { addTo } from '../../src-enclave/security/secagg/masks.ts';
 import { countsOfRows, judged, madeUpRows } from '../support/counted-rows.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 

@@ -1,10 +1,10 @@
 // If too few hospitals remain, training ends with the best model so far, and no further sum is requested.
 
 import { describe, expect, it } from 'vitest';
-import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
-import { coordinatorStateSchema } from '../../src-enclave/federation/coordinator-snapshot.ts';
-import type { AnyCoordinator } from '../../src-enclave/federation/open-coordinator.ts';
-import { encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
+import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
+import { coordinatorStateSchema } from '../../src-enclave/federation/coordinators/coordinator-snapshot.ts';
+import type { AnyCoordinator } from '../../src-enclave/federation/coordinators/open-coordinator.ts';
+import { encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import { LinearFederation } from './linear-federation.ts';
 import { LinearRounds } from './linear-rounds.ts';
 import { adapterOf, MaskedFederation } from './masked-federation.ts';

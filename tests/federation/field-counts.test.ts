@@ -4,12 +4,12 @@ import { expect, it } from 'vitest';
 import { hasRareField } from '../../src-enclave/federation/counts/field-counts.ts';
 import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figures.ts';
 import { testCounts, testCountsLength } from '../../src-enclave/federation/counts/test-counts.ts';
-import { countsProblem, countTermsOf } from '../../src-enclave/protocol/study/count-terms.ts';
-import { termRows } from '../../src-enclave/protocol/study/term-rows.ts';
-import { fieldLines } from '../../src-enclave/protocol/words/field-words.ts';
-import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
-import { addTo } from '../../src-enclave/secagg/masks.ts';
-import { writtenMetrics, type Answered } from '../../src-enclave/training/evaluation/generation-metrics.ts';
+import { countsProblem, countTermsOf } from '../../src-enclave/common/schemas/study/count-terms.ts';
+import { termRows } from '../../src-enclave/common/schemas/study/term-rows.ts';
+import { fieldLines } from '../../src-enclave/common/i18n/field-words.ts';
+import { inWords } from '../../src-enclave/common/i18n/sentence.ts';
+import { addTo } from '../../src-enclave/security/secagg/masks.ts';
+import { writtenMetrics, type Answered } from '../../src-enclave/ml/training/evaluation/generation-metrics.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 
 const jsonFields = ['drug', 'dose.mg', 'route'];

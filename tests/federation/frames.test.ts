@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
-import { FrameError } from '../../src-enclave/protocol/wire/tensor-frame.ts';
+import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
+import { FrameError } from '../../src-enclave/common/wire/tensor-frame.ts';
 import { contribute, join, planHash, toyAdapter, toyCoordinator } from './toy-federation.ts';
 
 /** All of them in `npm run soak`. */

@@ -1,9 +1,9 @@
 // Steps of the head alone: what hospitals are told of the labels, and how their gradients become one.
 
 import { expect, it } from 'vitest';
-import type { Gradient } from '../../src-enclave/federation/combine-step.ts';
-import { combineHeadStep, labelWeightsOf, withPenalty } from '../../src-enclave/federation/head-steps.ts';
-import { withRows, type Share } from '../../src-enclave/federation/batch-schedule.ts';
+import type { Gradient } from '../../src-enclave/federation/coordinators/combine-step.ts';
+import { combineHeadStep, labelWeightsOf, withPenalty } from '../../src-enclave/federation/coordinators/head-steps.ts';
+import { withRows, type Share } from '../../src-enclave/federation/coordinators/batch-schedule.ts';
 
 const tensor = (value: number, shape = [1, 1]) => ({ shape, values: Float32Array.of(value) });
 

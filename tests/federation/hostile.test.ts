@@ -2,14 +2,14 @@
 
 import { describe, expect, it } from 'vitest';
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import type { CoordinatorEvent } from '../../src-enclave/federation/coordinator-step.ts';
-import { Coordinator } from '../../src-enclave/federation/coordinator.ts';
-import { StepCoordinator } from '../../src-enclave/federation/step-coordinator.ts';
-import { defaultAggregation, type AggregationRule } from '../../src-enclave/protocol/wire/aggregation-rule.ts';
-import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import type { CoordinatorEvent } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
+import { Coordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
+import { StepCoordinator } from '../../src-enclave/federation/coordinators/fedsgd-coordinator.ts';
+import { defaultAggregation, type AggregationRule } from '../../src-enclave/common/wire/aggregation-rule.ts';
+import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import {
   contribute,
   deliver,

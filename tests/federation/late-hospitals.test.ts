@@ -1,8 +1,8 @@
 // Deadlines that follow measured times, and hospitals that are slow or away. All times are those of a fake clock.
 
 import { describe, expect, it } from 'vitest';
-import { deadlineOf } from '../../src-enclave/federation/office-orders.ts';
-import { lateIn } from '../../src-enclave/federation/response-times.ts';
+import { deadlineOf } from '../../src-enclave/federation/coordinators/office-orders.ts';
+import { lateIn } from '../../src-enclave/federation/coordinators/response-times.ts';
 import { LinearFederation, stepDeadlineMs } from './linear-federation.ts';
 import { deadlineMs, MaskedFederation } from './masked-federation.ts';
 import { contribute, deliver, fakeClock, join, toyAdapter, toyCoordinator } from './toy-federation.ts';

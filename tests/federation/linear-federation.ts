@@ -1,19 +1,19 @@
 // Hospitals and their coordinator in a study with a linear stage. The test holds every frame, so it can delay or drop it.
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import type { MessageOf } from '../../src-enclave/federation/common-coordinator.ts';
-import type { SteppingPlan } from '../../src-enclave/federation/coordinator-options.ts';
-import type { CoordinatorEvent, CoordinatorStep } from '../../src-enclave/federation/coordinator-step.ts';
-import { LinearPart, type LinearOptions } from '../../src-enclave/federation/linear/linear-part.ts';
-import type { MaskingOptions } from '../../src-enclave/federation/masked-part.ts';
-import { openCoordinator, type AnyCoordinator } from '../../src-enclave/federation/open-coordinator.ts';
-import { StepPart } from '../../src-enclave/federation/step-part.ts';
-import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
-import { decodeFrame, encodeFrame, type FederationFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
-import { LinearSite } from '../../src-enclave/training/linear/site.ts';
-import { invited } from '../secagg/step-views.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import type { MessageOf } from '../../src-enclave/federation/coordinators/common-coordinator.ts';
+import type { SteppingPlan } from '../../src-enclave/federation/coordinators/coordinator-options.ts';
+import type { CoordinatorEvent, CoordinatorStep } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
+import { LinearPart, type LinearOptions } from '../../src-enclave/federation/participants/linear-participant.ts';
+import type { MaskingOptions } from '../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
+import { openCoordinator, type AnyCoordinator } from '../../src-enclave/federation/coordinators/open-coordinator.ts';
+import { StepPart } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
+import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
+import { decodeFrame, encodeFrame, type FederationFrame } from '../../src-enclave/common/wire/federation-messages.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/site.ts';
+import { invited } from '../security/secagg/step-views.ts';
 import { initialAdapter, linearRows, linearTask, shapes, toyEncoder } from '../support/linear-rows.ts';
 import { deliver, fakeClock, memoryJournal, planHash } from './toy-federation.ts';
 import { filledTexts, surgeryForm } from '../support/filled-forms.ts';

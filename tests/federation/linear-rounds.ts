@@ -1,17 +1,20 @@
 // Real participants and their coordinator in a study in rounds with a linear stage. The test decides who is online.
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { memoryTransport } from '../../src-enclave/channel/transport.ts';
-import { coordinatorStateSchema, type SavedCoordinator } from '../../src-enclave/federation/coordinator-snapshot.ts';
-import type { CoordinatorStep } from '../../src-enclave/federation/coordinator-step.ts';
-import type { LinearOptions } from '../../src-enclave/federation/linear/linear-part.ts';
-import { openCoordinator, type AnyCoordinator } from '../../src-enclave/federation/open-coordinator.ts';
-import { Participant, type Train } from '../../src-enclave/federation/participant.ts';
-import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
-import { maxSumBytes } from '../../src-enclave/training/linear/fit-vocabulary.ts';
-import { unpackModel, type PublishedModel } from '../../src-enclave/training/linear/published-model.ts';
-import { LinearSite } from '../../src-enclave/training/linear/site.ts';
-import { invited } from '../secagg/step-views.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { memoryTransport } from '../../src-enclave/security/channel/transport.ts';
+import {
+  coordinatorStateSchema,
+  type SavedCoordinator,
+} from '../../src-enclave/federation/coordinators/coordinator-snapshot.ts';
+import type { CoordinatorStep } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
+import type { LinearOptions } from '../../src-enclave/federation/participants/linear-participant.ts';
+import { openCoordinator, type AnyCoordinator } from '../../src-enclave/federation/coordinators/open-coordinator.ts';
+import { Participant, type Train } from '../../src-enclave/federation/participants/participant.ts';
+import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
+import { maxSumBytes } from '../../src-enclave/ml/training/linear/fit-vocabulary.ts';
+import { unpackModel, type PublishedModel } from '../../src-enclave/ml/training/linear/published-model.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/site.ts';
+import { invited } from '../security/secagg/step-views.ts';
 import { initialAdapter, linearRows, linearTask, shapes, toyEncoder, width } from '../support/linear-rows.ts';
 import { deliver, fakeClock, memoryJournal, planHash } from './toy-federation.ts';
 

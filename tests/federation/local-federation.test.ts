@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { systemClock } from '../../src-enclave/base/clock.ts';
-import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
-import { Coordinator } from '../../src-enclave/federation/coordinator.ts';
-import { runFederation, type FederationEvent } from '../../src-enclave/federation/local-federation.ts';
-import type { Train } from '../../src-enclave/federation/participant.ts';
-import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
+import { systemClock } from '../../src-enclave/common/base/clock.ts';
+import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
+import { Coordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
+import { runFederation, type FederationEvent } from '../../src-enclave/federation/local/local-federation.ts';
+import type { Train } from '../../src-enclave/federation/participants/participant.ts';
+import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { fakeClock, planHash, toyAdapter, toyCoordinator, toyTraining } from './toy-federation.ts';
 
 type Step = { readonly step: number };

@@ -3,11 +3,11 @@
 
 import { generateKeyPairSync } from 'node:crypto';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { membershipOf } from '../../src-enclave/channel/membership.ts';
-import type { Members, Membership } from '../../src-enclave/protocol/wire/masked-steps.ts';
-import { StepMasks } from '../../src-enclave/secagg/step-masks.ts';
-import { invited } from '../secagg/step-views.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { membershipOf } from '../../src-enclave/security/channel/membership.ts';
+import type { Members, Membership } from '../../src-enclave/common/wire/masked-steps.ts';
+import { StepMasks } from '../../src-enclave/security/secagg/step-masks.ts';
+import { invited } from '../security/secagg/step-views.ts';
 import { adapterOf, cosine, MaskedFederation, sumOf, width, type Question } from './masked-federation.ts';
 import { planHash } from './toy-federation.ts';
 

@@ -1,20 +1,23 @@
 // Hospitals under masks and their coordinator, with every frame in the test's hand: it can be dropped, delayed or changed on its way.
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import type { MessageOf } from '../../src-enclave/federation/common-coordinator.ts';
-import type { SteppingPlan } from '../../src-enclave/federation/coordinator-options.ts';
-import type { CoordinatorEvent } from '../../src-enclave/federation/coordinator-step.ts';
-import { MaskedCoordinator } from '../../src-enclave/federation/masked-coordinator.ts';
-import type { MaskingOptions, DistributedDpSgd } from '../../src-enclave/federation/masked-part.ts';
-import { StepPart } from '../../src-enclave/federation/step-part.ts';
-import { sumTensor, wordsOf } from '../../src-enclave/federation/sum-tensor.ts';
-import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
-import { decodeFrame, encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
-import { addTo } from '../../src-enclave/secagg/masks.ts';
-import type { Draw } from '../../src-enclave/training/federated/step-gradients.ts';
-import { invited } from '../secagg/step-views.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import type { MessageOf } from '../../src-enclave/federation/coordinators/common-coordinator.ts';
+import type { SteppingPlan } from '../../src-enclave/federation/coordinators/coordinator-options.ts';
+import type { CoordinatorEvent } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
+import { MaskedCoordinator } from '../../src-enclave/federation/coordinators/secure-fedsgd-coordinator.ts';
+import type {
+  MaskingOptions,
+  DistributedDpSgd,
+} from '../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
+import { StepPart } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
+import { sumTensor, wordsOf } from '../../src-enclave/federation/shared/sum-tensor.ts';
+import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
+import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
+import { addTo } from '../../src-enclave/security/secagg/masks.ts';
+import type { Draw } from '../../src-enclave/ml/training/federated/step-gradients.ts';
+import { invited } from '../security/secagg/step-views.ts';
 import { deliver, fakeClock, planHash } from './toy-federation.ts';
 
 export const width = 512;

@@ -1,16 +1,12 @@
 import { describe, expect, it } from 'vitest';
 
-import { sha256Hex } from '../../src-enclave/base/digest.ts';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
-import { Participant, type Train } from '../../src-enclave/federation/participant.ts';
-import { shapesOf } from '../../src-enclave/federation/tensor-checks.ts';
-import { memoryTransport, type MemoryTransport } from '../../src-enclave/channel/transport.ts';
-import {
-  decodeFrame,
-  encodeFrame,
-  type FederationMessage,
-} from '../../src-enclave/protocol/wire/federation-messages.ts';
+import { sha256Hex } from '../../src-enclave/common/base/digest.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
+import { Participant, type Train } from '../../src-enclave/federation/participants/participant.ts';
+import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
+import { memoryTransport, type MemoryTransport } from '../../src-enclave/security/channel/transport.ts';
+import { decodeFrame, encodeFrame, type FederationMessage } from '../../src-enclave/common/wire/federation-messages.ts';
 import { planHash, toyAdapter, toyTraining } from './toy-federation.ts';
 
 type Sent = readonly [FederationMessage, NamedTensors | null];

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { sumBy, sumOf } from '../../src-enclave/base/sums.ts';
-import { takenRows } from '../../src-enclave/federation/step-rows.ts';
+import { sumBy, sumOf } from '../../src-enclave/common/base/sums.ts';
+import { takenRows } from '../../src-enclave/federation/shared/step-rows.ts';
 
 const stepOf = (rows: readonly number[], part: number, minOtherRows: number | null = 8) =>
   rows.map((own, place) => takenRows({ part, batch: 16 }, { rows, place, own }, { always: 3, minOtherRows }));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { vectorOf } from '../../src-enclave/base/named-tensors.ts';
-import { readTotals, summandOf } from '../../src-enclave/federation/summand.ts';
+import { vectorOf } from '../../src-enclave/common/base/named-tensors.ts';
+import { readTotals, summandOf } from '../../src-enclave/federation/shared/summand.ts';
 
 const adapterOf = (value: number) => new Map([['weight', vectorOf(Float32Array.of(value))]]);
 

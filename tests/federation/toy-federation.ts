@@ -1,20 +1,20 @@
 // A federation small enough to try every state: adapters of a few numbers, and training that is plain arithmetic.
 
-import type { Clock } from '../../src-enclave/base/clock.ts';
-import type { Journal } from '../../src-enclave/base/journal.ts';
-import { sha256Hex } from '../../src-enclave/base/digest.ts';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { adapterHash } from '../../src-enclave/federation/adapter-hash.ts';
-import type { CoordinatorOptions } from '../../src-enclave/federation/coordinator-options.ts';
-import { Coordinator } from '../../src-enclave/federation/coordinator.ts';
-import type { CoordinatorStep } from '../../src-enclave/federation/coordinator-step.ts';
-import type { Train } from '../../src-enclave/federation/participant.ts';
+import type { Clock } from '../../src-enclave/common/base/clock.ts';
+import type { Journal } from '../../src-enclave/common/base/journal.ts';
+import { sha256Hex } from '../../src-enclave/common/base/digest.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
+import type { CoordinatorOptions } from '../../src-enclave/federation/coordinators/coordinator-options.ts';
+import { Coordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
+import type { CoordinatorStep } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
+import type { Train } from '../../src-enclave/federation/participants/participant.ts';
 import {
   decodeFrame,
   encodeFrame,
   type FederationFrame,
   type FederationMessage,
-} from '../../src-enclave/protocol/wire/federation-messages.ts';
+} from '../../src-enclave/common/wire/federation-messages.ts';
 
 export const planHash = sha256Hex('the plan');
 export const startMs = Date.UTC(2026, 0, 1);

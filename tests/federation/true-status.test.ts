@@ -1,15 +1,19 @@
 // A study says whom it really waits for and what it needs, and reports only what has happened.
 
 import { expect, it, vi } from 'vitest';
-import { memoryTransport } from '../../src-enclave/channel/transport.ts';
-import { PartialTransfers, Slots, TransferTransport } from '../../src-enclave/channel/transfers.ts';
-import { describeHospitalEvent } from '../../src-enclave/cli/join-command.ts';
-import { describeSteps, describeWaitNote, waitsForAll } from '../../src-enclave/federation/coordinator-status.ts';
-import type { CountView } from '../../src-enclave/protocol/study/counts.ts';
-import { waitNoteSchema } from '../../src-enclave/protocol/study/study.ts';
-import { encodeFrame } from '../../src-enclave/protocol/wire/federation-messages.ts';
-import { describeCount } from '../../src-enclave/protocol/words/count-words.ts';
-import { Presence } from '../../src-enclave/server/presence.ts';
+import { memoryTransport } from '../../src-enclave/security/channel/transport.ts';
+import { PartialTransfers, Slots, TransferTransport } from '../../src-enclave/security/channel/transfers.ts';
+import { describeHospitalEvent } from '../../src-enclave/programs/cli/join-command.ts';
+import {
+  describeSteps,
+  describeWaitNote,
+  waitsForAll,
+} from '../../src-enclave/federation/coordinators/coordinator-status.ts';
+import type { CountView } from '../../src-enclave/common/schemas/study/counts.ts';
+import { waitNoteSchema } from '../../src-enclave/common/schemas/study/study.ts';
+import { encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
+import { describeCount } from '../../src-enclave/common/i18n/count-words.ts';
+import { Presence } from '../../src-enclave/federation/server/presence.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { LinearFederation, stepDeadlineMs } from './linear-federation.ts';
 import { MaskedFederation } from './masked-federation.ts';

@@ -3,18 +3,18 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { bulyan, meanAroundMedian } from '../../src-enclave/aggregation/bulyan.ts';
-import type { Contribution } from '../../src-enclave/aggregation/contribution.ts';
-import { federatedAverage } from '../../src-enclave/aggregation/fedavg.ts';
-import { momentumStep } from '../../src-enclave/aggregation/fedavgm.ts';
-import { adaptiveStep } from '../../src-enclave/aggregation/fedopt.ts';
-import { addProximalGradient } from '../../src-enclave/aggregation/fedprox.ts';
-import { bestOf, krumScores, multiKrum, squaredDistances } from '../../src-enclave/aggregation/krum.ts';
-import { coordinateMedian } from '../../src-enclave/aggregation/median.ts';
-import { clipChange } from '../../src-enclave/aggregation/norm-clipping.ts';
-import type { ServerState, ServerStep } from '../../src-enclave/aggregation/server-state.ts';
-import { trimmedMean } from '../../src-enclave/aggregation/trimmed-mean.ts';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
+import { bulyan, meanAroundMedian } from '../../src-enclave/ml/aggregation/bulyan.ts';
+import type { Contribution } from '../../src-enclave/ml/aggregation/contribution.ts';
+import { federatedAverage } from '../../src-enclave/ml/aggregation/fedavg.ts';
+import { momentumStep } from '../../src-enclave/ml/aggregation/fedavgm.ts';
+import { adaptiveStep } from '../../src-enclave/ml/aggregation/fedopt.ts';
+import { addProximalGradient } from '../../src-enclave/ml/aggregation/fedprox.ts';
+import { bestOf, krumScores, multiKrum, squaredDistances } from '../../src-enclave/ml/aggregation/krum.ts';
+import { coordinateMedian } from '../../src-enclave/ml/aggregation/median.ts';
+import { clipChange } from '../../src-enclave/ml/aggregation/norm-clipping.ts';
+import type { ServerState, ServerStep } from '../../src-enclave/ml/aggregation/server-state.ts';
+import { trimmedMean } from '../../src-enclave/ml/aggregation/trimmed-mean.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
 import { goldenJson, goldenNames } from '../support/golden.ts';
 import { aggregationFile, type AggregationFile } from '../support/golden-aggregation.ts';
 

@@ -3,9 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { Failure } from '../../src-enclave/base/failure.ts';
-import { renderChat } from '../../src-enclave/model/tokenizer/chat-template.ts';
-import { tokenizerFromJson } from '../../src-enclave/model/tokenizer/load.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
+import { renderChat } from '../../src-enclave/ml/model/tokenizer/chat-template.ts';
+import { tokenizerFromJson } from '../../src-enclave/ml/model/tokenizer/load.ts';
 import { goldenJson } from '../support/golden.ts';
 
 const golden = z

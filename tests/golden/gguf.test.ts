@@ -3,11 +3,11 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import type { GgufValue } from '../../src-enclave/model/weights/gguf-header.ts';
-import { transformersName } from '../../src-enclave/model/weights/gguf-model.ts';
-import { openGguf, weightFormatOf, type GgufFile } from '../../src-enclave/model/weights/gguf.ts';
-import { floatTensor, readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import { openCheckpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import type { GgufValue } from '../../src-enclave/ml/model/weights/gguf-header.ts';
+import { transformersName } from '../../src-enclave/ml/model/weights/gguf-model.ts';
+import { openGguf, weightFormatOf, type GgufFile } from '../../src-enclave/ml/model/weights/gguf.ts';
+import { floatTensor, readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 import { goldenJson, goldenNames, goldenPath } from '../support/golden.ts';
 
 const typesSchema = z.object({

@@ -1,16 +1,16 @@
 // A training step in integers beside the same in float32, which the other golden tests hold to transformers and PEFT.
 
 import { expect, it, onTestFinished } from 'vitest';
-import { cpuExecutor } from '../../src-enclave/engine/processor-executor.ts';
-import { relativeDistance } from '../../src-enclave/engine/relative-distance.ts';
-import { isEncoder } from '../../src-enclave/model/config.ts';
-import { ModelDefinition, type AdapterConfig } from '../../src-enclave/model/model-definition.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import type { Arithmetic } from '../../src-enclave/protocol/results/run-events.ts';
-import { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { greedy } from '../../src-enclave/training/generation/sampling.ts';
+import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
+import { relativeDistance } from '../../src-enclave/ml/engine/relative-distance.ts';
+import { isEncoder } from '../../src-enclave/ml/model/config.ts';
+import { ModelDefinition, type AdapterConfig } from '../../src-enclave/ml/model/model-definition.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import type { Arithmetic } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
+import { greedy } from '../../src-enclave/ml/training/generation/sampling.ts';
 import { goldenModels, openGolden } from '../support/golden-models.ts';
-import { languageModel, lora, meanHead, someParameters, tinyTexts } from '../training/tiny-models.ts';
+import { languageModel, lora, meanHead, someParameters, tinyTexts } from '../ml/training/tiny-models.ts';
 
 /** Of gradients, as a share of their length. Rounding moves a product by 10⁻⁴ in 16 bits and by 1 to 2 % in 7; a step has some thirty. */
 const tolerances = [

@@ -4,8 +4,8 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { federatedAverage } from '../../src-enclave/aggregation/fedavg.ts';
-import { nearestOfRank, stackFactors, type Factors } from '../../src-enclave/aggregation/lora-product.ts';
+import { federatedAverage } from '../../src-enclave/ml/aggregation/fedavg.ts';
+import { nearestOfRank, stackFactors, type Factors } from '../../src-enclave/ml/aggregation/lora-product.ts';
 import { goldenJson, goldenNames } from '../support/golden.ts';
 import { aggregationFile } from '../support/golden-aggregation.ts';
 

@@ -5,11 +5,11 @@ import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { Failure } from '../../src-enclave/base/failure.ts';
-import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
-import { openGguf } from '../../src-enclave/model/weights/gguf.ts';
-import { readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
-import { openSafetensors } from '../../src-enclave/model/weights/safetensors.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
+import { parseModelConfig } from '../../src-enclave/ml/model/parse-config.ts';
+import { openGguf } from '../../src-enclave/ml/model/weights/gguf.ts';
+import { readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
+import { openSafetensors } from '../../src-enclave/ml/model/weights/safetensors.ts';
 import { goldenJson, goldenNames, goldenPath } from '../support/golden.ts';
 
 const manifestSchema = z.object({

@@ -4,12 +4,12 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { f1ByClass, macroF1OfOccurring } from '../../src-enclave/training/evaluation/confusion.ts';
-import { binaryAuroc, classificationMetrics } from '../../src-enclave/training/evaluation/metrics.ts';
-import { rougeL, rougeN } from '../../src-enclave/training/evaluation/text-metrics.ts';
-import type { PrecisionRecall } from '../../src-enclave/training/evaluation/text-metrics.ts';
+import { f1ByClass, macroF1OfOccurring } from '../../src-enclave/ml/training/evaluation/confusion.ts';
+import { binaryAuroc, classificationMetrics } from '../../src-enclave/ml/training/evaluation/metrics.ts';
+import { rougeL, rougeN } from '../../src-enclave/ml/training/evaluation/text-metrics.ts';
+import type { PrecisionRecall } from '../../src-enclave/ml/training/evaluation/text-metrics.ts';
 import { goldenJson, publicGoldenJson } from '../support/golden.ts';
-import { evaluatorOf } from '../../src-enclave/tasks/index.ts';
+import { evaluatorOf } from '../../src-enclave/ml/tasks/index.ts';
 
 const tolerance = 1e-9;
 

@@ -1,12 +1,12 @@
 // Logits, hidden states and losses of the base models against transformers.
 
 import { describe, expect, it } from 'vitest';
-import { isEncoder } from '../../src-enclave/model/config.ts';
-import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
-import { bertForward, bertPooled } from '../../src-enclave/model/families/bert.ts';
-import { noAdapter, throughLayers } from '../../src-enclave/model/families/forward.ts';
-import { Graph } from '../../src-enclave/tensor/graph.ts';
-import { operators } from '../../src-enclave/tensor/operators.ts';
+import { isEncoder } from '../../src-enclave/ml/model/config.ts';
+import { parseModelConfig } from '../../src-enclave/ml/model/parse-config.ts';
+import { bertForward, bertPooled } from '../../src-enclave/ml/model/families/bert.ts';
+import { noAdapter, throughLayers } from '../../src-enclave/ml/model/families/forward.ts';
+import { Graph } from '../../src-enclave/ml/tensor/graph.ts';
+import { operators } from '../../src-enclave/ml/tensor/operators.ts';
 import { integerTensor } from '../support/integer-tensor.ts';
 import { goldenJson, goldenNames } from '../support/golden.ts';
 import {

@@ -3,10 +3,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { joinParameters, sharedFloats } from '../../src-enclave/engine/parameter-layout.ts';
-import { loadAdapter, saveAdapter } from '../../src-enclave/model/adapters/adapter-files.ts';
-import { withChangedTensors } from '../../src-enclave/model/weights/changed-store.ts';
-import { readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import { joinParameters, sharedFloats } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import { loadAdapter, saveAdapter } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
+import { withChangedTensors } from '../../src-enclave/ml/model/weights/changed-store.ts';
+import { readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 import { goldenPath } from '../support/golden.ts';
 import {
   defaultPositions,

@@ -6,16 +6,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { NamedTensor, NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { joinParameters, sharedFloats, splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
-import { loadAdapter, saveAdapter } from '../../src-enclave/model/adapters/adapter-files.ts';
-import { mergedWeights } from '../../src-enclave/export/merged-weights.ts';
-import { isEncoder } from '../../src-enclave/model/config.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { floatTensor, readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { NamedTensor, NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { joinParameters, sharedFloats, splitParameters } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import { loadAdapter, saveAdapter } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
+import { mergedWeights } from '../../src-enclave/workflows/export/merged-weights.ts';
+import { isEncoder } from '../../src-enclave/ml/model/config.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { floatTensor, readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 import { integerTensor } from '../support/integer-tensor.ts';
-import { initAdamW, updateAdamW } from '../../src-enclave/training/optimizer/adamw.ts';
+import { initAdamW, updateAdamW } from '../../src-enclave/ml/training/optimizer/adamw.ts';
 import { goldenJson, goldenNames, goldenPath } from '../support/golden.ts';
 import {
   builtFamilies,

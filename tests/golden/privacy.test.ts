@@ -3,11 +3,11 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { noiseFor } from '../../src-enclave/protocol/dp/calibrate-noise.ts';
-import { gaussianEpsilon } from '../../src-enclave/protocol/dp/gaussian-noise.ts';
-import type { NoisySteps } from '../../src-enclave/privacy/mechanism.ts';
-import { privacyLossEpsilon } from '../../src-enclave/privacy/privacy-loss.ts';
-import { renyiEpsilon, renyiOfStep } from '../../src-enclave/privacy/renyi.ts';
+import { noiseFor } from '../../src-enclave/common/schemas/dp/calibrate-noise.ts';
+import { gaussianEpsilon } from '../../src-enclave/common/schemas/dp/gaussian-noise.ts';
+import type { NoisySteps } from '../../src-enclave/security/privacy/mechanism.ts';
+import { privacyLossEpsilon } from '../../src-enclave/security/privacy/privacy-loss.ts';
+import { renyiEpsilon, renyiOfStep } from '../../src-enclave/security/privacy/renyi.ts';
 import { goldenJson, goldenNames } from '../support/golden.ts';
 
 const phase = z

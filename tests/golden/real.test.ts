@@ -3,15 +3,15 @@
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { Executor } from '../../src-enclave/engine/executor.ts';
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
-import { sharedFloats } from '../../src-enclave/engine/parameter-layout.ts';
-import { openCheckpoint, type Checkpoint } from '../../src-enclave/model/checkpoint.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { readSafetensorsFile, type SafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { Executor } from '../../src-enclave/ml/engine/executor.ts';
+import { OnnxExecutor } from '../../src-enclave/ml/engine/onnx/onnx-executor.ts';
+import { sharedFloats } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import { openCheckpoint, type Checkpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { readSafetensorsFile, type SafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 import { integerTensor } from '../support/integer-tensor.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
 import { goldenJson, goldenPath } from '../support/golden.ts';
 import { defaultPositions, floats, largestDifference, meanWeights } from '../support/golden-models.ts';
 

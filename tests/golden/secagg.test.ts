@@ -6,9 +6,9 @@ import { z } from 'zod';
 import { createPemPair, seal, sharedKeyOf, unseal } from '../support/flower-secagg/keys.ts';
 import { frameShares, readShares } from '../support/flower-secagg/framing.ts';
 import { flowerMask, foldedSeed, maskedPart, withMask } from '../support/flower-secagg/sum.ts';
-import { dequantise, quantise } from '../../src-enclave/secagg/quantise.ts';
-import { combineShares, shareSecret } from '../../src-enclave/secagg/shamir.ts';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { dequantise, quantise } from '../../src-enclave/security/secagg/quantise.ts';
+import { combineShares, shareSecret } from '../../src-enclave/security/secagg/shamir.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { goldenJson, goldenNames } from '../support/golden.ts';
 
 const hex = z.string().transform((text) => new Uint8Array(Buffer.from(text, 'hex')));

@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { selectSparseRows } from '../../src-enclave/model/adapters/sparse.ts';
-import { readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
-import { initAdamW, updateAdamW } from '../../src-enclave/training/optimizer/adamw.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { selectSparseRows } from '../../src-enclave/ml/model/adapters/sparse.ts';
+import { readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
+import { initAdamW, updateAdamW } from '../../src-enclave/ml/training/optimizer/adamw.ts';
 import { goldenJson, goldenNames, goldenPath } from '../support/golden.ts';
 import { floats, largestDifference, numberOf, record } from '../support/golden-models.ts';
 

@@ -2,15 +2,15 @@
 
 import { afterAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { flatParameters, layOutParameters, splitParameters } from '../../src-enclave/engine/parameter-layout.ts';
-import { loadAdapter } from '../../src-enclave/model/adapters/adapter-files.ts';
-import { floatTensor, readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { flatParameters, layOutParameters, splitParameters } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import { loadAdapter } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
+import { floatTensor, readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 import { integerTensor } from '../support/integer-tensor.ts';
-import { addNoise } from '../../src-enclave/privacy/noise.ts';
-import { clippedSums, exampleGradients } from '../../src-enclave/tensor/example-gradients.ts';
-import { Graph } from '../../src-enclave/tensor/graph.ts';
-import { operators } from '../../src-enclave/tensor/operators.ts';
+import { addNoise } from '../../src-enclave/security/privacy/noise.ts';
+import { clippedSums, exampleGradients } from '../../src-enclave/ml/tensor/example-gradients.ts';
+import { Graph } from '../../src-enclave/ml/tensor/graph.ts';
+import { operators } from '../../src-enclave/ml/tensor/operators.ts';
 import { goldenJson, goldenPath } from '../support/golden.ts';
 import {
   defaultPositions,

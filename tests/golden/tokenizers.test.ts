@@ -3,9 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 
-import { Failure } from '../../src-enclave/base/failure.ts';
-import { tokenizerFromJson } from '../../src-enclave/model/tokenizer/load.ts';
-import type { PairCut, TextTokenizer } from '../../src-enclave/model/tokenizer/text-tokenizer.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
+import { tokenizerFromJson } from '../../src-enclave/ml/model/tokenizer/load.ts';
+import type { PairCut, TextTokenizer } from '../../src-enclave/ml/model/tokenizer/text-tokenizer.ts';
 import { goldenJson, goldenNames, publicGoldenJson } from '../support/golden.ts';
 
 const ids = z.array(z.int());

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createProgram, runProgram } from '../../src-enclave/cli/program.ts';
-import { fakeContext, stream } from '../cli/support/fake-context.ts';
+import { createProgram, runProgram } from '../../src-enclave/programs/cli/program.ts';
+import { fakeContext, stream } from '../programs/cli/support/fake-context.ts';
 
 const lines = (name: string): unknown[] =>
   readFileSync(join(import.meta.dirname, '../fixtures/released', name), 'utf8')

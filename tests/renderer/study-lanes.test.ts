@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import type { StudyView } from '../../src-main/contract/index.ts';
 import { ownLink } from '../../src-renderer/features/live/study-lanes.ts';
 import { studyView } from '../support/study-views.ts';

@@ -1,12 +1,12 @@
 // A hospital with a registered dataset of made-up notes for any task, and a tiny model that fits the task.
 
 import { writeFileSync } from 'node:fs';
-import { exportAdapter } from '../../src-enclave/export/export-adapter.ts';
-import type { ImportAnswer } from '../../src-enclave/protocol/datasets/import-steps.ts';
-import { writes, type Task } from '../../src-enclave/protocol/tasks/index.ts';
-import { releasesCloseToRun } from '../../src-enclave/registry/close-releases.ts';
-import { listCertificates } from '../../src-enclave/registry/withdrawal.ts';
-import { describeStoredResult } from '../../src-enclave/runs/release/run-result.ts';
+import { exportAdapter } from '../../src-enclave/workflows/export/export-adapter.ts';
+import type { ImportAnswer } from '../../src-enclave/common/schemas/datasets/import-steps.ts';
+import { writes, type Task } from '../../src-enclave/common/schemas/tasks/index.ts';
+import { releasesCloseToRun } from '../../src-enclave/data/registry/close-releases.ts';
+import { listCertificates } from '../../src-enclave/data/registry/withdrawal.ts';
+import { describeStoredResult } from '../../src-enclave/workflows/runs/release/run-result.ts';
 import { asJsonLines } from './filled-forms.ts';
 import { goldenJson } from './golden.ts';
 import { herNote, noteOf, openReader } from './model-reader.ts';

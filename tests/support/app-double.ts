@@ -2,7 +2,7 @@
 // dispatch. For pictures, accessibility checks and renderer tests that need a state which is hard to bring about.
 
 import { triedModels } from './tried-models.ts';
-import { createDispatch, type Handlers } from '../../src-enclave/protocol/contracts/contract.ts';
+import { createDispatch, type Handlers } from '../../src-enclave/common/ipc/contract.ts';
 import {
   appContract,
   settingsSchema,

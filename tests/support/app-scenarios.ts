@@ -2,8 +2,8 @@
 // accessibility checks walk through. Numbers are invented and fixed; the folding of events is the product's own.
 
 import type { Job } from '../../src-main/contract/index.ts';
-import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
-import type { RunRecord, RunState } from '../../src-enclave/protocol/results/run-record.ts';
+import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunRecord, RunState } from '../../src-enclave/common/schemas/results/run-record.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { dataScenarios } from './data-scenarios.ts';
 import { formScenarios } from './form-scenarios.ts';

@@ -1,8 +1,8 @@
 // A lent engine whose borrower is reached as another process is: everything crosses as bytes.
 
 import { deserialize, serialize } from 'node:v8';
-import type { RemoteEngine } from '../../src-enclave/engine/remote/engine-lender.ts';
-import { RemoteExecutor } from '../../src-enclave/engine/remote/remote-executor.ts';
+import type { RemoteEngine } from '../../src-enclave/ml/engine/remote/engine-lender.ts';
+import { RemoteExecutor } from '../../src-enclave/ml/engine/remote/remote-executor.ts';
 
 export function borrow(engine: RemoteEngine): RemoteExecutor {
   const cross = (message: unknown): unknown => deserialize(serialize(message));

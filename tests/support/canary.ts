@@ -2,9 +2,9 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { countTerms, termKinds } from '../../src-enclave/model/heads/word-head.ts';
-import { floatTensor, readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { countTerms, termKinds } from '../../src-enclave/ml/model/heads/word-head.ts';
+import { floatTensor, readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 
 export const canary = {
   key: 'KQ7731905',

@@ -1,13 +1,13 @@
 // Runs the real program with --json inside of the test's process: what is refused costs milliseconds instead of a start. What a
 // process does as a whole (signals, kills, exit) is for cli-process.ts.
 
-import { dataFolders } from '../../src-enclave/base/data-root.ts';
-import type { CommandTable } from '../../src-enclave/cli/commands.ts';
-import { connectedCommands, localEngines } from '../../src-enclave/cli/connected-commands.ts';
-import { runProgram } from '../../src-enclave/cli/program.ts';
-import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
-import { simulate } from '../../src-enclave/simulation/simulate.ts';
-import { fakeContext } from '../cli/support/fake-context.ts';
+import { dataFolders } from '../../src-enclave/common/base/data-root.ts';
+import type { CommandTable } from '../../src-enclave/programs/cli/commands.ts';
+import { connectedCommands, localEngines } from '../../src-enclave/programs/cli/connected-commands.ts';
+import { runProgram } from '../../src-enclave/programs/cli/program.ts';
+import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
+import { fakeContext } from '../programs/cli/support/fake-context.ts';
 import { endOf, type CliEnd } from './cli-process.ts';
 
 export type PrintedHere = { readonly exitCode: number; readonly lines: readonly string[]; readonly stderr: string };
@@ -35,7 +35,7 @@ export async function cliHere(
           if (interruptAt(event)) context.interrupts.emit('SIGINT');
         }
       },
-      // Its hospitals are in this process too: the same bits, as tests/processes/simulation.test.ts shows.
+      // Its hospitals are in this process too: the same bits, as tests/processes/simulation.study.test.ts shows.
       simulate: async function* (...[options, signal, datasets]: Parameters<CommandTable['simulate']>) {
         for await (const event of simulate(options, signal, { datasets, openEngine })) {
           yield event;

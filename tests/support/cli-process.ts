@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { runEventSchema, type RunEvent, type RunResult } from '../../src-enclave/protocol/results/run-events.ts';
+import { runEventSchema, type RunEvent, type RunResult } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { builtProgram } from './built-programs.ts';
 
 const errorSchema = z.strictObject({

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runEventSchema, type RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
+import { runEventSchema, type RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 
 export function sha256(file: string): string {
   return createHash('sha256').update(readFileSync(file)).digest('hex');

@@ -1,7 +1,7 @@
 // A dataset of made-up clinic letters with record IDs. The first letters have a filled form.
 
 import { writeFileSync } from 'node:fs';
-import type { ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
+import type { ImportAnswers } from '../../src-enclave/common/schemas/datasets/import-steps.ts';
 import { filledLetters } from './filled-forms.ts';
 import { questionAnswers } from './steward.ts';
 

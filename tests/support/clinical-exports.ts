@@ -4,7 +4,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createRandom, type Random } from '../../src-enclave/base/random.ts';
+import { createRandom, type Random } from '../../src-enclave/common/base/random.ts';
 import { syntheticLetters } from './made-up-letters/letters.ts';
 
 type Note = { readonly kind: string; readonly text: string; readonly date: string };

@@ -1,7 +1,7 @@
 // Made-up rows with many labels. Each label has a word of its own, which most of its rows and a few others contain.
 
-import { createRandom } from '../../src-enclave/base/random.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
 
 /** Returns a different word of letters for each number. */
 export const wordOf = (number: number): string =>

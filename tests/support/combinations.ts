@@ -2,8 +2,8 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Failure } from '../../src-enclave/base/failure.ts';
-import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
+import type { GivenFlags } from '../../src-enclave/programs/cli/invocation.ts';
 import { goldenJson } from './golden.ts';
 import { writeRandomModel } from './random-model.ts';
 import { tinyQwen2 } from './tiny-chats.ts';

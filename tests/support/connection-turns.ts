@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { z } from 'zod';
-import { createSerialQueue } from '../../src-enclave/base/serial-queue.ts';
+import { createSerialQueue } from '../../src-enclave/common/base/serial-queue.ts';
 
 export function connectionTurns(serverPort: number, signal: AbortSignal) {
   const inTurn = createSerialQueue();

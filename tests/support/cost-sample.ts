@@ -1,9 +1,9 @@
 // Estimates a study's cost on a made-up computer, for a model of the built-in one's shape.
 
-import type { CostRequest } from '../../src-enclave/protocol/study/study-cost.ts';
-import { studyCost } from '../../src-enclave/studies/estimate-cost.ts';
-import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { embeddedModels } from '../../src-enclave/model/built-in.ts';
+import type { CostRequest } from '../../src-enclave/common/schemas/study/study-cost.ts';
+import { studyCost } from '../../src-enclave/workflows/studies/estimate-cost.ts';
+import { openCheckpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import { embeddedModels } from '../../src-enclave/ml/model/built-in.ts';
 
 type Machine = Parameters<typeof studyCost>[1];
 

@@ -3,14 +3,14 @@
 import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figures.ts';
 import { feasibilityOf } from '../../src-enclave/federation/counts/row-counts.ts';
 import { testCounts } from '../../src-enclave/federation/counts/test-counts.ts';
-import { withConfusion } from '../../src-enclave/protocol/results/case-figures.ts';
-import type { Pooled } from '../../src-enclave/protocol/study/counts.ts';
+import { withConfusion } from '../../src-enclave/common/schemas/results/case-figures.ts';
+import type { Pooled } from '../../src-enclave/common/schemas/study/counts.ts';
 import type { CountView, OfficeRecord, StudyView } from '../../src-main/contract/index.ts';
 import { emptyState, type AppState, type Scenario } from './app-double.ts';
 import { judged, madeUpRows } from './counted-rows.ts';
 import { officeRecord } from './office-scenarios.ts';
 import { finishedStudy, invitedStudy, studyProgress, studyView } from './study-views.ts';
-import { responseLimitsOf } from '../../src-enclave/recipe/response-limits.ts';
+import { responseLimitsOf } from '../../src-enclave/ml/recipe/response-limits.ts';
 
 const hospitals = ['ash', 'birch', 'cedar'];
 const { terms: usual, id, progress } = studyView();

@@ -1,12 +1,12 @@
 // Made-up test rows with the logits of a model that is mostly right, and the counts that a hospital makes of them.
 
 import { testCounts, type Counted } from '../../src-enclave/federation/counts/test-counts.ts';
-import type { Target } from '../../src-enclave/model/objectives/objective.ts';
-import { tagCount } from '../../src-enclave/model/objectives/token-tags.ts';
-import { specOf } from '../../src-enclave/protocol/tasks/index.ts';
-import { evaluatorOf } from '../../src-enclave/tasks/index.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
-import type { Judgement } from '../../src-enclave/training/evaluation/evaluation.ts';
+import type { Target } from '../../src-enclave/ml/model/objectives/objective.ts';
+import { tagCount } from '../../src-enclave/ml/model/objectives/token-tags.ts';
+import { specOf } from '../../src-enclave/common/schemas/tasks/index.ts';
+import { evaluatorOf } from '../../src-enclave/ml/tasks/index.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
+import type { Judgement } from '../../src-enclave/ml/training/evaluation/evaluation.ts';
 
 type ScoredRow = { readonly text: EncodedText; readonly logits: readonly number[] };
 

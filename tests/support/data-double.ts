@@ -1,6 +1,6 @@
 // The double's calls on stored data: answers come from a state that a test makes up.
 
-import { measuredRecall } from '../../src-enclave/client/data/measured-recall.ts';
+import { measuredRecall } from '../../src-enclave/programs/desktop/data/measured-recall.ts';
 import type {
   SamplePage,
   AppContract,

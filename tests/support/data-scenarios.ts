@@ -1,6 +1,6 @@
 // Screens of stored data in their states: an import at each of its pages, datasets, the door, withdrawal, the audit log.
 
-import { misreadingsOf } from '../../src-enclave/registry/misreadings.ts';
+import { misreadingsOf } from '../../src-enclave/data/registry/misreadings.ts';
 import type { DatasetCard, FindingsPage, ImportAnswers } from '../../src-main/contract/index.ts';
 import { pictureNowMs, type Scenario } from './app-double.ts';
 import {

@@ -7,9 +7,9 @@ import {
   type Client,
   type Listen,
   type Notifications,
-} from '../../src-enclave/protocol/contracts/contract.ts';
-import { enclaveContract, type EnclaveContract } from '../../src-enclave/protocol/contracts/enclave-contract.ts';
-import { enclaveMessageSchema } from '../../src-enclave/protocol/contracts/enclave-wire.ts';
+} from '../../src-enclave/common/ipc/contract.ts';
+import { enclaveContract, type EnclaveContract } from '../../src-enclave/common/ipc/enclave-contract.ts';
+import { enclaveMessageSchema } from '../../src-enclave/common/ipc/enclave-wire.ts';
 import { builtProgram } from './built-programs.ts';
 
 export type EnclaveExit = { readonly code: number | null; readonly signal: NodeJS.Signals | null };
@@ -38,7 +38,7 @@ export function startEnclaveProcess(
 ): EnclaveUnderTest {
   const { NODE_COMPILE_CACHE } = process.env;
   const child = fork(module, ['--data-root', dataRoot, ...args], {
-    // Nobody here hands it the files that a test chooses: tests/confinement has main's door.
+    // Nobody here hands it the files that a test chooses: tests/security/confinement has main's door.
     env: { NODE_COMPILE_CACHE, CLOISTER_CONFINEMENT: 'off' },
     silent: true,
     serialization: 'json',

@@ -1,7 +1,7 @@
 // Loads the engine's runtime, runs one operator and prints how many outputs it had: for tests of what the runtime leaves
 // behind on a computer.
 
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
+import { OnnxExecutor } from '../../src-enclave/ml/engine/onnx/onnx-executor.ts';
 import { operatorCases } from './operator-cases.ts';
 import { noWeights, operatorProgram } from './programs.ts';
 

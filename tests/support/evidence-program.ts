@@ -1,9 +1,9 @@
 // A program of its own: verifies every case of the corpus and asks the channel's primitives for their known answers, on
 // whatever runtime it is started with. Prints one line of JSON.
 
-import { AttestationError } from '../../src-enclave/attestation/errors.ts';
-import { failedPrimitives } from '../../src-enclave/channel/self-test.ts';
-import { readCases, verifyCase, type EvidenceCase } from '../attestation/evidence-cases.ts';
+import { AttestationError } from '../../src-enclave/security/attestation/errors.ts';
+import { failedPrimitives } from '../../src-enclave/security/channel/self-test.ts';
+import { readCases, verifyCase, type EvidenceCase } from '../security/attestation/evidence-cases.ts';
 
 function codeOf(one: EvidenceCase): string | null {
   try {

@@ -1,9 +1,9 @@
 // Ends its process while the engine computes: for tests of how it goes.
 
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
-import { layOutParameters, sharedFloats } from '../../src-enclave/engine/parameter-layout.ts';
-import { Graph } from '../../src-enclave/tensor/graph.ts';
-import { operators } from '../../src-enclave/tensor/operators.ts';
+import { OnnxExecutor } from '../../src-enclave/ml/engine/onnx/onnx-executor.ts';
+import { layOutParameters, sharedFloats } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import { Graph } from '../../src-enclave/ml/tensor/graph.ts';
+import { operators } from '../../src-enclave/ml/tensor/operators.ts';
 import { noWeights } from './programs.ts';
 
 const size = 1024;

@@ -1,8 +1,8 @@
 // Made-up letters with their filled forms, which have a field of each type.
 
-import { createRandom } from '../../src-enclave/base/random.ts';
-import type { Form } from '../../src-enclave/protocol/tasks/fields/form.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import type { Form } from '../../src-enclave/common/schemas/tasks/fields/form.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
 
 const drugs =
   'apixaban ramipril bisoprolol metformin torasemide digoxin amlodipine candesartan warfarin insulin heparin atenolol'.split(

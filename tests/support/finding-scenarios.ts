@@ -1,27 +1,27 @@
 // Runs and studies of a rare finding. Scores are invented and seeded; all figures are the product's own of them.
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
-import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
-import { simulationChoiceSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
-import type { RunEvent, Metrics } from '../../src-enclave/protocol/results/run-events.ts';
-import { trialEndOf } from '../../src-enclave/protocol/results/trial.ts';
-import { meanMetrics } from '../../src-enclave/simulation/mean-metrics.ts';
-import { besideWords } from '../../src-enclave/training/evaluation/baseline.ts';
-import { fitDecision } from '../../src-enclave/tasks/single-label/decision.ts';
-import { besideShared } from '../../src-enclave/training/evaluation/paired.ts';
-import { judgeLogits, singleLabelEvaluator } from '../../src-enclave/tasks/single-label/evaluator.ts';
-import { writtenMetrics } from '../../src-enclave/training/evaluation/generation-metrics.ts';
-import { multiLabelEvaluator } from '../../src-enclave/tasks/multi-label/evaluator.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { classOf } from '../../src-enclave/model/objectives/objective.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { expectedOf } from '../../src-enclave/programs/desktop/runs/managed-run.ts';
+import { RunFold } from '../../src-enclave/programs/desktop/runs/run-fold.ts';
+import { simulationChoiceSchema } from '../../src-enclave/common/ipc/run-calls.ts';
+import type { RunEvent, Metrics } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { trialEndOf } from '../../src-enclave/common/schemas/results/trial.ts';
+import { meanMetrics } from '../../src-enclave/workflows/simulation/mean-metrics.ts';
+import { besideWords } from '../../src-enclave/ml/training/evaluation/baseline.ts';
+import { fitDecision } from '../../src-enclave/ml/tasks/single-label/decision.ts';
+import { besideShared } from '../../src-enclave/ml/training/evaluation/paired.ts';
+import { judgeLogits, singleLabelEvaluator } from '../../src-enclave/ml/tasks/single-label/evaluator.ts';
+import { writtenMetrics } from '../../src-enclave/ml/training/evaluation/generation-metrics.ts';
+import { multiLabelEvaluator } from '../../src-enclave/ml/tasks/multi-label/evaluator.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { classOf } from '../../src-enclave/ml/model/objectives/objective.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { simulateEvents } from './run-events.ts';
 import { scoredRows } from './scored-rows.ts';
 import { finishedStudy } from './study-views.ts';
 import { labelledRun } from './tried-models.ts';
-import type { FineTuning } from '../../src-enclave/protocol/results/kept-model.ts';
-import { linearComparison } from '../../src-enclave/runs/evaluation/linear-comparison.ts';
+import type { FineTuning } from '../../src-enclave/common/schemas/results/kept-model.ts';
+import { linearComparison } from '../../src-enclave/workflows/runs/evaluation/linear-comparison.ts';
 
 const labels = ['no', 'yes'];
 const id = '2026-11-27-0928-3f2a';

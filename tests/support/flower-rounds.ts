@@ -7,8 +7,8 @@ import { buffer } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import { z } from 'zod';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { readRequestContent } from '../../src-enclave/flower/records.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { readRequestContent } from '../../src-enclave/federation/flower/records.ts';
 import { SuperLinkInMemory } from './super-link.ts';
 
 /** Begins as a zip archive does. */

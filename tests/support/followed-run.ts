@@ -1,6 +1,6 @@
 // Follows a run as the window does: reads its record, appends patches, and reads it anew when one does not attach.
 
-import { applyPatch, type RunPatch, type RunRecord } from '../../src-enclave/protocol/results/run-record.ts';
+import { applyPatch, type RunPatch, type RunRecord } from '../../src-enclave/common/schemas/results/run-record.ts';
 import type { EnclaveUnderTest } from './enclave-process.ts';
 
 export type FollowedRun = {

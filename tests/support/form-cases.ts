@@ -4,11 +4,11 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { loadForms } from '../../src-enclave/data/forms/load-forms.ts';
-import type { Extracted } from '../../src-enclave/protocol/tasks/fields/form.ts';
-import { formFiller } from '../../src-enclave/training/fields/fill-form.ts';
-import { fitAtSite } from '../../src-enclave/training/fields/fit-at-site.ts';
+import type { Extracted } from '../../src-enclave/common/schemas/tasks/fields/form.ts';
+import { formFiller } from '../../src-enclave/ml/training/fields/fill-form.ts';
+import { fitAtSite } from '../../src-enclave/ml/training/fields/fit-at-site.ts';
 
 export const caseFile = (name: string, file: string): string =>
   resolve(import.meta.dirname, '../fixtures/forms', name, file);

@@ -3,8 +3,8 @@
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { SimulateOptions } from '../../src-enclave/protocol/options/run-options.ts';
-import { simulate } from '../../src-enclave/simulation/simulate.ts';
+import type { SimulateOptions } from '../../src-enclave/common/options/run-options.ts';
+import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
 
 /** Simulates up to the first event of a kind, and removes the keys that release 0.2.0 did not write. */
 export async function simulateOnFormerLetters(

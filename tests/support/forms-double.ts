@@ -1,7 +1,7 @@
 // The test double's calls for reviewing forms. They return one made-up letter.
 
 import type { AppContract, FilledValue, Handlers } from '../../src-main/contract/index.ts';
-import type { formReviewCalls } from '../../src-enclave/protocol/contracts/form-review-calls.ts';
+import type { formReviewCalls } from '../../src-enclave/common/ipc/form-review-calls.ts';
 import { surgeryForm } from './filled-forms.ts';
 
 const text =

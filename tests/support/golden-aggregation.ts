@@ -1,9 +1,9 @@
 // The tensors of a golden aggregation case: `client3.0` is layer 0 of client 3, in float32 or float64.
 
-import type { Columns } from '../../src-enclave/aggregation/singular-values.ts';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import type { Columns } from '../../src-enclave/ml/aggregation/singular-values.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 import { goldenPath } from './golden.ts';
 
 export type AggregationFile = {

@@ -1,19 +1,19 @@
 // The golden checkpoints and their inputs, for the model and PEFT suites.
 
-import type { ModelConfig } from '../../src-enclave/model/config.ts';
-import { ModelDefinition } from '../../src-enclave/model/model-definition.ts';
-import { supportedModelTypes } from '../../src-enclave/model/parse-config.ts';
-import { openCheckpoint, type Checkpoint } from '../../src-enclave/model/checkpoint.ts';
-import type { Executor, Program, RunOutputs } from '../../src-enclave/engine/executor.ts';
-import { OnnxExecutor } from '../../src-enclave/engine/onnx/onnx-executor.ts';
-import { TfjsExecutor } from '../../src-enclave/engine/tfjs/tfjs-executor.ts';
-import { ReferenceExecutor } from '../../src-enclave/engine/reference/reference-executor.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
+import type { ModelConfig } from '../../src-enclave/ml/model/config.ts';
+import { ModelDefinition } from '../../src-enclave/ml/model/model-definition.ts';
+import { supportedModelTypes } from '../../src-enclave/ml/model/parse-config.ts';
+import { openCheckpoint, type Checkpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import type { Executor, Program, RunOutputs } from '../../src-enclave/ml/engine/executor.ts';
+import { OnnxExecutor } from '../../src-enclave/ml/engine/onnx/onnx-executor.ts';
+import { TfjsExecutor } from '../../src-enclave/ml/engine/tfjs/tfjs-executor.ts';
+import { ReferenceExecutor } from '../../src-enclave/ml/engine/reference/reference-executor.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
 import {
   floatTensor,
   readSafetensorsFile,
   type SafetensorsFile,
-} from '../../src-enclave/model/weights/safetensors-file.ts';
+} from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 import { integerTensor } from './integer-tensor.ts';
 import { goldenJson, goldenNames, goldenPath } from './golden.ts';
 

@@ -6,7 +6,7 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { z } from 'zod';
-import type { HospitalData } from '../../src-enclave/registry/hospital-data.ts';
+import type { HospitalData } from '../../src-enclave/data/registry/hospital-data.ts';
 import { builtProgram } from './built-programs.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers, writePassphrase } from './steward.ts';
 import { temporaryFolder } from './temporary-folder.ts';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { fasterIntegers } from '../../src-enclave/engine/choose-arithmetic.ts';
+import { fasterIntegers } from '../../src-enclave/ml/engine/choose-arithmetic.ts';
 
 /** For data folders whose results are compared: each would find out for itself whether integers are faster. */
 export async function inFloat32(home: string): Promise<void> {

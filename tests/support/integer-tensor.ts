@@ -1,6 +1,6 @@
 // Integers of reference files.
 
-import type { SafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import type { SafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 
 /** An I64 or I32 tensor as int32. @throws TypeError when it is not there or a value does not fit. */
 export function integerTensor(

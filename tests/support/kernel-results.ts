@@ -2,15 +2,15 @@
 // compilers. Arguments: the number of graphs, and the model where it is not the built-in one.
 
 import { createHash } from 'node:crypto';
-import { assetPath } from '../../src-enclave/base/assets.ts';
-import type { Program, RunInputs } from '../../src-enclave/engine/executor.ts';
-import { WasmExecutor } from '../../src-enclave/engine/wasm/wasm-executor.ts';
-import { openCheckpoint } from '../../src-enclave/model/checkpoint.ts';
-import { weightSource } from '../../src-enclave/model/weights/weight-source.ts';
-import { resolveRunOptions, trainSchema } from '../../src-enclave/protocol/options/run-options.ts';
-import { defineModel } from '../../src-enclave/runs/run-model.ts';
-import { batchInputs } from '../../src-enclave/training/batching/collate.ts';
-import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
+import type { Program, RunInputs } from '../../src-enclave/ml/engine/executor.ts';
+import { WasmExecutor } from '../../src-enclave/ml/engine/wasm/wasm-executor.ts';
+import { openCheckpoint } from '../../src-enclave/ml/model/checkpoint.ts';
+import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
+import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
+import { defineModel } from '../../src-enclave/workflows/runs/run-model.ts';
+import { batchInputs } from '../../src-enclave/ml/training/batching/collate.ts';
+import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts';
 import { operatorCases } from './operator-cases.ts';
 import { noise, operatorProgram } from './programs.ts';
 import { randomGraph, wideSizes } from './random-graphs.ts';

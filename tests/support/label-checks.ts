@@ -1,9 +1,9 @@
 // Runs the linear stage on the rows of several hospitals, each of which checks its labels.
 
-import { labelCheck } from '../../src-enclave/local/label-check.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
-import { fitLinearStage } from '../../src-enclave/training/linear/fit-linear.ts';
-import { LinearSite, type Encoder } from '../../src-enclave/training/linear/site.ts';
+import { labelCheck } from '../../src-enclave/federation/local/label-check.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
+import { fitLinearStage } from '../../src-enclave/ml/training/linear/fit-linear.ts';
+import { LinearSite, type Encoder } from '../../src-enclave/ml/training/linear/site.ts';
 import { initialAdapter, linearTask, type Shape } from './linear-rows.ts';
 
 /** Returns the labels that each hospital suspects. The sums are those of one site with all rows, which gives the same totals. */

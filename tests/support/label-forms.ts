@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parquetWriteBuffer } from 'hyparquet-writer';
-import { loadDataset, type DatasetOptions, type TaskDataset } from '../../src-enclave/data/task-data.ts';
+import { loadDataset, type DatasetOptions, type TaskDataset } from '../../src-enclave/data/rows/task-data.ts';
 import { formattedWorkbook } from './formatted-workbook.ts';
 
 type Labels = readonly string[];

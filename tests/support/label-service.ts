@@ -2,9 +2,9 @@
 
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { createDataService } from '../../src-enclave/client/data/data-service.ts';
-import type { ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
-import { noKeystore } from '../../src-enclave/storage/keystore.ts';
+import { createDataService } from '../../src-enclave/programs/desktop/data/data-service.ts';
+import type { ImportAnswers } from '../../src-enclave/common/schemas/datasets/import-steps.ts';
+import { noKeystore } from '../../src-enclave/security/storage/keystore.ts';
 import { labelAll } from './labelled-letters.ts';
 import { importFile, modelsInTest, passphrase, pilotApproval, pilotStudy, prepareStore } from './steward.ts';
 import { temporaryFolder } from './temporary-folder.ts';

@@ -1,9 +1,9 @@
 // Made-up letters that were imported for labelling and have been labelled.
 
 import { join } from 'node:path';
-import type { DatasetCard } from '../../src-enclave/protocol/datasets/dataset.ts';
-import { GivenLabels } from '../../src-enclave/registry/given-labels.ts';
-import type { HospitalData } from '../../src-enclave/registry/hospital-data.ts';
+import type { DatasetCard } from '../../src-enclave/common/schemas/datasets/dataset.ts';
+import { GivenLabels } from '../../src-enclave/data/registry/given-labels.ts';
+import type { HospitalData } from '../../src-enclave/data/registry/hospital-data.ts';
 import { importFile, openStewardData } from './steward.ts';
 import { hasDelirium, labellingAnswers, writeUnlabelledLetters } from './unlabelled-letters.ts';
 

@@ -8,7 +8,7 @@ import {
   type ListedLabel,
   type TableRow,
 } from '../../src-main/contract/index.ts';
-import { cohensKappa } from '../../src-enclave/protocol/results/kappa.ts';
+import { cohensKappa } from '../../src-enclave/common/schemas/results/kappa.ts';
 
 const [first, second] = ['M. Okafor', 'J. Lindqvist'];
 const text = {

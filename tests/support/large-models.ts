@@ -2,9 +2,9 @@
 
 import { appendFileSync, copyFileSync, mkdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { elementCount } from '../../src-enclave/base/named-tensors.ts';
-import { expectedTensors } from '../../src-enclave/model/family-tensors.ts';
-import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
+import { elementCount } from '../../src-enclave/common/base/named-tensors.ts';
+import { expectedTensors } from '../../src-enclave/ml/model/family-tensors.ts';
+import { parseModelConfig } from '../../src-enclave/ml/model/parse-config.ts';
 
 type Shaped = { readonly name: string; readonly shape: readonly number[] };
 

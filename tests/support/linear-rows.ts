@@ -1,14 +1,14 @@
 // Made-up rows for the linear stage, with an encoder that needs no model: its vectors are drawn from each row's number.
 
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { poolWindows } from '../../src-enclave/model/heads/window-pooling.ts';
-import { classTarget, labelsOf } from '../../src-enclave/model/objectives/objective.ts';
-import { evaluatorOf } from '../../src-enclave/tasks/index.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
-import { windowLogits } from '../../src-enclave/training/head-first/dense-head.ts';
-import type { LinearTask } from '../../src-enclave/training/linear/fit-linear.ts';
-import type { Encoder } from '../../src-enclave/training/linear/site.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { poolWindows } from '../../src-enclave/ml/model/heads/window-pooling.ts';
+import { classTarget, labelsOf } from '../../src-enclave/ml/model/objectives/objective.ts';
+import { evaluatorOf } from '../../src-enclave/ml/tasks/index.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
+import { windowLogits } from '../../src-enclave/ml/training/head-first/dense-head.ts';
+import type { LinearTask } from '../../src-enclave/ml/training/linear/fit-linear.ts';
+import type { Encoder } from '../../src-enclave/ml/training/linear/site.ts';
 
 export const width = 6;
 const common = 'pain fever cough rash nausea chest head back knee skin heart lung blood sleep weight throat'.split(' ');

@@ -1,7 +1,7 @@
 // The records that a model's release consults, on a computer without withdrawals.
 
-import { openAuditLog } from '../../src-enclave/ledger/audit-log.ts';
-import type { LocalRecords } from '../../src-enclave/runs/release/withdrawals.ts';
+import { openAuditLog } from '../../src-enclave/security/ledger/audit-log.ts';
+import type { LocalRecords } from '../../src-enclave/workflows/runs/release/withdrawals.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 export const emptyRecords = (): LocalRecords => ({

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createRandom } from '../../src-enclave/base/random.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
 
 const ordinary = [
   'Blood tests showed a mild anaemia, which will be followed up by the general practice.',

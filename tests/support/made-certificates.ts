@@ -1,7 +1,7 @@
 // Certificates and lists of a maker that does not exist, for what genuine ones cannot show: their private keys are nobody's.
 
 import { generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
-import { readCertificate, type Certificate } from '../../src-enclave/attestation/certificates.ts';
+import { readCertificate, type Certificate } from '../../src-enclave/security/attestation/certificates.ts';
 
 /** One DER value: tag, length, content (X.690, 8.1). */
 export const der = (tag: number, ...parts: readonly Uint8Array[]): Buffer => {

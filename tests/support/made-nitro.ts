@@ -4,7 +4,7 @@
 import { sign } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { encode } from 'cborg';
-import { assetPath } from '../../src-enclave/base/assets.ts';
+import { assetPath } from '../../src-enclave/common/base/assets.ts';
 import { makeCertificate, pemOf } from './made-certificates.ts';
 
 const root = makeCertificate('Made-up root', true, undefined, { curve: 'p384' });

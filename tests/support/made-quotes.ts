@@ -2,9 +2,9 @@
 // evidence at hand shows. The machine has 9 in TDX component 3, and version 4 of the quoting enclave.
 
 import { createHash, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
-import type { Policy } from '../../src-enclave/attestation/context.ts';
-import { verifyDcap } from '../../src-enclave/attestation/intel-dcap/verify.ts';
-import type { VerifiedEvidence } from '../../src-enclave/attestation/proved.ts';
+import type { Policy } from '../../src-enclave/security/attestation/context.ts';
+import { verifyDcap } from '../../src-enclave/security/attestation/intel-dcap/verify.ts';
+import type { VerifiedEvidence } from '../../src-enclave/security/attestation/proved.ts';
 import { der, derInteger, derObjectId, makeCertificate, makeRevocationList, pemOf } from './made-certificates.ts';
 
 const sgx = '1.2.840.113741.1.13.1';

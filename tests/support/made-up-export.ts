@@ -1,7 +1,7 @@
 // An export of a made-up hospital as CSV, with what real ones have: numbers and names in the text, rows with a quote too many,
 // rows without an answer, a column that says the same in every row.
 
-import { createRandom } from '../../src-enclave/base/random.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
 
 const sentences = {
   cardiology: [

@@ -1,7 +1,7 @@
 // Small stand-ins for what an image is made of, laid out by the formats' own documents.
 
-import { guid } from '../../src-enclave/image/snp-digest.ts';
-import { makeImage, type ImageParts } from '../../src-enclave/image/unified-image.ts';
+import { guid } from '../../src-enclave/programs/server/image/snp-digest.ts';
+import { makeImage, type ImageParts } from '../../src-enclave/programs/server/image/unified-image.ts';
 
 /** An EFI program whose one section holds `text`, with `trailing` bytes behind it. */
 export function efiProgram(text: string, trailing = ''): Buffer {

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createRandom } from '../../src-enclave/base/random.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
 
 const slots = [
   ['Dr. ', 'NAME', ['Okafor', 'Lindqvist', 'Tanaka', 'Brandt']],

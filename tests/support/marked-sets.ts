@@ -7,7 +7,7 @@ import { z } from 'zod';
 
 import { findIdentifiers } from '../../src-enclave/data/identifiers/find-identifiers.ts';
 import { identifierCheckVersion } from '../../src-enclave/data/identifiers/identifier-class.ts';
-import type { Recall } from '../../src-enclave/protocol/datasets/import-view.ts';
+import type { Recall } from '../../src-enclave/common/schemas/datasets/import-view.ts';
 
 const rowSchema = z.object({
   text: z.string(),

@@ -1,6 +1,6 @@
 // A keystore that lives as long as the test.
 
-import type { Keystore } from '../../src-enclave/storage/keystore.ts';
+import type { Keystore } from '../../src-enclave/security/storage/keystore.ts';
 
 export function memoryKeystore(): Keystore & { readonly entries: Map<string, Uint8Array> } {
   const entries = new Map<string, Uint8Array>();

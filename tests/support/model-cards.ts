@@ -1,8 +1,8 @@
 // Writes a model card for a made-up adapter with a given lineage.
 
-import { unknownTraining, type Lineage, type Training } from '../../src-enclave/protocol/results/provenance.ts';
-import type { AdapterFacts } from '../../src-enclave/runs/release/adapter-facts.ts';
-import { modelCard, type CardContent } from '../../src-enclave/runs/release/model-card.ts';
+import { unknownTraining, type Lineage, type Training } from '../../src-enclave/common/schemas/results/provenance.ts';
+import type { AdapterFacts } from '../../src-enclave/workflows/runs/release/adapter-facts.ts';
+import { modelCard, type CardContent } from '../../src-enclave/workflows/runs/release/model-card.ts';
 
 export const training = (change: Partial<Training> = {}): Training => ({
   ...unknownTraining,

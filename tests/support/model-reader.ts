@@ -3,16 +3,16 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { vectorOf, type NamedTensor, type NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { dot, meanOf } from '../../src-enclave/base/sums.ts';
-import { countTerms, placeOf } from '../../src-enclave/model/heads/word-head.ts';
-import { floatTensors, readSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
-import { textProfileSchema } from '../../src-enclave/protocol/results/predictions.ts';
-import { addText, noTexts, profileFileName } from '../../src-enclave/runs/predict/text-profile.ts';
-import { openNamedModel } from '../../src-enclave/runs/run-model.ts';
-import { feature } from '../../src-enclave/training/fields/letter.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { vectorOf, type NamedTensor, type NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { dot, meanOf } from '../../src-enclave/common/base/sums.ts';
+import { countTerms, placeOf } from '../../src-enclave/ml/model/heads/word-head.ts';
+import { floatTensors, readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
+import { textProfileSchema } from '../../src-enclave/common/schemas/results/predictions.ts';
+import { addText, noTexts, profileFileName } from '../../src-enclave/workflows/runs/predict/text-profile.ts';
+import { openNamedModel } from '../../src-enclave/workflows/runs/run-model.ts';
+import { feature } from '../../src-enclave/ml/training/fields/letter.ts';
 
 /** Each of these is one token for both tiny models. */
 const dictionary =

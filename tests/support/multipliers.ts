@@ -1,7 +1,7 @@
 // Multipliers for tests of shielding: one in plain arithmetic, one that remembers what it saw, and ones that misbehave.
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { Multiplier, RingMatrix } from '../../src-enclave/engine/shielded/multiplier.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { Multiplier, RingMatrix } from '../../src-enclave/ml/engine/shielded/multiplier.ts';
 
 export function wordsOf(bytes: Uint8Array): Int32Array {
   return new Int32Array(Uint8Array.from(bytes).buffer);

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { nodeFork } from '../../src-enclave/host/node-fork.ts';
-import { createClient, createListen, type Client } from '../../src-enclave/protocol/contracts/contract.ts';
+import { nodeFork } from '../../src-enclave/workflows/host/node-fork.ts';
+import { createClient, createListen, type Client } from '../../src-enclave/common/ipc/contract.ts';
 import { browserShell } from '../../src-main/browser-shell/browser-shell.ts';
 import { appContract, type AppContract, type StudyView } from '../../src-main/contract/index.ts';
 import { openAppServices } from '../../src-main/services/app-services.ts';

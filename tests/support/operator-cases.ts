@@ -1,8 +1,8 @@
 // One small graph for every operator of the tensor graph and for the ways it is used: parameters to differentiate by,
 // integer inputs, and a builder. Shared by the finite-difference test and the test that executors agree.
 
-import type { Graph, Tensor } from '../../src-enclave/tensor/graph.ts';
-import { allKeys, earlierKeys, type Operators } from '../../src-enclave/tensor/operators.ts';
+import type { Graph, Tensor } from '../../src-enclave/ml/tensor/graph.ts';
+import { allKeys, earlierKeys, type Operators } from '../../src-enclave/ml/tensor/operators.ts';
 
 export type OperatorCase = {
   readonly name: string;

@@ -1,12 +1,12 @@
 // The test double of the calls for the report for a journal. The product writes each report from the double's runs, studies and offices.
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { withEdit } from '../../src-enclave/host/paper-texts.ts';
-import type { Handlers } from '../../src-enclave/protocol/contracts/contract.ts';
-import { factsOfRun } from '../../src-enclave/report/paper/facts-of-run.ts';
-import { factsOfHospital, factsOfOffice } from '../../src-enclave/report/paper/facts-of-study.ts';
-import type { PaperFacts } from '../../src-enclave/report/paper/facts.ts';
-import { writeManuscript } from '../../src-enclave/report/paper/manuscript.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { withEdit } from '../../src-enclave/workflows/host/paper-texts.ts';
+import type { Handlers } from '../../src-enclave/common/ipc/contract.ts';
+import { factsOfRun } from '../../src-enclave/reports/paper/facts-of-run.ts';
+import { factsOfHospital, factsOfOffice } from '../../src-enclave/reports/paper/facts-of-study.ts';
+import type { PaperFacts } from '../../src-enclave/reports/paper/facts.ts';
+import { writeManuscript } from '../../src-enclave/reports/paper/manuscript.ts';
 import type {
   AppContract,
   OfficeRecord,

@@ -1,13 +1,13 @@
 // A finished study with invented rows, whose results the product pools as its server would, for the report for a journal.
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figures.ts';
 import { feasibilityOf } from '../../src-enclave/federation/counts/row-counts.ts';
 import { testCounts, testCountsLength } from '../../src-enclave/federation/counts/test-counts.ts';
-import type { CountView, Pooled } from '../../src-enclave/protocol/study/counts.ts';
-import type { StudyTerms } from '../../src-enclave/protocol/study/study.ts';
-import type { OfficeSource } from '../../src-enclave/report/paper/facts-of-study.ts';
-import { addTo } from '../../src-enclave/secagg/masks.ts';
+import type { CountView, Pooled } from '../../src-enclave/common/schemas/study/counts.ts';
+import type { StudyTerms } from '../../src-enclave/common/schemas/study/study.ts';
+import type { OfficeSource } from '../../src-enclave/reports/paper/facts-of-study.ts';
+import { addTo } from '../../src-enclave/security/secagg/masks.ts';
 import { judged, madeUpRows } from './counted-rows.ts';
 import { officeRecord } from './office-scenarios.ts';
 import { studyView } from './study-views.ts';

@@ -1,10 +1,10 @@
 // A dataset of made-up letters whose first rows have been labelled, as if in the app.
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { Consent } from '../../src-enclave/protocol/datasets/records.ts';
-import { GivenLabels } from '../../src-enclave/registry/given-labels.ts';
-import type { HospitalData } from '../../src-enclave/registry/hospital-data.ts';
-import { keepLabels } from '../../src-enclave/registry/labelled-versions.ts';
+import type { Consent } from '../../src-enclave/common/schemas/datasets/records.ts';
+import { GivenLabels } from '../../src-enclave/data/registry/given-labels.ts';
+import type { HospitalData } from '../../src-enclave/data/registry/hospital-data.ts';
+import { keepLabels } from '../../src-enclave/data/registry/labelled-versions.ts';
 import { importFile, pilotApproval, pilotPermission, pilotStudy } from './steward.ts';
 import { hasDelirium, labellingAnswers, writeUnlabelledLetters } from './unlabelled-letters.ts';
 

@@ -1,10 +1,10 @@
 // Creates the folder of a run and stops before any training.
 
-import type { GivenFlags } from '../../src-enclave/cli/invocation.ts';
-import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/cli/parse-options.ts';
-import type { RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
-import { train } from '../../src-enclave/runs/train.ts';
-import { simulate } from '../../src-enclave/simulation/simulate.ts';
+import type { GivenFlags } from '../../src-enclave/programs/cli/invocation.ts';
+import { parseSimulateOptions, parseTrainOptions } from '../../src-enclave/programs/cli/parse-options.ts';
+import type { RunPlan } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { train } from '../../src-enclave/workflows/runs/train.ts';
+import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
 
 export async function planRun(command: RunPlan['command'], flags: GivenFlags, storeRoot: string): Promise<RunPlan> {
   const given = { engine: 'onnx', arithmetic: 'float32', ...flags };

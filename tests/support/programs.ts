@@ -1,11 +1,11 @@
 // A program around an operator case: the loss is a fixed weighting of the result, so every element matters.
 
-import { elementCount } from '../../src-enclave/base/named-tensors.ts';
-import { layOutParameters } from '../../src-enclave/engine/parameter-layout.ts';
-import type { Program, RunInputs, WeightSource } from '../../src-enclave/engine/executor.ts';
-import { gradients } from '../../src-enclave/tensor/gradient.ts';
-import { Graph, type Tensor } from '../../src-enclave/tensor/graph.ts';
-import { operators } from '../../src-enclave/tensor/operators.ts';
+import { elementCount } from '../../src-enclave/common/base/named-tensors.ts';
+import { layOutParameters } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import type { Program, RunInputs, WeightSource } from '../../src-enclave/ml/engine/executor.ts';
+import { gradients } from '../../src-enclave/ml/tensor/gradient.ts';
+import { Graph, type Tensor } from '../../src-enclave/ml/tensor/graph.ts';
+import { operators } from '../../src-enclave/ml/tensor/operators.ts';
 import type { OperatorCase } from './operator-cases.ts';
 
 /** Deterministic pseudo-random number in [0, 1). */

@@ -3,10 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { dataFolders } from '../../src-enclave/base/data-root.ts';
-import { readEntries } from '../../src-enclave/ledger/read-chain.ts';
-import { readSidecar } from '../../src-enclave/model/adapters/adapter-files.ts';
-import type { HospitalData } from '../../src-enclave/registry/hospital-data.ts';
+import { dataFolders } from '../../src-enclave/common/base/data-root.ts';
+import { readEntries } from '../../src-enclave/security/ledger/read-chain.ts';
+import { readSidecar } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
+import type { HospitalData } from '../../src-enclave/data/registry/hospital-data.ts';
 import { cliHere } from './cli-here.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers, writePassphrase } from './steward.ts';
 import { temporaryFolder } from './temporary-folder.ts';

@@ -1,10 +1,10 @@
 // Random graphs over the operators of the tensor graph, from a seed: matrices of a few sizes, combined again and again. Values
 // are squashed where they would grow, so that rounding stays small.
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import { createRandom, type Random } from '../../src-enclave/base/random.ts';
-import type { Tensor } from '../../src-enclave/tensor/graph.ts';
-import type { Operators } from '../../src-enclave/tensor/operators.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { createRandom, type Random } from '../../src-enclave/common/base/random.ts';
+import type { Tensor } from '../../src-enclave/ml/tensor/graph.ts';
+import type { Operators } from '../../src-enclave/ml/tensor/operators.ts';
 import type { OperatorCase } from './operator-cases.ts';
 
 const smallSizes = [2, 3, 4, 6];

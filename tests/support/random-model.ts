@@ -2,11 +2,11 @@
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { NamedTensor } from '../../src-enclave/base/named-tensors.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { expectedTensors } from '../../src-enclave/model/family-tensors.ts';
-import { parseModelConfig } from '../../src-enclave/model/parse-config.ts';
-import { writeSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import type { NamedTensor } from '../../src-enclave/common/base/named-tensors.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { expectedTensors } from '../../src-enclave/ml/model/family-tensors.ts';
+import { parseModelConfig } from '../../src-enclave/ml/model/parse-config.ts';
+import { writeSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 
 /** @param config As in config.json, of a family whose linears are stored [out, in]. */
 export async function writeRandomModel(

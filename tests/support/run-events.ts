@@ -1,6 +1,6 @@
 // A made-up event stream with the shape and size of a real run, for tests of the report. Numbers are invented and fixed.
 
-import type { Metrics, RunEvent, RunPlan, RunResult } from '../../src-enclave/protocol/results/run-events.ts';
+import type { Metrics, RunEvent, RunPlan, RunResult } from '../../src-enclave/common/schemas/results/run-events.ts';
 
 type StartedEvent = Extract<RunEvent, { kind: 'started' }>;
 

@@ -1,7 +1,7 @@
 // Metrics of a run as other commands and settings give them.
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { Metrics } from '../../src-enclave/protocol/results/run-events.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { Metrics } from '../../src-enclave/common/schemas/results/run-events.ts';
 
 /** Only who has the training rows can count their words. */
 export function withoutBaseline(metrics: Metrics | undefined): Metrics {

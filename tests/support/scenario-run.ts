@@ -1,10 +1,10 @@
 // Builds the record of a made-up run for the app's scenarios. The numbers are invented and fixed; the product's own code folds the events.
 
 import { simulationChoiceSchema } from '../../src-main/contract/index.ts';
-import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
-import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
-import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
-import type { RunRecord, RunState, RunSummary } from '../../src-enclave/protocol/results/run-record.ts';
+import { expectedOf } from '../../src-enclave/programs/desktop/runs/managed-run.ts';
+import { RunFold } from '../../src-enclave/programs/desktop/runs/run-fold.ts';
+import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
+import type { RunRecord, RunState, RunSummary } from '../../src-enclave/common/schemas/results/run-record.ts';
 import { pictureNowMs } from './app-double.ts';
 import { simulateEvents } from './run-events.ts';
 

@@ -1,7 +1,7 @@
 // Logits of a made-up classifier of two labels: its scores are unit normals, those of cases `apart` higher.
 
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts';
 
 type Wanted = {
   readonly cases: number;

@@ -1,7 +1,7 @@
 // Enclave processes without a process: a test holds both ends, so that it decides what each says and when it ends.
 
-import type { EnclaveProcess, Fork, ProcessExit } from '../../src-enclave/host/enclave-process.ts';
-import { enclaveRequestSchema } from '../../src-enclave/protocol/contracts/enclave-wire.ts';
+import type { EnclaveProcess, Fork, ProcessExit } from '../../src-enclave/workflows/host/enclave-process.ts';
+import { enclaveRequestSchema } from '../../src-enclave/common/ipc/enclave-wire.ts';
 
 export type ScriptedProcess = {
   /** Names of the calls that arrived, in order. */

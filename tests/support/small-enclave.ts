@@ -4,10 +4,10 @@
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { openParentPort } from '../../src-enclave/base/enclave-port.ts';
+import { openParentPort } from '../../src-enclave/common/base/enclave-port.ts';
 import { unconfined } from './unconfined.ts';
-import { startEnclave } from '../../src-enclave/client/start-enclave.ts';
-import { simulate } from '../../src-enclave/simulation/simulate.ts';
+import { startEnclave } from '../../src-enclave/programs/desktop/start-enclave.ts';
+import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
 
 const restMs = 150;
 

@@ -1,19 +1,19 @@
 // What a hospital's steward does before anybody can train: records, an import, a consent. On the real store, by the registry's
-// own calls; the commands are tested in tests/cli.
+// own calls; the commands are tested in tests/programs/cli.
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { identifierClasses } from '../../src-enclave/data/identifiers/identifier-class.ts';
-import type { DatasetCard } from '../../src-enclave/protocol/datasets/dataset.ts';
-import type { ImportAnswer, ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
-import type { Approval, StudyEntry } from '../../src-enclave/protocol/datasets/records.ts';
-import { openHospitalData, type HospitalData } from '../../src-enclave/registry/hospital-data.ts';
-import type { TextReader } from '../../src-enclave/runs/labelling/text-reader.ts';
-import type { TryTraining } from '../../src-enclave/registry/training-sample.ts';
-import type { MeasureLengths } from '../../src-enclave/runs/plan/text-lengths.ts';
-import type { Detectors } from '../../src-enclave/runs/word-detectors.ts';
-import { noKeystore } from '../../src-enclave/storage/keystore.ts';
-import { createVault, pathsIn, vaultFolder } from '../../src-enclave/storage/vault.ts';
+import type { DatasetCard } from '../../src-enclave/common/schemas/datasets/dataset.ts';
+import type { ImportAnswer, ImportAnswers } from '../../src-enclave/common/schemas/datasets/import-steps.ts';
+import type { Approval, StudyEntry } from '../../src-enclave/common/schemas/datasets/records.ts';
+import { openHospitalData, type HospitalData } from '../../src-enclave/data/registry/hospital-data.ts';
+import type { TextReader } from '../../src-enclave/workflows/runs/labelling/text-reader.ts';
+import type { TryTraining } from '../../src-enclave/data/registry/training-sample.ts';
+import type { MeasureLengths } from '../../src-enclave/workflows/runs/plan/text-lengths.ts';
+import type { Detectors } from '../../src-enclave/workflows/runs/word-detectors.ts';
+import { noKeystore } from '../../src-enclave/security/storage/keystore.ts';
+import { createVault, pathsIn, vaultFolder } from '../../src-enclave/security/storage/vault.ts';
 
 export const passphrase = 'correct horse battery';
 

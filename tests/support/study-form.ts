@@ -1,6 +1,6 @@
 // The form of a new study, filled in.
 
-import type { StudyForm } from '../../src-enclave/protocol/study/study-form.ts';
+import type { StudyForm } from '../../src-enclave/common/schemas/study/study-form.ts';
 
 export const studyForm = (change: Partial<StudyForm> = {}): StudyForm => ({
   title: 'Wards',

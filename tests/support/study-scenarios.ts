@@ -1,6 +1,6 @@
 // The screens of studies, and those of Trust and Home that show one, each in a state that is made up.
 
-import { nextOpeningMs, outsideHoursCode } from '../../src-enclave/protocol/study/training-hours.ts';
+import { nextOpeningMs, outsideHoursCode } from '../../src-enclave/common/schemas/study/training-hours.ts';
 import type { DatasetEntry, Permission, StudyView } from '../../src-main/contract/index.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { countScenarios } from './count-scenarios.ts';

@@ -2,7 +2,7 @@
 
 import type { StudyProgress, StudyRound, StudyView } from '../../src-main/contract/index.ts';
 import { sampleTerms } from './federation/sample-terms.ts';
-import { noProgress } from '../../src-enclave/protocol/study/study-progress.ts';
+import { noProgress } from '../../src-enclave/common/schemas/study/study-progress.ts';
 
 const nowMs = Date.UTC(2026, 10, 27, 9, 30);
 

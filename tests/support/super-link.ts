@@ -3,9 +3,9 @@
 
 import { createPublicKey, randomUUID, verify } from 'node:crypto';
 import { z } from 'zod';
-import { Failure } from '../../src-enclave/base/failure.ts';
-import type { NamedTensors } from '../../src-enclave/base/named-tensors.ts';
-import type { Post } from '../../src-enclave/flower/fleet-client.ts';
+import { Failure } from '../../src-enclave/common/base/failure.ts';
+import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
+import type { Post } from '../../src-enclave/federation/flower/fleet-client.ts';
 import {
   decodeFleet,
   encodeFleet,
@@ -13,9 +13,9 @@ import {
   treeSchema,
   type Metadata,
   type ObjectTree,
-} from '../../src-enclave/flower/fleet-messages.ts';
-import { allObjects, idsOf, treeOf } from '../../src-enclave/flower/objects.ts';
-import { replyObject } from '../../src-enclave/flower/records.ts';
+} from '../../src-enclave/federation/flower/fleet-messages.ts';
+import { allObjects, idsOf, treeOf } from '../../src-enclave/federation/flower/objects.ts';
+import { replyObject } from '../../src-enclave/federation/flower/records.ts';
 
 type Choices = Readonly<Record<string, string | number>>;
 type Question = { readonly metadata: Metadata; readonly tree: ObjectTree; isTaken: boolean };

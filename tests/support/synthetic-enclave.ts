@@ -1,13 +1,13 @@
 // The real enclave process, whose runs are made up: 500 rounds of 50 hospitals, whatever is asked for. Start it in place of
-// src-enclave/client/client-enclave.ts: by itself under Node, with the same arguments.
+// src-enclave/programs/desktop/client-enclave.ts: by itself under Node, with the same arguments.
 
 import { appendFile, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { openParentPort } from '../../src-enclave/base/enclave-port.ts';
+import { openParentPort } from '../../src-enclave/common/base/enclave-port.ts';
 import { unconfined } from './unconfined.ts';
-import { startEnclave } from '../../src-enclave/client/start-enclave.ts';
-import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
+import { startEnclave } from '../../src-enclave/programs/desktop/start-enclave.ts';
+import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { syntheticRun } from './synthetic-run.ts';
 
 const { values } = parseArgs({

@@ -2,7 +2,7 @@
 // are invented and the same every time.
 
 import { setTimeout as wait } from 'node:timers/promises';
-import type { Metrics, RunEvent, RunPlan } from '../../src-enclave/protocol/results/run-events.ts';
+import type { Metrics, RunEvent, RunPlan } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { planIn, simulateEvents } from './run-events.ts';
 
 export type SyntheticSize = {

@@ -3,9 +3,9 @@
 
 import { copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { NamedTensor } from '../../src-enclave/base/named-tensors.ts';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import { writeSafetensorsFile } from '../../src-enclave/model/weights/safetensors-file.ts';
+import type { NamedTensor } from '../../src-enclave/common/base/named-tensors.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { writeSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 
 const source = join(import.meta.dirname, '../../assets/models/minilm-med');
 const hidden = 32;

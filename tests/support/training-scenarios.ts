@@ -1,9 +1,9 @@
 // Training in one place, as the app shows it: before, while it reads and trains, and after.
 
-import { expectedOf } from '../../src-enclave/client/runs/managed-run.ts';
-import { RunFold } from '../../src-enclave/client/runs/run-fold.ts';
-import { trainingChoiceSchema } from '../../src-enclave/protocol/contracts/run-calls.ts';
-import type { RunEvent } from '../../src-enclave/protocol/results/run-events.ts';
+import { expectedOf } from '../../src-enclave/programs/desktop/runs/managed-run.ts';
+import { RunFold } from '../../src-enclave/programs/desktop/runs/run-fold.ts';
+import { trainingChoiceSchema } from '../../src-enclave/common/ipc/run-calls.ts';
+import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { trainEvents } from './run-events.ts';
 

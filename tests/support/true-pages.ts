@@ -1,7 +1,7 @@
 // As true-sentences.ts, of the other pages: what left, stored data, a withdrawal, and the page for colleagues.
 
-import { describeDisclosures } from '../../src-enclave/protocol/study/disclosures.ts';
-import { inWords } from '../../src-enclave/protocol/words/sentence.ts';
+import { describeDisclosures } from '../../src-enclave/common/schemas/study/disclosures.ts';
+import { inWords } from '../../src-enclave/common/i18n/sentence.ts';
 import type {
   AppInfo,
   Dataset,

@@ -1,13 +1,13 @@
 // Every sentence with a number that screens may say of a run or a study, computed again from its record: from counts of rows that
 // were right, bytes and times, not from what the app derives. A test looks for each sentence of a page among these.
 
-import { aurocInterval } from '../../src-enclave/protocol/results/auroc.ts';
+import { aurocInterval } from '../../src-enclave/common/schemas/results/auroc.ts';
 import {
   differenceOf,
   intervalOf,
   pairedDifference,
   type Difference,
-} from '../../src-enclave/protocol/results/confidence-intervals.ts';
+} from '../../src-enclave/common/schemas/results/confidence-intervals.ts';
 import type { Metrics, RunRecord, StudyView } from '../../src-main/contract/index.ts';
 
 export const count = (value: number): string => value.toLocaleString('en-US');

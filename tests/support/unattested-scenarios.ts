@@ -1,6 +1,6 @@
 // Made-up states of a real study whose server is not attested.
 
-import { membersCode } from '../../src-enclave/protocol/study/key-code.ts';
+import { membersCode } from '../../src-enclave/common/schemas/study/key-code.ts';
 import type { StudyView } from '../../src-main/contract/index.ts';
 import { emptyState, type AppState, type Scenario } from './app-double.ts';
 import { officeOf } from './office-scenarios.ts';

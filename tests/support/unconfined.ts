@@ -1,4 +1,4 @@
-import type { Confinement } from '../../src-enclave/protocol/contracts/app-records.ts';
+import type { Confinement } from '../../src-enclave/common/ipc/app-records.ts';
 
 export const unconfined: Confinement = {
   isNetworkClosed: false,

@@ -1,9 +1,9 @@
 // Made-up letters without an answer, two of each patient. A third of them tell of a delirium.
 
 import { writeFileSync } from 'node:fs';
-import { createRandom } from '../../src-enclave/base/random.ts';
-import type { ImportAnswers } from '../../src-enclave/protocol/datasets/import-steps.ts';
-import { labellingSplit, type ToLabel } from '../../src-enclave/protocol/datasets/labelling.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import type { ImportAnswers } from '../../src-enclave/common/schemas/datasets/import-steps.ts';
+import { labellingSplit, type ToLabel } from '../../src-enclave/common/schemas/datasets/labelling.ts';
 import { questionAnswers } from './steward.ts';
 
 const reasons = ['pneumonia', 'a broken hip', 'heart failure', 'cellulitis', 'a urinary infection', 'gout', 'anaemia'];

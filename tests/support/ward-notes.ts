@@ -1,6 +1,6 @@
 // Made-up notes whose first word gives the ward away.
 
-import { createRandom } from '../../src-enclave/base/random.ts';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
 
 const words = 'the and with was of has pain fever cough rash chest head back knee skin heart mild severe'.split(' ');
 

@@ -1,7 +1,7 @@
 // Makes small jobs run on worker threads, which the product reserves for large ones.
 
 import { expect, vi } from 'vitest';
-import { RowWorker, workerPool } from '../../src-enclave/base/parallel/worker-pool.ts';
+import { RowWorker, workerPool } from '../../src-enclave/common/base/parallel/worker-pool.ts';
 
 /** Runs `work` with this many workers, or with none, and checks that they opened exactly the named jobs. */
 export async function withWorkers<Result>(

@@ -1,11 +1,11 @@
 // Word models that are fitted on made-up texts, for tests of what reads or exports them.
 
-import type { WordHead } from '../../src-enclave/model/heads/word-head.ts';
-import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
-import { asWordHead } from '../../src-enclave/training/linear/fit-linear.ts';
-import { fitParts } from '../../src-enclave/training/linear/fit-parts.ts';
-import { LinearSite } from '../../src-enclave/training/linear/site.ts';
+import type { WordHead } from '../../src-enclave/ml/model/heads/word-head.ts';
+import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
+import { asWordHead } from '../../src-enclave/ml/training/linear/fit-linear.ts';
+import { fitParts } from '../../src-enclave/ml/training/linear/fit-parts.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/site.ts';
 
 /** The row's number stands in for its tokens, which decide its fold. */
 export const labelledText = (text: string, label: number, row: number): EncodedText => ({

@@ -2,12 +2,12 @@
 // that the model's states go through, such as LoRA's A, is a mix of those states. In the first layer a state is a word at its place and
 // nothing else, so each word of the vocabulary can be asked: does its state lie in the span of the gradient's rows?
 
-import { expectDefined } from '../../src-enclave/base/expect.ts';
-import type { ParameterLayout } from '../../src-enclave/engine/parameter-layout.ts';
-import type { EncodedText } from '../../src-enclave/training/batching/encode.ts';
-import { binaryAuroc } from '../../src-enclave/training/evaluation/metrics.ts';
-import type { ModelSession } from '../../src-enclave/training/model-session.ts';
-import { classTarget } from '../../src-enclave/model/objectives/objective.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import type { ParameterLayout } from '../../src-enclave/ml/engine/parameter-layout.ts';
+import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
+import { binaryAuroc } from '../../src-enclave/ml/training/evaluation/metrics.ts';
+import type { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
+import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts';
 
 /** What of a row is left of rounding is no direction. */
 const rounding = 1e-4;

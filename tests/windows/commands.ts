@@ -7,7 +7,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { jsonOrNull } from '../../src-enclave/base/json.ts';
+import { jsonOrNull } from '../../src-enclave/common/base/json.ts';
 
 export const root = join(import.meta.dirname, '../..');
 export const folder = mkdtempSync(join(tmpdir(), 'Jörg Müller '));

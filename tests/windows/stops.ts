@@ -5,13 +5,13 @@ import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { writeFileAtomically } from '../../src-enclave/base/atomic-file.ts';
-import { systemClock } from '../../src-enclave/base/clock.ts';
-import { enclaveProgram } from '../../src-enclave/base/enclave-program.ts';
-import { readInvitation } from '../../src-enclave/channel/invitation.ts';
-import { EnclaveHost } from '../../src-enclave/host/enclave-host.ts';
-import { programFork } from '../../src-enclave/host/node-fork.ts';
-import { scrubbedEnvironment } from '../../src-enclave/host/scrubbed-environment.ts';
+import { writeFileAtomically } from '../../src-enclave/common/base/atomic-file.ts';
+import { systemClock } from '../../src-enclave/common/base/clock.ts';
+import { enclaveProgram } from '../../src-enclave/common/base/enclave-program.ts';
+import { readInvitation } from '../../src-enclave/security/channel/invitation.ts';
+import { EnclaveHost } from '../../src-enclave/workflows/host/enclave-host.ts';
+import { programFork } from '../../src-enclave/workflows/host/node-fork.ts';
+import { scrubbedEnvironment } from '../../src-enclave/workflows/host/scrubbed-environment.ts';
 import { shortRows } from '../support/cli-data.ts';
 import { pilotApproval, pilotStudy, questionAnswers } from '../support/steward.ts';
 import { cloister, folder, resultOf, root, start } from './commands.ts';
@@ -36,7 +36,7 @@ async function inEnclave(work: (client: EnclaveHost['client']) => Promise<void>)
   if (!existsSync(program)) copyFileSync(process.execPath, program);
   const host = new EnclaveHost({
     fork: programFork(program),
-    modulePath: join(root, 'src-enclave/client/client-enclave.ts'),
+    modulePath: join(root, 'src-enclave/programs/desktop/client-enclave.ts'),
     dataRoot: join(folder, 'app'),
     environment: scrubbedEnvironment(process.env),
     helloTimeoutMs: 300_000,

@@ -3,7 +3,7 @@
 
 import { rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { asError } from '../../src-enclave/base/failure.ts';
+import { asError } from '../../src-enclave/common/base/failure.ts';
 import { folder } from './commands.ts';
 import { stops, stopsWithoutRuntime } from './stops.ts';
 

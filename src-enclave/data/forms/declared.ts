@@ -1,8 +1,8 @@
 // The fields that a JSON Schema or a REDCap data dictionary declares. A field that Cloister cannot fill keeps its reason, so that the
 // caller can refuse it if it was asked for.
 
-import { maxOptions, type Field, type NumberField, type Options } from '../../protocol/tasks/fields/form.ts';
-import type { DataNote } from '../../protocol/words/note-words.ts';
+import { maxOptions, type Field, type NumberField, type Options } from '../../common/schemas/tasks/fields/form.ts';
+import type { DataNote } from '../../common/i18n/note-words.ts';
 
 /** A number's decimal places may be left to the data. */
 export type DeclaredField = Exclude<Field, NumberField> | (Omit<NumberField, 'decimals'> & { decimals?: number });

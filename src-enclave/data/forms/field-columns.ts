@@ -1,8 +1,8 @@
 // Matches the fields of a form to the columns of a table, whose headings are the fields' names or, as in REDCap's export with labels,
 // their titles.
 
-import { groupBy } from '../../base/group-by.ts';
-import { comparable } from '../../protocol/tasks/fields/comparable.ts';
+import { groupBy } from '../../common/base/group-by.ts';
+import { comparable } from '../../common/schemas/tasks/fields/comparable.ts';
 import { findColumn } from '../readers/column-names.ts';
 import type { Named } from './declared.ts';
 import { plainLabel } from './redcap-dictionary.ts';

@@ -1,8 +1,8 @@
 // Finds the events of a REDCap export in which a field was not collected. Its empty cells there do not mean "not stated": a model would
 // learn that "no fever" says nothing about fever. The forms of such an event therefore count as not filled in.
 
-import { groupBy } from '../../base/group-by.ts';
-import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
+import { groupBy } from '../../common/base/group-by.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
 
 /** If the other events suggest this many values, having none is unlikely to be chance (Poisson, p < 0.05). */
 const minExpectedValues = 3;

@@ -1,15 +1,15 @@
 // Applies the identifier check to a form's values, which are stored beside the redacted letter. A value is removed if it is an identifier
 // by itself, such as an age of 103, or if it repeats a passage that was redacted from the letter. It then counts as not stated.
 
-import { comparable } from '../../protocol/tasks/fields/comparable.ts';
-import { findDates } from '../../protocol/tasks/fields/dates.ts';
-import type { FieldValue, Form } from '../../protocol/tasks/fields/form.ts';
-import { outcomeOf, statedIn, unfilled } from '../../protocol/tasks/fields/index.ts';
-import { findNumbers } from '../../protocol/tasks/fields/numbers.ts';
+import { comparable } from '../../common/schemas/tasks/fields/comparable.ts';
+import { findDates } from '../../common/schemas/tasks/fields/dates.ts';
+import type { FieldValue, Form } from '../../common/schemas/tasks/fields/form.ts';
+import { outcomeOf, statedIn, unfilled } from '../../common/schemas/tasks/fields/index.ts';
+import { findNumbers } from '../../common/schemas/tasks/fields/numbers.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 import type { Finding } from '../identifiers/identifier-class.ts';
 import type { Masked } from '../identifiers/redact-text.ts';
-import { parseUnit } from '../../protocol/tasks/fields/units.ts';
+import { parseUnit } from '../../common/schemas/tasks/fields/units.ts';
 
 /** No smaller number identifies anybody, and such numbers often equal a redacted day or house number by chance. */
 const minIdentifyingNumber = 90;

@@ -1,11 +1,11 @@
 // Reads the stored values of a registered dataset as those of another form, such as a study's. The dataset may have more fields, and its
 // numbers may be in other units.
 
-import { cellReader } from '../../protocol/tasks/fields/cells.ts';
-import { fieldFailure, type Field, type FieldValue, type Form } from '../../protocol/tasks/fields/form.ts';
+import { cellReader } from '../../common/schemas/tasks/fields/cells.ts';
+import { fieldFailure, type Field, type FieldValue, type Form } from '../../common/schemas/tasks/fields/form.ts';
 import { findColumn } from '../readers/column-names.ts';
-import { withFields } from '../../storage/row-store.ts';
-import type { Example, TaskDataset } from '../task-data.ts';
+import { withFields } from '../../security/storage/row-store.ts';
+import type { Example, TaskDataset } from '../rows/task-data.ts';
 import { plainLabel } from './redcap-dictionary.ts';
 
 /** Writes a value as a table would. Yes and no become 1 and 0, which a form may also use as codes or numbers. */

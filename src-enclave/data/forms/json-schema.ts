@@ -3,9 +3,9 @@
 
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
-import { Failure } from '../../base/failure.ts';
-import { unitOfField } from '../../protocol/tasks/fields/field-unit.ts';
-import { maxDecimals } from '../../protocol/tasks/fields/form.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { unitOfField } from '../../common/schemas/tasks/fields/field-unit.ts';
+import { maxDecimals } from '../../common/schemas/tasks/fields/form.ts';
 import { member } from '../readers/json-value.ts';
 import { namedAs, withOptions, type Entry, type Named } from './declared.ts';
 

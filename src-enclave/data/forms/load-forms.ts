@@ -1,11 +1,11 @@
 // Loads a table of letters with their filled forms as the examples of structured extraction.
 
-import { Failure } from '../../base/failure.ts';
-import { hasDates, maskingFor } from '../../protocol/tasks/fields/form.ts';
-import { formColumn } from '../../protocol/tasks/fields/index.ts';
-import { noteOf } from '../../protocol/words/note-words.ts';
-import { loadDataset, type DatasetOptions, type TaskDataset } from '../task-data.ts';
-import type { Watching } from '../task-rows.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { hasDates, maskingFor } from '../../common/schemas/tasks/fields/form.ts';
+import { formColumn } from '../../common/schemas/tasks/fields/index.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
+import { loadDataset, type DatasetOptions, type TaskDataset } from '../rows/task-data.ts';
+import type { Watching } from '../rows/task-rows.ts';
 import { readForm, type FormChoice } from './read-form.ts';
 
 const stateNothing = 'If a letter states none of the fields, write "not stated" in one of its cells.';

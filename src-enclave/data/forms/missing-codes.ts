@@ -1,8 +1,8 @@
 // Recognises the codes with which a table marks missing data. REDCap exports them literally in fields of any type, and its dictionary does
 // not list them (https://kb.wisc.edu/smph/informatics/108107). Only these fixed patterns are recognised, so a note may quote a code.
 
-import type { Field } from '../../protocol/tasks/fields/form.ts';
-import { findNumbers } from '../../protocol/tasks/fields/numbers.ts';
+import type { Field } from '../../common/schemas/tasks/fields/form.ts';
+import { findNumbers } from '../../common/schemas/tasks/fields/numbers.ts';
 
 /** These HL7 null flavours, and the marks of Excel, SPSS, SAS, R and SQL, are no answer even in a text field. */
 const certain = /^(?:NI|UNK|NASK|ASKU|NAVU?|#N\/A|#NV|#NULL!|\.|<NA>|NaT|\\N)$/;

@@ -1,11 +1,17 @@
 // Determines the form of a structured extraction from the user's schema or from the columns of the table, and reads each row's values.
 
-import { Failure } from '../../base/failure.ts';
-import { unitInLetters } from '../../protocol/tasks/fields/field-unit.ts';
-import { checkedForm, fieldFailure, type Field, type Form, type SchemaFile } from '../../protocol/tasks/fields/form.ts';
-import { formColumn, outcomeOf, unfilled } from '../../protocol/tasks/fields/index.ts';
-import { decimalsIn } from '../../protocol/tasks/fields/infer-field.ts';
-import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { unitInLetters } from '../../common/schemas/tasks/fields/field-unit.ts';
+import {
+  checkedForm,
+  fieldFailure,
+  type Field,
+  type Form,
+  type SchemaFile,
+} from '../../common/schemas/tasks/fields/form.ts';
+import { formColumn, outcomeOf, unfilled } from '../../common/schemas/tasks/fields/index.ts';
+import { decimalsIn } from '../../common/schemas/tasks/fields/infer-field.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
 import { findColumn } from '../readers/column-names.ts';
 import { selectedColumns } from '../readers/read-context.ts';
 import { readRecords } from '../readers/read-records.ts';

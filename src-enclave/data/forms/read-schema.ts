@@ -3,10 +3,10 @@
 
 import { readFile, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { asFailure, Failure } from '../../base/failure.ts';
-import { jsonOrNull } from '../../base/json.ts';
-import type { SchemaFile } from '../../protocol/tasks/fields/form.ts';
-import { noteOf } from '../../protocol/words/note-words.ts';
+import { asFailure, Failure } from '../../common/base/failure.ts';
+import { jsonOrNull } from '../../common/base/json.ts';
+import type { SchemaFile } from '../../common/schemas/tasks/fields/form.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
 import { decodeHead } from '../readers/encoding.ts';
 import { guessEncoding } from '../readers/guess-encoding.ts';
 import { ReadProgress } from '../readers/read-progress.ts';

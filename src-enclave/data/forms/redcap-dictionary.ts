@@ -1,10 +1,10 @@
 // Reads the fields of a REDCap data dictionary from its rows.
 
 import { decodeHTMLStrict } from 'entities/decode';
-import { groupBy } from '../../base/group-by.ts';
-import { comparable } from '../../protocol/tasks/fields/comparable.ts';
-import { unitOfField } from '../../protocol/tasks/fields/field-unit.ts';
-import { maxOptions } from '../../protocol/tasks/fields/form.ts';
+import { groupBy } from '../../common/base/group-by.ts';
+import { comparable } from '../../common/schemas/tasks/fields/comparable.ts';
+import { unitOfField } from '../../common/schemas/tasks/fields/field-unit.ts';
+import { maxOptions } from '../../common/schemas/tasks/fields/form.ts';
 import { namedAs, withOptions, type Entry, type Named } from './declared.ts';
 
 /** The letters of the headings, as REDCap's Data Dictionary page and its API method "Export Metadata" write them. */

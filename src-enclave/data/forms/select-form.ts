@@ -1,8 +1,8 @@
 // Selects the fields of a form from those that a schema declares, and notes each field that is left out.
 
-import { groupBy } from '../../base/group-by.ts';
-import { checkedForm, fieldFailure, maxFields, type Field, type Form } from '../../protocol/tasks/fields/form.ts';
-import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
+import { groupBy } from '../../common/base/group-by.ts';
+import { checkedForm, fieldFailure, maxFields, type Field, type Form } from '../../common/schemas/tasks/fields/form.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
 import { findColumn } from '../readers/column-names.ts';
 import type { Declared, Entry } from './declared.ts';
 import { columnsOfFields } from './field-columns.ts';

@@ -1,14 +1,14 @@
 // Undoes what exports and spreadsheets do to a field's column: codes for missing data, thousands separators, dates as serial numbers, and
 // labels in place of values. Where a column can be read in two ways, its letters decide.
 
-import { cellReader, statedCells, type ReadCell } from '../../protocol/tasks/fields/cells.ts';
-import { comparable } from '../../protocol/tasks/fields/comparable.ts';
-import { findDates } from '../../protocol/tasks/fields/dates.ts';
-import { unitOfField } from '../../protocol/tasks/fields/field-unit.ts';
-import { optionsOf, type Field } from '../../protocol/tasks/fields/form.ts';
-import { inferField, type CellRow } from '../../protocol/tasks/fields/infer-field.ts';
-import { decimalMarkIn, findNumbers, numberReader } from '../../protocol/tasks/fields/numbers.ts';
-import { noteOf, type DataNote } from '../../protocol/words/note-words.ts';
+import { cellReader, statedCells, type ReadCell } from '../../common/schemas/tasks/fields/cells.ts';
+import { comparable } from '../../common/schemas/tasks/fields/comparable.ts';
+import { findDates } from '../../common/schemas/tasks/fields/dates.ts';
+import { unitOfField } from '../../common/schemas/tasks/fields/field-unit.ts';
+import { optionsOf, type Field } from '../../common/schemas/tasks/fields/form.ts';
+import { inferField, type CellRow } from '../../common/schemas/tasks/fields/infer-field.ts';
+import { decimalMarkIn, findNumbers, numberReader } from '../../common/schemas/tasks/fields/numbers.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
 import { looksLikeCode, missingCode, numberIn, numericCodes, type Sampled } from './missing-codes.ts';
 import { boxLabel, plainLabel } from './redcap-dictionary.ts';
 

@@ -1,9 +1,9 @@
 // Reads the first rows of a table of filled forms, from which the types and notations of its fields are inferred.
 
 import { basename } from 'node:path';
-import { fieldFailure } from '../../protocol/tasks/fields/form.ts';
-import { formColumn } from '../../protocol/tasks/fields/index.ts';
-import type { CellRow } from '../../protocol/tasks/fields/infer-field.ts';
+import { fieldFailure } from '../../common/schemas/tasks/fields/form.ts';
+import { formColumn } from '../../common/schemas/tasks/fields/index.ts';
+import type { CellRow } from '../../common/schemas/tasks/fields/infer-field.ts';
 import { findColumn } from '../readers/column-names.ts';
 import { selectedColumns } from '../readers/read-context.ts';
 import { readRecords } from '../readers/read-records.ts';

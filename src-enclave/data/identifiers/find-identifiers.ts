@@ -2,8 +2,8 @@
 // retains nothing of the text, and never throws because of its content. It finds only what its rules cover and is no guarantee of
 // compliance; docs/identifiers.md reports the measured misses.
 
-import { expectFraction } from '../../base/expect.ts';
-import { withinTurns } from '../conversation.ts';
+import { expectFraction } from '../../common/base/expect.ts';
+import { withinTurns } from '../rows/conversation.ts';
 import { findAges } from './detectors/ages.ts';
 import { birthYearsIn } from './detectors/births.ts';
 import { datesIn } from './detectors/dates.ts';

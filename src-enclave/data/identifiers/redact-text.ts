@@ -1,8 +1,8 @@
 // Redacts or generalises the findings in a text. A placeholder names the identifier's class; in the `words` style it does not reveal the
 // length of what it replaces, whereas the `padded` style preserves that length. Existing placeholders are left unchanged.
 
-import type { MaskAction, MaskStyle } from '../../protocol/datasets/masking.ts';
-import type { Edit } from '../../protocol/tasks/spans/offsets.ts';
+import type { MaskAction, MaskStyle } from '../../common/schemas/datasets/masking.ts';
+import type { Edit } from '../../common/schemas/tasks/spans/offsets.ts';
 import { identifierClasses, type Finding, type IdentifierClass } from './identifier-class.ts';
 
 type MaskPolicy = Readonly<Record<string, MaskAction>>;

@@ -1,7 +1,7 @@
 // Adds the word labels of a language model to the findings of the rules. Names and places from a published model are dropped if the word
 // lists know them as a disease, a drug or an ordinary word, because such models often mistake eponyms for people.
 
-import { withinTurns } from '../conversation.ts';
+import { withinTurns } from '../rows/conversation.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 import { inList, isEponymBit, isTermBit } from './tagger/lexicon.ts';
 import { listsOf } from './detectors/tagged.ts';

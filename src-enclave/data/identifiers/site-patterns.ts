@@ -3,7 +3,7 @@
 
 import { RE2JS } from 're2js';
 
-import { Failure } from '../../base/failure.ts';
+import { Failure } from '../../common/base/failure.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 
 type SitePatternSource = {

@@ -2,13 +2,13 @@
 // rows of a person go to one set, and optionally so do near-duplicates; pairs that still end up in different sets are counted. To handle
 // millions of rows, it works only on row numbers in typed arrays.
 
-import type { Random } from '../../base/random.ts';
-import type { FixedSplit } from '../split.ts';
-import type { RowIndex } from '../leakage/row-index.ts';
+import type { Random } from '../../common/base/random.ts';
+import type { FixedSplit } from '../rows/split.ts';
+import type { RowIndex } from '../rows/leakage/row-index.ts';
 import { RowSorter } from './row-sorter.ts';
-import { signatureBins } from '../leakage/text-signatures.ts';
-import { copiedText, countFlagged, findLeakage } from '../leakage/find-leakage.ts';
-import { NearDuplicates } from '../leakage/near-duplicates.ts';
+import { signatureBins } from '../rows/leakage/text-signatures.ts';
+import { copiedText, countFlagged, findLeakage } from '../rows/leakage/find-leakage.ts';
+import { NearDuplicates } from '../rows/leakage/near-duplicates.ts';
 
 export const parts = ['train', 'validation', 'test'] as const;
 /** The value in `place` for a row that is left out of the dataset. Other rows have 0, 1 or 2 for the training, validation or test set. */

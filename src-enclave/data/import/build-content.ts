@@ -2,23 +2,23 @@
 // identifiers at the offsets found earlier, and assigns each row to its part of the split. This takes two passes over the staged rows and
 // does not read the source again.
 
-import { canonicalJson } from '../../base/digest.ts';
-import { createRandom } from '../../base/random.ts';
-import { minCellSize, type DatasetRow, type DatasetStatistics } from '../../protocol/datasets/dataset.ts';
-import type { ReadingFacts, SplitFacts } from '../../protocol/datasets/import-facts.ts';
-import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
-import type { ContentStore } from '../../storage/content-store.ts';
-import type { Sealed } from '../../storage/sealed-stream.ts';
-import { readSplit } from '../split.ts';
-import { throwIfCancelled } from '../../base/failure.ts';
-import { specOf, type Task } from '../../protocol/tasks/index.ts';
+import { canonicalJson } from '../../common/base/digest.ts';
+import { createRandom } from '../../common/base/random.ts';
+import { minCellSize, type DatasetRow, type DatasetStatistics } from '../../common/schemas/datasets/dataset.ts';
+import type { ReadingFacts, SplitFacts } from '../../common/schemas/datasets/import-facts.ts';
+import type { ImportAnswer } from '../../common/schemas/datasets/import-steps.ts';
+import type { ContentStore } from '../../security/storage/content-store.ts';
+import type { Sealed } from '../../security/storage/sealed-stream.ts';
+import { readSplit } from '../rows/split.ts';
+import { throwIfCancelled } from '../../common/base/failure.ts';
+import { specOf, type Task } from '../../common/schemas/tasks/index.ts';
 import { arrangeRows, leftOut, parts, type Arrangement } from './arrange-rows.ts';
 import type { FindingDecisions } from './finding-decisions.ts';
-import { RowIndex } from '../leakage/row-index.ts';
+import { RowIndex } from '../rows/leakage/row-index.ts';
 import { readStaging, SealedLines, type Staged } from './staging.ts';
-import { suppressSmall } from '../../protocol/results/small-counts.ts';
-import { signatureOf, textHash } from '../leakage/text-signatures.ts';
-import { sumOf } from '../../base/sums.ts';
+import { suppressSmall } from '../../common/schemas/results/small-counts.ts';
+import { signatureOf, textHash } from '../rows/leakage/text-signatures.ts';
+import { sumOf } from '../../common/base/sums.ts';
 
 type ContentPlan = {
   readonly arrangement: Arrangement;

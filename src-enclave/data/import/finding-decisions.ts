@@ -2,18 +2,18 @@
 // neither is redacted. It also lists findings for individual review, which is the only place where the import shows a detected identifier
 // unredacted before a decision is made.
 
-import { throwIfCancelled } from '../../base/failure.ts';
-import type { DatasetRow, SinglyDecided } from '../../protocol/datasets/dataset.ts';
-import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
-import type { FindingsPage, FindingsRequest } from '../../protocol/datasets/import-view.ts';
-import type { MaskAction } from '../../protocol/datasets/masking.ts';
-import { specOf, hasFields, type Task } from '../../protocol/tasks/index.ts';
+import { throwIfCancelled } from '../../common/base/failure.ts';
+import type { DatasetRow, SinglyDecided } from '../../common/schemas/datasets/dataset.ts';
+import type { ImportAnswer } from '../../common/schemas/datasets/import-steps.ts';
+import type { FindingsPage, FindingsRequest } from '../../common/schemas/datasets/import-view.ts';
+import type { MaskAction } from '../../common/schemas/datasets/masking.ts';
+import { specOf, hasFields, type Task } from '../../common/schemas/tasks/index.ts';
 import type { Finding } from '../identifiers/identifier-class.ts';
 import { maskedParts, maskText, maskWithEdits, type Masked } from '../identifiers/redact-text.ts';
 import { MissedIdentifiers } from './missed-identifiers.ts';
 import { readStaging, textHash, textOf, unpackFindings, type Staged, type StagedRow } from './staging.ts';
 import { fieldAt, redactValues } from '../forms/form-identifiers.ts';
-import { statedIn } from '../../protocol/tasks/fields/index.ts';
+import { statedIn } from '../../common/schemas/tasks/fields/index.ts';
 
 type Answer = ImportAnswer<'identifiers'>;
 type Decision = Answer['decisions'][string];

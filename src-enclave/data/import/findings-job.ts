@@ -1,8 +1,8 @@
 // Finds the identifiers in the texts of an imported row, on any thread (base/parallel).
 
-import { Failure } from '../../base/failure.ts';
-import type { Job } from '../../base/parallel/job.ts';
-import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
+import { Failure } from '../../common/base/failure.ts';
+import type { Job } from '../../common/base/parallel/job.ts';
+import type { ImportAnswer } from '../../common/schemas/datasets/import-steps.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 import { identifierClasses, type Finding, type IdentifierClass } from '../identifiers/identifier-class.ts';
 import { compileSitePattern } from '../identifiers/site-patterns.ts';

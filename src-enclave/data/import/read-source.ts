@@ -3,12 +3,12 @@
 
 import { createSecretKey } from 'node:crypto';
 import { franc } from 'franc-min';
-import { readersVersion, type ColumnUse } from '../../protocol/datasets/dataset.ts';
-import type { ReadingFacts } from '../../protocol/datasets/import-facts.ts';
-import type { ImportAnswer } from '../../protocol/datasets/import-steps.ts';
-import { canBeRecordId, maxRecordIdLength } from '../../protocol/datasets/id-column.ts';
-import { shortHash, personHash } from '../../storage/person-key.ts';
-import { mapInParallel } from '../../base/parallel/in-parallel.ts';
+import { readersVersion, type ColumnUse } from '../../common/schemas/datasets/dataset.ts';
+import type { ReadingFacts } from '../../common/schemas/datasets/import-facts.ts';
+import type { ImportAnswer } from '../../common/schemas/datasets/import-steps.ts';
+import { canBeRecordId, maxRecordIdLength } from '../../common/schemas/datasets/id-column.ts';
+import { shortHash, personHash } from '../../security/storage/person-key.ts';
+import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
 import {
   identifierClasses,
   safeHarborLetters,
@@ -16,26 +16,26 @@ import {
   type IdentifierClass,
 } from '../identifiers/identifier-class.ts';
 import { withLabels, type SecondDetector } from '../identifiers/second-detector.ts';
-import { LabelSpelling, numberSpelling } from '../../protocol/datasets/label-spelling.ts';
+import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { responseColumn } from '../readers/chat-marks.ts';
 import { readRecords } from '../readers/read-records.ts';
 import type { ReadOptions, ReadSummary, ReadControls } from '../readers/source-types.ts';
-import { Failure } from '../../base/failure.ts';
-import { hasOffsets, writes, specOf, hasFields, hasLabelSets } from '../../protocol/tasks/index.ts';
-import type { ValueQuestion } from '../../protocol/tasks/multi-label/label-values.ts';
-import type { DataNote } from '../../protocol/words/note-words.ts';
-import type { PlausibilityCheck } from '../plausibility.ts';
-import { RowOutcomes } from '../row-outcomes.ts';
-import { OpenValues } from '../label-columns.ts';
-import { zerosNotes } from '../label-counts.ts';
-import { readLabelSets, type LabelSource } from '../label-sets.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { hasOffsets, writes, specOf, hasFields, hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import type { ValueQuestion } from '../../common/schemas/tasks/multi-label/label-values.ts';
+import type { DataNote } from '../../common/i18n/note-words.ts';
+import type { PlausibilityCheck } from '../rows/plausibility.ts';
+import { RowOutcomes } from '../rows/row-outcomes.ts';
+import { OpenValues } from '../rows/label-columns.ts';
+import { zerosNotes } from '../rows/label-counts.ts';
+import { readLabelSets, type LabelSource } from '../rows/label-sets.ts';
 import { DistinctCount } from './distinct-count.ts';
 import { findingsJob } from './findings-job.ts';
 import { packFindings, SealedLines, type StagedRow } from './staging.ts';
 import { readFilledForms, readForm } from '../forms/read-form.ts';
-import { formColumn } from '../../protocol/tasks/fields/index.ts';
+import { formColumn } from '../../common/schemas/tasks/fields/index.ts';
 import { findInValues } from '../forms/form-identifiers.ts';
-import { maxLabels } from '../../protocol/tasks/max-labels.ts';
+import { maxLabels } from '../../common/schemas/tasks/max-labels.ts';
 
 type ReadSourceOptions = {
   readonly path: string;

@@ -1,9 +1,9 @@
 // Previews the first rows of a source, with identifiers redacted, for a data steward who asks to see them before the import reads the whole
 // file. The preview is never stored.
 
-import type { ColumnUse } from '../../protocol/datasets/dataset.ts';
-import type { FirstRows } from '../../protocol/datasets/import-view.ts';
-import { overlap, withoutQuotes } from '../../protocol/tasks/spans/span-cell.ts';
+import type { ColumnUse } from '../../common/schemas/datasets/dataset.ts';
+import type { FirstRows } from '../../common/schemas/datasets/import-view.ts';
+import { overlap, withoutQuotes } from '../../common/schemas/tasks/spans/span-cell.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 import { defaultMaskPolicy, maskWithEdits } from '../identifiers/redact-text.ts';
 import { columnLabel } from '../readers/column-identifiers.ts';

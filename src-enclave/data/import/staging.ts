@@ -4,8 +4,8 @@
 
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
-import { parseJsonBytes } from '../../base/json.ts';
-import { createSealed, readSealed, type SealedWriter } from '../../storage/sealed-stream.ts';
+import { parseJsonBytes } from '../../common/base/json.ts';
+import { createSealed, readSealed, type SealedWriter } from '../../security/storage/sealed-stream.ts';
 import { identifierClasses, type Finding } from '../identifiers/identifier-class.ts';
 
 const classSchema = z.enum(identifierClasses);

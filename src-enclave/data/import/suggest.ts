@@ -4,11 +4,11 @@
 
 import { identifierClasses } from '../identifiers/identifier-class.ts';
 import { isLineColumn } from '../readers/column-names.ts';
-import type { ColumnUse } from '../../protocol/datasets/dataset.ts';
-import { canBeRecordId, suggestRecordId } from '../../protocol/datasets/id-column.ts';
-import type { SourceFacts } from '../../protocol/datasets/import-facts.ts';
-import type { ImportAnswers } from '../../protocol/datasets/import-steps.ts';
-import type { Task } from '../../protocol/results/run-events.ts';
+import type { ColumnUse } from '../../common/schemas/datasets/dataset.ts';
+import { canBeRecordId, suggestRecordId } from '../../common/schemas/datasets/id-column.ts';
+import type { SourceFacts } from '../../common/schemas/datasets/import-facts.ts';
+import type { ImportAnswers } from '../../common/schemas/datasets/import-steps.ts';
+import type { Task } from '../../common/schemas/results/run-events.ts';
 
 type Column = SourceFacts['columns'][number];
 

@@ -1,12 +1,12 @@
 // Draws a random sample of the rows as they will be stored, so that a data steward can check for missed identifiers. The same reading of
 // the source always gives the same sample, which can therefore be fetched page by page.
 
-import { createRandom } from '../../base/random.ts';
-import { throwIfCancelled } from '../../base/failure.ts';
-import type { SamplePage, SampleRequest } from '../../protocol/datasets/import-view.ts';
+import { createRandom } from '../../common/base/random.ts';
+import { throwIfCancelled } from '../../common/base/failure.ts';
+import type { SamplePage, SampleRequest } from '../../common/schemas/datasets/import-view.ts';
 import type { FindingDecisions } from './finding-decisions.ts';
 import type { StagedRow } from './staging.ts';
-import { holdsValues } from '../../protocol/tasks/fields/index.ts';
+import { holdsValues } from '../../common/schemas/tasks/fields/index.ts';
 
 const fields = ['first', 'second', 'outcome'] as const;
 const maxTextLength = 20_000;

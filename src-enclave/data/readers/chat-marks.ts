@@ -1,6 +1,6 @@
 // Recognises the marks with which the common trainers' formats exclude a row or a turn from training.
 
-import { hasTarget, writes, type Task } from '../../protocol/tasks/index.ts';
+import { hasTarget, writes, type Task } from '../../common/schemas/tasks/index.ts';
 import { listOf, member } from './json-value.ts';
 import type { Records } from './read-context.ts';
 

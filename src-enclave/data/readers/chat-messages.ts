@@ -2,7 +2,7 @@
 // `completion` as lists of messages (TRL, "Dataset formats"), and `instruction`, `input` and `output` (Alpaca) with LLaMA-Factory's
 // `system` and `history`.
 
-import { conversationText, holdsRoleLine, responseText, type Message, type Role } from '../conversation.ts';
+import { conversationText, holdsRoleLine, responseText, type Message, type Role } from '../rows/conversation.ts';
 import { isMarkColumn, isTurnLearned } from './chat-marks.ts';
 import { isObject, listOf, member, parseJson, textAt } from './json-value.ts';
 import { maximumMessages } from './limits.ts';

@@ -1,8 +1,8 @@
 // Computes statistics for the columns of a sample: how many cells are filled, their type, the number of distinct values and the average
 // length. It reports counts only, never values.
 
-import { areLists, listsOf, vectorLength } from '../../protocol/tasks/multi-label/label-lists.ts';
-import { writtenSpans } from '../../protocol/tasks/spans/span-cell.ts';
+import { areLists, listsOf, vectorLength } from '../../common/schemas/tasks/multi-label/label-lists.ts';
+import { writtenSpans } from '../../common/schemas/tasks/spans/span-cell.ts';
 import { looksLikeDate, looksLikeNumber } from './header.ts';
 import type { ColumnType, SourceColumn } from './source-types.ts';
 

@@ -3,7 +3,7 @@
 
 import { Worker } from 'node:worker_threads';
 
-import { ownModule, sourceOptions } from '../../base/source-program.ts';
+import { ownModule, sourceOptions } from '../../common/base/source-program.ts';
 import type { ExtractedText } from './documents/page.ts';
 import { formatBytes } from './source-failure.ts';
 

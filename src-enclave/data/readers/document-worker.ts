@@ -4,7 +4,7 @@
 import { extname } from 'node:path';
 import { parentPort } from 'node:worker_threads';
 
-import { Failure } from '../../base/failure.ts';
+import { Failure } from '../../common/base/failure.ts';
 import { maximumDocumentBytes } from './document-reader.ts';
 import type { DocumentAnswer, DocumentRequest } from './document-reader.ts';
 import type { ExtractedText } from './documents/page.ts';

@@ -5,7 +5,7 @@
 import { isUtf8 } from 'node:buffer';
 import { getDecoder } from 'iconv-lite';
 
-import { encodingNames, type Encoding } from '../../protocol/datasets/source-kinds.ts';
+import { encodingNames, type Encoding } from '../../common/schemas/datasets/source-kinds.ts';
 import { guessCodePage, iconvNames, trimUtf8, wholeUtf8 } from './guess-encoding.ts';
 import { formatCount, invalid } from './source-failure.ts';
 

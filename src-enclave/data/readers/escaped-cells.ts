@@ -5,7 +5,7 @@
 import { isUtf8 } from 'node:buffer';
 import { gunzipSync } from 'node:zlib';
 
-import { isConversation } from '../conversation.ts';
+import { isConversation } from '../rows/conversation.ts';
 import { maximumLineBytes } from './limits.ts';
 import type { RowLog } from './row-log.ts';
 import type { SourceRecord } from './source-types.ts';

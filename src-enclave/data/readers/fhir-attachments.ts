@@ -4,7 +4,7 @@
 import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 
-import { hasCode } from '../../base/failure.ts';
+import { hasCode } from '../../common/base/failure.ts';
 import type { BinaryStore } from './binary-store.ts';
 import type { DocumentReader } from './document-reader.ts';
 import { textOfDocument } from './documents/document-text.ts';

@@ -1,7 +1,7 @@
 // Reads FHIR Bulk Data NDJSON from a file or a folder. Each resource that contains free text becomes a record, joined with facts about its
 // patient from the same export. The first of two passes indexes patients, conditions and binaries by ID.
 
-import { Failure } from '../../base/failure.ts';
+import { Failure } from '../../common/base/failure.ts';
 import { BinaryStore } from './binary-store.ts';
 import { DocumentReader } from './document-reader.ts';
 import { shownOfMarkup } from './documents/marked-up-text.ts';

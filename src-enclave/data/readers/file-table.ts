@@ -3,8 +3,8 @@
 
 import { basename, join } from 'node:path';
 
-import { groupBy } from '../../base/group-by.ts';
-import { noteOf } from '../../protocol/words/note-words.ts';
+import { groupBy } from '../../common/base/group-by.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
 import { columnsKey } from './column-names.ts';
 import { maximumJoinRows } from './limits.ts';
 import { probeFile, type ProbedFile } from './probe-file.ts';

@@ -5,7 +5,7 @@ import { isUtf8 } from 'node:buffer';
 import { detect } from 'chardet';
 import { decode } from 'iconv-lite';
 
-import type { Encoding } from '../../protocol/datasets/source-kinds.ts';
+import type { Encoding } from '../../common/schemas/datasets/source-kinds.ts';
 
 type EncodingGuess = { readonly encoding: Encoding; readonly isSure: boolean };
 

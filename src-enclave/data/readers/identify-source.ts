@@ -3,9 +3,9 @@
 import { stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
-import { assetPath } from '../../base/assets.ts';
-import { Failure } from '../../base/failure.ts';
-import { expectMayReadRows } from '../../confinement/row-guard.ts';
+import { assetPath } from '../../common/base/assets.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { expectMayReadRows } from '../../security/confinement/row-guard.ts';
 import { annotatedFilesIn, annotatedKindOf, isAnnotatedKind, openAnnotated } from './annotations/annotated-files.ts';
 import { annotatorFolders } from './annotations/annotators.ts';
 import { isStandoff } from './annotations/brat.ts';
@@ -32,7 +32,7 @@ import { unreadFilesNote } from './table-parts.ts';
 import { mails } from './foreign-formats.ts';
 import { isLetter, onlyOtherXml, otherFilesNote, readLetterFolder, withoutOtherXml } from './letter-folder.ts';
 import { findFileTable } from './file-table.ts';
-import { noteOf } from '../../protocol/words/note-words.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
 
 type IdentifiedSource = {
   readonly kind: SourceKind;

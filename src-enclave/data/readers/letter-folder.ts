@@ -4,8 +4,8 @@
 
 import { basename, extname, join } from 'node:path';
 
-import type { Failure } from '../../base/failure.ts';
-import { noteOf } from '../../protocol/words/note-words.ts';
+import type { Failure } from '../../common/base/failure.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
 import { spansOfStandoff, standoffOf } from './annotations/brat.ts';
 import { DocumentReader, documentKind, maximumDocumentBytes } from './document-reader.ts';
 import { isCda } from './documents/cda-text.ts';

@@ -6,9 +6,9 @@
 
 import { basename, join } from 'node:path';
 
-import { Failure } from '../../base/failure.ts';
-import { groupBy } from '../../base/group-by.ts';
-import { noteOf } from '../../protocol/words/note-words.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { groupBy } from '../../common/base/group-by.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
 import { isLetter } from './letter-folder.ts';
 import { cdmTables, isJoined, requireColumns, requiredColumns, tableOf, withoutNotes } from './omop.ts';
 import type { OmopSource, Part, ReadTable } from './omop.ts';

@@ -1,7 +1,7 @@
 // Reads OMOP CDM 5.4 from a folder of CSV or Parquet tables. Each NOTE becomes a record, joined with its PERSON, its VISIT_OCCURRENCE and
 // the person's CONDITION_OCCURRENCE rows. Concept IDs are not resolved to names.
 
-import { Failure } from '../../base/failure.ts';
+import { Failure } from '../../common/base/failure.ts';
 import { JoinIndex } from './join-index.ts';
 import { KnownIds, repeatedId } from './known-ids.ts';
 import type { ProbedFile } from './probe-file.ts';

@@ -7,7 +7,7 @@ import { parquetMetadataAsync, parquetReadObjects, parquetSchema, snappyUncompre
 import type { AsyncBuffer, ColumnMetaData, Compressors, FileMetaData, PageHeader, RowGroup } from 'hyparquet';
 import { parquetHeader } from 'hyparquet/src/column.js';
 
-import { Failure } from '../../base/failure.ts';
+import { Failure } from '../../common/base/failure.ts';
 import { isSourceOfTags } from './annotations/token-tags.ts';
 import { isLineColumn } from './column-names.ts';
 import { isSourceOfChat, listsOfMessages } from './chat-messages.ts';

@@ -1,8 +1,8 @@
 // Detects the format of a single file, mainly from its content, and notes if the extension disagrees. Unsupported formats are refused with
 // advice on what to do instead.
 
-import { Failure } from '../../base/failure.ts';
-import { encodingNames } from '../../protocol/datasets/source-kinds.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { encodingNames } from '../../common/schemas/datasets/source-kinds.ts';
 import { isStandoff } from './annotations/brat.ts';
 import { conllNames, isConll } from './annotations/conll.ts';
 import type { DelimitedForm } from './delimited.ts';
@@ -23,7 +23,7 @@ import type { WorkbookForm } from './workbook.ts';
 import { damagedDocument } from './xml.ts';
 import type { SourceFile } from './source-file.ts';
 import type { Encoding, ReadOptions, SourceNote } from './source-types.ts';
-import { noteOf } from '../../protocol/words/note-words.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
 
 type FileForm =
   | ({ readonly kind: 'csv' } & DelimitedForm)

@@ -1,6 +1,6 @@
 // Reads the rows of one file with the reader for its detected format.
 
-import { assertNever } from '../../base/expect.ts';
+import { assertNever } from '../../common/base/expect.ts';
 import { readConll } from './annotations/conll.ts';
 import { addChat, chatOf, mayHoldChat } from './chat-messages.ts';
 import { readDelimited } from './delimited.ts';

@@ -1,6 +1,6 @@
 // Tracks the progress of reading a source, in bytes on disk summed over all its files.
 
-import { throwIfCancelled } from '../../base/failure.ts';
+import { throwIfCancelled } from '../../common/base/failure.ts';
 import type { ReadControls } from './source-types.ts';
 
 export class ReadProgress {

@@ -4,7 +4,7 @@
 import { keptRowErrors, maximumBadShare } from './limits.ts';
 import { formatCount, invalid } from './source-failure.ts';
 import type { ReadSummary, RowError, RowErrorKind, SourceNote, SourceNoteCode } from './source-types.ts';
-import { noteOf } from '../../protocol/words/note-words.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
 
 // Once this many rows are bad, the limit on their share is checked after each further one, without waiting for the end of the file.
 const earlyCheckBadRows = 1000;

@@ -6,7 +6,7 @@ import { isUtf8 } from 'node:buffer';
 
 import { encode } from 'iconv-lite';
 
-import { conversationText, isConversation, messagesIn } from '../conversation.ts';
+import { conversationText, isConversation, messagesIn } from '../rows/conversation.ts';
 import { hasNumberedClasses, isRowExcluded } from './chat-marks.ts';
 import { holdsTurns } from './chat-messages.ts';
 import { findColumn } from './column-names.ts';

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
-import { sha256OfFile } from '../../base/digest.ts';
+import { sha256OfFile } from '../../common/base/digest.ts';
 import { realPathOf } from './source-file.ts';
 import { listFolder } from './source-folder.ts';
 

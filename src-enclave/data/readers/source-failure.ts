@@ -1,7 +1,7 @@
 // The error messages for a source that is refused. They identify a file by its base name and a position by its line, and never quote a
 // value.
 
-import { Failure, hasCode } from '../../base/failure.ts';
+import { Failure, hasCode } from '../../common/base/failure.ts';
 import { maximumColumns } from './limits.ts';
 import type { SourceNote } from './source-types.ts';
 

@@ -10,7 +10,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 
-import { hasCode } from '../../base/failure.ts';
+import { hasCode } from '../../common/base/failure.ts';
 import { gzipFreeBytes, maximumFileBytes, maximumGzipRatio } from './limits.ts';
 import type { ReadProgress } from './read-progress.ts';
 import { asSourceFailure, changedWhileRead, formatBytes, invalid } from './source-failure.ts';

@@ -4,7 +4,7 @@
 import { readdir, realpath } from 'node:fs/promises';
 import { basename, join, relative, sep } from 'node:path';
 
-import { hasCode } from '../../base/failure.ts';
+import { hasCode } from '../../common/base/failure.ts';
 import { maximumFolderDepth, maximumFolderEntries } from './limits.ts';
 import { asSourceFailure, formatCount, invalid } from './source-failure.ts';
 import { isInside } from './source-file.ts';

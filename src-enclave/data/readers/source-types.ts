@@ -1,9 +1,9 @@
 // Types for reading a data source: the options, the report from inspecting it, and the records and summary from reading it. Everything here
 // except a record's `fields` and `stored` may be shown to the user, since it holds only file and column names, counts and line numbers.
 
-import type { Encoding, HiddenRows, SourceKind } from '../../protocol/datasets/source-kinds.ts';
+import type { Encoding, HiddenRows, SourceKind } from '../../common/schemas/datasets/source-kinds.ts';
 
-export type { Encoding, SourceKind } from '../../protocol/datasets/source-kinds.ts';
+export type { Encoding, SourceKind } from '../../common/schemas/datasets/source-kinds.ts';
 
 export type ReadOptions = {
   readonly kind?: SourceKind | undefined;

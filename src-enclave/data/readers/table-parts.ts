@@ -2,8 +2,8 @@
 
 import { basename, join } from 'node:path';
 
-import { groupBy } from '../../base/group-by.ts';
-import { noteOf } from '../../protocol/words/note-words.ts';
+import { groupBy } from '../../common/base/group-by.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
 import { invalid } from './source-failure.ts';
 import type { SourceNote } from './source-types.ts';
 

@@ -2,7 +2,7 @@
 // exists only in this process's memory. It is used where texts are kept apart from their rows, such as a workbook's shared strings and FHIR
 // attachments.
 
-import { ScratchFile } from '../../storage/scratch-file.ts';
+import { ScratchFile } from '../../security/storage/scratch-file.ts';
 
 const inMemory = 4_000_000;
 

@@ -2,7 +2,7 @@
 // requested columns, or else the first with a table; a note lists the others. If a table continues across sheets, such as one for each
 // year, they can all be read together.
 
-import { allSheets } from '../../protocol/datasets/source-kinds.ts';
+import { allSheets } from '../../common/schemas/datasets/source-kinds.ts';
 import { columnsKey } from './column-names.ts';
 import { extent, headerNaming, type TableRecord } from './header.ts';
 import { openOds } from './ods.ts';
@@ -18,7 +18,7 @@ import { TableRows } from './table-rows.ts';
 import { TextStore } from './text-store.ts';
 import { openXlsx } from './xlsx.ts';
 import { ZipPackage } from './zip-package.ts';
-import { noteOf } from '../../protocol/words/note-words.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
 
 type SheetForm = TableLayout & {
   readonly sheet: number;

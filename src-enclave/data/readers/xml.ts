@@ -4,7 +4,7 @@
 import { decodeXML } from 'entities/decode';
 import { Parser } from 'saxen';
 
-import { Failure } from '../../base/failure.ts';
+import { Failure } from '../../common/base/failure.ts';
 import { maximumLineBytes } from './limits.ts';
 import { invalid } from './source-failure.ts';
 

@@ -5,7 +5,7 @@ import type { Readable } from 'node:stream';
 import { inflateRawSync } from 'node:zlib';
 import * as yauzl from 'yauzl';
 
-import { Failure } from '../../base/failure.ts';
+import { Failure } from '../../common/base/failure.ts';
 import { gzipFreeBytes, maximumFileBytes, maximumGzipRatio } from './limits.ts';
 import { invalid } from './source-failure.ts';
 import { damagedDocument } from './xml.ts';

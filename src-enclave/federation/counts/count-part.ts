@@ -2,16 +2,16 @@
 // (secagg/sum-hospital.ts). The hospital writes its state to disk before it responds, so the server cannot unmask two sums that differ by a
 // single hospital.
 
-import { Failure } from '../../base/failure.ts';
-import type { NamedTensors } from '../../base/named-tensors.ts';
-import type { Transport } from '../../channel/transport.ts';
-import { countsAlone } from '../../protocol/study/count-terms.ts';
-import type { CountView } from '../../protocol/study/counts.ts';
-import type { HospitalEvent } from '../../protocol/study/hospital-events.ts';
-import { decodeCountFrame, encodeCountFrame, type CountMessage } from '../../protocol/wire/count-messages.ts';
-import { UnsafeQuestion } from '../../secagg/sum-hospital.ts';
-import type { ParticipantEvent } from '../participant.ts';
-import { sumTensor, tensorOf } from '../sum-tensor.ts';
+import { Failure } from '../../common/base/failure.ts';
+import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import type { Transport } from '../../security/channel/transport.ts';
+import { countsAlone } from '../../common/schemas/study/count-terms.ts';
+import type { CountView } from '../../common/schemas/study/counts.ts';
+import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import { decodeCountFrame, encodeCountFrame, type CountMessage } from '../../common/wire/count-messages.ts';
+import { UnsafeQuestion } from '../../security/secagg/sum-hospital.ts';
+import type { ParticipantEvent } from '../participants/participant.ts';
+import { sumTensor, tensorOf } from '../shared/sum-tensor.ts';
 import { answerSumQuestion, mayLeaveByName, type CountSummand } from './count-summand.ts';
 
 export type CountEvent = Extract<HospitalEvent, { kind: 'count' | 'counts-sent' }>;

@@ -3,14 +3,14 @@
 // new attempt if a hospital drops out too early or the server restarts.
 
 import { z } from 'zod';
-import { termsHash } from '../../channel/invitation.ts';
-import { isolatesBySubtraction, minContributors } from '../../protocol/study/contributors.ts';
-import { countsAlone, type CountTopic } from '../../protocol/study/count-terms.ts';
-import { countViewSchema, type CountView, type Pooled } from '../../protocol/study/counts.ts';
-import type { StudyTerms } from '../../protocol/study/study.ts';
-import type { CountMessage } from '../../protocol/wire/count-messages.ts';
-import { contextOf } from '../../secagg/sum-hospital.ts';
-import { SecureSum } from '../../secagg/sum-server.ts';
+import { termsHash } from '../../security/channel/invitation.ts';
+import { isolatesBySubtraction, minContributors } from '../../common/schemas/study/contributors.ts';
+import { countsAlone, type CountTopic } from '../../common/schemas/study/count-terms.ts';
+import { countViewSchema, type CountView, type Pooled } from '../../common/schemas/study/counts.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import type { CountMessage } from '../../common/wire/count-messages.ts';
+import { contextOf } from '../../security/secagg/sum-hospital.ts';
+import { SecureSum } from '../../security/secagg/sum-server.ts';
 import { pooledFigures } from './pooled-figures.ts';
 import { feasibilityIn, rowCountsLength } from './row-counts.ts';
 import { countedIn, testCountsLength } from './test-counts.ts';

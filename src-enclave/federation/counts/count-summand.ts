@@ -4,19 +4,19 @@
 
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
-import { sha256Hex, sha256OfJson } from '../../base/digest.ts';
-import { expectDefined } from '../../base/expect.ts';
-import type { Journal } from '../../base/journal.ts';
-import { parseJsonBytes } from '../../base/json.ts';
-import { termsHash } from '../../channel/invitation.ts';
-import { secretDraws } from '../../privacy/noise.ts';
-import { isolatesBySubtraction, minContributors, sumRule } from '../../protocol/study/contributors.ts';
-import { countsAlone, type CountTopic } from '../../protocol/study/count-terms.ts';
-import type { InvitationBody } from '../../protocol/study/study.ts';
-import type { CountMessage } from '../../protocol/wire/count-messages.ts';
-import type { SumAnswer } from '../../protocol/wire/secure-sum.ts';
-import { maskedCopy } from '../../secagg/masks.ts';
-import { respond, sumMemorySchema, UnsafeQuestion } from '../../secagg/sum-hospital.ts';
+import { sha256Hex, sha256OfJson } from '../../common/base/digest.ts';
+import { expectDefined } from '../../common/base/expect.ts';
+import type { Journal } from '../../common/base/journal.ts';
+import { parseJsonBytes } from '../../common/base/json.ts';
+import { termsHash } from '../../security/channel/invitation.ts';
+import { secretDraws } from '../../security/privacy/noise.ts';
+import { isolatesBySubtraction, minContributors, sumRule } from '../../common/schemas/study/contributors.ts';
+import { countsAlone, type CountTopic } from '../../common/schemas/study/count-terms.ts';
+import type { InvitationBody } from '../../common/schemas/study/study.ts';
+import type { CountMessage } from '../../common/wire/count-messages.ts';
+import type { SumAnswer } from '../../common/wire/secure-sum.ts';
+import { maskedCopy } from '../../security/secagg/masks.ts';
+import { respond, sumMemorySchema, UnsafeQuestion } from '../../security/secagg/sum-hospital.ts';
 import { withoutSmallCounts } from './row-counts.ts';
 import { countedIn, withMissingPartsRandomised } from './test-counts.ts';
 

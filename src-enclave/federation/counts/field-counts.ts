@@ -1,10 +1,10 @@
 // Encodes the counts behind the F1 of each JSON field, and computes the pooled scores from their sum. A field is identified by its position
 // in the study's terms, so no name from a hospital's records is sent, and nothing is sent about a field that the terms do not list.
 
-import { sumBy } from '../../base/sums.ts';
-import type { FieldCounts, JsonScores } from '../../protocol/results/generation-metrics.ts';
-import { isSmallCount } from '../../protocol/study/count-terms.ts';
-import { share } from '../../training/evaluation/label-metrics.ts';
+import { sumBy } from '../../common/base/sums.ts';
+import type { FieldCounts, JsonScores } from '../../common/schemas/results/generation-metrics.ts';
+import { isSmallCount } from '../../common/schemas/study/count-terms.ts';
+import { share } from '../../ml/training/evaluation/label-metrics.ts';
 
 /** The number of integers: none under terms that list no fields, which keeps the layout of earlier releases. */
 export const fieldCountsLength = (fields: readonly string[]): number =>

@@ -1,7 +1,7 @@
 // Encodes the results of structured extraction on one hospital's test set as integers that add up over hospitals (see test-counts.ts).
 
-import type { FormFigures } from '../../protocol/results/metrics.ts';
-import { toleranceOf, type Form } from '../../protocol/tasks/fields/form.ts';
+import type { FormFigures } from '../../common/schemas/results/metrics.ts';
+import { toleranceOf, type Form } from '../../common/schemas/tasks/fields/form.ts';
 
 const ofForm = ['right', 'baselineRight', 'toReview', 'wrongUnmarked'] as const;
 const ofField = ['stated', 'right', 'missed', 'invented', 'baselineRight'] as const;

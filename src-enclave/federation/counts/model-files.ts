@@ -1,7 +1,7 @@
 // Packs the files of an external adapter into tensors, so that a validating hospital receives it bit for bit, with its thresholds and
 // word-count model. Each float32 value carries three bytes, because float32 represents 24-bit integers exactly.
 
-import type { NamedTensors } from '../../base/named-tensors.ts';
+import type { NamedTensors } from '../../common/base/named-tensors.ts';
 
 /** The only file names that are ever unpacked. */
 export const modelFileNames = [

@@ -1,14 +1,14 @@
 // Computes metrics over the test sets of all hospitals from the sum of their counts. The definitions are the same as for centralised
 // evaluation (training/evaluation).
 
-import { meanOf, sumBy } from '../../base/sums.ts';
-import { histogramAuroc } from '../../protocol/results/auroc.ts';
-import { caseFigures } from '../../protocol/results/case-figures.ts';
-import { intervalFromVariance } from '../../protocol/results/confidence-intervals.ts';
-import { findingLabel } from '../../protocol/results/decision.ts';
-import type { Figures, Pooled } from '../../protocol/study/counts.ts';
-import { specOf } from '../../protocol/tasks/index.ts';
-import { intervalOfF1, macroF1Of, share, withF1 } from '../../training/evaluation/label-metrics.ts';
+import { meanOf, sumBy } from '../../common/base/sums.ts';
+import { histogramAuroc } from '../../common/schemas/results/auroc.ts';
+import { caseFigures } from '../../common/schemas/results/case-figures.ts';
+import { intervalFromVariance } from '../../common/schemas/results/confidence-intervals.ts';
+import { findingLabel } from '../../common/schemas/results/decision.ts';
+import type { Figures, Pooled } from '../../common/schemas/study/counts.ts';
+import { specOf } from '../../common/schemas/tasks/index.ts';
+import { intervalOfF1, macroF1Of, share, withF1 } from '../../ml/training/evaluation/label-metrics.ts';
 import { pooledJsonScores } from './field-counts.ts';
 import { calibrationOf, groupingError, mirrored } from './score-histogram.ts';
 import { readTestCounts, generationMetricNames, type Counted, type ReadCounts, contendersOf } from './test-counts.ts';

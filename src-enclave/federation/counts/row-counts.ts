@@ -1,10 +1,10 @@
 // Encodes a hospital's row counts, in total and by label, as integers that can be summed, and decides what may be shown of the sum.
 
-import type { Parts } from '../../data/split.ts';
-import { isSmallCount, minShownCount } from '../../protocol/study/count-terms.ts';
-import type { Feasibility } from '../../protocol/study/counts.ts';
-import type { StudyTerms } from '../../protocol/study/study.ts';
-import type { RowTarget } from '../../protocol/tasks/spec.ts';
+import type { Parts } from '../../data/rows/split.ts';
+import { isSmallCount, minShownCount } from '../../common/schemas/study/count-terms.ts';
+import type { Feasibility } from '../../common/schemas/study/counts.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import type { RowTarget } from '../../common/schemas/tasks/spec.ts';
 
 type Row = RowTarget & { readonly person?: string };
 

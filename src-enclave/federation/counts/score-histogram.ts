@@ -2,10 +2,10 @@
 // the AUROC of the sum approximates that of all rows. A positive and a negative in the same bin count as a tie, and the share of such pairs
 // bounds the error.
 
-import { meanOf } from '../../base/sums.ts';
-import { minShownCount } from '../../protocol/study/count-terms.ts';
-import type { Figures } from '../../protocol/study/counts.ts';
-import type { Histogram } from '../../protocol/results/auroc.ts';
+import { meanOf } from '../../common/base/sums.ts';
+import { minShownCount } from '../../common/schemas/study/count-terms.ts';
+import type { Figures } from '../../common/schemas/study/counts.ts';
+import type { Histogram } from '../../common/schemas/results/auroc.ts';
 
 /**
  * Bins are evenly spaced in asinh(log-odds / `fine`), up to log-odds of ±`widest`. They are narrowest near 0.5, where an uncertain model

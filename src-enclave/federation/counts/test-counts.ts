@@ -2,16 +2,16 @@
 // The layout depends only on the terms. For each model compared, it holds some sums, three counts per label, score histograms, and the
 // counts of any JSON fields that the terms list.
 
-import { sumBy } from '../../base/sums.ts';
-import { labelsOf, type Targeted } from '../../model/objectives/objective.ts';
-import type { Metrics } from '../../protocol/results/metrics.ts';
-import { isSmallCount } from '../../protocol/study/count-terms.ts';
-import { contenders, type Contender, countsLinearStage } from '../../protocol/study/counts.ts';
-import type { StudyRecipe, StudyTerms } from '../../protocol/study/study.ts';
-import { specOf } from '../../protocol/tasks/index.ts';
-import type { Judgement } from '../../training/evaluation/evaluation.ts';
+import { sumBy } from '../../common/base/sums.ts';
+import { labelsOf, type Targeted } from '../../ml/model/objectives/objective.ts';
+import type { Metrics } from '../../common/schemas/results/metrics.ts';
+import { isSmallCount } from '../../common/schemas/study/count-terms.ts';
+import { contenders, type Contender, countsLinearStage } from '../../common/schemas/study/counts.ts';
+import type { StudyRecipe, StudyTerms } from '../../common/schemas/study/study.ts';
+import { specOf } from '../../common/schemas/tasks/index.ts';
+import type { Judgement } from '../../ml/training/evaluation/evaluation.ts';
 import { encodeFieldCounts, fieldCountsLength } from './field-counts.ts';
-import type { Histogram } from '../../protocol/results/auroc.ts';
+import type { Histogram } from '../../common/schemas/results/auroc.ts';
 import { binOf, groupedScores } from './score-histogram.ts';
 import { formCounts, formCountsLength, formFiguresOf } from './form-counts.ts';
 

@@ -4,17 +4,17 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { writeFileAtomically } from '../../../src-enclave/base/atomic-file.ts';
-import { Failure } from '../../../src-enclave/base/failure.ts';
-import type { OfficeRecord } from '../../../src-enclave/protocol/study/office-record.ts';
-import { everyoneIn } from '../../../src-enclave/protocol/study/count-terms.ts';
+import { writeFileAtomically } from '../../../src-enclave/common/base/atomic-file.ts';
+import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import type { OfficeRecord } from '../../../src-enclave/common/schemas/study/office-record.ts';
+import { everyoneIn } from '../../../src-enclave/common/schemas/study/count-terms.ts';
 import {
   describeNameProblem,
   identifierOf,
   nameProblem,
   tidyName,
-} from '../../../src-enclave/protocol/study/real-names.ts';
-import { hospitalNameIn } from '../../../src-enclave/protocol/words/hospital-names.ts';
+} from '../../../src-enclave/common/schemas/study/real-names.ts';
+import { hospitalNameIn } from '../../../src-enclave/common/i18n/hospital-names.ts';
 
 type Names = Readonly<Record<string, string>>;
 

@@ -3,13 +3,17 @@
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { dataFolders } from '../../../src-enclave/base/data-root.ts';
-import { Failure } from '../../../src-enclave/base/failure.ts';
-import { createSerialQueue } from '../../../src-enclave/base/serial-queue.ts';
-import { startOfficeWork } from '../../../src-enclave/host/office-host.ts';
-import { freeName } from '../../../src-enclave/host/save-place.ts';
-import type { OfficeRecord } from '../../../src-enclave/protocol/study/office-record.ts';
-import { movedPadSuffix, officeFolders, type OfficeWork } from '../../../src-enclave/protocol/study/office-work.ts';
+import { dataFolders } from '../../../src-enclave/common/base/data-root.ts';
+import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import { createSerialQueue } from '../../../src-enclave/common/base/serial-queue.ts';
+import { startOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
+import { freeName } from '../../../src-enclave/workflows/host/save-place.ts';
+import type { OfficeRecord } from '../../../src-enclave/common/schemas/study/office-record.ts';
+import {
+  movedPadSuffix,
+  officeFolders,
+  type OfficeWork,
+} from '../../../src-enclave/common/schemas/study/office-work.ts';
 import type { AppContract, Client, Saved } from '../../contract/index.ts';
 import type { Shell } from '../shell.ts';
 

@@ -4,20 +4,25 @@
 import { createHash } from 'node:crypto';
 import { cp, readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
-import { dataFolders } from '../../../src-enclave/base/data-root.ts';
-import { asFailure, Failure } from '../../../src-enclave/base/failure.ts';
-import { startHospital, type HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
-import type { SealedClass } from '../../../src-enclave/protocol/study/hospital-events.ts';
-import { type OfficeNews, type OfficeOrder, type OfficeTask } from '../../../src-enclave/protocol/study/office.ts';
-import type { OfficeRecord, OfficeAction } from '../../../src-enclave/protocol/study/office-record.ts';
-import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
-import { forgetOffice, knownOffices, rememberOffice, watchOffices } from '../../../src-enclave/host/known-offices.ts';
-import { startOfficeWork } from '../../../src-enclave/host/office-host.ts';
-import { slugOf } from '../../../src-enclave/protocol/datasets/record-ids.ts';
-import { officeFolders } from '../../../src-enclave/protocol/study/office-work.ts';
-import type { StudyDraft, StudyForm } from '../../../src-enclave/protocol/study/study-form.ts';
+import { dataFolders } from '../../../src-enclave/common/base/data-root.ts';
+import { asFailure, Failure } from '../../../src-enclave/common/base/failure.ts';
+import { startHospital, type HospitalProcess } from '../../../src-enclave/workflows/host/hospital-host.ts';
+import type { SealedClass } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
+import type { OfficeNews, OfficeOrder, OfficeTask } from '../../../src-enclave/common/schemas/study/office.ts';
+import type { OfficeRecord, OfficeAction } from '../../../src-enclave/common/schemas/study/office-record.ts';
+import type { FailureRecord } from '../../../src-enclave/common/schemas/results/run-record.ts';
+import {
+  forgetOffice,
+  knownOffices,
+  rememberOffice,
+  watchOffices,
+} from '../../../src-enclave/workflows/host/known-offices.ts';
+import { startOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
+import { slugOf } from '../../../src-enclave/common/schemas/datasets/record-ids.ts';
+import { officeFolders } from '../../../src-enclave/common/schemas/study/office-work.ts';
+import type { StudyDraft, StudyForm } from '../../../src-enclave/common/schemas/study/study-form.ts';
 import type { Saved } from '../../contract/index.ts';
-import { freeName } from '../../../src-enclave/host/save-place.ts';
+import { freeName } from '../../../src-enclave/workflows/host/save-place.ts';
 import type { Shell } from '../shell.ts';
 import { invitedHospital, readNames, writeNames } from './added-hospitals.ts';
 import { padCalls, type PadCalls } from './office-pads.ts';

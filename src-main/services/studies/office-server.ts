@@ -4,11 +4,11 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeFileAtomically } from '../../../src-enclave/base/atomic-file.ts';
-import { Failure } from '../../../src-enclave/base/failure.ts';
-import type { OfficeProcess } from '../../../src-enclave/host/office-host.ts';
-import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
-import type { OfficeRecord } from '../../../src-enclave/protocol/study/office-record.ts';
+import { writeFileAtomically } from '../../../src-enclave/common/base/atomic-file.ts';
+import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import type { OfficeProcess } from '../../../src-enclave/workflows/host/office-host.ts';
+import type { FailureRecord } from '../../../src-enclave/common/schemas/results/run-record.ts';
+import type { OfficeRecord } from '../../../src-enclave/common/schemas/study/office-record.ts';
 
 type OfficeServerOptions = {
   /** The study's folder. */

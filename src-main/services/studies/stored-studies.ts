@@ -3,14 +3,14 @@
 
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { dataFolders } from '../../../src-enclave/base/data-root.ts';
-import { isFolderTaken } from '../../../src-enclave/base/folder-lock.ts';
-import type { Client } from '../../../src-enclave/protocol/contracts/contract.ts';
-import type { EnclaveContract } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
-import type { StudyEgress } from '../../../src-enclave/protocol/datasets/data-view.ts';
-import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
-import { withEvent } from '../../../src-enclave/protocol/study/study-progress.ts';
-import type { StudyRecord } from '../../../src-enclave/protocol/study/study-record.ts';
+import { dataFolders } from '../../../src-enclave/common/base/data-root.ts';
+import { isFolderTaken } from '../../../src-enclave/common/base/folder-lock.ts';
+import type { Client } from '../../../src-enclave/common/ipc/contract.ts';
+import type { EnclaveContract } from '../../../src-enclave/common/ipc/enclave-contract.ts';
+import type { StudyEgress } from '../../../src-enclave/common/schemas/datasets/data-view.ts';
+import type { FailureRecord } from '../../../src-enclave/common/schemas/results/run-record.ts';
+import { withEvent } from '../../../src-enclave/common/schemas/study/study-progress.ts';
+import type { StudyRecord } from '../../../src-enclave/common/schemas/study/study-record.ts';
 import { newStudy, type Study } from './study-state.ts';
 
 const watchMs = 5000;

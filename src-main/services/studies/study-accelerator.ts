@@ -1,10 +1,10 @@
 // Provides the accelerator that the user chose for a study: either a process started on this computer or one at a remote address.
 
 import { availableParallelism } from 'node:os';
-import { startAccelerators, type Accelerators } from '../../../src-enclave/host/accelerator-host.ts';
-import type { Client } from '../../../src-enclave/protocol/contracts/contract.ts';
-import type { EnclaveContract } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
-import type { StudyRecord } from '../../../src-enclave/protocol/study/study-record.ts';
+import { startAccelerators, type Accelerators } from '../../../src-enclave/workflows/host/accelerator-host.ts';
+import type { Client } from '../../../src-enclave/common/ipc/contract.ts';
+import type { EnclaveContract } from '../../../src-enclave/common/ipc/enclave-contract.ts';
+import type { StudyRecord } from '../../../src-enclave/common/schemas/study/study-record.ts';
 import type { Shell } from '../shell.ts';
 
 /** Returns the accelerator option for `startHospital`, or an empty object if the study's process computes all layers itself. */

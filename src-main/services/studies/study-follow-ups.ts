@@ -1,10 +1,10 @@
 // Runs follow-up tasks, for which a finished study's process is started again: querying the model that the server hosts, or comparing with
 // local-only training. Each study runs one at a time, and errors are thrown to the caller.
 
-import { Failure } from '../../../src-enclave/base/failure.ts';
-import type { HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
-import type { ServerAnswer } from '../../../src-enclave/protocol/study/hospital-events.ts';
-import type { StudyAnswer } from '../../../src-enclave/protocol/study/study-record.ts';
+import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import type { HospitalProcess } from '../../../src-enclave/workflows/host/hospital-host.ts';
+import type { ServerAnswer } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
+import type { StudyAnswer } from '../../../src-enclave/common/schemas/study/study-record.ts';
 import { stateOf, withAnswer, type FollowUpTask, type Study } from './study-state.ts';
 
 /** A question for the model that a study's server hosts. */

@@ -1,9 +1,9 @@
 // Builds the `Permit` through which a study's process accesses a registered dataset. In the app the client enclave grants that access,
 // because it has the vault open.
 
-import type { Permit } from '../../../src-enclave/host/permitted-hospital.ts';
-import type { Client } from '../../../src-enclave/protocol/contracts/contract.ts';
-import type { EnclaveContract } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
+import type { Permit } from '../../../src-enclave/workflows/host/permitted-hospital.ts';
+import type { Client } from '../../../src-enclave/common/ipc/contract.ts';
+import type { EnclaveContract } from '../../../src-enclave/common/ipc/enclave-contract.ts';
 import type { Study } from './study-state.ts';
 
 /** Returns null if the process about to start will not read a registered dataset. */

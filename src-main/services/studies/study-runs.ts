@@ -2,24 +2,32 @@
 // sees only encrypted bytes, terms, counts and verdicts. The client enclave stores the agreements.
 
 import { availableParallelism } from 'node:os';
-import { Failure } from '../../../src-enclave/base/failure.ts';
+import { Failure } from '../../../src-enclave/common/base/failure.ts';
 import {
   HospitalKilled,
   startHospital,
   type HospitalProcess,
   type HospitalProcessOptions,
-} from '../../../src-enclave/host/hospital-host.ts';
-import { PermittedHospital } from '../../../src-enclave/host/permitted-hospital.ts';
-import type { Client } from '../../../src-enclave/protocol/contracts/contract.ts';
-import type { EnclaveContract } from '../../../src-enclave/protocol/contracts/enclave-contract.ts';
-import type { HospitalEvent, SealedClass, ServerAnswer } from '../../../src-enclave/protocol/study/hospital-events.ts';
-import type { TrainingHours } from '../../../src-enclave/protocol/study/training-hours.ts';
-import type { StudyAccelerator, StudyAnswer, StudyView } from '../../../src-enclave/protocol/study/study-record.ts';
+} from '../../../src-enclave/workflows/host/hospital-host.ts';
+import { PermittedHospital } from '../../../src-enclave/workflows/host/permitted-hospital.ts';
+import type { Client } from '../../../src-enclave/common/ipc/contract.ts';
+import type { EnclaveContract } from '../../../src-enclave/common/ipc/enclave-contract.ts';
+import type {
+  HospitalEvent,
+  SealedClass,
+  ServerAnswer,
+} from '../../../src-enclave/common/schemas/study/hospital-events.ts';
+import type { TrainingHours } from '../../../src-enclave/common/schemas/study/training-hours.ts';
+import type {
+  StudyAccelerator,
+  StudyAnswer,
+  StudyView,
+} from '../../../src-enclave/common/schemas/study/study-record.ts';
 import type { ActivityEntry } from '../../contract/app-contract.ts';
 import type { Shell } from '../shell.ts';
 import { StoredStudies, type StoredStudiesOptions } from './stored-studies.ts';
 import { acceleratorOf } from './study-accelerator.ts';
-import { unlinked, withEvent } from '../../../src-enclave/protocol/study/study-progress.ts';
+import { unlinked, withEvent } from '../../../src-enclave/common/schemas/study/study-progress.ts';
 import { askModel, compareWithLocalOnly, type Question } from './study-follow-ups.ts';
 import { permitOf } from './study-permit.ts';
 import { hasWork, isNewStage, mayRestartAfterCrash, newStudy, stateOf, viewOf, type Study } from './study-state.ts';

@@ -1,18 +1,18 @@
 // The main process's in-memory state of a study (its record, progress and process), with the functions that derive views from it.
 
-import type { HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
-import type { StudyEgress } from '../../../src-enclave/protocol/datasets/data-view.ts';
-import type { ServerAnswer } from '../../../src-enclave/protocol/study/hospital-events.ts';
-import type { StudyStart } from '../../../src-enclave/protocol/study/hospital-job.ts';
-import type { FailureRecord } from '../../../src-enclave/protocol/results/run-record.ts';
+import type { HospitalProcess } from '../../../src-enclave/workflows/host/hospital-host.ts';
+import type { StudyEgress } from '../../../src-enclave/common/schemas/datasets/data-view.ts';
+import type { ServerAnswer } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
+import type { StudyStart } from '../../../src-enclave/common/schemas/study/hospital-job.ts';
+import type { FailureRecord } from '../../../src-enclave/common/schemas/results/run-record.ts';
 import type {
   StudyAnswer,
   StudyProgress,
   StudyRecord,
   StudyState,
   StudyView,
-} from '../../../src-enclave/protocol/study/study-record.ts';
-import { noProgress } from '../../../src-enclave/protocol/study/study-progress.ts';
+} from '../../../src-enclave/common/schemas/study/study-record.ts';
+import { noProgress } from '../../../src-enclave/common/schemas/study/study-progress.ts';
 
 /** A follow-up task of a finished study: a question for the model that the server hosts, or a comparison with local-only training. */
 export type FollowUpTask = Pick<StudyStart, 'asks' | 'compares'>;

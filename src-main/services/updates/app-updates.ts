@@ -1,7 +1,7 @@
 // Manages software updates from the source that the hospital's IT department has configured. It checks once a day, downloads and installs
 // only when the user asks, and does none of this during a run.
 
-import { Failure } from '../../../src-enclave/base/failure.ts';
+import { Failure } from '../../../src-enclave/common/base/failure.ts';
 import type { ActivityEntry } from '../../contract/app-contract.ts';
 import type { Updates } from '../../contract/updates.ts';
 import { releaseSource, UpdateFailure } from './release-source.ts';

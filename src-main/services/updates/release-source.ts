@@ -3,7 +3,7 @@
 
 import { createReadStream } from 'node:fs';
 import { basename, join } from 'node:path';
-import { hasCode } from '../../../src-enclave/base/failure.ts';
+import { hasCode } from '../../../src-enclave/common/base/failure.ts';
 import type { Updates } from '../../contract/updates.ts';
 
 type Problem = NonNullable<Updates['problem']>;

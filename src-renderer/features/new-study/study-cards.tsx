@@ -1,4 +1,4 @@
-// The cards that make up the new-study form. Their validation is in src-enclave/protocol/study/study-form.ts.
+// The cards that make up the new-study form. Their validation is in src-enclave/common/schemas/study/study-form.ts.
 
 import { useState, type ReactElement } from 'react';
 import {

@@ -1,5 +1,5 @@
 // Compares two runs without claiming more than their numbers support. The verdict on a single run is in
-// src-enclave/protocol/results/run-finding.ts, which the report, the terminal and this app share.
+// src-enclave/common/schemas/results/run-finding.ts, which the report, the terminal and this app share.
 
 import {
   differenceOf,

@@ -1,4 +1,4 @@
-// The app-only English texts about counts summed across hospitals. The texts for the figures themselves are in src-enclave/protocol/words.
+// The app-only English texts about counts summed across hospitals. The texts for the figures themselves are in src-enclave/common/i18n.
 
 export const counts = {
   begin: 'Start training',

@@ -5,9 +5,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { z } from 'zod';
-import { sha256OfJson } from '../../../src-enclave/base/digest.ts';
-import { groupBy } from '../../../src-enclave/base/group-by.ts';
-import type { Task } from '../../../src-enclave/protocol/tasks/index.ts';
+import { sha256OfJson } from '../../../src-enclave/common/base/digest.ts';
+import { groupBy } from '../../../src-enclave/common/base/group-by.ts';
+import type { Task } from '../../../src-enclave/common/schemas/tasks/index.ts';
 
 type Part = 'train' | 'validation' | 'test';
 type Row = Readonly<Record<string, string>>;

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { runEventSchema, type RunEvent } from '../../../src-enclave/protocol/results/run-events.ts';
+import { runEventSchema, type RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
 
 export type MeasuredRun = {
   readonly events: readonly RunEvent[];
@@ -34,7 +34,7 @@ export async function measuredRun([command = '', ...flags]: readonly string[], f
   const eventsFile = join(folder, 'metrics.jsonl');
   const isResumed = existsSync(eventsFile);
   if (!isResumed) rmSync(folder, { recursive: true, force: true });
-  const main = join(import.meta.dirname, '../../../src-enclave/cli/main.ts');
+  const main = join(import.meta.dirname, '../../../src-enclave/programs/cli/main.ts');
   const args = [main, command, ...(isResumed ? ['--resume'] : flags), '--out', folder, '--json'];
   const before = cpuSeconds(process.pid);
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });

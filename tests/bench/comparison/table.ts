@@ -1,6 +1,6 @@
 // Renders the results of the comparison as Markdown.
 
-import { meanOf } from '../../../src-enclave/base/sums.ts';
+import { meanOf } from '../../../src-enclave/common/base/sums.ts';
 import { datasets } from './datasets.ts';
 import { columns, columnTitles, type Column, type Result, type Scores } from './results.ts';
 

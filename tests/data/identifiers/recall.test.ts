@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
-import { createRandom } from '../../../src-enclave/base/random.ts';
-import { measuredRecall } from '../../../src-enclave/client/data/measured-recall.ts';
+import { createRandom } from '../../../src-enclave/common/base/random.ts';
+import { measuredRecall } from '../../../src-enclave/programs/desktop/data/measured-recall.ts';
 import { identifierCheckVersion, identifierClasses } from '../../../src-enclave/data/identifiers/identifier-class.ts';
 import { measureRecall } from '../../support/identifier-recall.ts';
 import { syntheticLetters } from '../../support/made-up-letters/letters.ts';

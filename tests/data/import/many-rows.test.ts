@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 
-import { createRandom } from '../../../src-enclave/base/random.ts';
+import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import { arrangeRows, leftOut } from '../../../src-enclave/data/import/arrange-rows.ts';
 import { DistinctCount } from '../../../src-enclave/data/import/distinct-count.ts';
-import { RowIndex } from '../../../src-enclave/data/leakage/row-index.ts';
+import { RowIndex } from '../../../src-enclave/data/rows/leakage/row-index.ts';
 import { RowSorter } from '../../../src-enclave/data/import/row-sorter.ts';
-import { signatureOf } from '../../../src-enclave/data/leakage/text-signatures.ts';
+import { signatureOf } from '../../../src-enclave/data/rows/leakage/text-signatures.ts';
 
 const word = fc.constantFrom(0, 1, 2, 0x7fffffff, 0x80000000, 0xffffffff);
 

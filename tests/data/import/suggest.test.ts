@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { suggestAnswers } from '../../../src-enclave/data/import/suggest.ts';
-import type { SourceFacts } from '../../../src-enclave/protocol/datasets/import-facts.ts';
+import type { SourceFacts } from '../../../src-enclave/common/schemas/datasets/import-facts.ts';
 
 const column = (name: string, type: 'text' | 'date', distinct: number, averageCharacters: number) => ({
   name,

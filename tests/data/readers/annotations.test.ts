@@ -2,8 +2,8 @@
 
 import { beforeEach, describe, expect, it } from 'vitest';
 import { suggestAnswers } from '../../../src-enclave/data/import/suggest.ts';
-import { importAnswerSchemas } from '../../../src-enclave/protocol/datasets/import-steps.ts';
-import { sourceFacts } from '../../../src-enclave/registry/source-facts.ts';
+import { importAnswerSchemas } from '../../../src-enclave/common/schemas/datasets/import-steps.ts';
+import { sourceFacts } from '../../../src-enclave/data/registry/source-facts.ts';
 import { inspectSource } from '../../../src-enclave/data/readers/inspect-source.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fieldsIn, lines, readAll, write } from './reading.ts';

@@ -1,7 +1,7 @@
 // What the trainers' formats exclude from training, and the parts of a response that must not be lost.
 
 import { expect, it } from 'vitest';
-import { messagesIn, responseIn } from '../../../src-enclave/data/conversation.ts';
+import { messagesIn, responseIn } from '../../../src-enclave/data/rows/conversation.ts';
 import { defaultMasked } from '../../../src-enclave/data/identifiers/default-redaction.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { lines, readAll, write } from './reading.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { conversationText, messagesIn, withinTurns } from '../../../src-enclave/data/conversation.ts';
+import { conversationText, messagesIn, withinTurns } from '../../../src-enclave/data/rows/conversation.ts';
 import { defaultMasked } from '../../../src-enclave/data/identifiers/default-redaction.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fieldsIn, lines, readAll, write } from './reading.ts';

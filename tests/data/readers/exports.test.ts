@@ -7,8 +7,8 @@ import { parquetWriteBuffer } from 'hyparquet-writer';
 import { describe, expect, it } from 'vitest';
 
 import { suggestAnswers } from '../../../src-enclave/data/import/suggest.ts';
-import { readRows } from '../../../src-enclave/data/task-rows.ts';
-import { sourceFacts } from '../../../src-enclave/registry/source-facts.ts';
+import { readRows } from '../../../src-enclave/data/rows/task-rows.ts';
+import { sourceFacts } from '../../../src-enclave/data/registry/source-facts.ts';
 import { questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fieldsIn, lines, readAll, write, type Content } from './reading.ts';

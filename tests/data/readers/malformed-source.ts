@@ -3,7 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parquetWriteBuffer } from 'hyparquet-writer';
-import type { Failure } from '../../../src-enclave/base/failure.ts';
+import type { Failure } from '../../../src-enclave/common/base/failure.ts';
 import type { ReadOptions } from '../../../src-enclave/data/readers/source-types.ts';
 import { lines, write } from './reading.ts';
 import type { Content } from './reading.ts';

@@ -1,7 +1,7 @@
 // Writes annotation files and reads them as an entity recognition run does.
 
-import { readRows } from '../../../src-enclave/data/task-rows.ts';
-import { specOf } from '../../../src-enclave/protocol/tasks/index.ts';
+import { readRows } from '../../../src-enclave/data/rows/task-rows.ts';
+import { specOf } from '../../../src-enclave/common/schemas/tasks/index.ts';
 import type { Files } from '../../support/annotation-forms.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { write } from './reading.ts';

@@ -2,7 +2,7 @@
 
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { noteInWords } from '../../../src-enclave/protocol/words/note-words.ts';
+import { noteInWords } from '../../../src-enclave/common/i18n/note-words.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fieldsIn, lines, readAll, write, type Content } from './reading.ts';
 

@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { assetPath } from '../../../src-enclave/base/assets.ts';
+import { assetPath } from '../../../src-enclave/common/base/assets.ts';
 import { asJsonLines } from '../../support/filled-forms.ts';
 import { passphrase } from '../../support/steward.ts';
 import { enclavePid, expect, test, withApp, type RunningApp } from './app-fixture.ts';

@@ -161,7 +161,7 @@ test('a form is learned from a table, reviewed, and brought to a study', { tag: 
 async function addWriter(home: string): Promise<void> {
   const path = join(folder, 'tiny-writer');
   await writeRandomModel(path, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
-  const cli = join(import.meta.dirname, '../../../src-enclave/cli/main.ts');
+  const cli = join(import.meta.dirname, '../../../src-enclave/programs/cli/main.ts');
   execFileSync(process.execPath, [cli, 'model', 'add', path], { env: { ...process.env, CLOISTER_HOME: home } });
 }
 

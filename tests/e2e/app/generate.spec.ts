@@ -5,8 +5,8 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { conversationText } from '../../../src-enclave/data/conversation.ts';
-import { trainingChoiceSchema } from '../../../src-enclave/protocol/contracts/run-calls.ts';
+import { conversationText } from '../../../src-enclave/data/rows/conversation.ts';
+import { trainingChoiceSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
 import { startHub, type HubFiles } from '../../support/hub-server.ts';
 import { inFloat32 } from '../../support/in-float32.ts';
 import { lettersConsent } from '../../support/partly-labelled.ts';
@@ -26,7 +26,7 @@ test.beforeAll(async () => {
 test.afterAll(async () => await rm(folder, { recursive: true }));
 
 async function cloister(home: string, ...args: readonly string[]): Promise<string> {
-  const cli = join(import.meta.dirname, '../../../src-enclave/cli/main.ts');
+  const cli = join(import.meta.dirname, '../../../src-enclave/programs/cli/main.ts');
   const env = { ...process.env, CLOISTER_HOME: home };
   return (await promisify(execFile)(process.execPath, [cli, ...args], { env })).stdout.trim();
 }

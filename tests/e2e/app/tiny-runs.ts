@@ -13,7 +13,7 @@ import { writeTinyModel } from '../../support/tiny-model.ts';
 import { expect, type RunningApp } from './app-fixture.ts';
 
 const run = promisify(execFile);
-const cli = join(import.meta.dirname, '../../../src-enclave/cli/main.ts');
+const cli = join(import.meta.dirname, '../../../src-enclave/programs/cli/main.ts');
 
 export const tinyModel = 'tiny-bert';
 

@@ -5,7 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { nodeFork } from '../../../src-enclave/host/node-fork.ts';
+import { nodeFork } from '../../../src-enclave/workflows/host/node-fork.ts';
 import { browserShell } from '../../../src-main/browser-shell/browser-shell.ts';
 import { startBrowserServer } from '../../../src-main/browser-shell/server.ts';
 import { openAppServices } from '../../../src-main/services/app-services.ts';

@@ -2,9 +2,9 @@
 // compute fails, so that a new one needs its truth beside it.
 
 import { expect, test, type Page } from '@playwright/test';
-import { pageOfRun, pageOfStudy } from '../../../src-enclave/client/models/colleagues-pages.ts';
-import { productVersion } from '../../../src-enclave/base/assets.ts';
-import type { HospitalEvent } from '../../../src-enclave/protocol/study/hospital-events.ts';
+import { pageOfRun, pageOfStudy } from '../../../src-enclave/programs/desktop/models/colleagues-pages.ts';
+import { productVersion } from '../../../src-enclave/common/base/assets.ts';
+import type { HospitalEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import { openScenario } from '../../support/app-pages.ts';
 import { pictureNowMs, type AppState } from '../../support/app-double.ts';
 import { scenarios } from '../../support/app-scenarios.ts';

@@ -4,7 +4,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { lengthLimits } from '../../../src-enclave/protocol/datasets/text-lengths.ts';
+import { lengthLimits } from '../../../src-enclave/common/schemas/datasets/text-lengths.ts';
 import { trainingChoiceSchema } from '../../../src-main/contract/index.ts';
 import { residentBytes } from '../../../src-main/services/resident-memory.ts';
 import { writeMedGemma } from '../../support/large-models.ts';

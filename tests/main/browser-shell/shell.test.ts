@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { browserShell, productFiles } from '../../../src-main/browser-shell/browser-shell.ts';
 import { parseShellOptions } from '../../../src-main/browser-shell/options.ts';
-import { nodeFork } from '../../../src-enclave/host/node-fork.ts';
+import { nodeFork } from '../../../src-enclave/workflows/host/node-fork.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('without options any free port is taken and nothing is opened', () => {
@@ -74,10 +74,10 @@ test('the parts of the product lie beside the built program, or in the checkout'
     rendererFolder: join('/app', 'dist', 'renderer'),
   });
   expect(productFiles(join('/app', 'src-main', 'browser-shell', 'main.ts'))).toEqual({
-    enclaveModule: join('/app', 'src-enclave', 'client', 'client-enclave.ts'),
-    hospitalModule: join('/app', 'src-enclave', 'client', 'hospital', 'hospital-process.ts'),
-    acceleratorModule: join('/app', 'src-enclave', 'client', 'accelerator-process.ts'),
-    probeModule: join('/app', 'src-enclave', 'client', 'probe-process.ts'),
+    enclaveModule: join('/app', 'src-enclave', 'programs', 'desktop', 'client-enclave.ts'),
+    hospitalModule: join('/app', 'src-enclave', 'programs', 'hospital', 'hospital-process.ts'),
+    acceleratorModule: join('/app', 'src-enclave', 'programs', 'support', 'accelerator-process.ts'),
+    probeModule: join('/app', 'src-enclave', 'programs', 'support', 'probe-process.ts'),
     rendererFolder: join('/app', 'dist', 'renderer'),
   });
 });

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { enclaveProgram } from '../../../src-enclave/base/enclave-program.ts';
-import type { Fork } from '../../../src-enclave/host/enclave-process.ts';
+import { enclaveProgram } from '../../../src-enclave/common/base/enclave-program.ts';
+import type { Fork } from '../../../src-enclave/workflows/host/enclave-process.ts';
 import { appFork } from '../../../src-main/electron/app-fork.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -10,7 +10,7 @@ const utilityFork: Fork = () => {
   throw new RangeError('a utility process');
 };
 const options = { args: [], environment: {}, name: 'Cloister', onOutput: () => {} };
-const portModule = new URL('../../../src-enclave/base/enclave-port.ts', import.meta.url).href;
+const portModule = new URL('../../../src-enclave/common/base/enclave-port.ts', import.meta.url).href;
 
 function installation(): { readonly fork: Fork; readonly packed: (name: string) => string } {
   const folder = temporaryFolder();

@@ -4,7 +4,14 @@ import { describe, expect, it, vi } from 'vitest';
 import { checkCauses, checkLineSchema, type CheckLine } from '../../../src-main/contract/index.ts';
 import { checkupOfMain } from '../../../src-main/services/about.ts';
 import type { Shell } from '../../../src-main/services/shell.ts';
-import { healthy, setProxies, startHttp, startProxy, startSilent, startTls } from '../../host/checkup/servers.ts';
+import {
+  healthy,
+  setProxies,
+  startHttp,
+  startProxy,
+  startSilent,
+  startTls,
+} from '../../workflows/host/checkup/servers.ts';
 import { refusingPort } from '../../support/refusing-port.ts';
 
 const minuteMs = 60_000;

@@ -1,7 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Failure } from '../../../src-enclave/base/failure.ts';
+import { Failure } from '../../../src-enclave/common/base/failure.ts';
 import { describeFailure } from '../../../src-main/services/described-failures.ts';
 import { Predictions } from '../../../src-main/services/predictions.ts';
 import { Tickets } from '../../../src-main/services/tickets.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Failure } from '../../../src-enclave/base/failure.ts';
-import { RemoteFailure } from '../../../src-enclave/protocol/contracts/contract.ts';
+import { Failure } from '../../../src-enclave/common/base/failure.ts';
+import { RemoteFailure } from '../../../src-enclave/common/ipc/contract.ts';
 import { rateLimitReports } from '../../../src-main/services/bounded-reports.ts';
 import { describeFailure } from '../../../src-main/services/described-failures.ts';
 

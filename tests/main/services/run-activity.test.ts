@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { RunState } from '../../../src-enclave/protocol/results/run-record.ts';
+import type { RunState } from '../../../src-enclave/common/schemas/results/run-record.ts';
 import { RunActivity } from '../../../src-main/services/run-activity.ts';
 
 function told(states: readonly RunState[], isResumed = false): (string | null)[] {

@@ -10,7 +10,7 @@ import { signReleases } from '../../../build/sign-releases.ts';
 import type { Updates } from '../../../src-main/contract/index.ts';
 import { appUpdater } from '../../../src-main/electron/app-updater.ts';
 import { AppUpdates } from '../../../src-main/services/updates/app-updates.ts';
-import { startHttp } from '../../host/checkup/servers.ts';
+import { startHttp } from '../../workflows/host/checkup/servers.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { refusingPort } from '../../support/refusing-port.ts';
 

@@ -2,7 +2,7 @@
 
 import { expect, it, onTestFinished } from 'vitest';
 import { isNewStage } from '../../../src-main/services/studies/study-state.ts';
-import { withEvent } from '../../../src-enclave/protocol/study/study-progress.ts';
+import { withEvent } from '../../../src-enclave/common/schemas/study/study-progress.ts';
 import { createAppStore } from '../../../src-renderer/app/app-state.ts';
 import { startAppSync } from '../../../src-renderer/app/app-sync.ts';
 import { shareUnchanged } from '../../../src-renderer/app/latest-updates.ts';

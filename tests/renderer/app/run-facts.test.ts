@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { RunState } from '../../../src-main/contract/index.ts';
-import { hospitalName } from '../../../src-enclave/protocol/words/hospital-names.ts';
+import { hospitalName } from '../../../src-enclave/common/i18n/hospital-names.ts';
 import {
   canDelete,
   canExportAdapter,

@@ -12,7 +12,7 @@ import {
   problemsOf,
   withUse,
 } from '../../../src-renderer/features/dataset-import/import-forms.ts';
-import { slugOf } from '../../../src-enclave/protocol/datasets/record-ids.ts';
+import { slugOf } from '../../../src-enclave/common/schemas/datasets/record-ids.ts';
 import { dataScenarios } from '../../support/data-scenarios.ts';
 
 function viewOf(name: string) {

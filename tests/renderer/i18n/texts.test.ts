@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { de } from '../../../src-renderer/i18n/de/index.ts';
 import { en } from '../../../src-renderer/i18n/en/index.ts';
-import { de as sharedDe } from '../../../src-enclave/protocol/words/de/index.ts';
-import { en as sharedEn } from '../../../src-enclave/protocol/words/en/index.ts';
+import { de as sharedDe } from '../../../src-enclave/common/i18n/de/index.ts';
+import { en as sharedEn } from '../../../src-enclave/common/i18n/en/index.ts';
 
 type Leaf = readonly [key: string, text: string];
 

@@ -7,7 +7,7 @@ import { hospitalRows, worseOff } from '../../../src-renderer/features/runs/hosp
 import { partitionWords, rateWords } from '../../../src-renderer/features/runs/plan-words.ts';
 import { summaryFigures } from '../../../src-renderer/features/runs/summary-figures.ts';
 import type { RunWords } from '../../../src-renderer/app/run-words.ts';
-import { createFormat } from '../../../src-enclave/protocol/words/number-format.ts';
+import { createFormat } from '../../../src-enclave/common/i18n/number-format.ts';
 import { resultWordsFor } from '../../../src-renderer/app/result-words.ts';
 import { initI18n } from '../../../src-renderer/i18n/init.ts';
 import { metrics, plan, point, record, summary } from '../records.ts';

@@ -3,8 +3,8 @@
 import { join } from 'node:path';
 import { writeFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Joining } from '../../../src-enclave/protocol/datasets/joining.ts';
-import { datasetAccess } from '../../../src-enclave/registry/dataset-access.ts';
+import type { Joining } from '../../../src-enclave/common/schemas/datasets/joining.ts';
+import { datasetAccess } from '../../../src-enclave/data/registry/dataset-access.ts';
 import { knownSigning, signed, type Signing } from '../../../src-renderer/features/studies/signing.ts';
 import { importFile, openStewardData, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { checkCauses, checkLineSchema, type CheckLine } from '../../../src-main/contract/index.ts';
 import { sayWith } from '../../../src-renderer/i18n/use-texts.ts';
 import { checkWords, shapeOf, sortLines, summaryOf } from '../../../src-renderer/features/trust/checkup-words.ts';
-import { createFormat } from '../../../src-enclave/protocol/words/number-format.ts';
+import { createFormat } from '../../../src-enclave/common/i18n/number-format.ts';
 import { de } from '../../../src-renderer/i18n/de/index.ts';
 import { en } from '../../../src-renderer/i18n/en/index.ts';
 import { changeLocale, initI18n } from '../../../src-renderer/i18n/init.ts';
@@ -16,7 +16,7 @@ const verdicts = verdictSchema.options;
 const keysOf = (texts: object): readonly string[] => Object.keys(texts).toSorted();
 const host = 'study.example.org:7443';
 const variables = { variable: 'HTTPS_PROXY', exceptions: 'NO_PROXY', lower: 'https_proxy', upper: 'HTTPS_PROXY' };
-/** As src-enclave/client/checkup.ts and src-enclave/host/checkup fill them, for all causes at once. */
+/** As src-enclave/programs/desktop/checkup.ts and src-enclave/workflows/host/checkup fill them, for all causes at once. */
 const args: Partial<Record<CheckLine['id'], CheckLine['args']>> = {
   proxy: {
     host,

@@ -4,10 +4,14 @@
 
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { createRandom } from '../../../src-enclave/base/random.ts';
-import { HospitalKilled, startHospital, type HospitalProcess } from '../../../src-enclave/host/hospital-host.ts';
-import { openRelay } from '../../../src-enclave/host/relay.ts';
-import type { HospitalEvent } from '../../../src-enclave/protocol/study/hospital-events.ts';
+import { createRandom } from '../../../src-enclave/common/base/random.ts';
+import {
+  HospitalKilled,
+  startHospital,
+  type HospitalProcess,
+} from '../../../src-enclave/workflows/host/hospital-host.ts';
+import { openRelay } from '../../../src-enclave/workflows/host/relay.ts';
+import type { HospitalEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import { startServer, type ServerProcess } from './server-process.ts';
 import type { StudyOnDisk } from './study-on-disk.ts';
 import { builtProgram } from '../built-programs.ts';

@@ -1,6 +1,6 @@
-import { DisclosureGate } from '../../../src-enclave/client/hospital/disclosure-gate.ts';
-import { noJournal } from '../../../src-enclave/client/hospital/response-journal.ts';
-import type { InvitationBody } from '../../../src-enclave/protocol/study/study.ts';
+import { DisclosureGate } from '../../../src-enclave/programs/hospital/disclosure-gate.ts';
+import { noJournal } from '../../../src-enclave/programs/hospital/response-journal.ts';
+import type { InvitationBody } from '../../../src-enclave/common/schemas/study/study.ts';
 
 /** Returns the gate of a hospital whose rows are not registered, and which keeps no audit log. */
 export function openGate({ terms, hospital, validates }: InvitationBody): DisclosureGate {

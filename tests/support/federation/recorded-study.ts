@@ -6,34 +6,34 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, onTestFinished, vi } from 'vitest';
-import { Arrivals } from '../../../src-enclave/base/message-queue.ts';
-import { systemClock } from '../../../src-enclave/base/clock.ts';
-import { expectDefined } from '../../../src-enclave/base/expect.ts';
-import { encodeEvidence } from '../../../src-enclave/channel/evidence-message.ts';
-import { termsHash } from '../../../src-enclave/channel/invitation.ts';
-import { serverSigner } from '../../../src-enclave/channel/server-identity.ts';
-import { TransferTransport } from '../../../src-enclave/channel/transfers.ts';
-import { memoryTransport } from '../../../src-enclave/channel/transport.ts';
-import type { Connect } from '../../../src-enclave/client/hospital/hospital-connection.ts';
-import { runHospital } from '../../../src-enclave/client/hospital/hospital-enclave.ts';
-import { runOffice } from '../../../src-enclave/client/office/office-run.ts';
-import { loadChosenData } from '../../../src-enclave/runs/run-data.ts';
-import { arraysOf, framesOf } from '../../../src-enclave/flower/carried-frames.ts';
-import { FlowerNode } from '../../../src-enclave/flower/flower-node.ts';
-import { readRequestContent } from '../../../src-enclave/flower/records.ts';
-import { openTunnel } from '../../../src-enclave/host/tunnel.ts';
-import type { LoggedDisclosure } from '../../../src-enclave/protocol/study/disclosures.ts';
-import { everyoneIn } from '../../../src-enclave/protocol/study/count-terms.ts';
-import type { HospitalEvent } from '../../../src-enclave/protocol/study/hospital-events.ts';
-import { hospitalJobSchema } from '../../../src-enclave/protocol/study/hospital-job.ts';
-import type { OfficeNews, OfficeOrder } from '../../../src-enclave/protocol/study/office.ts';
-import { encodeTensorFrame } from '../../../src-enclave/protocol/wire/tensor-frame.ts';
-import { openServerLayers } from '../../../src-enclave/runs/split/server-layers-training.ts';
-import { simulatedProvider } from '../../../src-enclave/server/evidence/simulated.ts';
-import { StudyDatabase } from '../../../src-enclave/server/study-database.ts';
-import { readStudyFiles, type StudyFiles } from '../../../src-enclave/server/study-files.ts';
-import { StudyServer } from '../../../src-enclave/server/study-server.ts';
-import { FlowerSteps } from '../../../src-enclave/studies/flower-steps.ts';
+import { Arrivals } from '../../../src-enclave/common/base/message-queue.ts';
+import { systemClock } from '../../../src-enclave/common/base/clock.ts';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
+import { encodeEvidence } from '../../../src-enclave/security/channel/evidence-message.ts';
+import { termsHash } from '../../../src-enclave/security/channel/invitation.ts';
+import { serverSigner } from '../../../src-enclave/security/channel/server-identity.ts';
+import { TransferTransport } from '../../../src-enclave/security/channel/transfers.ts';
+import { memoryTransport } from '../../../src-enclave/security/channel/transport.ts';
+import type { Connect } from '../../../src-enclave/programs/hospital/hospital-connection.ts';
+import { runHospital } from '../../../src-enclave/programs/hospital/hospital-enclave.ts';
+import { runOffice } from '../../../src-enclave/programs/office/office-run.ts';
+import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
+import { arraysOf, framesOf } from '../../../src-enclave/federation/flower/carried-frames.ts';
+import { FlowerNode } from '../../../src-enclave/federation/flower/flower-node.ts';
+import { readRequestContent } from '../../../src-enclave/federation/flower/records.ts';
+import { openTunnel } from '../../../src-enclave/workflows/host/tunnel.ts';
+import type { LoggedDisclosure } from '../../../src-enclave/common/schemas/study/disclosures.ts';
+import { everyoneIn } from '../../../src-enclave/common/schemas/study/count-terms.ts';
+import type { HospitalEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
+import { hospitalJobSchema } from '../../../src-enclave/common/schemas/study/hospital-job.ts';
+import type { OfficeNews, OfficeOrder } from '../../../src-enclave/common/schemas/study/office.ts';
+import { encodeTensorFrame } from '../../../src-enclave/common/wire/tensor-frame.ts';
+import { openServerLayers } from '../../../src-enclave/workflows/runs/split/server-layers-training.ts';
+import { simulatedProvider } from '../../../src-enclave/federation/server/evidence/simulated.ts';
+import { StudyDatabase } from '../../../src-enclave/federation/server/study-database.ts';
+import { readStudyFiles, type StudyFiles } from '../../../src-enclave/federation/server/study-files.ts';
+import { StudyServer } from '../../../src-enclave/federation/server/study-server.ts';
+import { FlowerSteps } from '../../../src-enclave/workflows/studies/flower-steps.ts';
 import { cliHere } from '../cli-here.ts';
 import { flowerBundle, openFlowerRounds, openSuperLink } from '../flower-rounds.ts';
 import { writeTinyModel } from '../tiny-model.ts';
@@ -250,7 +250,7 @@ export async function serveRecordedStudy(folder: string, jobOf: (hospital: strin
       expectPermitted: async () => await Promise.resolve(),
     };
     await runHospital(isReal ? { ...job, data: { ...job.data, data: null, dataset: 'wards' } } : job, {
-      loadFlower: async () => (await import('../../../src-enclave/client/hospital/flower-link.ts')).FlowerLink,
+      loadFlower: async () => (await import('../../../src-enclave/programs/hospital/flower-link.ts')).FlowerLink,
       connect: connectAs(hospital),
       data: isReal ? registered : { openData: unregistered, expectPermitted: unregistered },
       emit: (event) => void events.push(event),

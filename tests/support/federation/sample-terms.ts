@@ -1,6 +1,6 @@
 // Terms of a study that is about nothing: for tests and measurements of what surrounds them.
 
-import { termsSchema, type StudyTerms } from '../../../src-enclave/protocol/study/study.ts';
+import { termsSchema, type StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 
 export function sampleTerms(change: Partial<StudyTerms> = {}): StudyTerms {
   return termsSchema.parse({

@@ -45,7 +45,8 @@ export async function startServer({
     '--evidence',
     'simulated',
   ]);
-  const program = installation === undefined ? builtProgram('cloister') : join(installation, 'src-enclave/cli/main.ts');
+  const program =
+    installation === undefined ? builtProgram('cloister') : join(installation, 'src-enclave/programs/cli/main.ts');
   const child = spawn(process.execPath, [program, 'serve', ...named, ...more], { stdio: ['ignore', 'pipe', 'pipe'] });
   const log: LogLine[] = [];
   const listeners: ((line: LogLine) => void)[] = [];

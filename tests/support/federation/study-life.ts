@@ -5,24 +5,24 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, onTestFinished, vi } from 'vitest';
-import { systemClock } from '../../../src-enclave/base/clock.ts';
-import { expectDefined } from '../../../src-enclave/base/expect.ts';
-import { TransferTransport } from '../../../src-enclave/channel/transfers.ts';
-import { describeRowsUsed } from '../../../src-enclave/cli/describe-rows-used.ts';
-import { notifyLeaving } from '../../../src-enclave/client/hospital/hospital-leaving.ts';
-import { sumId } from '../../../src-enclave/federation/masked-part.ts';
-import { leavingJobSchema } from '../../../src-enclave/protocol/study/hospital-job.ts';
-import { rowsUsed } from '../../../src-enclave/protocol/study/rows-used.ts';
-import { termRows } from '../../../src-enclave/protocol/study/term-rows.ts';
+import { systemClock } from '../../../src-enclave/common/base/clock.ts';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
+import { TransferTransport } from '../../../src-enclave/security/channel/transfers.ts';
+import { describeRowsUsed } from '../../../src-enclave/programs/cli/describe-rows-used.ts';
+import { notifyLeaving } from '../../../src-enclave/programs/hospital/hospital-leaving.ts';
+import { sumId } from '../../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
+import { leavingJobSchema } from '../../../src-enclave/common/schemas/study/hospital-job.ts';
+import { rowsUsed } from '../../../src-enclave/common/schemas/study/rows-used.ts';
+import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
 import {
   federationMessageSchema,
   type FederationMessage,
-} from '../../../src-enclave/protocol/wire/federation-messages.ts';
-import { readFrameHeader } from '../../../src-enclave/protocol/wire/tensor-frame.ts';
-import { inWords } from '../../../src-enclave/protocol/words/sentence.ts';
-import { StudyNews } from '../../../src-enclave/report/describe-office.ts';
-import { runProgram } from '../../../src-enclave/cli/program.ts';
-import { fakeContext } from '../../cli/support/fake-context.ts';
+} from '../../../src-enclave/common/wire/federation-messages.ts';
+import { readFrameHeader } from '../../../src-enclave/common/wire/tensor-frame.ts';
+import { inWords } from '../../../src-enclave/common/i18n/sentence.ts';
+import { StudyNews } from '../../../src-enclave/reports/describe-office.ts';
+import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
+import { fakeContext } from '../../programs/cli/support/fake-context.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { acting, openRecordedStudy } from './recorded-study.ts';
 

@@ -4,15 +4,15 @@
 import { createPrivateKey } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeInvitation, parseStudySecret, readInvitation } from '../../../src-enclave/channel/invitation.ts';
-import type { HospitalJob } from '../../../src-enclave/protocol/study/hospital-job.ts';
-import { defaultAggregation } from '../../../src-enclave/protocol/wire/aggregation-rule.ts';
-import { studyFiles, type StudyTerms } from '../../../src-enclave/protocol/study/study.ts';
-import { createStudy, type StudyChoices } from '../../../src-enclave/studies/create-study.ts';
+import { makeInvitation, parseStudySecret, readInvitation } from '../../../src-enclave/security/channel/invitation.ts';
+import type { HospitalJob } from '../../../src-enclave/common/schemas/study/hospital-job.ts';
+import { defaultAggregation } from '../../../src-enclave/common/wire/aggregation-rule.ts';
+import { studyFiles, type StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
+import { createStudy, type StudyChoices } from '../../../src-enclave/workflows/studies/create-study.ts';
 import { writeSmallData } from '../cli-data.ts';
 import { writeTinyModel } from '../tiny-model.ts';
-import { recipeOfTerms } from '../../../src-enclave/recipe/stored.ts';
-import { minRowsPerHospital } from '../../../src-enclave/training/federated/stepping-plan.ts';
+import { recipeOfTerms } from '../../../src-enclave/ml/recipe/stored.ts';
+import { minRowsPerHospital } from '../../../src-enclave/ml/training/federated/stepping-plan.ts';
 
 export const simulatedPolicy = JSON.stringify({
   schema: 1,

@@ -4,7 +4,7 @@
 // are others (secagg/masks.ts).
 
 import { mersenne } from 'pure-rand/generator/mersenne';
-import { quantise, type Grid } from '../../../src-enclave/secagg/quantise.ts';
+import { quantise, type Grid } from '../../../src-enclave/security/secagg/quantise.ts';
 
 /** Numbers below `modulus`, one array after the other. */
 export type Arrays = readonly Float64Array[];

@@ -1,6 +1,6 @@
 // Dates as letters write them in four languages, with and without a year.
 
-import type { Random } from '../../../src-enclave/base/random.ts';
+import type { Random } from '../../../src-enclave/common/base/random.ts';
 import type { Language } from './word-lists.ts';
 
 const two = (value: number): string => String(value).padStart(2, '0');

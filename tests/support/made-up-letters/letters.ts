@@ -2,7 +2,7 @@
 // A letter is a few sentences of one language, drawn from templates whose braces name what is put there, among sentences that
 // hold nothing but look like it: eponyms, drugs, blood pressures, doses, scores, years, countries.
 
-import type { Random } from '../../../src-enclave/base/random.ts';
+import type { Random } from '../../../src-enclave/common/base/random.ts';
 import type { IdentifierClass } from '../../../src-enclave/data/identifiers/identifier-class.ts';
 import { harmlessSentences, templates } from './templates.ts';
 import { pick, valueOf, type ValueKind } from './values.ts';

@@ -1,7 +1,7 @@
 // Made-up identifiers in the forms of four languages. Names and towns are written by hand and not drawn from the gazetteers,
 // so that recall on names measures something; check digits are completed, numbers are otherwise random. None is a real person's.
 
-import type { Random } from '../../../src-enclave/base/random.ts';
+import type { Random } from '../../../src-enclave/common/base/random.ts';
 import {
   isDeaNumber,
   isKvnr,

@@ -1,7 +1,7 @@
 // The names of months, holidays and weekdays in English, French, German and Spanish, with the abbreviations used in letters. Chinese dates
 // use numbers and are handled in ./dates.ts.
 
-import { monthSpellings } from '../../../base/month-names.ts';
+import { monthSpellings } from '../../../common/base/month-names.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/u);
 

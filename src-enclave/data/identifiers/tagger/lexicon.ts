@@ -4,7 +4,7 @@
 
 import { readFileSync } from 'node:fs';
 
-import { assetPath } from '../../../base/assets.ts';
+import { assetPath } from '../../../common/base/assets.ts';
 import { isDrug, isEponym, isTermNoun } from '../gazetteer/medical-words.ts';
 
 /** The names of the lists, in the order of their bits in a word's mask. */

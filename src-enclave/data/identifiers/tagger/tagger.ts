@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 
-import { assetPath } from '../../../base/assets.ts';
+import { assetPath } from '../../../common/base/assets.ts';
 import type { Subject, Word } from '../subject.ts';
 import {
   contextFeatures,

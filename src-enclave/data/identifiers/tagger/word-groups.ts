@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 
-import { assetPath } from '../../../base/assets.ts';
+import { assetPath } from '../../../common/base/assets.ts';
 import { hashUnits } from './word-context.ts';
 
 export const groupCount = 384;

@@ -1,6 +1,6 @@
 // The common form into which WebAnno TSV, UIMA XMI and i2b2 XML files are parsed: texts with annotations in named layers.
 
-import type { TextRange } from '../../../protocol/tasks/spans/words.ts';
+import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 
 /** An annotated range. `features` holds the attributes that have a value. */
 export type Mark = TextRange & {

@@ -3,8 +3,8 @@
 
 import { basename, dirname, join } from 'node:path';
 
-import { sha256Hex } from '../../../base/digest.ts';
-import { groupBy } from '../../../base/group-by.ts';
+import { sha256Hex } from '../../../common/base/digest.ts';
+import { groupBy } from '../../../common/base/group-by.ts';
 import { maximumDocumentBytes } from '../document-reader.ts';
 import { guessEncoding } from '../guess-encoding.ts';
 import { quietly, readText, type ReadContext, type Records } from '../read-context.ts';

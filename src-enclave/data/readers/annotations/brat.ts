@@ -1,7 +1,7 @@
 // Reads BRAT's standoff format (brat.nlplab.org/standoff.html). Each NAME.txt has a NAME.ann beside it, with a line such as "T1<tab>Disease
 // 12 18<tab>asthma" for each span. In a discontinuous span, ";" separates the parts' offsets and a space separates their words.
 
-import { offsetUnits, placedSpans } from '../../../protocol/tasks/spans/offset-units.ts';
+import { offsetUnits, placedSpans } from '../../../common/schemas/tasks/spans/offset-units.ts';
 import type { RowLog } from '../row-log.ts';
 import { noteAnnotations } from './annotation-notes.ts';
 

@@ -2,8 +2,8 @@
 // sentence becomes a row with `text`, `spans`, and `document` if the file marks documents. If there are several columns of tags, each of
 // them is also a column of spans, named by its position.
 
-import { spansCell } from '../../../protocol/tasks/spans/span-cell.ts';
-import type { TextRange } from '../../../protocol/tasks/spans/words.ts';
+import { spansCell } from '../../../common/schemas/tasks/spans/span-cell.ts';
+import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import { numberedColumn } from '../column-names.ts';
 import { quietly, readText, type ReadContext, type Records } from '../read-context.ts';
 import { invalid } from '../source-failure.ts';

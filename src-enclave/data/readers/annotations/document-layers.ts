@@ -1,8 +1,8 @@
 // Turns the layers of annotated documents into columns. `spans` holds every layer, labelled by its label feature or else by the layer's
 // name. If there is more to choose from, each layer and each of its features also has a column, such as `Drug` and `Drug.route`.
 
-import { spansCell } from '../../../protocol/tasks/spans/span-cell.ts';
-import { noteOf } from '../../../protocol/words/note-words.ts';
+import { spansCell } from '../../../common/schemas/tasks/spans/span-cell.ts';
+import { noteOf } from '../../../common/i18n/note-words.ts';
 import { maximumColumns } from '../limits.ts';
 import type { ReadContext } from '../read-context.ts';
 import type { RowLog } from '../row-log.ts';

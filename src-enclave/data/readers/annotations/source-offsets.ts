@@ -1,9 +1,14 @@
 // Detects the unit in which a source counts its span offsets, and converts them to code points. In a single row, a wrong unit can put a
 // span on another whole word by chance, so the unit is chosen by a sample of the rows in which the units differ.
 
-import { offsetUnits, placedSpans, type OffsetUnit } from '../../../protocol/tasks/spans/offset-units.ts';
-import { isConfirmed, spansCell, writtenSpans, type WrittenSpan } from '../../../protocol/tasks/spans/span-cell.ts';
-import { wordsIn } from '../../../protocol/tasks/spans/words.ts';
+import { offsetUnits, placedSpans, type OffsetUnit } from '../../../common/schemas/tasks/spans/offset-units.ts';
+import {
+  isConfirmed,
+  spansCell,
+  writtenSpans,
+  type WrittenSpan,
+} from '../../../common/schemas/tasks/spans/span-cell.ts';
+import { wordsIn } from '../../../common/schemas/tasks/spans/words.ts';
 import { quietly, type ReadContext, type Records } from '../read-context.ts';
 import type { SourceRecord } from '../source-types.ts';
 import { selectedAmong } from './annotation-notes.ts';

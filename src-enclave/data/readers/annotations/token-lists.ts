@@ -2,8 +2,8 @@
 // becomes the text, and each column of tags becomes spans. Integer tags are indices into the names of a ClassLabel feature, which
 // `datasets` stores in the metadata of a Parquet file and in dataset_info.json (huggingface.co/docs/datasets/about_dataset_features).
 
-import { spansCell } from '../../../protocol/tasks/spans/span-cell.ts';
-import type { TextRange } from '../../../protocol/tasks/spans/words.ts';
+import { spansCell } from '../../../common/schemas/tasks/spans/span-cell.ts';
+import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import { listOf, member, parseJson } from '../json-value.ts';
 import { maximumLineBytes } from '../limits.ts';
 import { openParquet } from '../parquet.ts';

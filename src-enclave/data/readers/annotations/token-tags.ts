@@ -1,7 +1,7 @@
 // Converts the tags of a sentence's tokens to spans. Tags in IOB1, IOB2, IOBES or BILOU are interpreted as conlleval does.
 
-import type { Span } from '../../../protocol/tasks/spans/offsets.ts';
-import type { TextRange } from '../../../protocol/tasks/spans/words.ts';
+import type { Span } from '../../../common/schemas/tasks/spans/offsets.ts';
+import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 
 /** A label may not contain white space or "|" before another tag, because that is two cells or two stacked tags. */
 const tagPattern = /^(?:O|([BIESLU])(?:[-_]((?:(?![|\s](?:[BIESLU]-|O$)).)+))?)$/;

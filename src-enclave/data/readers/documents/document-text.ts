@@ -3,7 +3,7 @@
 
 import { isUtf8 } from 'node:buffer';
 
-import { encodingNames } from '../../../protocol/datasets/source-kinds.ts';
+import { encodingNames } from '../../../common/schemas/datasets/source-kinds.ts';
 import { documentKind } from '../document-reader.ts';
 import type { DocumentAnswer, DocumentRequest } from '../document-reader.ts';
 import { decodeWhole } from '../encoding.ts';

@@ -4,7 +4,7 @@
 import { getDocumentProxy, getResolvedPDFJS } from 'unpdf';
 import { z } from 'zod';
 
-import { assetPath } from '../../../base/assets.ts';
+import { assetPath } from '../../../common/base/assets.ts';
 import { invalid } from '../source-failure.ts';
 import { damagedDocument } from '../xml.ts';
 import { Page, checkBox } from './page.ts';

@@ -1,0 +1,57 @@
+// The calls for a dataset's table and its labels, shared by the app and enclave contracts. Every change is on disk before its call returns.
+// Only `page`, `text` and the calls on the second sample return redacted text, and the audit log counts each text before it is sent.
+
+import { z } from 'zod';
+import { datasetIdSchema } from '../schemas/datasets/dataset.ts';
+import {
+  agreementViewSchema,
+  labelDecisionSchema,
+  labelFilterSchema,
+  reviewSummarySchema,
+  labelTextSchema,
+  likelyMistakesSchema,
+  maxSecondSample,
+  secondSampleSchema,
+} from '../schemas/datasets/label-review.ts';
+import { labelAnswerSchema, labellerSchema } from '../schemas/datasets/labelling.ts';
+import { tableExportFormats, tablePageSchema } from '../schemas/datasets/dataset-table.ts';
+import { resultLanguages } from '../i18n/result-numbers.ts';
+import { savedSchema } from './app-records.ts';
+import { invoke } from './contract.ts';
+
+const dataset = z.strictObject({ dataset: datasetIdSchema });
+const count = z.int().nonnegative();
+
+const labelExportSchema = dataset.extend({
+  format: z.enum(tableExportFormats),
+  language: z.enum(resultLanguages),
+  includesText: z.boolean(),
+});
+export type LabelExport = z.infer<typeof labelExportSchema>;
+
+export const labelCalls = {
+  summary: invoke(dataset, reviewSummarySchema),
+  page: invoke(dataset.extend({ filter: labelFilterSchema, page: count }), tablePageSchema),
+  text: invoke(dataset.extend({ row: count }), labelTextSchema),
+  /** Gives, corrects or confirms a row's labels. The row is then no longer listed as a likely mistake. */
+  decide: invoke(dataset.extend(labelDecisionSchema.shape), z.void()),
+  /** Starts checking a batch of training rows in the background, and returns the progress or the result. Call it again to poll. */
+  mistakes: invoke(dataset.extend({ batch: count }), likelyMistakesSchema),
+  agreement: invoke(dataset, agreementViewSchema),
+  /** Draws a random sample for a second annotator from the rows that other people labelled. */
+  drawSample: invoke(dataset.extend({ by: labellerSchema, rows: z.int().min(1).max(maxSecondSample) }), z.void()),
+  showSample: invoke(dataset, secondSampleSchema),
+  answerSample: invoke(dataset.extend(labelAnswerSchema.omit({ by: true }).shape), secondSampleSchema),
+  undoSample: invoke(dataset, secondSampleSchema),
+  /** Makes the sample's labels final and drops its unanswered rows. */
+  finishSample: invoke(dataset, z.void()),
+  /** Saves the whole table. Returns null if the user cancels. */
+  export: invoke(labelExportSchema, savedSchema.nullable()),
+  /** Ends the review and releases its texts and its model. */
+  close: invoke(z.void(), z.void()),
+} as const;
+
+export const enclaveLabelCalls = {
+  ...labelCalls,
+  export: invoke(labelExportSchema.extend({ folder: z.string().min(1).max(4096) }), savedSchema),
+} as const;

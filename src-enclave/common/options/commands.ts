@@ -1,0 +1,213 @@
+// Lists the options that each command takes, grouped by the headings of its help. Shared options come from table.ts, and those that only
+// one command takes are defined here.
+
+import { assumedSize, maxExpected } from '../schemas/study/expected-size.ts';
+import { choice, parsed, text, toggle, whole } from './option.ts';
+import {
+  adapterOptions,
+  computeOptions,
+  dataOptions,
+  descriptionOptions,
+  privacyOptions,
+  protectionOptions,
+  registeredOptions,
+  shieldingOptions,
+  simulationOptions,
+  sourceOptions,
+  studyOptions,
+  trainingOptions,
+  writingOptions,
+} from './table.ts';
+
+export const dataHeading = 'Data (without --data, a synthetic sample is used):';
+export const registeredHeading = 'Registered dataset, instead of a file (see cloister dataset list):';
+const rows = { [dataHeading]: dataOptions, [registeredHeading]: registeredOptions };
+
+const schema = text('<file>', 'JSON Schema or REDCap data dictionary that defines the form (--task fields)');
+const trainingRows = {
+  ...rows,
+  [dataHeading]: { ...dataOptions, schema: { ...schema, otherwise: 'inferred from the --label columns' } },
+};
+
+const { epochs, batch, maxTokens, seed, threads } = trainingOptions;
+const { weights, arithmetic } = computeOptions;
+const words = toggle(
+  'disable word and character n-gram features, so that predictions use only the base model and adapter',
+  {
+    default: true,
+  },
+);
+
+const system = { ...trainingOptions.system, otherwise: 'the prompt used in training' };
+const answers = whole(
+  0,
+  1_000_000,
+  'number of test rows for which a generative model generates text, to compute ROUGE',
+  { default: 50 },
+);
+
+const runFolder = {
+  out: text('<dir>', 'output folder for the run', { otherwise: 'a new folder in runs' }),
+  resume: parsed('[dir]', 'resume', 'resume the run in dir; without dir, the run in --out or the newest run in runs', {
+    default: { kind: 'no' },
+  }),
+};
+
+/** The options that select a trained model. Without an adapter, the classifier that was published with the model is used. */
+const trained = {
+  adapter: text('<dir>', 'adapter folder, saved by a Cloister run or by PEFT'),
+  model: text('<name|path>', 'base model', { otherwise: 'the adapter’s base model' }),
+};
+
+const described = {
+  ...trained,
+  schema: text('<file>', 'form that a generative --model fills from the field descriptions alone, without an adapter'),
+};
+
+export const commandOptions = {
+  simulate: {
+    'Preset:': {
+      demo: toggle(
+        'default to --sample letters --model minilm-clinical --secure-aggregation --channel pad, as npm run simulate does; each gives way to your other flags',
+      ),
+    },
+    ...trainingRows,
+    'Model and adapter:': adapterOptions,
+    'Federation:': { ...simulationOptions, ...computeOptions },
+    'Protections (these do not change the training mode):': { ...protectionOptions, ...shieldingOptions },
+    'Training:': { ...trainingOptions, words, answers },
+    'Differential privacy:': { ...privacyOptions, ...descriptionOptions },
+    'Output:': runFolder,
+  },
+  train: {
+    ...trainingRows,
+    'Model and adapter:': adapterOptions,
+    'Computation:': { ...shieldingOptions, ...computeOptions },
+    'Training:': {
+      ...trainingOptions,
+      epochs: {
+        ...epochs,
+        help: 'number of training epochs',
+        otherwise:
+          '3, or up to 16 for small datasets; 1 to 6 for long texts; 0 if fine-tuning cannot improve on the linear stage',
+      },
+      cut: whole(1, 1000, 'number of lower layers to freeze; their output is computed once instead of in every epoch', {
+        value: '<layers>',
+        otherwise: 'none',
+      }),
+      words,
+      answers,
+      folds: whole(2, 20, 'evaluate with k-fold cross-validation over all rows', {
+        value: '<k>',
+        otherwise: 'evaluate on the test set',
+      }),
+      patience: whole(0, 1000, 'stop early after n epochs without improvement on the validation set', {
+        default: 0,
+        otherwise: 'never',
+      }),
+      newHead: toggle('train a new classification head even if the model includes one for these labels'),
+    },
+    'Differential privacy:': { ...privacyOptions, ...descriptionOptions },
+    'Output:': runFolder,
+  },
+  study: {
+    'Study:': {
+      ...studyOptions,
+      shielded: toggle(
+        'hospitals start with shielded training, in which an accelerator computes the frozen layers under one-time pads',
+      ),
+    },
+    'Expected data, for the estimate of time, traffic and memory:': {
+      expectedRows: whole(1, maxExpected.rows, 'training rows at each hospital', {
+        otherwise: `${assumedSize.rows} are assumed`,
+      }),
+      expectedTokens: whole(
+        1,
+        maxExpected.tokens,
+        'mean tokens per row, including any response; about 1.5 per English word',
+        { otherwise: `${assumedSize.tokens} are assumed` },
+      ),
+    },
+    'Task:': {
+      like: text(
+        '<run>',
+        'copy the task, labels, model and hyperparameters from this run folder; other flags override them',
+      ),
+      task: { ...dataOptions.task, default: 'pair' },
+      labels: { ...dataOptions.labels, otherwise: 'the labels of the sample data' },
+      schema,
+      meanings: text(
+        '<a=…;b=…>',
+        'description of each label, shown to hospitals in the terms; with --epsilon, it also initialises the classification head',
+      ),
+    },
+    'Server and invitations (written to the folder send, or later with cloister invite):': {
+      server: text('<url>', 'URL of the study’s server, such as wss://study.example.org'),
+      policy: text('<file>', 'attestation policy that hospitals check the server against', {
+        otherwise: 'with --simulated, any server is accepted',
+      }),
+      days: whole(1, 36_500, 'number of days within which an invitation must first be used', { default: 14 }),
+    },
+    'Model and adapter:': adapterOptions,
+    'Training:': { ...trainingOptions, words },
+    'Differential privacy:': privacyOptions,
+  },
+  evaluate: {
+    ...rows,
+    'Evaluation:': {
+      ...described,
+      ...computeOptions,
+      part: choice('<part>', ['test', 'validation', 'all'], 'rows to evaluate on: test, validation or all', {
+        default: 'test',
+      }),
+      batch: { ...batch, help: 'evaluation batch size', otherwise: '16; 8 for generative tasks' },
+      maxTokens: { ...maxTokens, help: 'truncate texts to this many tokens', otherwise: 'the limit used in training' },
+      system,
+      answers,
+      show: whole(1, 50, 'print this many generated responses next to the expected ones, with identifiers redacted', {
+        otherwise: 'none',
+      }),
+      seed: { ...seed, help: 'random seed for a split by ratio; the run’s own file is split as in that run' },
+      threads,
+    },
+  },
+  answer: { 'Model:': { ...trained, system, weights, arithmetic, threads } },
+  generate: { 'Model:': { ...trained, system, weights, threads }, 'Generation:': writingOptions },
+  predict: {
+    'Model:': { ...described, system, weights, arithmetic, threads },
+    'Input:': {
+      ...sourceOptions,
+      data: { ...sourceOptions.data, isNeeded: true },
+      text: { ...dataOptions.text, isNeeded: true },
+      pair: text('<column>', 'column with the second text or the context, if the adapter was trained on two texts'),
+      id: text('<column>', 'ID column to copy into the output'),
+      label: text('<column>', 'column with the true labels, if any; used to count correct predictions'),
+      maskIdentifiers: toggle('redact identifiers even if the adapter was trained without redaction', {
+        otherwise: 'as in training',
+      }),
+    },
+    'Output:': {
+      out: text('<file>', 'output file for the predictions: CSV, or an Excel workbook if the name ends in .xlsx', {
+        isNeeded: true,
+      }),
+      language: choice(
+        '<code>',
+        ['en', 'de'],
+        'language of the column headers: en, or de (CSV with semicolons and decimal commas)',
+        {
+          default: 'en',
+        },
+      ),
+      perPatient: text(
+        '<rule>',
+        'for a form, write one row for each --id with its first, last, highest or lowest value; last,weight=highest sets a rule for one field',
+        { otherwise: 'one row for each text' },
+      ),
+      redcap: toggle(
+        'with --per-patient, write a file for REDCap’s Data Import Tool, without the values that are marked for review; --schema may give the project’s data dictionary',
+      ),
+      resume: toggle('resume an interrupted prediction; the output is identical to an uninterrupted one'),
+      overwrite: toggle('replace an existing output file once the new one is complete'),
+    },
+  },
+} as const;

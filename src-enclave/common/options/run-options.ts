@@ -1,0 +1,232 @@
+// The schemas and resolved options of each command. The schemas are derived from the option table. Defaults that depend on other options
+// are null in a schema, and resolveRunOptions fills them in.
+
+import type { SentencePooling } from './pooling.ts';
+import type { z } from 'zod';
+import { defaultAggregation, type Aggregation } from '../wire/aggregation-rule.ts';
+import type { DpSchedule } from '../schemas/dp/dp-plan.ts';
+import { checkData, columnsOf, partitionOf, type DataChoice } from './data-options.ts';
+import type { MaskStyle } from '../schemas/datasets/masking.ts';
+import { complainTo, type DataSplit } from './option-values.ts';
+import { defaultBatchSize, defaultHyperparameters } from './default-hyperparameters.ts';
+import type { Retraining } from '../schemas/datasets/records.ts';
+import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } from '../schemas/results/run-events.ts';
+import { samples } from '../schemas/datasets/samples.ts';
+import { specOf } from '../schemas/tasks/index.ts';
+import { commandOptions } from './commands.ts';
+import { checkConflicts, expectCombinable, impliesRounds, ruleOf } from './conflicts.ts';
+import { schemaOf } from './option-schemas.ts';
+import { isLinearExtractor, linearModel } from '../schemas/tasks/fields/options.ts';
+import { expectCombination } from './combinations/refusals.ts';
+
+function checkModelOrAdapter(
+  { adapter, model }: { readonly adapter: string | null; readonly model: string | null },
+  context: z.RefinementCtx,
+): void {
+  if (adapter === null && model === null)
+    complainTo(context)('adapter', 'is required, unless --model names a model that includes a classification head');
+}
+
+export const simulateSchema = schemaOf(commandOptions.simulate).superRefine(checkData).superRefine(checkConflicts);
+export const trainSchema = schemaOf(commandOptions.train).superRefine(checkData).superRefine(checkConflicts);
+export const studySchema = schemaOf(commandOptions.study).superRefine(checkConflicts);
+export const evaluateSchema = schemaOf(commandOptions.evaluate).superRefine(checkData).superRefine(checkModelOrAdapter);
+export const generateSchema = schemaOf(commandOptions.generate).superRefine(checkModelOrAdapter);
+export const answerSchema = schemaOf(commandOptions.answer).superRefine(checkModelOrAdapter);
+export const predictSchema = schemaOf(commandOptions.predict).superRefine(checkModelOrAdapter);
+
+export const weightsSchema = trainSchema.shape.weights;
+export type WeightsChoice = z.output<typeof weightsSchema>;
+
+type SimulateChoices = z.output<typeof simulateSchema>;
+type TrainChoices = z.output<typeof trainSchema>;
+type EvaluateChoices = z.output<typeof evaluateSchema>;
+
+type Resolved<Choices, Fields extends keyof Choices> = Readonly<
+  Omit<Choices, Fields> & { [Field in Fields]: NonNullable<Choices[Field]> } & {
+    storeRoot: string;
+    /** The names of the options that the user gave. When a run resumes, the others come from its plan. */
+    given: readonly string[];
+    /** The run's id in a registered dataset's records, saved with the run. If absent, one is derived from the run's folder. */
+    run?: string;
+    /** The run that this one replaces, if it is a retraining after a withdrawal. */
+    again?: Retraining;
+    /** True if the run began on the sample dataset of an earlier version. */
+    isOfFormerSample?: true;
+    /** True if the run began on the sample letters of an earlier version, which it keeps reading. */
+    isOfFormerLetters?: true;
+  }
+>;
+export const usualThreads = (cores: number): number => Math.max(1, Math.min(cores, 256));
+
+type Dependent = 'task' | 'alpha' | 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'threads';
+
+/** The maximum number of restarts. Each restart divides the learning rates by three. */
+const maxRestarts = 2;
+
+type ResolvedTrainingOptions = {
+  /** The shielding mode. Null for a run without an accelerator. */
+  readonly shielding: MaskMode | null;
+  /** The hyperparameters that the user left unset, which may be adapted to the data (see ml/training/scale-to-dataset.ts). */
+  readonly open: readonly TrainingNumber[];
+  /**
+   * How often training may restart with lower learning rates when it learns nothing. Unless it is null, the best checkpoint is kept too.
+   * Null for runs from versions without either feature, which resume with their original behaviour.
+   */
+  readonly restarts: number | null;
+  /** True if an encoder that was published as a sentence embedding model uses its mean pooling. False for runs from earlier versions. */
+  readonly readsMean: boolean;
+  /**
+   * How an encoder's hidden states become one vector. A new run has `auto` and records what that resolved to. Null means the default
+   * pooling, which runs of earlier releases keep.
+   */
+  readonly pooling: SentencePooling | 'auto' | null;
+  /** True if long texts are read in full. False for runs from versions that truncated every text to one sequence. */
+  readonly readsWhole: boolean;
+  /**
+   * True if the head is fitted before the adapter is trained. False if the user chose a learning rate or `--from`, and for runs from
+   * earlier versions.
+   */
+  readonly headFirst: boolean;
+  /**
+   * True if the head and the word-count models are fitted by the current method (training/linear). False for runs from versions that used
+   * the one in training/head-first/earlier.
+   */
+  readonly linearStage: boolean;
+  /** True if a person's rows are either all trained on or all left out. False for runs from versions that sampled row by row. */
+  readonly keepsPeople: boolean;
+  /** True if a DP-SGD run assigns people to the split by hash (see data/rows/by-hash.ts). Absent in runs from versions that shuffled. */
+  readonly splitsByHash?: true;
+  /** True if that hash always covers the text of a row without a person. Earlier runs hashed the row numbers of a large file. */
+  readonly hashesTexts?: true;
+  /** The DP-SGD schedule that recipe/resolve.ts chose. */
+  readonly dpSgd?: DpSchedule;
+  /** The placeholder style that `maskIdentifiers` uses. */
+  readonly maskStyle: MaskStyle;
+};
+
+export type SimulateOptions = Omit<Resolved<SimulateChoices, Dependent>, 'aggregate'> &
+  ResolvedTrainingOptions & {
+    readonly aggregate: Aggregation;
+    /** The names of the options that `--demo` set, and a sentence for each of its protections that gave way. */
+    readonly demoDefaults?: { readonly applied: readonly string[]; readonly notes: readonly string[] };
+  };
+
+/** Returns true if `--demo` set this option, rather than the user. */
+export const isDemoDefault = ({ demoDefaults }: SimulateOptions, name: keyof SimulateChoices): boolean =>
+  demoDefaults?.applied.includes(name) === true;
+
+export type TrainOptions = Resolved<TrainChoices, Dependent> & ResolvedTrainingOptions;
+export type EvaluateOptions = Resolved<EvaluateChoices, 'task' | 'batch' | 'threads'>;
+type OnMachine<Choices> = Readonly<Omit<Choices, 'threads'>> & { readonly threads: number; readonly storeRoot: string };
+export type GenerateOptions = OnMachine<z.output<typeof generateSchema>>;
+export type RunOptions = SimulateOptions | TrainOptions | EvaluateOptions;
+
+export type RunSurroundings = {
+  readonly cores: number;
+  readonly storeRoot: string;
+  readonly given: readonly string[];
+  /** The task of the chosen registered dataset, if there is one. */
+  readonly datasetTask?: Task | undefined;
+};
+
+/**
+ * Fills in every default that depends on another option: alpha = 2 · rank; 1 epoch per round or 3 epochs in `train` (5 for a head adapter);
+ * learning rates by adapter and task; a batch size of 16 (8 for generation); one thread for each core; and an 80/10/10 split of a file. With few
+ * rows, the recipe later adjusts the hyperparameters listed in `open`.
+ */
+export function resolveRunOptions(
+  kind: 'simulate',
+  choices: SimulateChoices,
+  surroundings: RunSurroundings,
+): SimulateOptions;
+export function resolveRunOptions(kind: 'train', choices: TrainChoices, surroundings: RunSurroundings): TrainOptions;
+export function resolveRunOptions(
+  kind: 'simulate' | 'train',
+  choices: SimulateChoices | TrainChoices,
+  surroundings: RunSurroundings,
+): SimulateOptions | TrainOptions {
+  const isHead = choices.adapter === 'head';
+  const shared = resolveShared(choices, surroundings);
+  expectCombinable(choices, shared.task, surroundings.given);
+  // If the user sets either learning rate, neither rate is adjusted automatically.
+  const hasRates = choices.learningRate !== null || choices.headLearningRate !== null;
+  const isShielded = choices.shielded || ('method' in choices && choices.method === 'shielded');
+  const usual = defaultHyperparameters({ ...choices, ...shared });
+  const headLearningRate = choices.headLearningRate ?? (isHead ? choices.learningRate : null) ?? usual.headLearningRate;
+  // As in the SPF paper, LoRA goes on the attention output projection when attention heads are trained directly.
+  const usualTargets = choices.spf === null ? specOf(shared.task).defaults.targets : ['o'];
+  const resolved = {
+    ...shared,
+    adapter: isLinearExtractor({ ...choices, ...shared }) ? 'head' : choices.adapter,
+    targets: surroundings.given.includes('targets') ? choices.targets : (usualTargets ?? choices.targets),
+    shielding: isShielded ? choices.masks : null,
+    open: trainingNumberSchema.options.filter(
+      (number) => choices[number] === null && !(hasRates && number.endsWith('Rate')),
+    ),
+    restarts: hasRates ? 0 : maxRestarts,
+    readsMean: true,
+    pooling: 'auto' as const,
+    readsWhole: true,
+    // Fitting the head first uses the model as published, so it cannot start from an earlier adapter.
+    headFirst: !hasRates && choices.from === null,
+    linearStage: true,
+    keepsPeople: true,
+    maskStyle: 'words' as const,
+    // Shielding needs int8 weights, because an accelerator multiplies integers.
+    weights: isShielded ? 'int8' : choices.weights,
+    alpha: choices.alpha ?? 2 * choices.rank,
+    epochs: choices.epochs ?? (kind === 'simulate' && !isHead ? 1 : usual.epochs),
+    learningRate: isHead ? headLearningRate : (choices.learningRate ?? usual.learningRate),
+    headLearningRate,
+    // If --resume has no value, --out names the run to resume.
+    resume:
+      choices.resume.kind === 'latest' && choices.out !== null
+        ? { kind: 'folder' as const, path: choices.out }
+        : choices.resume,
+  };
+  return 'method' in choices
+    ? {
+        ...choices,
+        ...resolved,
+        ...federationModeOf(choices, surroundings.given),
+        partition: partitionOf(choices, shared),
+      }
+    : { ...choices, ...resolved };
+}
+
+type FederationMode = Pick<SimulateOptions, 'together' | 'aggregate'>;
+
+function federationModeOf(choices: SimulateChoices, given: readonly string[]): FederationMode {
+  const { together, method } = choices;
+  // Pads select rounds only in a study, where released scripts rely on that.
+  return {
+    together: together ?? (impliesRounds({ ...choices, channel: 'keystream' }, given) ? 'rounds' : null),
+    aggregate: ruleOf(choices) ?? (method === 'split' ? 'fedavg' : defaultAggregation),
+  };
+}
+
+/** Fills in the dependent defaults for `evaluate`, as resolveRunOptions does for training. */
+export function resolveEvaluateOptions(choices: EvaluateChoices, surroundings: RunSurroundings): EvaluateOptions {
+  const shared = resolveShared(choices, surroundings);
+  if (choices.maxTokens !== null)
+    expectCombination({ command: 'train', task: shared.task, model: linearModel, given: ['maxTokens'] });
+  return { ...choices, ...shared };
+}
+
+function resolveShared(
+  choices: DataChoice & { readonly batch: number | null; readonly threads: number | null },
+  surroundings: RunSurroundings,
+) {
+  const task = choices.task ?? surroundings.datasetTask ?? samples[choices.sample].task;
+  const defaultSplit: DataSplit = { kind: 'ratio', train: 0.8, validation: 0.1, test: 0.1 };
+  return {
+    task,
+    ...columnsOf(choices),
+    split: choices.split ?? (choices.data === null ? null : defaultSplit),
+    batch: choices.batch ?? defaultBatchSize(task),
+    threads: choices.threads ?? usualThreads(surroundings.cores),
+    storeRoot: surroundings.storeRoot,
+    given: surroundings.given,
+  };
+}

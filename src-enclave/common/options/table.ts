@@ -1,0 +1,399 @@
+// The single table of training options. Flags and help (cli/flags.ts), schemas (option-schemas.ts), and the recorded options in terms,
+// plans and reports (recorded.ts) are all derived from it. commands.ts lists which command takes which option.
+
+import { choice, parsed, real, text, toggle, whole } from './option.ts';
+import { taskList } from '../schemas/tasks/index.ts';
+import { clinicalModel, generalModel } from './built-in-models.ts';
+
+export const sourceOptions = {
+  data: text(
+    '<file>',
+    'input data: a table (CSV, Excel, OpenDocument, JSON, Parquet), a FHIR or OMOP export, or a folder of letters',
+  ),
+  encoding: parsed('<name>', 'encoding', 'text encoding of the file, such as windows-1252', {
+    otherwise: 'detected automatically',
+  }),
+  sheet: text('<name>', 'worksheet to read, or all to read every sheet with the same columns', {
+    otherwise: 'the first sheet that contains a table',
+  }),
+  hiddenRows: parsed('<what>', 'hiddenRows', 'how to handle rows hidden by a spreadsheet filter: leave-out or read', {
+    otherwise: 'leave-out',
+  }),
+};
+
+export const dataOptions = {
+  ...sourceOptions,
+  sample: parsed('<name>', 'sample', 'built-in sample to use if no data is given: letters, pairs or answers', {
+    default: 'pairs',
+  }),
+  task: parsed('<task>', 'task', taskList),
+  text: text('<column>', 'column with the text, the first text of a pair, or the question'),
+  pair: text('<column>', 'column with the second text (--task pair) or the context (--task context)'),
+  label: text('<column>', 'column with the label; for multi-label, also several columns, such as a,b,c or dx_*'),
+  labelValues: parsed(
+    '<value=meaning,…>',
+    'labelValues',
+    'what the values of coded label columns mean (multi-label only): yes, no, skip or label, such as 1=yes,2=no,-1=skip',
+  ),
+  labelTable: text('<file>', 'second table that contains the --label column (multi-label only)'),
+  join: text('<column>', 'ID column shared by --data and --label-table; if the names differ, DATA_COLUMN=LABEL_COLUMN'),
+  answer: text('<column>', 'column with the target response (--task generation or chat)'),
+  person: text(
+    '<column>',
+    'column with the patient ID, so that no patient appears in both the training set and the test set',
+  ),
+  split: parsed(
+    '<file|ratio>',
+    'split',
+    'data split: a JSON file {"train":[…],"val":[…],"test":[…]} of zero-based row numbers, or a ratio such as 0.8 or 80/10/10',
+    { otherwise: '80/10/10' },
+  ),
+  labels: parsed('<a,b,…>', 'labels', 'comma-separated list of the labels, in order', {
+    otherwise: 'inferred from the data',
+  }),
+  ignoreCase: toggle('treat labels that differ only in case as the same label'),
+  confirmReading: toggle('continue although the plausibility check suggests that the file was misread'),
+  maskIdentifiers: toggle('redact detected identifiers, such as names, dates and ID numbers, before training'),
+  mostRows: whole(1, 100_000_000, 'use a random sample of at most this many rows', { otherwise: 'all' }),
+};
+
+export const registeredOptions = {
+  dataset: parsed('<name>', 'dataset', 'name of a registered dataset; letters@2 selects version 2'),
+  study: parsed('<id>', 'study', 'ID of the project that is permitted to use the dataset'),
+};
+
+const ofLora = { recorded: 'always', adapters: ['lora'] } as const;
+const inForm = { form: { min: 1, max: 256 } };
+
+export const adapterOptions = {
+  model: text('<name|path>', 'base model: a name in the model store, a model folder or a GGUF file', {
+    default: generalModel,
+    otherwise: `${clinicalModel} for classifiers with LoRA or a head, else ${generalModel}`,
+  }),
+  from: text('<dir>', 'continue training from this adapter or run, using its base model and adapter configuration', {
+    recorded: 'apart',
+  }),
+  adapter: choice(
+    '<kind>',
+    ['lora', 'prefix', 'prompt', 'head'],
+    'adapter type: lora, prefix (P-tuning v2), prompt (prompt tuning) or head (classification head only)',
+    {
+      default: 'lora',
+      recorded: 'always',
+    },
+  ),
+  rank: whole(1, 1024, 'LoRA rank', { default: 8, ...ofLora, ...inForm }),
+  alpha: real(1e-3, 65_536, 'LoRA scaling parameter alpha', { otherwise: '2 x rank', ...ofLora }),
+  dropout: real(0, 0.9, 'dropout probability for the LoRA layers', { default: 0.05, isShare: true, ...ofLora }),
+  targets: parsed('<list|all>', 'targets', 'linear layers to apply LoRA to; embeddings selects the token embeddings', {
+    default: ['q', 'v'],
+    otherwise: 'q,v',
+    ...ofLora,
+  }),
+  rslora: toggle('use rank-stabilised LoRA (rsLoRA), which scales by alpha / sqrt(rank)', ofLora),
+  dora: toggle('use DoRA, which trains the magnitude and direction of the weights separately', {
+    recorded: 'if-chosen',
+  }),
+  biases: toggle('also train the biases of the target layers', { recorded: 'if-chosen' }),
+  virtualTokens: whole(1, 512, 'number of virtual tokens in a prefix or prompt', {
+    default: 16,
+    recorded: 'always',
+    ...inForm,
+  }),
+  projection: toggle('reparameterise the prefix with a small MLP during training', {
+    recorded: 'always',
+    adapters: ['prefix'],
+  }),
+  spf: real(0.001, 1, 'also train this fraction of the base model’s attention heads and feed-forward rows (SPF)', {
+    value: '<ratio>',
+    otherwise: 'none',
+    recorded: 'apart',
+    isShare: true,
+  }),
+  spfRanking: choice(
+    '<how>',
+    ['separate', 'joint'],
+    'how SPF ranks the query, key and value heads: separate or joint',
+    {
+      default: 'separate',
+      recorded: 'apart',
+    },
+  ),
+};
+
+export const trainingOptions = {
+  epochs: whole(1, 1000, 'number of local epochs that each hospital trains per round', {
+    otherwise: '1; 5 with --adapter head',
+    recorded: 'always',
+  }),
+  batch: whole(1, 1024, 'number of examples per training step', {
+    otherwise: '16, or fewer for small datasets; 8 for generative tasks',
+    recorded: 'always',
+  }),
+  learningRate: real(1e-8, 10, 'learning rate of the adapter', {
+    otherwise: '0.002 for LoRA, 0.001 for generative tasks; 0.01 for prefix and prompt',
+    recorded: 'always',
+  }),
+  headLearningRate: real(1e-8, 10, 'learning rate of the classification head', {
+    otherwise: '0.005; 0.02 with --adapter head',
+    recorded: 'always',
+  }),
+  warmup: real(0, 1, 'fraction of steps over which the learning rates warm up from 0, before they decay to 0', {
+    value: '<share>',
+    otherwise: '0.06; 0 in rounds, and in split training without a linear stage',
+    recorded: 'if-chosen',
+    isShare: true,
+  }),
+  weightDecay: real(0, 1, 'AdamW weight decay, applied to all trained tensors', {
+    default: 0,
+    recorded: 'if-chosen',
+  }),
+  frozenLayers: whole(
+    0,
+    1000,
+    'number of lower layers that are not trained; with LoRA, their output is computed once per text',
+    {
+      otherwise: '0',
+      recorded: 'apart',
+    },
+  ),
+  maxTokens: whole(8, 65_536, 'truncate texts to this many tokens; the result reports the truncation', {
+    otherwise: 'no truncation',
+  }),
+  system: text('<prompt>', 'system prompt for questions, and for conversations that do not have one', {
+    recorded: 'apart',
+  }),
+  thinking: toggle('train the model to write its reasoning before each response (docs/writing.md)', {
+    recorded: 'if-chosen',
+  }),
+  seed: whole(0, 4_294_967_295, 'random seed', { default: 1, recorded: 'always' }),
+  threads: whole(1, 256, 'number of CPU threads', { otherwise: 'all cores' }),
+};
+
+/** The options for differential privacy, which protects each person in the data. */
+export const privacyOptions = {
+  epsilon: real(
+    0.01,
+    1000,
+    'train with differential privacy (DP-SGD) at this ε; smaller values give more privacy and lower accuracy (docs/privacy.md)',
+    { otherwise: 'no differential privacy' },
+  ),
+  delta: real(1e-12, 0.1, 'δ of differential privacy: the probability with which the ε guarantee may fail', {
+    otherwise: '0.00001, or less in large local runs',
+  }),
+};
+
+export const descriptionOptions = {
+  meanings: text(
+    '<a=…;b=…>',
+    'short description of each label, used to initialise the classification head with --epsilon; helps with rare labels',
+  ),
+};
+
+export const computeOptions = {
+  weights: choice(
+    '<form>',
+    ['stored', 'int8', 'int4'],
+    'format of the base model’s weights: stored (unchanged), or quantised to int8 or int4 (for large models)',
+    { default: 'stored' },
+  ),
+  engine: choice(
+    '<name>',
+    ['auto', 'onnx', 'tfjs', 'gpu'],
+    'compute backend: onnx, tfjs, gpu, or auto to choose a correct and fast one by self-test',
+    { default: 'auto' },
+  ),
+  arithmetic: choice(
+    '<kind>',
+    ['auto', 'float32', 'int8', 'int16'],
+    'precision of the frozen layers’ matrix products: float32, int16, int8 (less precise), or auto to choose by self-test',
+    { default: 'auto' },
+  ),
+};
+
+export const acceleratorOptions = {
+  masks: choice(
+    '<who>',
+    ['book', 'two-accelerators'],
+    'where shielded training multiplies the one-time pads: book (in this process) or two-accelerators (on a second accelerator)',
+    { default: 'book' },
+  ),
+  accelerator: parsed(
+    '<host:port>',
+    'accelerators',
+    'address of a running cloister accelerator; two comma-separated addresses with --masks two-accelerators',
+    { default: [], otherwise: 'started on this computer' },
+  ),
+};
+
+export const shieldingOptions = {
+  shielded: toggle(
+    'offload the frozen layers to an accelerator process, whose inputs are encrypted with one-time pads',
+  ),
+  ...acceleratorOptions,
+};
+
+/** The options that simulations and studies share. */
+export const federationOptions = {
+  together: choice(
+    '<how>',
+    ['steps', 'rounds'],
+    'training mode: steps (synchronous training, FedSGD) or rounds (local training with averaged adapters, FedAvg)',
+    { otherwise: 'chosen from the data; rounds with --rounds, --epochs or --aggregate' },
+  ),
+  aggregate: parsed(
+    '<list>',
+    'aggregate',
+    'aggregation rule: mean, lora-product, or the Byzantine-robust median, trimmed-mean, krum, multi-krum or bulyan; can be combined with fedavgm, fedadam, fedyogi, fedadagrad, fedprox, ffa-lora, rolora, adjusted, most-rows, secure (docs/federated-training.md)',
+    { otherwise: 'mean, with outliers clipped' },
+  ),
+  line: real(0.01, 1e6, 'bandwidth of the slowest hospital’s connection, used to choose the training mode', {
+    value: '<mbit/s>',
+    default: 10,
+  }),
+  rounds: whole(1, 1000, 'number of federated rounds', {
+    default: 3,
+    otherwise: '3; 1 if the linear stage is the only training, as with --adapter head',
+    form: { min: 1, max: 100 },
+  }),
+  states: choice(
+    '<format>',
+    ['fp32', 'fp16', 'int8'],
+    'format in which split training sends hidden states: fp32, fp16 or int8',
+    { default: 'fp16' },
+  ),
+  noise: real(
+    0,
+    100,
+    'Gaussian noise added to hidden states in split training, as a multiple of their standard deviation',
+    { value: '<share>', default: 0 },
+  ),
+};
+
+export const simulationOptions = {
+  method: choice(
+    '<how>',
+    ['federated', 'split', 'shielded'],
+    'training method: federated, shielded (accelerators compute the frozen layers under one-time pads) or split (the server trains the upper layers)',
+    { default: 'federated' },
+  ),
+  cut: whole(0, 1000, 'number of lower layers to freeze; with --method split, hospitals compute these layers', {
+    value: '<layers>',
+    otherwise: 'none; half of the layers with --method split',
+  }),
+  ...federationOptions,
+  hospitals: whole(1, 1000, 'number of virtual hospitals', { default: 4, form: { min: 2, max: 8 } }),
+  partition: parsed(
+    '<how>',
+    'partition',
+    'how rows are distributed across hospitals: iid, or dirichlet:ALPHA (non-IID; smaller is more uneven); if omitted, the sample letters keep their four hospitals',
+    { default: { kind: 'dirichlet', alpha: 0.5 }, otherwise: 'dirichlet:0.5' },
+  ),
+  compare: toggle('also train a centralised model on the pooled data, for comparison'),
+  local: toggle('skip the local-only baseline of each hospital', { default: true }),
+  faults: parsed(
+    '<list|all>',
+    'faults',
+    'faults to inject: all, or a list of kill-hospital, kill-server, cut, delay, sleep and the kinds of invalid attestation evidence',
+    { default: [], otherwise: 'none' },
+  ),
+  budget: real(
+    1,
+    1e6,
+    'time budget; reduces the number of rounds to fit, but not below 2, and is ignored with --epsilon',
+    {
+      value: '<seconds>',
+      otherwise: 'no limit',
+    },
+  ),
+};
+
+/** The protections that simulations and studies share. */
+export const protectionOptions = {
+  secureAggregation: toggle('use secure aggregation, so that the server sees only the total of all hospitals’ updates'),
+  channel: choice('<mode>', ['keystream', 'pad'], 'encryption of the connection: keystream, or pad for one-time pads', {
+    default: 'keystream',
+  }),
+};
+
+export const studyOptions = {
+  title: text('<text>', 'title of the study', { isNeeded: true }),
+  office: text('<text>', 'name of the study office, which runs the study and signs its invitations', {
+    isNeeded: true,
+  }),
+  purpose: text('<text>', 'purpose of the study, shown to hospitals in the terms', { isNeeded: true }),
+  hospitals: text('<a,b,…>', 'comma-separated names of the hospitals to invite', { isNeeded: true }),
+  cut: whole(1, 1000, 'use split training: hospitals compute this many lower layers, and the server trains the rest', {
+    value: '<layers>',
+    otherwise: 'no split training',
+  }),
+  ...federationOptions,
+  together: {
+    ...federationOptions.together,
+    otherwise:
+      'steps; rounds with --rounds, --epochs, --deadline, --aggregate or one-time pads, or on a slow connection',
+  },
+  keepModel: toggle(
+    'in split training, keep the adapter on the server, which serves predictions instead of sending it; the operator can read it unless the state disk is encrypted',
+  ),
+  secureAggregation: toggle(
+    `${protectionOptions.secureAggregation.help}; same as --aggregate secure. Trains in rounds unless you pass --together steps`,
+  ),
+  minimum: whole(1, 10_000, 'minimum number of hospitals that must contribute for a round to end at its deadline', {
+    otherwise:
+      '2; 3 with --secure-aggregation; all if the server of such a real study is not attested, unless you pass --epsilon',
+  }),
+  deadline: parsed(
+    '<seconds>',
+    'deadline',
+    'how long a round or step waits for missing hospitals, or none to wait indefinitely; selects rounds unless you pass --together steps',
+    {
+      otherwise:
+        '4 times the slowest hospital’s time, and at least 1 day per round or 10 minutes per step; none with --cut',
+    },
+  ),
+  feasibility: toggle(
+    'count rows and labels across hospitals with secure aggregation first; training waits for cloister office resume',
+  ),
+  results: choice(
+    '<how>',
+    ['pooled', 'by-hospital'],
+    'test metrics that the study office receives: pooled (with secure aggregation), or by-hospital to add those of each hospital that agrees',
+    { otherwise: 'none' },
+  ),
+  compareAlone: toggle('also report the pooled metrics of the hospitals’ local-only models'),
+  jsonFields: text('<a,b,…>', 'also report the pooled F1 of these fields of JSON responses, such as drug,dose.mg'),
+  validators: text('<a,b,…>', 'additional hospitals that do not train, and validate the final model on all their rows'),
+  validate: text('<adapter>', 'run a validation study without training, in which all hospitals evaluate this adapter'),
+  closed: toggle('prevent the study office from adding hospitals later'),
+  attestedHospitals: toggle('admit only hospitals that pass attestation with the measured image (docs/server.md)'),
+  channel: protectionOptions.channel,
+  licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 for the built-in model' }),
+  simulated: toggle('use simulated attestation, which does not verify the server; for testing only'),
+  unattested: toggle(
+    'run a real study on an ordinary server that is not attested; implies --secure-aggregation and --closed, and needs at least three hospitals (docs/unattested.md)',
+  ),
+  flower: text('<fab>', 'run the study on a Flower SuperLink with this Flower app bundle (docs/flower.md)'),
+};
+
+export const writingOptions = {
+  maxNewTokens: whole(4, 4096, 'maximum number of tokens to generate, not counting the prompt', { default: 256 }),
+  temperature: real(0, 5, 'sampling temperature; 0 is greedy decoding, and higher values give more varied text', {
+    value: '<t>',
+    default: 0,
+  }),
+  topP: real(0.001, 1, 'nucleus sampling: sample from the most likely tokens whose probabilities add up to p', {
+    value: '<p>',
+    default: 1,
+  }),
+  seed: { ...trainingOptions.seed, help: 'random seed for sampling' },
+};
+
+/** The allowed ranges of the numbers in the app's form for a new run. */
+export const formRanges = {
+  hospitals: simulationOptions.hospitals.form,
+  rounds: federationOptions.rounds.form,
+  rank: adapterOptions.rank.form,
+  virtualTokens: adapterOptions.virtualTokens.form,
+  seed: { min: trainingOptions.seed.min, max: trainingOptions.seed.max },
+};

@@ -1,0 +1,157 @@
+// The result model: what happened in a run or a study, as far as this computer has recorded it. Screens, reports and model cards take
+// these facts from here, and only settings from the plan or the terms.
+
+import { fallbackDelta } from '../dp/dp-plan.ts';
+import { linearForm } from '../../options/reading.ts';
+import type { OfficeView } from '../study/office.ts';
+import type { StudyProgress, StudyRecord } from '../study/study-record.ts';
+import type { StudyTerms } from '../study/study.ts';
+import { isSecure, type Aggregation } from '../../wire/aggregation-rule.ts';
+import type { LinearTerms } from '../../wire/linear-sums.ts';
+import { withHospitalNames } from '../../i18n/hospital-names.ts';
+import { withConfusion } from './case-figures.ts';
+import type { FineTuning } from './kept-model.ts';
+import type { Metrics, RunPlan } from './run-events.ts';
+import { mainMetrics } from './run-finding.ts';
+import type { RunSummary } from './run-record.ts';
+import { participationIn, trainersIn, type Participation } from './stage-record.ts';
+
+export type ResultModel = {
+  readonly mode: 'central' | 'steps' | 'rounds' | 'split';
+  readonly rounds: { readonly done: number; readonly planned: number };
+  /** The stages that ran. It is `unknown` if a model was trained without a record, and null while there is nothing to report. */
+  readonly participation: Participation | 'unknown' | null;
+  /** The number of hospitals whose training rows were used, or 0 at a single site. Without a record it is a lower bound. */
+  readonly hospitals: number;
+  /** Their names, which only a study office knows. */
+  readonly contributors: readonly string[] | null;
+  /** The settings of the linear stage. Null if there was none, or if it was abandoned. */
+  readonly linear: Pick<LinearTerms, 'words' | 'isFinal' | 'revision'> | null;
+  /** The number of rows beyond which a hospital gave the linear stage a sample. Undefined if no limit was set. */
+  readonly maxRows: number | undefined;
+  /** True if gradient steps change only the classification head. */
+  readonly isHeadOnly: boolean;
+  /** Which model was kept. */
+  readonly fineTuning: FineTuning | undefined;
+  /** `isOwn` is true if only this hospital required differential privacy. */
+  readonly privacy: { readonly epsilon: number; readonly delta: number; readonly isOwn: boolean } | null;
+  /** The rows on this computer, which a study office does not have. A count is null if it is withheld or was not recorded. */
+  readonly rows: { readonly train: number | null; readonly validation: number | null; readonly test: number } | null;
+  /** The results of the kept model and of local-only training on this computer's test set. */
+  readonly test: Metrics | null;
+  readonly localOnly: Metrics | null;
+};
+
+/**
+ * Removes what a document that states ε must not show: the counts of the training rows, their overlap with the test rows, and the simpler
+ * models that were fitted on them without noise. The test results remain, and the documents say that ε does not cover them.
+ */
+export function besideEpsilon(result: ResultModel): ResultModel {
+  const { rows, test } = result;
+  const covered = ({ baseline: _baseline, linearStage: _linear, leakage: _leakage, ...metrics }: Metrics): Metrics =>
+    metrics;
+  return { ...result, rows: rows && { ...rows, train: null, validation: null }, test: test && covered(test) };
+}
+
+/** Returns the settings of the linear stage that a run planned for its main model. */
+export const plannedLinear = ({ federation, training }: RunPlan): ResultModel['linear'] =>
+  (federation === null ? training.headFirst : (federation.split ?? federation).linear) ?? null;
+
+const maxRowsIn = (aggregation: Aggregation = 'fedavg'): number | undefined =>
+  aggregation === 'fedavg' ? undefined : aggregation.mostRows;
+
+type RunOutcome = Pick<RunSummary, 'roundsDone' | 'participation' | 'localOnly'> & Parameters<typeof mainMetrics>[0];
+
+export function resultOfRun(plan: RunPlan, run: RunOutcome): ResultModel {
+  const { federation, adapter, privacy, data } = plan;
+  const [{ participation = null }, test] = [run, mainMetrics(run)];
+  return {
+    mode: federation === null ? 'central' : federation.split ? 'split' : (federation.together ?? 'rounds'),
+    rounds: { done: run.roundsDone, planned: federation?.rounds ?? 0 },
+    participation,
+    hospitals: participation?.hospitals ?? federation?.hospitals.length ?? 0,
+    contributors: null,
+    linear: participation?.abandoned || linearForm(data) ? null : plannedLinear(plan),
+    maxRows: maxRowsIn(federation?.aggregation),
+    isHeadOnly: adapter.kind === 'head' && adapter.sparse === undefined,
+    fineTuning: test?.fineTuning,
+    privacy: privacy ? { epsilon: privacy.epsilon, delta: privacy.delta, isOwn: false } : null,
+    rows: { train: data.train, validation: data.validation, test: data.test },
+    test,
+    localOnly: run.localOnly,
+  };
+}
+
+function resultOfStudy(
+  { recipe, steps, linear, rounds, counts, aggregation }: StudyTerms,
+  done: number,
+  participation: Participation | undefined,
+  completed: readonly { readonly hospitals: number | null }[],
+): ResultModel {
+  return {
+    mode: recipe.split ? 'split' : steps ? 'steps' : 'rounds',
+    rounds: { done, planned: rounds },
+    participation: counts?.given ? null : (participation ?? (done > 0 ? 'unknown' : null)),
+    hospitals: participation?.hospitals ?? completed.reduce((most, one) => Math.max(most, one.hospitals ?? 0), 0),
+    contributors: null,
+    linear:
+      participation?.abandoned || linearForm(recipe) ? null : (steps?.linear ?? linear ?? recipe.split?.linear ?? null),
+    maxRows: maxRowsIn(aggregation),
+    isHeadOnly: recipe.adapter === 'head' && recipe.sparse === undefined,
+    fineTuning: undefined,
+    privacy: recipe.privacy ? { ...recipe.privacy, isOwn: false } : null,
+    rows: null,
+    test: null,
+    localOnly: null,
+  };
+}
+
+/** Describes the model of the last round in `view.completed`. */
+export function resultOfOffice(terms: StudyTerms, view: OfficeView): ResultModel {
+  const { completed, fineTuning } = view;
+  const round = completed.at(-1)?.round ?? 0;
+  const participation = view.record && withHospitalNames(terms, participationIn(view.record, round));
+  // Without secure aggregation, earlier releases stored the contributors of each round.
+  const stored = new Set(completed.flatMap(({ contributions }) => contributions.map(({ hospital }) => hospital)));
+  const { hospitals } = withHospitalNames(terms, { hospitals: [...stored] });
+  return {
+    ...resultOfStudy(terms, round, participation, completed),
+    contributors: participation ? trainersIn(participation) : hospitals.length > 0 ? hospitals.toSorted() : null,
+    fineTuning,
+  };
+}
+
+export function resultOfHospital(
+  { terms, agreement, validates, hidingEpsilon }: StudyRecord,
+  progress: StudyProgress,
+): ResultModel {
+  const { phase, rounds, participation, test, confusion, compared, warnings } = progress;
+  const done = phase === 'finished' ? progress.round : (rounds.findLast((one) => one.hospitals !== null)?.round ?? 0);
+  const result = resultOfStudy(terms, done, participation, rounds);
+  const own =
+    hidingEpsilon === null || validates ? null : { epsilon: hidingEpsilon, delta: fallbackDelta, isOwn: true };
+  return {
+    ...result,
+    // A hospital is warned of this even by a server that sends no record.
+    ...(warnings.some(({ code }) => code === 'linear-stage-abandoned') && { linear: null }),
+    fineTuning: test?.fineTuning,
+    privacy: result.privacy ?? own,
+    rows: agreement && { train: agreement.trainRows, validation: null, test: agreement.testRows },
+    test: test && withConfusion(test, confusion),
+    localOnly: compared?.alone ?? null,
+  };
+}
+
+/**
+ * Sets a round's total of training rows to 0, which means unknown, unless it is exact. In synchronous training with secure aggregation,
+ * hospitals randomise their counts after an abandoned linear stage, and for any set of hospitals but the one in the terms
+ * (federation/participants/secure-fedsgd-participant.ts).
+ */
+export function withExactCounts(terms: StudyTerms, view: OfficeView): OfficeView {
+  const { steps, aggregation, hospitals: named } = terms;
+  if (steps === undefined || !isSecure(aggregation)) return view;
+  const hasOthers = view.hospitals.some(({ hospital, validates }) => !validates && !named.includes(hospital));
+  const isExact = (hospitals: number): boolean =>
+    steps.linear ? view.record !== undefined && !view.record.abandoned : hospitals === named.length && !hasOthers;
+  return { ...view, completed: view.completed.map((one) => (isExact(one.hospitals) ? one : { ...one, examples: 0 })) };
+}

@@ -1,0 +1,341 @@
+// The plan of a run and the events that it emits. The command line, the run folder (metrics.jsonl), the report and the app all read this
+// one stream. Events hold only counts, settings and metrics, never adapter values; the only record text is the redacted `shown` responses
+// of `evaluate --show`.
+
+import { z } from 'zod';
+import { linearTermsSchema, revisionSchema } from '../../wire/linear-sums.ts';
+import { minOtherRowsSchema } from '../../wire/masked-steps.ts';
+import { maskingSchema } from '../datasets/masking.ts';
+
+import { aggregationSchema } from '../../wire/aggregation-rule.ts';
+import { confusionSchema, epochScoreSchema, metricsSchema } from './metrics.ts';
+import { codedNoteSchema } from '../../i18n/note-words.ts';
+import { privacySummarySchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
+import { shownAnswerSchema } from './generation-metrics.ts';
+import { runLinksSchema } from './run-links.ts';
+import { readingFields } from '../../options/reading.ts';
+import { planFields } from '../../options/recorded.ts';
+import { acceleratorOptions, adapterOptions, federationOptions, simulationOptions } from '../../options/table.ts';
+import { taskNames, type Task } from '../tasks/index.ts';
+
+export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './metrics.ts';
+
+/** The training that a metric belongs to. `localOnly` is one hospital on its own rows, and `federated` is all hospitals together. */
+export const settingSchema = z.enum(['federated', 'localOnly', 'centralised', 'train']);
+export type Setting = z.infer<typeof settingSchema>;
+
+export const taskSchema = z.enum(taskNames);
+export type { Task };
+
+export const adapterKindSchema = z.enum(adapterOptions.adapter.values);
+export type AdapterKind = z.infer<typeof adapterKindSchema>;
+
+/**
+ * The training method. `federated`: each hospital trains, and the updates are aggregated. `shielded`: the same, with the frozen layers
+ * computed by an untrusted accelerator. `split`: the server trains the layers above a cut in the model.
+ */
+export const methodSchema = z.enum(simulationOptions.method.values);
+export type Method = z.infer<typeof methodSchema>;
+
+/**
+ * `steps` is synchronous training (FedSGD): one optimiser takes the gradients of all hospitals at each step. `rounds` is FedAvg: each
+ * hospital trains locally, and the adapters are averaged at the end of each round.
+ */
+const togetherSchema = z.enum(federationOptions.together.values);
+export type Together = z.infer<typeof togetherSchema>;
+
+/** The names of the hyperparameters that a recipe may adapt to the data. */
+export const trainingNumberSchema = z.enum(['batch', 'epochs', 'learningRate', 'headLearningRate']);
+export type TrainingNumber = z.infer<typeof trainingNumberSchema>;
+
+/** The SPF settings: the fraction of attention heads and of first-FFN-layer rows that is trained, and how the heads are ranked. */
+export const sparseSchema = z.strictObject({
+  ratio: z.number().positive().max(1),
+  ranking: z.enum(adapterOptions.spfRanking.values),
+});
+const splitLinearSchema = linearTermsSchema.pick({ words: true, revision: true, tuningFactor: true }).extend({
+  usesAllRows: linearTermsSchema.shape.usesAllRows,
+  /** The planned epochs of fine-tuning, divided by the number of rounds. */
+  epochs: z.number().positive().max(1e6),
+  /** The hyperparameters that the server adapts to the rows and to the result of the linear stage. */
+  fitted: z.array(trainingNumberSchema).max(4),
+});
+export type SplitLinear = z.infer<typeof splitLinearSchema>;
+export const splitSchema = z.strictObject({
+  cut: z.int().min(1).max(1000),
+  format: z.enum(federationOptions.states.values),
+  /** The standard deviation of the Gaussian noise added to the hidden states, relative to their own standard deviation. */
+  noise: z.number().min(0).max(100),
+  /** True if the server keeps the trained model and answers the hospitals' queries with it. Absent if the hospitals receive adapters. */
+  keepsModel: z.literal(true).optional(),
+  /** Present if the server fits a linear stage and publishes complete models. With `words`, hospitals send the words of each text. */
+  linear: splitLinearSchema.optional(),
+});
+export type Split = z.infer<typeof splitSchema>;
+/**
+ * How frozen linear layers are shielded from the accelerator that computes them. With `book`, the enclave multiplies the one-time pads
+ * itself. With `two-accelerators`, a second accelerator does so, and it must not collude with the first.
+ */
+export const maskModeSchema = z.enum(acceleratorOptions.masks.values);
+export type MaskMode = z.infer<typeof maskModeSchema>;
+
+/** The integer type that the inputs of frozen matrices are quantised to: 16 bits, or 8 bits (7 on CPUs that require it). */
+export const integersSchema = z.enum(['int8', 'int16']);
+export type Integers = z.infer<typeof integersSchema>;
+export const integerBits: Readonly<Record<Integers, number>> = { int8: 8, int16: 16 };
+/** The arithmetic used to multiply by frozen matrices. */
+export const arithmeticSchema = z.enum(['float32', ...integersSchema.options]);
+export type Arithmetic = z.infer<typeof arithmeticSchema>;
+
+/** The first phase of synchronous training, which trains only the head's `tensors` for `steps` steps at the learning rate `rate`. */
+export const headStepsSchema = z.strictObject({
+  steps: z.int().min(1).max(1000),
+  rate: z.number().positive(),
+  /** The L2 coefficient. It multiplies half the sum of the head's squared weights, and is relative to a loss summed over all rows. */
+  penalty: z.number().nonnegative(),
+  tensors: z.array(z.string().max(400)).min(1).max(8),
+  /** True if all labels have the same weight, so that hospitals need not disclose their label counts. */
+  isUnweighed: z.literal(true).optional(),
+});
+export type HeadSteps = z.infer<typeof headStepsSchema>;
+
+/** Everything that determines a run's results, as approved before it starts. It is written to plan.json. */
+export const planSchema = z.object({
+  schema: z.literal(1),
+  command: z.enum(['simulate', 'train']),
+  seed: z.int().nonnegative(),
+  model: z.object({
+    name: z.string(),
+    sha256: z.string(),
+    modelType: z.string(),
+    weights: z.string(),
+    parameters: z.int(),
+  }),
+  data: z.object({
+    name: z.string(),
+    sha256: z.string(),
+    task: taskSchema,
+    fields: z.record(z.string(), z.string()),
+    labels: z.array(z.string()),
+    train: z.int(),
+    validation: z.int(),
+    test: z.int(),
+    truncated: z.int(),
+    ...readingFields,
+    /** How identifiers were redacted. Absent if they were not, and in runs from versions that did not record it. */
+    masking: maskingSchema.optional(),
+    /**
+     * True if a hash of the seed and the person assigns each person to the training, validation or test set and to a hospital. DP-SGD needs
+     * this so that removing one person moves nobody else.
+     */
+    splitsByHash: z.literal(true).optional(),
+  }),
+  adapter: z.object({
+    kind: adapterKindSchema,
+    rank: z.int().nullable(),
+    alpha: z.number().nullable(),
+    dropout: z.number(),
+    targets: z.array(z.string()),
+    ...planFields('adapter'),
+    virtualTokens: z.int().nullable(),
+    trainableParameters: z.int(),
+    sparse: sparseSchema.optional(),
+    /** Whether `train` started from a new classifier head or the one published with the model. Absent for other commands. */
+    classifier: z.enum(['new', 'published']).optional(),
+    /** The earlier adapter that training started from: its name and the beginning of its hash. */
+    from: z.string().optional(),
+    /** The labels whose descriptions (`--meanings`) the initial head was computed from. */
+    describedLabels: z.array(z.string()).optional(),
+  }),
+  training: z.object({
+    ...planFields('training'),
+    epochs: z.number(),
+    batchSize: z.int(),
+    learningRate: z.number(),
+    headLearningRate: z.number(),
+    warmupFraction: z.number(),
+    weightDecay: z.number(),
+    maxGradientNorm: z.number(),
+    /**
+     * How often `train` or synchronous training may restart with lower learning rates when it learns nothing. With this field, `train` also
+     * keeps the best checkpoint. Absent in runs from older versions, which do neither.
+     */
+    restarts: z.int().nonnegative().optional(),
+    /** True if synchronous training runs longer while there is much left to learn, and stops early when there is not. */
+    isLengthOpen: z.literal(true).optional(),
+    /** Present if training at a single site fits the head first (see training/head-first). `words` means that word counts are tried too. */
+    headFirst: z
+      .object({
+        words: z.boolean(),
+        revision: revisionSchema,
+        /** True if the texts are long, and the linear stage decides the number of epochs (training/linear/tuning-plan.ts). */
+        canExtend: z.literal(true).optional(),
+      })
+      .optional(),
+    /** The number of cross-validation folds that the result of `train` is based on. */
+    folds: z.int().min(2).optional(),
+    /** The number of lower layers that `train` left frozen. Absent if all layers were adapted. */
+    cut: z.int().positive().optional(),
+  }),
+  /** The integer arithmetic for frozen matrices. Absent if everything is computed in float32. */
+  arithmetic: integersSchema.optional(),
+  /** The shielding mode. Absent if no accelerator was used. */
+  shielding: maskModeSchema.optional(),
+  /** Absent if the run does not use differential privacy. */
+  privacy: plannedPrivacySchema.optional(),
+  federation: z
+    .object({
+      hospitals: z.array(z.object({ id: z.string(), examples: z.int(), labelCounts: z.array(z.int()) })),
+      rounds: z.int(),
+      partition: z.string(),
+      /** The aggregation rule. `fedavg` is the plain weighted mean. */
+      aggregation: aggregationSchema,
+      compare: z.boolean(),
+      /** Present for synchronous training, and absent for training in rounds. */
+      together: z.literal('steps').optional(),
+      headSteps: headStepsSchema.optional(),
+      minOtherRows: minOtherRowsSchema,
+      /** The settings of the linear stage, which fits linear models before fine-tuning. It replaces `headSteps`. */
+      linear: linearTermsSchema.optional(),
+      /** Present if the server trains the upper layers of a split model. Absent if the hospitals train. */
+      split: splitSchema.optional(),
+    })
+    .nullable(),
+});
+export type RunPlan = z.infer<typeof planSchema>;
+
+/** Returns a plan's training settings under the option names, as a study's recipe has them. */
+export function plannedRecipe({ seed, data, adapter, training }: RunPlan) {
+  const { batchSize: batch, warmupFraction: warmup } = training;
+  return { ...adapter, ...training, adapter: adapter.kind, system: data.system, seed, batch, warmup };
+}
+
+/** Returns true if the linear stage decides the main model's epochs, so that `training.epochs` is only their minimum. */
+export const areEpochsOpen = ({ training, federation }: RunPlan): boolean =>
+  training.headFirst?.canExtend === true &&
+  (federation === null || (federation.together === 'steps' ? federation : federation.split)?.linear !== undefined);
+
+export const stepNumbers = {
+  loss: z.number(),
+  learningRate: z.number(),
+  gradientNorm: z.number(),
+  tokens: z.int(),
+  seconds: z.number(),
+};
+
+/** The schedule that the server of a split study has planned after its linear stage. */
+export const splitSchedule = {
+  /** The numbers of steps in earlier and in later rounds. */
+  before: z.int().nonnegative().optional(),
+  ahead: z.int().nonnegative().optional(),
+  /** The mean epochs of a round of fine-tuning. */
+  roundPasses: z.number().positive().optional(),
+};
+
+/** The progress of computing or sending hidden states. */
+export const statesSchema = z.object({ doneBytes: z.int().nonnegative(), totalBytes: z.int().nonnegative() });
+export type StatesProgress = z.infer<typeof statesSchema>;
+
+/** The progress of a cross-validation, in folds. */
+export const foldSchema = z.object({ done: z.int().nonnegative(), of: z.int().positive() });
+
+const exchangedSchema = z.object({
+  hospital: z.string(),
+  bytesUp: z.int().nonnegative(),
+  bytesDown: z.int().nonnegative(),
+});
+export type Exchanged = z.infer<typeof exchangedSchema>;
+
+export const metricsWithConfusion = { metrics: metricsSchema, confusion: confusionSchema.nullable() };
+
+export const runEventSchema = z.discriminatedUnion('kind', [
+  /** The first event of a run. `startedAt` is ISO 8601 UTC. */
+  z.object({ kind: z.literal('started'), startedAt: z.string(), resumed: z.boolean(), plan: planSchema }),
+  /** One optimiser step. `step` counts from 1 to `steps` within this setting and hospital, and `seconds` is the step's duration. */
+  z.object({
+    kind: z.literal('step'),
+    setting: settingSchema,
+    hospital: z.string().nullable(),
+    round: z.int().nullable(),
+    step: z.int(),
+    steps: z.int(),
+    /** How many of `steps` belong to earlier rounds and to later rounds, if rounds can differ in length. */
+    before: z.int().optional(),
+    ahead: z.int().optional(),
+    ...stepNumbers,
+  }),
+  /** Metrics on the validation or test set. `hospital` is null for a model that all hospitals share, and `round` 0 is before training. */
+  z.object({
+    kind: z.literal('evaluation'),
+    setting: settingSchema,
+    hospital: z.string().nullable(),
+    round: z.int().nullable(),
+    split: z.enum(['validation', 'test']),
+    ...metricsWithConfusion,
+  }),
+  z.object({
+    kind: z.literal('contribution'),
+    round: z.int(),
+    hospital: z.string(),
+    examples: z.int(),
+    loss: z.number(),
+    bytesUp: z.int(),
+    bytesDown: z.int(),
+  }),
+  z.object({
+    kind: z.literal('round'),
+    round: z.int(),
+    rounds: z.int(),
+    hospitals: z.int(),
+    loss: z.number(),
+    seconds: z.number(),
+    /** The traffic of all hospitals, including the distribution of the aggregated adapter. Absent in runs from older versions. */
+    bytesUp: z.int().nonnegative().optional(),
+    bytesDown: z.int().nonnegative().optional(),
+    /** The traffic of each hospital. Absent in runs from older versions. */
+    exchange: z.array(exchangedSchema).optional(),
+  }),
+  /**
+   * Reports that a hospital in a split simulation is computing and sending its hidden states; the bytes are totals over all hospitals. With
+   * a null hospital, the run is making its single pass over the texts. This event is not stored.
+   */
+  z.object({ kind: z.literal('states'), hospital: z.string().nullable(), ...statesSchema.shape }),
+  /** The connections of a simulation in the app that runs the study protocol. Each event replaces the previous one. */
+  z.object({ kind: z.literal('links'), links: runLinksSchema }),
+  /** One sentence that says what the run is doing or whom it is waiting for. */
+  z.object({ kind: z.literal('status'), message: z.string(), fold: foldSchema.optional() }),
+  /** A warning. For a warning about the data, `note` is a structured form that consumers can word themselves. */
+  z.object({ kind: z.literal('warning'), code: z.string(), message: z.string(), note: codedNoteSchema.optional() }),
+  /** The last event of a finished run, and the last thing that `--json` prints. */
+  z.object({
+    kind: z.literal('result'),
+    command: z.enum(['simulate', 'train', 'evaluate']),
+    task: taskSchema,
+    /** The generated responses that the user requested with `evaluate --show`, which has no run folder. */
+    shown: z.array(shownAnswerSchema).readonly().optional(),
+    federated: metricsSchema.optional(),
+    localOnly: metricsSchema.optional(),
+    centralised: metricsSchema.optional(),
+    test: metricsSchema.optional(),
+    /** The checkpoint that `train` kept. It is absent if there was no validation set, or if only the fitted head was kept. */
+    checkpoint: epochScoreSchema.optional(),
+    seconds: z.number(),
+    out: z.string().nullable(),
+    /** True if the run was stopped and resumed. It is recorded here because only the first `started` event is stored. */
+    resumed: z.literal(true).optional(),
+    /** The differential privacy guarantee, which does not apply to the local-only models. Absent without differential privacy. */
+    hiding: privacySummarySchema.optional(),
+    peakMemoryBytes: z.int(),
+    environment: z.object({
+      machine: z.string(),
+      cores: z.int(),
+      threads: z.int(),
+      platform: z.string(),
+      node: z.string(),
+      engine: z.string(),
+      cloister: z.string(),
+    }),
+  }),
+]);
+export type RunEvent = z.infer<typeof runEventSchema>;
+export type RunResult = Extract<RunEvent, { kind: 'result' }>;

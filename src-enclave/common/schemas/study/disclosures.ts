@@ -1,0 +1,394 @@
+// The table of disclosures: everything that a hospital can send in a study, with what it reveals and who can read it. The terms, the ethics
+// board's page and the audit log are generated from it, and the hospital checks outgoing data against it
+// (programs/hospital/disclosure-gate.ts) and sends nothing that is not listed. Each entry follows from the approved terms alone, never from a
+// message of the server.
+
+import { z } from 'zod';
+import { expectDefined } from '../../base/expect.ts';
+import { groupBy } from '../../base/group-by.ts';
+import { isSecure } from '../../wire/aggregation-rule.ts';
+import { linearStageIn, minTermPeople } from '../../wire/linear-sums.ts';
+import { clauses, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
+import { minContributors } from './contributors.ts';
+import { countsAlone, countTopics, namedFor, minShownCount, type CountTopic } from './count-terms.ts';
+import { maxHeadRows, type StudyTerms } from './study.ts';
+import { linearForm } from '../../options/reading.ts';
+import { countsLinearStage } from './counts.ts';
+
+export const disclosureKinds = [
+  'row-count',
+  'label-counts',
+  'training-loss',
+  'adapter',
+  'gradient',
+  'head-gradient',
+  'validation-metrics',
+  'hidden-states',
+  'text-words',
+  'question-states',
+  'question-words',
+  'presence',
+  'linear-sums',
+  'score-histograms',
+  'word-sums',
+  'feasibility-counts',
+  'test-counts',
+  'own-test-counts',
+] as const;
+export type DisclosureKind = (typeof disclosureKinds)[number];
+
+const parties = ['server', 'office', 'hospitals'] as const;
+/** `clear` is readable at the end of the encrypted channel. `sealed` passes through the server, which cannot open it. */
+const protections = ['clear', 'secure-sum', 'sealed'] as const;
+
+/** What the audit log records of a disclosure. `round` is 0 outside training. */
+export const loggedDisclosureSchema = z.object({
+  kind: z.enum(disclosureKinds),
+  protection: z.enum(protections),
+  readers: z.array(z.enum(parties)).readonly(),
+  minContributors: z.int().positive(),
+  coveredByEpsilon: z.boolean(),
+  round: z.int().nonnegative(),
+  topic: z.enum(countTopics).optional(),
+  /** Set in a summary, which sends nothing: the number of requests that were answered with this disclosure in the whole study. */
+  responses: z.int().positive().optional(),
+});
+export type LoggedDisclosure = z.infer<typeof loggedDisclosureSchema>;
+
+export type Disclosure = Omit<LoggedDisclosure, 'round' | 'topic' | 'responses'> & {
+  /** What is sent, and when. */
+  readonly content: Sentence;
+  /** What a reader can learn from it about patients, if the content does not make that obvious. */
+  readonly reveals?: Argument;
+  /**
+   * The check that a registered dataset must pass first. `permission`: the use is permitted, and the dataset has no privacy budget.
+   * `charge`: the use is permitted, and the training that the disclosure belongs to is charged to the budget.
+   */
+  readonly needs: 'nothing' | 'permission' | 'charge';
+};
+
+/** The hospital whose disclosures are listed. The study office, which reads the terms for all hospitals, leaves the name out. */
+export type Discloser = {
+  readonly hospital?: string | undefined;
+  readonly validates?: boolean | undefined;
+  /** True if the hospital trains with differential privacy, as required by the terms or by its own choice. */
+  readonly hasNoise: boolean;
+  /** False if the hospital has not agreed to show its own test results to the study office. */
+  readonly showsOwn?: boolean | undefined;
+};
+
+type Mode = 'rounds' | 'steps' | 'split' | 'none';
+type Study = Discloser & { readonly terms: StudyTerms; readonly mode: Mode; readonly isSecure: boolean };
+type Audience = Pick<Disclosure, 'protection' | 'readers' | 'minContributors'>;
+type Entry = Audience &
+  Pick<Disclosure, 'content' | 'reveals'> &
+  Partial<Pick<Disclosure, 'needs' | 'coveredByEpsilon'>>;
+
+const clear = (...readers: Disclosure['readers']): Audience => ({ protection: 'clear', readers, minContributors: 1 });
+
+/** The audience of a secure sum: the server gets the total, and everybody in the study gets what is computed from it. */
+const summed = (minimum: number): Audience => ({
+  protection: 'secure-sum',
+  readers: parties,
+  minContributors: minimum,
+});
+
+/** Returns the audience of model updates, which depends on whether the study uses secure aggregation. */
+const asUpdate = ({ isSecure: isSummed, terms }: Study): Audience =>
+  isSummed ? summed(minContributors(terms, 'training')) : clear('server');
+
+const noised = ({ hasNoise }: Study) => hasNoise && ({ needs: 'charge', coveredByEpsilon: true } as const);
+
+/** The linear extractor has only the linear stage, so its hospitals never send a gradient of the adapter. */
+const takesSteps = ({ mode, terms }: Study): boolean => mode === 'steps' && !linearForm(terms.recipe);
+
+const ifAbandoned = (content: Sentence): Sentence => sentence('disclosures.ifAbandoned', { content });
+
+function wordSums(terms: StudyTerms): Sentence {
+  const { maxBytes: size, countsCues, countsProfile } = linearStageIn(terms) ?? {};
+  if (!terms.recipe.form) return sentence('disclosures.wordSums', { size });
+  const sums = sentence(`forms.terms.${countsCues ? 'wordSumsAndCues' : 'wordSums'}`, { size });
+  return countsProfile ? sentence('forms.terms.wordSumsAndProfile', { sums }) : sums;
+}
+
+function linearSum({ mode, terms, hasNoise }: Study, content: Sentence, reveals: Argument): Entry | false {
+  return (
+    (mode === 'steps' || (mode === 'rounds' && !hasNoise)) &&
+    linearStageIn(terms) !== undefined && { ...summed(minContributors(terms, 'training')), content, reveals }
+  );
+}
+
+/** Returns the topics under which the hospital's test rows are counted. */
+function testTopics({ terms, hospital, mode }: Study): readonly CountTopic[] {
+  if (terms.counts?.results === undefined) return [];
+  if (hospital !== undefined) return [mode === 'none' ? 'validation' : 'results'];
+  return (['results', 'validation'] as const).filter((topic) => namedFor(terms, topic).length > 0);
+}
+
+const isAloneIn = ({ terms, hospital }: Study, topic: CountTopic): boolean =>
+  countsAlone(terms, topic, hospital ?? namedFor(terms, topic)[0] ?? '');
+
+function testResults({ terms: { counts, recipe, steps, linear }, mode }: Study): Sentence {
+  const isTraining = mode !== 'none';
+  const content = sentence(
+    `${recipe.form ? 'forms.terms' : 'disclosures'}.${isTraining ? 'testCounts' : 'validationCounts'}`,
+    {
+      models: [
+        sentence('disclosures.models.study'),
+        countsLinearStage(steps?.linear ?? linear ?? recipe.split?.linear) && sentence('disclosures.models.linear'),
+        recipe.form
+          ? sentence('forms.terms.keywordRule')
+          : isTraining && !recipe.privacy && sentence('disclosures.models.baseline'),
+        isTraining && recipe.extractor && !recipe.privacy && sentence('forms.terms.linearBaseline'),
+        isTraining && counts?.alone && sentence('disclosures.models.localOnly'),
+      ],
+    },
+  );
+  return counts?.jsonFields ? sentence('disclosures.withFieldCounts', { content, fields: counts.jsonFields }) : content;
+}
+
+/** Each function returns false if the study does not have that disclosure. */
+const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> = {
+  presence: () => ({ ...clear(...parties), content: sentence('disclosures.presence'), needs: 'nothing' }),
+
+  'row-count': (study) => {
+    const { mode, hasNoise } = study;
+    const content = sentence(mode === 'rounds' ? 'disclosures.rowCountAndProgress' : 'disclosures.rowCount');
+    // The row count has no entry in rounds with secure aggregation, where it is part of the adapter's sum, or in a split study, where the
+    // hidden states reveal it.
+    if (mode === 'steps' && study.isSecure)
+      return !hasNoise && { protection: 'sealed', readers: ['hospitals'], minContributors: 1, content };
+    // DP-SGD treats the size of the dataset as public.
+    const needs = hasNoise ? 'charge' : 'permission';
+    return (
+      (mode === 'rounds' || mode === 'steps') && !study.isSecure && { ...clear('server', 'office'), content, needs }
+    );
+  },
+
+  'label-counts': (study) => {
+    const { aggregation, steps } = study.terms;
+    if (study.mode === 'rounds' && aggregation !== 'fedavg' && aggregation.adjustsLosses)
+      return { ...asUpdate(study), content: sentence('disclosures.labelCountsEachRound') };
+    const hasLabels = steps?.restarts !== undefined;
+    const counted = sentence(hasLabels ? 'disclosures.labelCounts' : 'disclosures.rowTotal');
+    // The linear stage already provides these totals, so they are sent only if it is abandoned.
+    const content = study.isSecure && steps?.linear ? ifAbandoned(counted) : counted;
+    return takesSteps(study) && !study.hasNoise && (hasLabels || study.isSecure) && { ...asUpdate(study), content };
+  },
+
+  'training-loss': ({ mode, hasNoise, isSecure: isSummed }) =>
+    mode === 'rounds' &&
+    !hasNoise &&
+    !isSummed && { ...clear('server', 'office'), content: sentence('disclosures.loss') },
+
+  adapter: (study) => {
+    // With secure aggregation, one sum holds everything that a round reports.
+    const code = !study.isSecure ? 'adapter' : study.hasNoise ? 'adapterWithRows' : 'adapterWithLoss';
+    return (
+      study.mode === 'rounds' && {
+        ...asUpdate(study),
+        ...noised(study),
+        content: sentence(`disclosures.${code}`, { size: study.terms.adapterBytes }),
+        reveals: study.hasNoise
+          ? study.isSecure && sentence('disclosures.rowsAreExact')
+          : sentence('disclosures.adapterReveals'),
+      }
+    );
+  },
+
+  gradient: (study) => {
+    const { adapterBytes, steps } = study.terms;
+    // Gradients travel in half precision, and as 32-bit integers with secure aggregation.
+    const size = study.isSecure ? adapterBytes : adapterBytes / 2;
+    const code = study.hasNoise ? 'noisyGradient' : study.isSecure ? 'summedGradient' : 'gradient';
+    const content = sentence(`disclosures.${code}`, { size, rows: steps?.leastRows });
+    return (
+      takesSteps(study) && {
+        ...asUpdate(study),
+        ...noised(study),
+        content: steps?.linear?.isFinal ? ifAbandoned(content) : content,
+        reveals: !study.hasNoise && sentence('disclosures.gradientReveals'),
+      }
+    );
+  },
+
+  'head-gradient': (study) => {
+    const { head, linear } = study.terms.steps ?? {};
+    const content = sentence('disclosures.headGradient', { steps: head?.steps, rows: maxHeadRows });
+    return (
+      study.mode === 'steps' &&
+      !study.hasNoise &&
+      head !== undefined && {
+        ...asUpdate(study),
+        content: linear ? ifAbandoned(content) : content,
+        reveals: sentence('disclosures.headGradientReveals'),
+      }
+    );
+  },
+
+  'validation-metrics': ({ mode, terms, hasNoise }) =>
+    mode === 'rounds' &&
+    terms.flower !== undefined &&
+    !hasNoise && { ...clear('server'), content: sentence('disclosures.validationMetrics') },
+
+  'hidden-states': ({ mode, terms, hasNoise }) =>
+    mode === 'split' && {
+      ...clear('server'),
+      // In split training the server adds the DP-SGD noise, so ε covers the trained model but not the hidden states that the server
+      // receives.
+      needs: hasNoise ? 'charge' : 'permission',
+      content: sentence(
+        hasNoise
+          ? 'disclosures.statesByPerson'
+          : terms.recipe.split?.linear
+            ? 'disclosures.statesWithFolds'
+            : 'disclosures.states',
+        {
+          layer: terms.recipe.split?.cut,
+        },
+      ),
+      reveals: sentence('disclosures.statesReveal'),
+    },
+
+  'text-words': ({ mode, terms }) =>
+    mode === 'split' &&
+    terms.recipe.split?.linear?.words === true && {
+      ...clear('server'),
+      content: sentence('disclosures.textWords'),
+      reveals: sentence(terms.recipe.split.keepsModel ? 'disclosures.textWordsKept' : 'disclosures.textWordsReveal', {
+        people: minTermPeople,
+      }),
+    },
+
+  'question-words': ({ mode, terms: { recipe } }) =>
+    mode === 'split' &&
+    recipe.split?.keepsModel === true &&
+    recipe.split.linear?.words === true && {
+      ...clear('server'),
+      content: sentence('disclosures.questionWords'),
+      needs: 'nothing',
+    },
+
+  'question-states': ({ mode, terms }) =>
+    mode === 'split' &&
+    terms.recipe.split?.keepsModel === true && {
+      ...clear('server'),
+      content: sentence('disclosures.questionStates'),
+      needs: 'nothing',
+    },
+
+  'linear-sums': (study) =>
+    study.terms.recipe.form
+      ? linearSum(
+          study,
+          sentence(`forms.terms.${linearStageIn(study.terms)?.revision ? 'countsByValue' : 'counts'}`),
+          false,
+        )
+      : linearSum(
+          study,
+          sentence('disclosures.linearSums', { size: linearStageIn(study.terms)?.maxBytes }),
+          sentence('disclosures.linearSumsReveal'),
+        ),
+
+  'score-histograms': (study) =>
+    !linearForm(study.terms.recipe) &&
+    linearSum(study, sentence('disclosures.scoreHistograms'), sentence('disclosures.scoreHistogramsReveal')),
+
+  'word-sums': (study) =>
+    linearStageIn(study.terms)?.words === true &&
+    linearSum(
+      study,
+      wordSums(study.terms),
+      sentence(
+        study.terms.recipe.form
+          ? 'forms.terms.wordSumsReveal'
+          : linearStageIn(study.terms)?.revision
+            ? 'disclosures.wordSumsRevealPeople'
+            : 'disclosures.wordSumsReveal',
+        {
+          people: minTermPeople,
+        },
+      ),
+    ),
+
+  'feasibility-counts': ({ mode, terms }) =>
+    mode !== 'none' &&
+    terms.counts?.feasibility === true && {
+      ...summed(minContributors(terms, 'feasibility')),
+      content: sentence('disclosures.feasibility'),
+      reveals: sentence('disclosures.feasibilityReveals', { smallest: minShownCount }),
+    },
+
+  'test-counts': (study) => {
+    const topics = testTopics(study).filter((topic) => !isAloneIn(study, topic));
+    const minimum = Math.min(...topics.map((topic) => minContributors(study.terms, topic)));
+    return topics.length > 0 && { ...summed(minimum), content: testResults(study) };
+  },
+
+  'own-test-counts': (study) => {
+    const isAlone = testTopics(study).some((topic) => isAloneIn(study, topic));
+    const isOffered = study.terms.counts?.results === 'by-hospital' && study.showsOwn !== false;
+    const content = isAlone ? testResults(study) : sentence('disclosures.ownTestCounts');
+    return (isAlone || isOffered) && { ...clear('server', 'office'), content };
+  },
+};
+
+function modeOf({ counts, recipe, steps }: StudyTerms, validates: boolean): Mode {
+  if (validates || counts?.given) return 'none';
+  return recipe.split ? 'split' : steps ? 'steps' : 'rounds';
+}
+
+/** Returns everything that the hospital can send under these terms. */
+export function disclosuresOf(terms: StudyTerms, discloser: Discloser): readonly Disclosure[] {
+  const mode = modeOf(terms, discloser.validates === true);
+  const study = { ...discloser, terms, mode, isSecure: isSecure(terms.aggregation) };
+  return disclosureKinds.flatMap((kind) => {
+    const entry = table[kind](study);
+    // Whatever role an invitation gives a hospital, an unattested server reads nothing of its data alone.
+    if (!entry || (terms.unattested && entry.protection === 'clear' && kind !== 'presence')) return [];
+    // A study on Flower has no study office that could connect.
+    const readers = entry.readers.filter((reader) => reader !== 'office' || terms.flower === undefined);
+    return [{ kind, needs: 'permission', coveredByEpsilon: false, ...entry, readers }];
+  });
+}
+
+function describeAudience(disclosure: Disclosure, hasNoise: boolean): Sentence {
+  const { protection, readers, minContributors: minimum, coveredByEpsilon, kind } = disclosure;
+  const names = readers.map((reader) => sentence(`disclosures.readers.${reader}`));
+  return sentences(
+    sentence(`disclosures.protections.${protection}`, { readers: names, minimum }),
+    hasNoise && kind !== 'presence' && sentence(coveredByEpsilon ? 'disclosures.covered' : 'disclosures.notCovered'),
+  );
+}
+
+/** Disclosures that are made at the same stage of a study and have the same audience. */
+export type DisclosureParagraph = { readonly stage: 'leaves' | 'sums' | 'counts'; readonly says: Sentence };
+
+function stageOf({ kind }: Disclosure): DisclosureParagraph['stage'] {
+  if (kind === 'linear-sums' || kind === 'score-histograms' || kind === 'word-sums') return 'sums';
+  return kind === 'feasibility-counts' || kind === 'test-counts' || kind === 'own-test-counts' ? 'counts' : 'leaves';
+}
+
+/** Joins the contents. Those that are sent only if the linear stage is abandoned come last, and the condition is stated once. */
+function listContents(contents: readonly Sentence[]): Sentence {
+  const fallbacks = contents.filter(({ code }) => code === 'disclosures.ifAbandoned');
+  return clauses(
+    ...contents.filter((content) => !fallbacks.includes(content)),
+    fallbacks.length > 0 && ifAbandoned(clauses(...fallbacks.map(({ args }) => args?.['content']))),
+  );
+}
+
+/** Describes what is sent, who can read it, whether ε covers it and what it reveals. */
+export function describeDisclosures(terms: StudyTerms, discloser: Discloser): readonly DisclosureParagraph[] {
+  const withAudience = disclosuresOf(terms, discloser).map((disclosure) => ({
+    ...disclosure,
+    stage: stageOf(disclosure),
+    audience: describeAudience(disclosure, discloser.hasNoise),
+  }));
+  const groups = groupBy(withAudience, ({ stage, audience }) => JSON.stringify([stage, audience]));
+  return [...groups.values()].map((group) => {
+    const { stage, audience } = expectDefined(group[0], 'disclosure');
+    const contents = listContents(group.map(({ content }) => content));
+    return { stage, says: sentences(contents, audience, ...group.map(({ reveals }) => reveals)) };
+  });
+}

@@ -1,0 +1,351 @@
+// Turns a study's terms into the list of rows that a user reads before approving them. The terminal and the app display the same list.
+
+import { isForManyLabels, minTermPeople, type LinearTerms } from '../../wire/linear-sums.ts';
+import { attackAccuracyPercent, type WantedPrivacy } from '../dp/dp-plan.ts';
+import { epsilonInTwoHospitals, gaussianAttackAccuracy } from '../dp/gaussian-noise.ts';
+import { choiceSentences } from '../dp/costly-choices.ts';
+import { costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
+import { linearForm, isReadWhole } from '../../options/reading.ts';
+import { adapterSentence, optionClauses, trainsEmbeddings } from '../../options/recorded.ts';
+import { specOf } from '../tasks/index.ts';
+import { aggregationClauses } from '../../wire/aggregation-clauses.ts';
+import { isSecure } from '../../wire/aggregation-rule.ts';
+import type { Catalogue } from '../../i18n/en/index.ts';
+import { clauses, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
+import { describeDisclosures } from './disclosures.ts';
+import { deadlineSentence, leavingSentence } from './dropout-sentences.ts';
+import { describeLimits, describeRowsInSum } from './schedule-sentences.ts';
+import { maxHeadRows, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
+import { minContributors } from './contributors.ts';
+import { countsAlone, countTopics, namedFor } from './count-terms.ts';
+import { sumCautions } from './sum-cautions.ts';
+import { allowsProbing, isUnattested, unattestedCautions } from './unattested.ts';
+import { hospitalNameIn } from '../../i18n/hospital-names.ts';
+import { hasDates } from '../tasks/fields/form.ts';
+import { fieldSentence } from '../../i18n/form-words.ts';
+import type { SplitLinear } from '../results/run-events.ts';
+
+/** One row of the terms. Its heading is the catalogue entry `terms.topics.<topic>`. */
+export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
+
+/** Candidate rows. A row whose content is false or undefined is left out. */
+type Rows = readonly (readonly [TermRow['topic'], Argument])[];
+
+type Reader = Partial<Pick<InvitationBody, 'hospital' | 'validates'>>;
+
+const namesOf = (terms: StudyTerms, ids: readonly string[]): string[] => ids.map((id) => hospitalNameIn(terms, id));
+
+/** The topics that also apply to a hospital that only validates. */
+const validatorTopics: ReadonlySet<TermRow['topic']> = new Set([
+  'purpose',
+  'hospitals',
+  'server',
+  'model',
+  'labels',
+  'texts',
+  'stays',
+  'channel',
+]);
+
+/**
+ * Returns the rows of the terms.
+ * @param privacy This hospital's privacy setting, if it is stricter than that of the terms.
+ */
+export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, reader: Reader = {}): readonly TermRow[] {
+  const { hospitals, model, recipe, flower, aggregation } = terms;
+  const { split } = recipe;
+  const isMasked = isSecure(aggregation);
+  const discloser = { ...reader, hasNoise: privacy !== undefined };
+  const disclosed: Rows = [
+    ...describeDisclosures(terms, discloser).map(({ stage, says }) => [stage, says] as const),
+    ['limits', describeLimits(terms, discloser)],
+  ];
+  const cautions = sumCautions(terms, privacy, reader).map((says) => ['caution', says] as const);
+  const rows: Rows = [
+    ['office', terms.office],
+    ['purpose', terms.purpose],
+    [
+      'hospitals',
+      clauses(
+        namesOf(terms, hospitals),
+        terms.mayAddHospitals && sentence('terms.mayAdd'),
+        terms.attestsHospitals && sentence('terms.attested'),
+      ),
+    ],
+    ...unattestedRows(terms, privacy !== undefined && !reader.validates),
+    ['model', sentence('terms.model', model)],
+    [
+      'labels',
+      recipe.form
+        ? sentence('forms.terms.fields', { fields: recipe.form.fields.map(fieldSentence) })
+        : recipe.labels.length > 0 && sentence('terms.labels', { labels: recipe.labels }),
+    ],
+    ...labelMeanings(terms).map((said) => ['meaning', sentence('terms.meaning', said)] as const),
+    [
+      'texts',
+      isReadWhole(recipe) || recipe.form ? sentence('terms.whole') : sentence('terms.cut', { count: recipe.maxTokens }),
+    ],
+    ['texts', hasDates(recipe.form) && sentence(recipe.extractor ? 'forms.terms.datesLearned' : 'forms.terms.dates')],
+    ...training(terms),
+    ['training', terms.shielded && sentence('terms.shielded')],
+    ...disclosed,
+    ...linearCautions(terms),
+    ...countRows(terms, reader),
+    ['stays', sentence(split ? 'terms.staysSplit' : 'terms.stays')],
+    ['channel', sentence(`terms.channels.${flower ? 'flower' : terms.channel}`)],
+    ...(split ? splitRows(terms, split) : aggregationRows(terms)),
+    [
+      'office',
+      !flower &&
+        sentence(split?.keepsModel ? 'terms.officeCounts' : 'terms.officeGets', {
+          whose: sentence(isMasked ? 'terms.allGave' : 'terms.eachGave'),
+        }),
+    ],
+    ['caution', terms.minimumHospitals === 1 && hospitals.length > 1 && sentence('terms.alone')],
+    ['caution', trainsEmbeddings(recipe) && sentence('terms.wordTable')],
+    ...(privacy ? privacyRows(terms, privacy) : ([['people', sentence('terms.noNoise')]] as const)),
+    ...cautions,
+    ['privacy', protection(terms, privacy !== undefined)],
+  ];
+  const given = terms.counts?.given;
+  const tested: Rows = [
+    ['office', terms.office],
+    ...rows.filter(([topic]) => validatorTopics.has(topic)),
+    ['trains', given ? sentence('counts.terms.given', { name: given.name }) : sentence('counts.terms.youValidate')],
+    ...disclosed,
+    ...countRows(terms, reader),
+    ...cautions,
+    ['privacy', validatorProtection(terms, reader)],
+  ];
+  return (reader.validates || given ? tested : rows).flatMap(([topic, says]) => (says ? [{ topic, says }] : []));
+}
+
+/** Says what the operator of an unattested server can see and do. */
+function unattestedRows(terms: StudyTerms, hasNoise: boolean): Rows {
+  const { unattested, counts } = terms;
+  if (!isUnattested(terms)) return [];
+  const hasSums = isSecure(terms.aggregation);
+  const minimum = Math.min(minContributors(terms, 'training'), counts?.validators?.length ?? Infinity);
+  return [
+    [
+      'server',
+      sentences(sentence('terms.unattested.server'), unattested && sentence('terms.unattested.key', unattested)),
+    ],
+    ['server', hasSums && sentence('terms.unattested.sees', { minimum })],
+    ['server', sentence('terms.unattested.can')],
+    ['server', allowsProbing(terms, hasNoise) && sentence('terms.unattested.probes')],
+    ['server', sentence('terms.unattested.independent')],
+    ...unattestedCautions(terms).map((says) => ['caution', says] as const),
+  ];
+}
+
+/** Says what protects a hospital's updates from the server's operator. */
+function protection(terms: StudyTerms, hasNoise: boolean): Sentence {
+  const { aggregation, flower, isSimulated } = terms;
+  if (isSecure(aggregation)) return sentence(isUnattested(terms) ? 'terms.unattested.restsOn' : 'terms.restsOnMasks');
+  if (flower) return sentence(hasNoise ? 'terms.flowerNoise' : 'terms.flowerNone');
+  return sentence(isSimulated ? 'terms.restsOnOperator' : 'terms.restsOnEvidence');
+}
+
+/** Says what protects a validating hospital's counts from the server's operator. It sends no updates. */
+function validatorProtection(terms: StudyTerms, { hospital = terms.hospitals[0] ?? '' }: Reader): Sentence {
+  if (!countsAlone(terms, 'validation', hospital)) return sentence('terms.restsOnSummedCounts');
+  return sentence(terms.isSimulated ? 'terms.restsOnOperator' : 'terms.restsOnEvidence');
+}
+
+function countRows(terms: StudyTerms, { hospital, validates }: Reader): Rows {
+  const { counts, recipe, mayAddHospitals } = terms;
+  if (counts === undefined) return [];
+  const { results, validators, given } = counts;
+  const trains = !validates && !given;
+  const topics = countTopics.filter(
+    (topic) =>
+      (hospital === undefined || trains === (topic !== 'validation')) &&
+      (validates ?? namedFor(terms, topic).length > 0),
+  );
+  const single = topics.flatMap((topic) =>
+    (hospital === undefined ? namedFor(terms, topic) : [hospital]).filter((name) => countsAlone(terms, topic, name)),
+  );
+  const sums = topics.filter((topic) => !countsAlone(terms, topic, hospital ?? namedFor(terms, topic)[0] ?? ''));
+  const fewest = Math.min(...sums.map((topic) => minContributors(terms, topic)));
+  return [
+    ['counts', trains && validators && sentence('counts.terms.validators', { names: namesOf(terms, validators) })],
+    ['counts', trains && results && mayAddHospitals && sentence('counts.terms.mayValidate')],
+    ['caution', fewest === 2 && sentence('counts.terms.two')],
+    ['caution', single.length > 0 && sentence('counts.terms.single', { names: namesOf(terms, single) })],
+    ['caution', recipe.privacy && sentence('counts.terms.noNoise')],
+  ];
+}
+
+/** Returns the labels that have a description, with those descriptions, in label order. */
+export function labelMeanings({ recipe, meanings = {} }: StudyTerms): readonly { label: string; meaning: string }[] {
+  const said = new Map(Object.entries(meanings));
+  return recipe.labels.flatMap((label) => {
+    const meaning = said.get(label);
+    return meaning === undefined ? [] : [{ label, meaning }];
+  });
+}
+
+function training(terms: StudyTerms): Rows {
+  const { recipe, rounds, steps, linear = steps?.linear } = terms;
+  if (linearForm(recipe))
+    return [
+      ['trains', sentence('forms.terms.trains')],
+      ['caution', sentence('forms.terms.abandoned')],
+    ];
+  const { dpSgd, epochs } = recipe;
+  const batch = recipe.hasSmallerBatches ? sentence('terms.upTo', { batch: recipe.batch }) : recipe.batch;
+  const drawn = dpSgd
+    ? sentence('terms.dpSchedule', dpSgd)
+    : recipe.split?.linear
+      ? splitPasses(recipe, recipe.split.linear, rounds)
+      : recipe.privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });
+  const isLinearOnly = steps?.linear?.isFinal === true;
+  const summed = steps && isSecure(terms.aggregation) && describeRowsInSum(terms, steps);
+  const schedule = steps
+    ? sentence('terms.inSteps', {
+        each: drawn || summed || sentence('terms.stepRows', { batch, passes: steps.passes }),
+      })
+    : sentence('terms.inRounds', { count: rounds, each: drawn || sentence('terms.roundRows', { batch, epochs }) });
+  const course = isLinearOnly ? sentence('terms.linear.course', { course: schedule }) : schedule;
+  return [
+    ['trains', sentence('terms.trains', { adapter: adapterSentence(recipe), task: recipe.task, course })],
+    [
+      'passes',
+      steps && !dpSgd && sentences(isLinearOnly && sentence('terms.linear.passes'), morePasses(recipe, steps, rounds)),
+    ],
+    [
+      'first',
+      linear
+        ? linearStage(linear, steps === undefined)
+        : steps?.head &&
+          sentence(steps.head.isUnweighed ? 'terms.headStepsUnweighed' : 'terms.headSteps', {
+            steps: steps.head.steps,
+            rows: maxHeadRows,
+          }),
+    ],
+    ['adapter', optionClauses('adapter', recipe)],
+    // The batch size is left out here, because it is stated together with the passes.
+    ['training', optionClauses('training', { ...recipe, batch: null, frozenLayers: recipe.keptLayers })],
+  ];
+}
+
+function linearStage({ words, isFinal, revision, maxServerRate }: LinearTerms, isInRounds: boolean): Sentence {
+  return sentences(
+    sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
+    words && isForManyLabels({ revision }) && sentence('terms.linear.manyLabels'),
+    sentence(isFinal ? 'terms.linear.isFinal' : revision ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps'),
+    maxServerRate !== undefined && sentence('terms.linear.serverRate', { rate: maxServerRate }),
+    isInRounds && sentence('terms.linear.inRounds'),
+  );
+}
+
+function linearCautions({ steps, linear = steps?.linear, aggregation, recipe }: StudyTerms): Rows {
+  if (!linear) return [];
+  const isClipped = aggregation !== 'fedavg' && aggregation.clip !== undefined && !isSecure(aggregation);
+  return [
+    ['caution', isClipped && sentence('terms.linear.unclipped')],
+    [
+      'caution',
+      linear.words &&
+        sentence(recipe.form ? 'forms.terms.wordList' : 'terms.linear.wordList', { people: minTermPeople }),
+    ],
+  ];
+}
+
+/**
+ * Describes how far the server may exceed the planned passes (see ml/training/scale-to-dataset.ts, federation/coordinators/adaptive-schedule.ts and federation/coordinators/batch-schedule.ts).
+ */
+function morePasses(
+  { task }: StudyRecipe,
+  { passes, fitted, restarts = 0 }: NonNullable<StudyTerms['steps']>,
+  rounds: number,
+): Sentence {
+  const isOpen = fitted.includes('epochs');
+  const planned = isOpen ? Math.max(passes, specOf(task).defaults.maxEpochs) : passes;
+  // A restart repeats at most the first round, and an open-ended last round at most doubles in length.
+  const most = Math.ceil((planned * (rounds + restarts + (isOpen && rounds > 1 ? 1 : 0))) / rounds);
+  return sentences(most > passes && sentence('terms.maxPasses', { most }), sentence('terms.ownPasses'));
+}
+
+function aggregationRows(terms: StudyTerms): Rows {
+  const { recipe, steps, flower, aggregation } = terms;
+  if (linearForm(recipe)) return [['deadline', deadlineSentence(terms)]];
+  const how = aggregationClauses(aggregation, steps ? 'steps' : 'rounds');
+  return [
+    [
+      'combined',
+      flower
+        ? sentences(sentence('terms.flowerApp', flower), isSecure(aggregation) ? how : sentence('terms.flowerSees'))
+        : how,
+    ],
+    ['deadline', deadlineSentence(terms)],
+    ['leaving', leavingSentence(terms)],
+  ];
+}
+
+function splitPasses({ batch, task }: StudyRecipe, { epochs, fitted }: SplitLinear, rounds: number): Sentence {
+  const passes = Math.max(1, Math.round(rounds * epochs));
+  const most = Math.max(passes, specOf(task).defaults.maxEpochs);
+  return sentence('terms.stepRows', {
+    batch: fitted.includes('batch') ? sentence('terms.upTo', { batch }) : batch,
+    passes: fitted.includes('epochs') ? sentence('terms.upTo', { batch: most }) : passes,
+  });
+}
+
+function splitRows(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['split']>): Rows {
+  const { deadlineSeconds: time, minimumHospitals: minimum, recipe } = terms;
+  const { cut: layer, format, noise, linear } = split;
+  const stage = sentence(linear?.words ? 'terms.linear.stage' : 'terms.linear.headOnly');
+  return [
+    ['first', linear && sentences(stage, sentence('terms.linear.thenCombined'))],
+    ['caution', linear?.words && sentence('terms.linear.wordList', { people: minTermPeople })],
+    ['states', sentence(noise > 0 ? 'terms.noisyStates' : 'terms.states', { format, noise })],
+    [
+      'trained',
+      sentences(
+        sentence(recipe.headFirst ? 'terms.behindCutFromHead' : 'terms.behindCut', { layer }),
+        !terms.isSimulated && sentence('terms.onlyHardware'),
+        sentence('terms.withdraw'),
+      ),
+    ],
+    ['begins', time === null ? sentence('terms.beginsWithAll') : sentence('terms.beginsAt', { time, minimum })],
+    ['leaving', leavingSentence(terms)],
+    [
+      'result',
+      split.keepsModel ? sentence('terms.keptModel') : sentence('terms.sharedModel', { size: terms.adapterBytes }),
+    ],
+  ];
+}
+
+/** Returns the settings for estimating the cost of differential privacy, as far as the terms determine them. */
+export function noisyStudy({ steps, recipe, hospitals }: StudyTerms): Omit<NoisyRun, 'epsilon'> {
+  const { task, labels, adapter, split } = recipe;
+  const noise = split ? 'once' : steps ? 'shares' : 'each';
+  return { task, labels: labels.length, adapter, noise, hospitals: hospitals.length };
+}
+
+function privacyRows(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
+  const { steps, recipe } = terms;
+  const run = { ...noisyStudy(terms), epsilon };
+  const right = attackAccuracyPercent({ rightGuesses: gaussianAttackAccuracy(epsilon, delta) });
+  const isOneSum = steps !== undefined || recipe.split !== undefined;
+  return [
+    [
+      'people',
+      sentence(recipe.split ? 'terms.serverNoise' : steps ? 'terms.sharedNoise' : 'terms.noise', {
+        right,
+        epsilon,
+        delta,
+      }),
+    ],
+    [
+      'caution',
+      sentence('terms.unit', { epsilon: Math.ceil(10 * epsilonInTwoHospitals(epsilon, delta, isOneSum)) / 10 }),
+    ],
+    ['caution', recipe.from !== undefined && sentence('terms.parentOutsideEpsilon', { from: recipe.from })],
+    ['cost', costSentence(run, null)],
+    ['caution', sizeSentence(run, null)],
+    ...choiceSentences(run, recipe).map((said) => ['cost', said] as const),
+  ];
+}

@@ -1,0 +1,224 @@
+// The wire format of one message: a u32 header length, a JSON header (the message, and the tensor names and shapes), then the values in
+// header order, all little-endian. Values are float32, or float16 with a power-of-two scale for each tensor, and a frame must be exactly as
+// long as its header implies. Frames come from other machines, so every size is checked against the received bytes before anything is
+// allocated.
+
+import { z } from 'zod';
+
+import { narrowFloat16, widenFloat16 } from '../base/half-floats.ts';
+import { elementCount, type NamedTensor, type NamedTensors } from '../base/named-tensors.ts';
+
+type FrameErrorCode =
+  | 'too-short'
+  | 'too-large'
+  | 'header-invalid'
+  | 'message-invalid'
+  | 'tensors-invalid'
+  | 'tensors-missing'
+  | 'tensors-unexpected'
+  | 'payload-length';
+
+/** Thrown for bytes that are not a valid frame. The message names the violated rule and never quotes the bytes. */
+export class FrameError extends Error {
+  override readonly name = 'FrameError';
+  readonly code: FrameErrorCode;
+
+  constructor(code: FrameErrorCode, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
+}
+
+export const largestFrameBytes = 1 << 29;
+export const largestHeaderBytes = 1 << 22;
+/** The limit for the office's view and a run's journal, whose headers hold each hospital's results for each label. */
+export const largestResultBytes = 1 << 27;
+const largestTensorCount = 1 << 16;
+const largestRank = 8;
+
+const tensorListSchema = z
+  .array(
+    z.strictObject({
+      name: z.string().min(1).max(512),
+      shape: z.array(z.int().nonnegative()).max(largestRank),
+      /** If present, the values are float16 and must be multiplied by 2 to this power. */
+      exponent: z.int().min(-200).max(200).optional(),
+    }),
+  )
+  .max(largestTensorCount)
+  .nullable();
+const headerSchema = z.strictObject({ message: z.unknown(), tensors: tensorListSchema });
+
+const lengthBytes = 4;
+const valueBytes = 4;
+const halfBytes = 2;
+/** A float16 tensor is scaled so that its largest value is just below 2 to this power, because half precision ends at 65,504. */
+const largestHalfExponent = 15;
+
+/** Returns an upper bound on the length of a frame with these tensors, whatever its message. */
+export function frameBytesUpperBound(tensors: NamedTensors): number {
+  return [...tensors.values()].reduce((sum, { values }) => sum + values.byteLength, lengthBytes + largestHeaderBytes);
+}
+
+/**
+ * Encodes a JSON-safe message and its tensors as the exact bytes that are sent. The result shares no memory with the tensors. With
+ * `inHalves`, values keep 11 significant bits, down to about a thirty-millionth of their tensor's largest value.
+ */
+export function encodeTensorFrame(
+  message: unknown,
+  tensors: NamedTensors | null,
+  inHalves = false,
+  maxHeaderBytes = largestHeaderBytes,
+): Uint8Array {
+  if (inHalves && tensors !== null) return encodeHalves(message, tensors);
+  const described = tensors === null ? null : [...tensors].map(([name, { shape }]) => ({ name, shape: [...shape] }));
+  const payloads = [...(tensors ?? [])].map(([name, tensor]) => {
+    checkLength(name, tensor);
+    return tensor.values;
+  });
+  return frameOf(message, described, payloads, maxHeaderBytes);
+}
+
+function encodeHalves(message: unknown, tensors: NamedTensors): Uint8Array {
+  const described: NonNullable<Header['tensors']> = [];
+  const payloads: Uint16Array[] = [];
+  for (const [name, tensor] of tensors) {
+    checkLength(name, tensor);
+    const { shape, values } = tensor;
+    const exponent = exponentOf(values) - largestHalfExponent;
+    const scale = 2 ** -exponent;
+    described.push({ name, shape: [...shape], exponent });
+    const scaled = new Float32Array(values.length);
+    for (let i = 0; i < values.length; i++) scaled[i] = (values[i] ?? 0) * scale;
+    const halves = new Uint16Array(values.length);
+    narrowFloat16(new Uint32Array(scaled.buffer), halves);
+    payloads.push(halves);
+  }
+  return frameOf(message, described, payloads);
+}
+
+/** Returns the smallest e for which all absolute values are below 2^e. Returns 0 if all values are zero or any is not finite. */
+function exponentOf(values: Float32Array): number {
+  let largest = 0;
+  for (const value of values) largest = Math.max(largest, Math.abs(value));
+  if (largest === 0 || !Number.isFinite(largest)) return 0;
+  let exponent = Math.ceil(Math.log2(largest));
+  // The logarithm may be off because of rounding.
+  while (2 ** exponent <= largest) exponent++;
+  return exponent;
+}
+
+function frameOf(
+  message: unknown,
+  described: Header['tensors'],
+  payloads: readonly (Float32Array | Uint16Array)[],
+  maxHeaderBytes = largestHeaderBytes,
+): Uint8Array {
+  if (!tensorListSchema.safeParse(described).success)
+    throw new FrameError('tensors-invalid', 'a tensor has a name or a shape that the protocol does not allow');
+  const header = new TextEncoder().encode(JSON.stringify({ message, tensors: described }));
+  const payloadBytes = payloads.reduce((sum, { byteLength }) => sum + byteLength, 0);
+  const frameBytes = lengthBytes + header.length + payloadBytes;
+  if (header.length > maxHeaderBytes || frameBytes > largestFrameBytes)
+    throw new FrameError('too-large', `a frame of ${frameBytes} bytes is larger than the protocol allows`);
+  const frame = new Uint8Array(frameBytes);
+  new DataView(frame.buffer).setUint32(0, header.length, true);
+  frame.set(header, lengthBytes);
+  let offset = lengthBytes + header.length;
+  for (const values of payloads) {
+    // Every supported platform is little-endian, so the bytes in memory can be copied to the wire unchanged.
+    frame.set(new Uint8Array(values.buffer, values.byteOffset, values.byteLength), offset);
+    offset += values.byteLength;
+  }
+  return frame;
+}
+
+function splitFrame(bytes: Uint8Array, maxHeaderBytes = largestHeaderBytes): Header & { readonly payload: Uint8Array } {
+  if (bytes.length > largestFrameBytes)
+    throw new FrameError('too-large', `a frame of ${bytes.length} bytes exceeds the size limit`);
+  if (bytes.length < lengthBytes) throw new FrameError('too-short', `a frame of ${bytes.length} bytes is too short`);
+  const headerBytes = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getUint32(0, true);
+  if (headerBytes > maxHeaderBytes)
+    throw new FrameError('too-large', 'the declared header length exceeds the size limit');
+  const payloadStart = lengthBytes + headerBytes;
+  if (payloadStart > bytes.length) throw new FrameError('too-short', 'the header is longer than the frame');
+  const header = parseHeader(bytes.subarray(lengthBytes, payloadStart));
+  if (header.tensors === null && payloadStart < bytes.length)
+    throw new FrameError('payload-length', 'the frame has a payload, but its header lists no tensors');
+  return { ...header, payload: bytes.subarray(payloadStart) };
+}
+
+/** Reads a frame's message without copying its values. Returns null if the bytes are not a valid frame. */
+export function readFrameHeader(bytes: Uint8Array): { readonly message: unknown; readonly hasTensors: boolean } | null {
+  try {
+    const { message, tensors } = splitFrame(bytes);
+    return { message, hasTensors: tensors !== null };
+  } catch (error) {
+    if (error instanceof FrameError) return null;
+    throw error;
+  }
+}
+
+/** Decodes a frame into new arrays, which may contain NaN and infinities. Throws FrameError and nothing else. */
+export function decodeTensorFrame(
+  bytes: Uint8Array,
+  maxHeaderBytes = largestHeaderBytes,
+): {
+  readonly message: unknown;
+  readonly tensors: NamedTensors | null;
+} {
+  const { message, tensors, payload } = splitFrame(bytes, maxHeaderBytes);
+  return { message, tensors: tensors && readTensors(tensors, payload) };
+}
+
+type Header = z.infer<typeof headerSchema>;
+
+function parseHeader(bytes: Uint8Array): Header {
+  let json: unknown;
+  try {
+    json = JSON.parse(new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes));
+  } catch (error) {
+    throw new FrameError('header-invalid', 'the header is not JSON in UTF-8', { cause: error });
+  }
+  const header = headerSchema.safeParse(json);
+  if (!header.success) throw new FrameError('header-invalid', 'the header lacks a message or a valid tensor list');
+  return header.data;
+}
+
+function readTensors(described: NonNullable<Header['tensors']>, payload: Uint8Array): NamedTensors {
+  const counts = described.map(({ shape }) => elementCount(shape));
+  const payloadBytes = described.reduce(
+    (sum, { exponent }, index) => sum + (counts[index] ?? 0) * (exponent === undefined ? valueBytes : halfBytes),
+    0,
+  );
+  // This also rejects a shape whose product overflows or is rounded: it is not a safe integer, or does not match the payload.
+  if (!counts.every(Number.isSafeInteger) || payloadBytes !== payload.length)
+    throw new FrameError(
+      'payload-length',
+      `the payload of ${payload.length} bytes does not match the tensor shapes in the header`,
+    );
+  const tensors = new Map<string, NamedTensor>();
+  let offset = 0;
+  for (const [index, { name, shape, exponent }] of described.entries()) {
+    if (tensors.has(name)) throw new FrameError('tensors-invalid', 'the header names a tensor twice');
+    const count = counts[index] ?? 0;
+    const stored = exponent === undefined ? new Float32Array(count) : new Uint16Array(count);
+    new Uint8Array(stored.buffer).set(payload.subarray(offset, offset + stored.byteLength));
+    offset += stored.byteLength;
+    tensors.set(name, { shape, values: stored instanceof Float32Array ? stored : widened(stored, exponent ?? 0) });
+  }
+  return tensors;
+}
+
+function widened(halves: Uint16Array, exponent: number): Float32Array {
+  const scale = 2 ** exponent;
+  const values = new Float32Array(halves.length);
+  widenFloat16(halves, new Uint32Array(values.buffer));
+  for (let i = 0; i < values.length; i++) values[i] = (values[i] ?? 0) * scale;
+  return values;
+}
+
+function checkLength(name: string, { shape, values }: NamedTensor): void {
+  if (elementCount(shape) !== values.length)
+    throw new RangeError(`${name} has ${values.length} values, not ${shape.join(' x ')}`);
+}

@@ -1,0 +1,28 @@
+// Adds a governance record. It is written to the audit log first and stored afterwards.
+
+import { Failure } from '../../common/base/failure.ts';
+import type { AuditEvent } from '../../common/schemas/datasets/audit-event.ts';
+import { isSignedOff } from '../../common/schemas/datasets/dataset.ts';
+import type { GovernanceRecord } from '../../common/schemas/datasets/records.ts';
+import type { HospitalData } from './hospital-data.ts';
+
+/** @throws Failure record-invalid, record-missing, or disk-full if it cannot be logged. The record is not stored in any of these cases. */
+export async function addRecord({ records, datasets, log }: HospitalData, body: unknown, nowMs: number) {
+  const { record } = records.check(body);
+  // A consent repeats the steward's declaration about identifiers, so it must not exist before that declaration was made.
+  const card = record.kind === 'consent' ? datasets.find(record.dataset, record.version)?.card : undefined;
+  if (card !== undefined && !isSignedOff(card))
+    throw new Failure(
+      'record-invalid',
+      `The consent cannot be saved, because no data steward has signed version ${card.version} of ${card.dataset}. Sign the dataset in the app, under Data, and use its newest version.`,
+    );
+  await log.append(auditOf(record));
+  return records.add(body, nowMs);
+}
+
+function auditOf(record: GovernanceRecord): AuditEvent {
+  const common = { role: 'steward', outcome: 'done', object: { kind: record.kind, id: record.id } } as const;
+  return record.kind === 'consent'
+    ? { action: 'consent.recorded', ...common, study: record.study, ids: { dataset: record.dataset } }
+    : { action: `${record.kind}.recorded`, ...common };
+}

@@ -1,0 +1,136 @@
+// Finds the models that have left this computer and whose training rows differ from a run's in only a few people. Whoever has the word lists
+// of two such models can subtract them and read those people's words (a differencing attack). It reads row marks, never any text.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { Failure } from '../../common/base/failure.ts';
+import type { AuditLog } from '../../security/ledger/audit-log.ts';
+import { auditName } from '../../common/schemas/datasets/audit-event.ts';
+import { isSmallCount, minShownCount } from '../../common/schemas/study/count-terms.ts';
+import { shortHash } from '../../security/storage/person-key.ts';
+import type { HospitalData } from './hospital-data.ts';
+import { listCertificates } from './withdrawal.ts';
+
+type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'log'>;
+
+/** What a study's model passes on. `hospitals` is a hash of the names of its training hospitals. */
+export type StudyModel = { readonly listsWords: boolean; readonly hospitals: string };
+
+export type CloseRelease = {
+  readonly run: string;
+  /** True if its model listed words, and was trained by the same hospitals or likewise on this computer alone. */
+  readonly hasComparableWords: boolean;
+};
+
+type Training = {
+  readonly dataset: string;
+  readonly version: number;
+  /** Null for a run that is about to begin. */
+  readonly run: string | null;
+  readonly isStudy: boolean;
+  readonly hospitals?: string | undefined;
+};
+
+/** Returns an entry for each export of a run's model and each start of a study. Entries of earlier releases name only the run. */
+export async function loggedReleases(log: AuditLog) {
+  return await log.use(async (chain) => {
+    const releases: { run: string; listsWords: number | undefined; hospitals: string | undefined }[] = [];
+    for (const { event } of await chain.history()) {
+      if (event.outcome !== 'done') continue;
+      const { action, ids, object, counts, hashes } = event;
+      const isJoined = action === 'run.started' && ids?.['kind'] === 'join';
+      const run = isJoined ? object?.id : action === 'adapter.exported' ? ids?.['run'] : undefined;
+      if (run !== undefined)
+        releases.push({ run, listsWords: counts?.['listsWords'], hospitals: hashes?.['hospitals'] });
+    }
+    return releases;
+  });
+}
+
+/** Returns the person of each training row, by the row's mark. It is null if the rows have been erased or are damaged. */
+async function trainingRows({ dataset, version, run }: Training, { vault, datasets }: Registry) {
+  const found = datasets.find(dataset, version);
+  if (!found || found.state === 'removed' || found.state === 'damaged') return null;
+  // A certificate lists the runs that had already trained on the people whom it withdrew.
+  const later = new Set(
+    listCertificates(vault).flatMap(({ certificate: { id, notUndone } }) =>
+      notUndone.some((one) => one.run === run && one.buildsOn === undefined && one.firstRound !== null) ? id : [],
+    ),
+  );
+  const sql = `select person, certificate from opt_out where dataset in ('', ?)`;
+  const leftOut = new Set<number | null>(
+    vault.database
+      .all(sql, [dataset], z.object({ person: z.string(), certificate: z.string() }))
+      .flatMap(({ person, certificate }) => (later.has(certificate) ? [] : shortHash(person))),
+  );
+  const rows = new Map<string, number>();
+  for (const { part, person, stored, text } of await datasets.marks.of(found.card))
+    if (part === 'train' && !leftOut.has(person) && !leftOut.has(stored)) rows.set(`${person} ${text}`, person ?? text);
+  return rows;
+}
+
+const peopleOnlyIn = (rows: ReadonlyMap<string, number>, others: ReadonlyMap<string, number>): readonly number[] =>
+  [...rows].flatMap(([row, person]) => (others.has(row) ? [] : person));
+
+const trainingsIn = ({ datasets }: Registry) =>
+  datasets
+    .names()
+    .flatMap((dataset) => datasets.usesOf(dataset).map((use) => ({ ...use, dataset, isStudy: use.kind === 'join' })));
+
+/** Earlier releases did not log whether a model listed words, so its folder is consulted. If that is gone, it may have. */
+function mayHaveWordFile(folder: string | null): boolean {
+  const adapters = folder === null ? [] : ['adapter', 'SIMULATED-adapter'].map((name) => join(folder, name));
+  return adapters.every((path) => !existsSync(path) || existsSync(join(path, 'word_head.safetensors')));
+}
+
+/** @throws Failure dataset-damaged, dataset-missing. */
+export async function releasesCloseTo(own: Training, registry: Registry): Promise<readonly CloseRelease[]> {
+  const logged = await loggedReleases(registry.log);
+  const entriesOf = (run: string | null) => logged.filter((entry) => entry.run === auditName(run ?? ''));
+  const released = trainingsIn(registry).filter(
+    ({ run, firstRound }) => run !== own.run && firstRound !== null && entriesOf(run).length > 0,
+  );
+  const rows = released.length === 0 ? null : await trainingRows(own, registry);
+  if (rows === null) return [];
+  const close: CloseRelease[] = [];
+  for (const other of released) {
+    const theirs = await trainingRows(other, registry);
+    if (!theirs || !isSmallCount(new Set([...peopleOnlyIn(rows, theirs), ...peopleOnlyIn(theirs, rows)]).size))
+      continue;
+    const { run, isStudy } = other;
+    const groups = new Set([own, ...entriesOf(own.run), ...entriesOf(run)].flatMap(({ hospitals }) => hospitals ?? []));
+    const hasWords = entriesOf(run).some(({ listsWords }) =>
+      listsWords === undefined ? mayHaveWordFile(registry.datasets.placeOf(run)?.folder ?? null) : listsWords > 0,
+    );
+    close.push({ run, hasComparableWords: hasWords && isStudy === own.isStudy && groups.size <= 1 });
+  }
+  return close;
+}
+
+/** @param rows `current` compares the rows that the run would get if it were repeated now, instead of those that it had. */
+export async function releasesCloseToRun(
+  run: string | null,
+  registry: Registry,
+  rows: 'trained' | 'current' = 'trained',
+) {
+  const own = trainingsIn(registry).find((training) => training.run === run);
+  return own ? await releasesCloseTo({ ...own, run: rows === 'trained' ? run : null }, registry) : [];
+}
+
+/** Explains why no further word list may leave. Returns null if one may. */
+export function wordListConflict(close: readonly CloseRelease[]): string | null {
+  const run = close.find(({ hasComparableWords }) => hasComparableWords)?.run;
+  if (run === undefined) return null;
+  return `The model of ${run} has already been shared, and its training data differs in fewer than ${minShownCount} patients. Comparing the word lists of the two models would reveal those patients’ words.`;
+}
+
+/** @throws Failure versions-too-close. */
+export function expectNoWordListConflict(close: readonly CloseRelease[], remedy: string): void {
+  const conflict = wordListConflict(close);
+  if (conflict !== null)
+    throw new Failure(
+      'versions-too-close',
+      `${conflict} ${remedy}, or use data that differs in at least ${minShownCount} training patients.`,
+    );
+}

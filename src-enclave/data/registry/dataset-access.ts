@@ -1,0 +1,340 @@
+// The only way for a command, the app or a hospital's process to train or evaluate on a registered dataset. It checks that the use is
+// permitted, excludes withdrawn people and records who used what. Permission is checked repeatedly, so a run stops when its permission
+// ends.
+
+import { Failure, hasCode } from '../../common/base/failure.ts';
+import type { TaskDataset } from '../rows/task-data.ts';
+import type { AuditEvent } from '../../common/schemas/datasets/audit-event.ts';
+import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
+import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
+import type { Permission, Retraining } from '../../common/schemas/datasets/records.ts';
+import { trialStudy } from '../../common/schemas/results/trial.ts';
+import { sealGrant } from '../../security/storage/key-grant.ts';
+import { expectNoWordListConflict, releasesCloseTo, type StudyModel } from './close-releases.ts';
+import type { HospitalData } from './hospital-data.ts';
+import { permissionFor, requirePermission } from './permission.ts';
+import { rowsOf } from './card-facts.ts';
+import { expectBudgetFor, hasBudget, hasSpentPrivacy, spendPrivacy } from './privacy-account.ts';
+import { leftOutOf } from './left-out.ts';
+import { deleteDueSecrets, withdrawSecrets } from './run-secrets.ts';
+import { catchUp, removeStates } from './run-traces.ts';
+import { relatedIn } from './same-people.ts';
+import { certifyRetraining } from './withdrawal.ts';
+import { confirmedCertificates } from './withdrawal-confirmation.ts';
+
+export type AccessRequest = {
+  /** The dataset's name, optionally with a version: `letters` or `letters@2`. */
+  readonly dataset: string;
+  readonly study: string;
+  readonly kind: 'simulate' | 'train' | 'evaluate' | 'join';
+  /** When joining a study, the hash of its terms. The consent must be for these terms. */
+  readonly termsHash?: string;
+};
+
+type BegunRun = {
+  readonly run: string;
+  /** The run's folder. Null if it has none. */
+  readonly folder: string | null;
+  readonly isResumed: boolean;
+  /**
+   * The run that this one replaces after a withdrawal of data. The withdrawal certificate records the retraining once this run has
+   * finished.
+   */
+  readonly again?: Retraining | undefined;
+  /** Set for a study, whose model leaves without an export. */
+  readonly model?: StudyModel;
+};
+
+export type UseEnd = 'done' | 'cancelled' | 'failed';
+
+export type OpenDataset = {
+  /** The name with its version, such as `letters@2`. A run stores it in order to resume with the same version. */
+  readonly name: string;
+  readonly card: DatasetCard;
+  readonly permission: Extract<Permission, { kind: 'permitted' }>;
+  /**
+   * Loads the rows, excluding those of withdrawn people.
+   * @throws Failure dataset-damaged, data-empty.
+   */
+  read(): Promise<TaskDataset>;
+  /**
+   * Records that a run uses the dataset. Call it after `read` and before any training. Returns the name under which the run is recorded: a
+   * new run never reuses an earlier run's name, which would give it that run's privacy account.
+   * @throws Failure not-permitted or run-invalid if people were withdrawn since the run began; versions-too-close.
+   */
+  begin(run: BegunRun): Promise<string>;
+  /**
+   * Lets a hospital resume a study that a withdrawal had stopped, at the user's request and without the withdrawn rows. Does nothing if the
+   * run was not stopped.
+   * @throws Failure not-permitted, or disk-full if it cannot be logged.
+   */
+  goOnWithout(run: string): Promise<void>;
+  /**
+   * Checks that the run may still use the dataset. It is cheap, so call it at every step.
+   * @param learning The run's total DP-SGD steps including the next one, which are charged to the privacy account before that step is
+   * taken. With zero steps, the budget must cover all planned steps, and nothing is spent. Null means that the rows are about to be used
+   * without differential privacy, which any budget forbids. If it is omitted, only the permission is checked.
+   * @throws Failure not-permitted or people-withdrawn, with the reason in the message; disk-full if it cannot be logged.
+   */
+  expectPermitted(learning?: PrivacySpend | null): Promise<void>;
+  /**
+   * Checks before training that the privacy budget covers the whole run. `planned` is null without differential privacy.
+   * @throws Failure not-permitted if the budget is insufficient.
+   */
+  expectBudget(planned: readonly PrivacySpend[] | null): Promise<void>;
+  /** Returns true if this dataset, or one about the same people, has a privacy budget. */
+  hasBudget(): Promise<boolean>;
+  /** Returns true if people were withdrawn since the rows were last read or granted. A run that continues must then read them again. */
+  hasLostPeople(): boolean;
+  /** Records that a round of a study has begun. The rows count as used from then on, because what has been sent cannot be recalled. */
+  roundBegun(round: number): void;
+  /** Records that a round that used the rows has been aggregated. `sha256` is the hash of the resulting adapter. */
+  roundTrained(round: number, sha256: string): void;
+  /**
+   * For a hospital in a federated study, copies the rounds from its event log into the registry and updates the withdrawal certificates. It
+   * does nothing for a local run.
+   */
+  catchUp(): Promise<void>;
+  /** Records the end of the use. It is safe to call even if `begin` was never called. */
+  end(how: UseEnd): Promise<void>;
+  /**
+   * Grants access to a process that reads the rows itself. The grant is encrypted to that process's public key (see storage/key-grant.ts).
+   */
+  grantTo(publicKey: string): Promise<string>;
+};
+
+/** @throws Failure not-permitted, dataset-missing, option-invalid. */
+export type OpenDatasets = (request: AccessRequest) => Promise<OpenDataset>;
+
+const budgetCheckIntervalMs = 10_000;
+
+type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
+
+/** @param allowsTrials True for the app's own runs. A test run then names `trialStudy` as its study and needs no study record. */
+export function datasetAccess(data: Registry, nowMs: () => number, allowsTrials = false): OpenDatasets {
+  return async (request) => await openDataset(request, data, nowMs, allowsTrials && request.study === trialStudy);
+}
+
+/**
+ * Returns the card of the version that `name` or `name@version` refers to.
+ * @throws Failure dataset-missing.
+ */
+export function findDataset({ datasets }: Pick<Registry, 'datasets'>, name: string): DatasetCard {
+  const [dataset = '', version] = name.split('@');
+  return datasets.version(dataset, version === undefined ? null : Number(version)).card;
+}
+
+async function openDataset(
+  request: AccessRequest,
+  data: Registry,
+  nowMs: () => number,
+  isTrial: boolean,
+): Promise<OpenDataset> {
+  const { dataset: asked, study, kind, termsHash } = request;
+  const { vault, datasets, log } = data;
+  const card = findDataset(data, asked);
+  const { dataset, version } = card;
+  const question = () => ({ dataset, version, study, atMs: nowMs(), termsHash, isTrial });
+  const ask = () => requirePermission(question(), data);
+  const audit = (
+    action: AuditEvent['action'],
+    outcome: AuditEvent['outcome'],
+    run: string,
+    model?: StudyModel,
+  ): AuditEvent => ({
+    action,
+    role: 'researcher',
+    outcome,
+    study,
+    object: { kind: 'run', id: run },
+    ids: { dataset, kind },
+    counts: { version, ...(model && { listsWords: Number(model.listsWords) }) },
+    hashes: { content: card.contentSha256, ...(model && { hospitals: model.hospitals }) },
+  });
+  let permission: OpenDataset['permission'];
+  try {
+    if (kind === 'join') expectSameTerms(data, { ...question(), termsHash: termsHash ?? '' });
+    permission = ask();
+  } catch (error) {
+    if (error instanceof Failure && error.code === 'not-permitted')
+      await log.append({
+        action: 'run.started',
+        role: 'researcher',
+        outcome: 'refused',
+        study,
+        ids: { dataset, kind },
+      });
+    throw error;
+  }
+  let run: string | null = null;
+  let rowsUsed: number | null = null;
+  let peopleLeftOut = 0;
+  const leftOut = (): ReadonlySet<string> => {
+    const people = leftOutOf(vault, dataset);
+    peopleLeftOut = people.size;
+    return people;
+  };
+  const isLearnedFrom = kind !== 'evaluate';
+  const related = relatedIn(data);
+  const learnerOf = (name: string) => ({
+    dataset,
+    run: name,
+    ...(datasets.placeOf(name)?.hasOwnAccount !== true && { related }),
+  });
+  /** The steps that have been charged to the privacy account since the dataset was opened, by party. */
+  const paid = new Map<string, number>();
+  const spend = async (name: string, learning: PrivacySpend | null): Promise<void> => {
+    // A run without differential privacy has no steps to charge. It counts time intervals instead, so that it checks once per interval
+    // whether a privacy budget has been set.
+    const [party, steps] =
+      learning === null ? ['', Math.floor(nowMs() / budgetCheckIntervalMs)] : [learning.party, learning.steps];
+    const before = paid.get(party);
+    if (before !== undefined && steps <= before) return;
+    const learner = learnerOf(name);
+    // Check the budget for the whole study first, because the other hospitals would be left waiting for one that cannot finish.
+    if (kind === 'join' && (before ?? 0) === 0 && !(await hasSpentPrivacy(log, name)))
+      await expectBudgetFor(log, learner, learning && [{ ...learning, steps: learning.planned ?? steps }]);
+    await spendPrivacy(log, learner, learning);
+    paid.set(party, steps);
+  };
+  let lastBegun = 0;
+  const isPermitted = (name: string): boolean =>
+    datasets.stoppedBy(name) === null && permissionFor(question(), data).kind === 'permitted';
+  const heard = async (name: string): Promise<void> => {
+    const place = datasets.placeOf(name);
+    if (place?.kind !== 'join') return;
+    await catchUp(place, datasets);
+    await confirmedCertificates(data).catch((error: unknown) => {
+      // The confined network process cannot read the folder of a study that began after the process started. The withdrawal certificates
+      // are then updated when they are next read.
+      if (!hasCode(error, 'EACCES')) throw error;
+    });
+  };
+  return {
+    name: `${dataset}@${version}`,
+    card,
+    permission,
+    read: async () => {
+      ask();
+      const found = await datasets.load(dataset, version, leftOut());
+      rowsUsed = Object.values(found.examples).reduce((sum, part) => sum + part.length, 0);
+      return found;
+    },
+    begin: async ({ run: wanted, folder, isResumed, again = null, model }) => {
+      const name = isResumed || !isLearnedFrom ? wanted : await unusedName(wanted, data);
+      expectNotStopped(datasets.stoppedBy(name), request);
+      rowsUsed ??= rowsOf(card) - rowsOf(await datasets.countRows(card, leftOut()));
+      // A federated study can resume with fewer rows after a withdrawal. A local run cannot, because it must give bit-identical results to
+      // an uninterrupted run.
+      const before = isResumed && kind !== 'join' ? datasets.rowsUsedBy(name, dataset) : null;
+      if (before !== null && before !== rowsUsed) {
+        await withdrawSecrets({ run: name }, datasets);
+        throw new Failure(
+          'run-invalid',
+          `This run cannot be resumed, because patients were withdrawn from ${dataset} after it began. Start a new run, which will exclude their rows.`,
+        );
+      }
+      if (model?.listsWords && !isResumed)
+        expectNoWordListConflict(
+          await releasesCloseTo({ dataset, version, run: null, isStudy: true, hospitals: model.hospitals }, data),
+          'No data was sent. Ask the study office for a study without a word list (--no-words, or a generative extractor) and without trained embeddings',
+        );
+      await log.append(audit(isResumed ? 'run.resumed' : 'run.started', 'done', name, model));
+      run = name;
+      if (isLearnedFrom)
+        datasets.recordUse(dataset, { run, version, kind, study, startedAtMs: nowMs(), rowsUsed, folder, again });
+      return name;
+    },
+    goOnWithout: async (name) => {
+      ask();
+      const certificate = datasets.stoppedBy(name);
+      if (certificate === null) return;
+      // Update the withdrawal certificate first, while the run is still marked as stopped.
+      await heard(name);
+      await log.append({ ...audit('run.resumed', 'done', name), ids: { dataset, kind, certificate } });
+      datasets.stopRun(name, null);
+    },
+    expectPermitted: async (learning) => {
+      // Erasing a dataset also stops its runs, possibly between these two reads. The permission is read last, so that it gives the reason.
+      const certificate = run === null ? null : datasets.stoppedBy(run);
+      ask();
+      if (run === null) return;
+      expectNotStopped(certificate, request);
+      if (learning !== undefined) await spend(run, learning);
+    },
+    expectBudget: async (planned) => {
+      if (run !== null) await expectBudgetFor(log, learnerOf(run), planned);
+    },
+    hasBudget: async () => await hasBudget(log, learnerOf(run ?? '')),
+    hasLostPeople: () => leftOutOf(vault, dataset).size !== peopleLeftOut,
+    roundBegun: (round) => {
+      if (run !== null && isLearnedFrom && round > lastBegun) datasets.recordRoundBegun(run, round);
+      lastBegun = Math.max(lastBegun, round);
+    },
+    roundTrained: (round, sha256) => {
+      if (run !== null && isLearnedFrom) datasets.recordRound(run, round, sha256);
+    },
+    catchUp: async () => {
+      if (run !== null) await heard(run);
+    },
+    end: async (how) => {
+      if (run === null) return;
+      const ended = run;
+      run = null;
+      const place = isLearnedFrom ? datasets.placeOf(ended) : null;
+      if (place !== null) {
+        await catchUp(place, datasets);
+        if (kind !== 'join' && !isPermitted(ended)) await removeStates(place);
+        datasets.endUse(ended, nowMs());
+        // A run that finishes deletes its own DP noise keys, so the deletion is only recorded here.
+        if (how === 'done') datasets.setSecrets(ended, 'deleted');
+        await deleteDueSecrets(data, nowMs());
+      }
+      await log.append(audit(how === 'done' ? 'run.finished' : 'run.stopped', how, ended));
+      const again = how === 'done' ? datasets.retrainedBy(ended) : null;
+      if (again !== null)
+        await log.use(async (chain) => await certifyRetraining(again, ended, { vault, log: chain, nowMs }));
+    },
+    grantTo: async (publicKey) => {
+      ask();
+      const grant = await datasets.grantOf(card, leftOut());
+      return sealGrant(publicKey, Buffer.from(JSON.stringify(grant), 'utf8'));
+    },
+  };
+}
+
+async function unusedName(wanted: string, { datasets, log }: Registry): Promise<string> {
+  for (let count = 1; ; count++) {
+    const name = count === 1 ? wanted : `${wanted}.${count}`;
+    if (datasets.placeOf(name) === null && !(await hasSpentPrivacy(log, name))) return name;
+  }
+}
+
+/** @param certificate The withdrawal that stopped the run, or null. */
+function expectNotStopped(certificate: string | null, { dataset, kind }: AccessRequest): void {
+  if (certificate === null) return;
+  const why = `patients were withdrawn from ${dataset} (${certificate})`;
+  if (kind !== 'join')
+    throw new Failure(
+      'not-permitted',
+      `This run was stopped, because ${why}. Start a new run, which will exclude their rows.`,
+      {
+        withdrawal: certificate,
+      },
+    );
+  throw new Failure(
+    'people-withdrawn',
+    `This hospital stopped training, as the study requires, because ${why}. To resume without their rows, run the same command with --without-withdrawn.`,
+  );
+}
+
+/** Checks that the consent covers these study terms. Permission to use data locally does not permit sending anything derived from it. */
+function expectSameTerms(data: Registry, question: Parameters<typeof permissionFor>[0]): void {
+  const forTerms = permissionFor(question, data);
+  if (forTerms.kind === 'permitted' || forTerms.reason !== 'consent-missing') return;
+  requirePermission({ ...question, termsHash: undefined }, data);
+  throw new Failure(
+    'not-permitted',
+    `The consent for ${question.dataset} in the study ${question.study} does not cover the terms of this invitation. A data steward can sign a consent for these terms by joining with --sign "YOUR NAME".`,
+  );
+}

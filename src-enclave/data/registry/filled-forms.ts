@@ -1,0 +1,48 @@
+// Counts the rows of a structured extraction that are used for training and testing. A dataset card also counts the rows whose forms
+// nobody has filled in, because they are stored for review. These counts are shown only on this computer.
+
+import { mayReadRows } from '../../security/confinement/row-guard.ts';
+import type { DatasetCard, DatasetRow, DatasetView } from '../../common/schemas/datasets/dataset.ts';
+import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
+import { isAmong } from './stored-rows.ts';
+
+type Counts = NonNullable<DatasetView['filled']>;
+
+export class FilledForms {
+  readonly #rows: (card: DatasetCard) => AsyncIterable<DatasetRow>;
+  /** The counts by content hash and number of withdrawn people, so that a version is read again only after a withdrawal. */
+  readonly #known = new Map<string, Counts>();
+
+  constructor(rows: (card: DatasetCard) => AsyncIterable<DatasetRow>) {
+    this.#rows = rows;
+  }
+
+  /**
+   * Returns null if all forms are filled in, or if this process may not read rows.
+   * @param card A version that has a form.
+   * @throws Failure dataset-damaged, dataset-missing.
+   */
+  async of(card: DatasetCard, leftOut: ReadonlySet<string>): Promise<Counts | null> {
+    if (!mayReadRows()) return null;
+    const key = `${card.dataset} ${card.contentSha256} ${leftOut.size}`;
+    const counts = this.#known.get(key) ?? (await this.#count(card, leftOut));
+    this.#known.set(key, counts);
+    return counts.unfilled === 0 ? null : counts;
+  }
+
+  async #count(card: DatasetCard, leftOut: ReadonlySet<string>): Promise<Counts> {
+    const counts = { rows: { train: 0, validation: 0, test: 0 }, unfilled: 0 };
+    // A row without a patient ID counts as one person, as it does in DP-SGD.
+    const people = new Set<string | number>();
+    for await (const row of this.#rows(card)) {
+      if (isAmong(row, leftOut)) continue;
+      if (row.outcome === unfilled) {
+        counts.unfilled++;
+        continue;
+      }
+      counts.rows[row.part]++;
+      if (row.part === 'train') people.add(row.person ?? counts.rows.train);
+    }
+    return { ...counts, trainingPeople: people.size };
+  }
+}

@@ -1,0 +1,39 @@
+// Stores half-filled forms in the vault's encrypted database, so that a crash loses none. They are never learned from or exported.
+
+import { z } from 'zod';
+import { entriesSchema, type ReviewedForm } from '../../common/ipc/form-review-calls.ts';
+import type { Vault } from '../../security/storage/vault.ts';
+
+type Entries = ReviewedForm['entries'];
+
+export class FormDrafts {
+  readonly #database: Vault['database'];
+  readonly #version: readonly [dataset: string, version: number];
+
+  constructor({ database }: Pick<Vault, 'database'>, of: { readonly dataset: string; readonly version: number }) {
+    this.#database = database;
+    this.#version = [of.dataset, of.version];
+  }
+
+  all(): Map<number, Entries> {
+    const sql = 'select row, entries from form_draft where dataset = ? and version = ?';
+    const found = this.#database.all(sql, this.#version, z.object({ row: z.int(), entries: z.string() }));
+    return new Map(found.map(({ row, entries }) => [row, entriesSchema.parse(JSON.parse(entries))]));
+  }
+
+  /** @param person The person's keyed hash, by which a withdrawal finds the draft. @throws Failure disk-full. */
+  put(row: number, entries: Entries, person: string | null): void {
+    const values = [...this.#version, row, JSON.stringify(entries), person];
+    this.#database.run('insert or replace into form_draft values (?, ?, ?, ?, ?)', values);
+  }
+
+  remove(row: number): void {
+    this.#database.run('delete from form_draft where dataset = ? and version = ? and row = ?', [...this.#version, row]);
+  }
+
+  /** Moves a row's draft, if it has one, to that row's place in another version. */
+  move(row: number, to: { readonly version: number; readonly row: number }): void {
+    const sql = 'update form_draft set version = ?, row = ? where dataset = ? and version = ? and row = ?';
+    this.#database.run(sql, [to.version, to.row, ...this.#version, row]);
+  }
+}

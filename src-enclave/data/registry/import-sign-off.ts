@@ -1,0 +1,166 @@
+// Completes an import whose sign-off was postponed: a data steward reviews a sample of the stored texts and signs. The signature is added
+// to the existing cards, so labels and test runs keep their versions. Stored rows never change, so if the steward marks missed identifiers,
+// only a new, further redacted version is signed, and the labels move to it.
+
+import { z } from 'zod';
+import { Failure } from '../../common/base/failure.ts';
+import { ContentWriter } from '../import/build-content.ts';
+import { FindingDecisions } from '../import/finding-decisions.ts';
+import { MissedIdentifiers } from '../import/missed-identifiers.ts';
+import type { StagedRow } from '../import/staging.ts';
+import { sampleTexts } from '../import/text-sample.ts';
+import type { SignOff } from '../../common/ipc/sign-off-calls.ts';
+import {
+  datasetCardSchema,
+  importedVersionOf,
+  isSignedOff,
+  type DatasetCard,
+  type DatasetRow,
+} from '../../common/schemas/datasets/dataset.ts';
+import type { SamplePage, SampleRequest } from '../../common/schemas/datasets/import-view.ts';
+import { sampleState } from '../../common/schemas/datasets/text-sample.ts';
+import { rowsOf } from './card-facts.ts';
+import { auditEventOf, type HospitalData } from './hospital-data.ts';
+import { numberedRows, cardToLabel, keepLabels } from './labelled-versions.ts';
+import { copyDescription } from './labelling-descriptions.ts';
+import { leftOutOf } from './left-out.ts';
+import { requireLocalUse } from './permission.ts';
+import { redactForms } from './redacted-forms.ts';
+import type { LeftOut } from './stored-rows.ts';
+
+/** @throws Failure option-invalid if the dataset is already signed, and the failures of `cardToLabel`. */
+function unsignedCard(data: HospitalData, dataset: string, atMs: number): DatasetCard {
+  const { card, state } = data.datasets.version(dataset, null);
+  if (isSignedOff(card)) throw new Failure('option-invalid', `${card.title} is already signed.`);
+  if (card.form === undefined) return cardToLabel(data, dataset, atMs, { isSigning: true });
+  if (state !== 'ready')
+    throw new Failure('not-permitted', `${card.title} cannot be signed, because its status is "${state}".`);
+  // Every version of a dataset with a form has all its letters. The time limit must not prevent the signature that lifts it.
+  requireLocalUse({ ...card, signByMs: undefined }, data, atMs);
+  return card;
+}
+
+/** Yields the stored rows in the form of staged rows. They have no findings, because the import has redacted those already. */
+async function* asStaged(
+  data: HospitalData,
+  card: DatasetCard,
+  leftOut: LeftOut = new Set(),
+): AsyncGenerator<StagedRow & Pick<DatasetRow, 'part' | 'sourceRow'>, void, undefined> {
+  for await (const stored of numberedRows(data, card, leftOut)) yield { ...stored, findings: [[], [], []] };
+}
+
+/** Returns the sample's seed and the number of rows that it is drawn from, which excludes those of withdrawn people. */
+async function sampleFacts({ vault, datasets }: HospitalData, card: DatasetCard) {
+  const withdrawn = await datasets.countRows(card, leftOutOf(vault, card.dataset));
+  return { of: card.contentSha256, texts: rowsOf(card) - rowsOf(withdrawn) };
+}
+
+/** @throws Failure dataset-missing, dataset-damaged, not-permitted, option-invalid, or disk-full if the access cannot be logged. */
+export async function storedSample(
+  data: HospitalData,
+  dataset: string,
+  request: SampleRequest,
+  atMs: number,
+): Promise<SamplePage> {
+  const card = unsignedCard(data, dataset, atMs);
+  const rows = asStaged(data, card, leftOutOf(data.vault, dataset));
+  const decisions = new FindingDecisions(undefined, data.vault.subkey('findings'));
+  const page = await sampleTexts(rows, decisions, await sampleFacts(data, card), request);
+  await data.log.append({
+    action: 'rows.shown',
+    role: 'steward',
+    outcome: 'done',
+    object: { kind: 'dataset', id: dataset },
+    counts: { rows: new Set(page.texts.map(({ number }) => number)).size },
+  });
+  return page;
+}
+
+/**
+ * Signs the dataset and returns its newest card.
+ * @throws The same failures as `storedSample`.
+ */
+export async function signOff(data: HospitalData, given: SignOff, atMs: number): Promise<DatasetCard> {
+  const { vault, datasets, log } = data;
+  const { dataset, name, sample } = given;
+  const source = unsignedCard(data, dataset, atMs);
+  const facts = await sampleFacts(data, source);
+  const { read = 0, textsLeft = 0 } =
+    sampleState({ answers: { identifiers: { sample: { ...sample, of: facts.of } } }, facts: { sample: facts } }) ?? {};
+  const signed = (card: DatasetCard, maskedAgain: number): DatasetCard => ({
+    ...card,
+    identifiers: { ...card.identifiers, sample: read + textsLeft === 0 ? null : { read, textsLeft, maskedAgain } },
+    signatures: [{ name, role: 'steward', atMs }],
+  });
+  if (sample.left.length > 0) return await signRedactedCopy(data, source, { left: sample.left, signed, atMs });
+  await log.append(auditEventOf({ kind: 'signed', card: signed(source, 0) }));
+  vault.database.transaction(() => {
+    for (const { card } of datasets.versionsOf(dataset))
+      if (importedVersionOf(card) === importedVersionOf(source))
+        vault.database.run('update dataset_version set card = ? where dataset = ? and version = ?', [
+          JSON.stringify(datasetCardSchema.parse(signed(card, 0))),
+          dataset,
+          card.version,
+        ]);
+  });
+  return datasets.version(dataset, null).card;
+}
+
+type Review = {
+  /** The positions of the missed identifiers. */
+  readonly left: readonly string[];
+  readonly signed: (card: DatasetCard, maskedAgain: number) => DatasetCard;
+  readonly atMs: number;
+};
+
+/** Registers a signed copy without the missed identifiers. Every row keeps its position and its set, so the labels still apply. */
+async function signRedactedCopy(data: HospitalData, source: DatasetCard, review: Review): Promise<DatasetCard> {
+  const { vault, datasets, log } = data;
+  const { dataset, task, statistics } = source;
+  const { left, signed, atMs } = review;
+  const secret = vault.subkey('findings');
+  const missed = await MissedIdentifiers.of(asStaged(data, source), left, secret);
+  const decisions = new FindingDecisions(undefined, secret, missed);
+  const writer = await ContentWriter.create(vault.content, task, source.form && source.labels);
+  const { sealed } = await writer.whole(async () => {
+    for await (const row of asStaged(data, source))
+      await writer.add({ part: row.part, ...decisions.masked(row, task), sourceRow: row.sourceRow });
+    return { people: statistics.people ?? 0, lengths: statistics.lengths };
+  });
+  const wasLabelled = datasets.version(dataset, null).card.labelled !== undefined;
+  const card: DatasetCard = {
+    ...signed(source, decisions.maskedAgain),
+    version: datasets.nextVersion(dataset),
+    ...(source.reviewed && { reviewed: { ...source.reviewed, of: datasets.nextVersion(dataset) } }),
+    createdAtMs: atMs,
+    contentSha256: sealed.sha256,
+    contentBytes: sealed.bytes,
+  };
+  try {
+    await log.append(auditEventOf({ kind: 'signed', card }));
+    await copyDescription(vault, source, card);
+    const redact = source.form && (await redactForms(vault, asStaged(data, source), decisions));
+    // The dataset may have been erased, or have got a version with more forms, while the copy was written.
+    if (unsignedCard(data, dataset, atMs).version !== source.version)
+      throw new Failure('option-invalid', `${source.title} has a new version. Sign it again.`);
+    vault.database.transaction(() => {
+      datasets.register(card, 'ready');
+      moveLabels(vault, source, card.version);
+      redact?.(card);
+    });
+  } catch (error) {
+    const isKept = datasets.versionsOf(dataset).some((known) => known.card.contentSha256 === sealed.sha256);
+    if (!isKept) await vault.content.remove(sealed.sha256);
+    throw error;
+  }
+  await datasets.marks.write(card);
+  return wasLabelled ? await keepLabels(data, dataset, atMs) : card;
+}
+
+/** Moves the labels to another version with the same rows. Every table that refers to rows of a version is included, so none is missed. */
+function moveLabels({ database }: HospitalData['vault'], { dataset, version }: DatasetCard, to: number): void {
+  const tables = `select known.name from sqlite_master as known where known.type = 'table' and
+    (select count(*) from pragma_table_info(known.name) as field where field.name in ('dataset', 'version', 'row')) = 3`;
+  for (const { name } of database.all(tables, [], z.object({ name: z.string() })))
+    database.run(`update ${name} set version = ? where dataset = ? and version = ?`, [to, dataset, version]);
+}

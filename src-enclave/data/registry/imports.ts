@@ -1,0 +1,399 @@
+// Turns a file into a registered dataset step by step: it stores the answers, does the work that the next step needs, and finally signs.
+// The steps and their rules are in common/schemas/datasets/import-steps.ts.
+
+import { basename } from 'node:path';
+import { expectDefined } from '../../common/base/expect.ts';
+import { Failure, throwIfCancelled } from '../../common/base/failure.ts';
+import { defaultMasked } from '../identifiers/default-redaction.ts';
+import type { Arrangement } from '../import/arrange-rows.ts';
+import { readOptionsOf, readSource } from '../import/read-source.ts';
+import { planContent, writeContent } from '../import/build-content.ts';
+import { firstRows, sampleRows } from '../import/sample-rows.ts';
+import { FindingDecisions } from '../import/finding-decisions.ts';
+import { MissedIdentifiers } from '../import/missed-identifiers.ts';
+import { sampleTexts } from '../import/text-sample.ts';
+import { readStaging, type Staged } from '../import/staging.ts';
+import { isSignedOff, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
+import { expectSupport, specOf, writes } from '../../common/schemas/tasks/index.ts';
+import { noFacts, type ImportFacts } from '../../common/schemas/datasets/import-facts.ts';
+import type { ImportForms } from '../../common/schemas/datasets/import-forms.ts';
+import {
+  importAnswerSchemas,
+  importProblems,
+  importStepIds,
+  type ImportAnswer,
+  type ImportAnswers,
+  type ImportStepId,
+} from '../../common/schemas/datasets/import-steps.ts';
+import type {
+  FindingsPage,
+  FindingsRequest,
+  ImportView,
+  FirstRows,
+  PreviewRows,
+  SamplePage,
+  SampleRequest,
+} from '../../common/schemas/datasets/import-view.ts';
+import { DatasetRegistry } from './datasets.ts';
+import { expectKnownClasses, plausibilityCheckOf, roleOf, viewOf } from './import-answers.ts';
+import { cardOfImport } from './import-card.ts';
+import { ImportDrafts, missedIdentifiersOf, splitHash, stagingHash, type Draft } from './import-draft.ts';
+import type { BeginControls, ImportsOptions, WorkControls } from './import-context.ts';
+import { expectLabelsKept } from './given-labels.ts';
+import { sourceFacts } from './source-facts.ts';
+import { trainingSample, type TryTraining } from './training-sample.ts';
+import { withDetector } from './with-detector.ts';
+
+export class Imports {
+  readonly #options: ImportsOptions;
+  readonly #drafts: ImportDrafts;
+  readonly #registry: DatasetRegistry;
+  /** The most recently computed split, cached so that signing does not have to compute it again. */
+  #planned: { readonly id: string; readonly splitBy: string; readonly arrangement: Arrangement } | null = null;
+
+  constructor(options: ImportsOptions) {
+    this.#options = options;
+    this.#drafts = new ImportDrafts(options.vault);
+    this.#registry = new DatasetRegistry(options.vault);
+  }
+
+  async list(): Promise<readonly ImportView[]> {
+    return (await this.#drafts.list()).map((draft) => viewOf(draft));
+  }
+
+  async view(id: string): Promise<ImportView> {
+    return viewOf(await this.#drafts.read(id));
+  }
+
+  /**
+   * Inspects a source and creates a draft. `isOwned` means that the source was created for this call, so it is stored and deleted with the
+   * import.
+   * @throws Failure if the inspection fails. Nothing is stored in that case.
+   */
+  async begin(
+    path: string,
+    given: Partial<ImportAnswer<'source'>> = {},
+    { signal, isOwned = false, trial }: BeginControls = {},
+  ): Promise<ImportView> {
+    const source = importAnswerSchemas.source.parse(given);
+    const id = this.#drafts.newId();
+    const draft: Draft = {
+      schema: 1,
+      id,
+      path: isOwned ? this.#drafts.sourcePath(id, path) : path,
+      fileName: basename(path),
+      createdAtMs: this.#options.nowMs(),
+      answers: { source },
+      facts: { ...noFacts, source: await sourceFacts(path, source, signal) },
+      stagedBy: null,
+      splitBy: null,
+      ...(trial === undefined ? {} : { trial }),
+    };
+    if (isOwned) await this.#drafts.takeSource(id, path);
+    await this.#drafts.write(draft);
+    return viewOf(draft);
+  }
+
+  /**
+   * Stores an answer. Results that depend on a changed answer are discarded for recomputation, but other answers are kept.
+   * @throws Failure option-invalid if the answer has the wrong shape. Nothing is stored in that case.
+   */
+  async answer(id: string, step: ImportStepId, value: unknown, signal?: AbortSignal): Promise<ImportView> {
+    const draft = await this.#drafts.read(id);
+    const parsed = importAnswerSchemas[step].safeParse(value);
+    if (!parsed.success) {
+      const [issue] = parsed.error.issues;
+      const where = [step, ...(issue?.path ?? [])].join('.');
+      throw new Failure(
+        'option-invalid',
+        `The import setting ${where} is invalid: ${issue?.message ?? 'wrong format'}.`,
+      );
+    }
+    const answers: ImportAnswers = { ...draft.answers, [step]: parsed.data };
+    expectKnownClasses(answers.identifiers);
+    let { facts } = draft;
+    if (step === 'source')
+      facts = { ...facts, source: await sourceFacts(draft.path, importAnswerSchemas.source.parse(value), signal) };
+    if (step === 'permission') facts = { ...facts, records: this.#recordDates(answers.permission) };
+    const changed: Draft = { ...draft, answers, facts };
+    if (changed.stagedBy !== null && changed.stagedBy !== stagingHash(changed)) {
+      await this.#drafts.dropStaged(id);
+      Object.assign(changed, {
+        stagedBy: null,
+        splitBy: null,
+        facts: { ...changed.facts, reading: null, sample: null, singly: {}, split: null, training: null },
+      });
+    } else if (changed.splitBy !== null && changed.splitBy !== splitHash(changed))
+      Object.assign(changed, { splitBy: null, facts: { ...changed.facts, split: null } });
+    if (step === 'identifiers' && changed.stagedBy !== null)
+      Object.assign(changed, { facts: { ...changed.facts, singly: await this.#singly(changed, signal) } });
+    await this.#drafts.write(changed);
+    return viewOf(changed);
+  }
+
+  async #singly(draft: Draft, signal?: AbortSignal): Promise<ImportFacts['singly']> {
+    return await (await this.#decisions(draft)).singlyByClass(this.#staged(draft), signal);
+  }
+
+  #recordDates(permission: ImportAnswer<'permission'> | undefined) {
+    return permission?.when === 'now' ? this.#options.records.datesOf(permission) : null;
+  }
+
+  /**
+   * Does the work that the answers so far allow: it reads the source once its fields are known, and computes the split once the identifiers
+   * are decided. A part that was interrupted is repeated.
+   */
+  async work(id: string, controls: WorkControls = {}): Promise<ImportView> {
+    let draft = await this.#drafts.read(id);
+    if (this.#mayRead(draft)) draft = await this.#read(draft, controls);
+    if (this.#mayPlan(draft)) await this.#plan(draft, controls);
+    return await this.view(id);
+  }
+
+  #mayRead(draft: Draft): boolean {
+    const { answers } = draft;
+    const isAnswered = answers.source && answers.task && answers.fields && answers.minimise;
+    const blocked = importProblems(draft).some(
+      ({ step, isBlocking }) => isBlocking && (step === 'fields' || step === 'task'),
+    );
+    return isAnswered !== undefined && !blocked && draft.stagedBy === null;
+  }
+
+  #mayPlan(draft: Draft): boolean {
+    const { answers } = draft;
+    const before = importProblems(draft).some(
+      ({ step, isBlocking }) => isBlocking && importStepIds.indexOf(step) <= importStepIds.indexOf('identifiers'),
+    );
+    return draft.stagedBy !== null && !before && answers.split !== undefined && draft.splitBy === null;
+  }
+
+  async #read(draft: Draft, { signal, onProgress, openDetector }: WorkControls): Promise<Draft> {
+    const { vault, nowMs, audit } = this.#options;
+    const startedAtMs = nowMs();
+    await this.#drafts.dropStaged(draft.id);
+    const { source, task, fields, minimise, identifiers } = draft.answers;
+    const plausibility = plausibilityCheckOf(draft);
+    const counted = await withDetector(identifiers?.model ?? null, openDetector, async (secondDetector) =>
+      readSource({
+        path: draft.path,
+        source: expectDefined(source, 'source'),
+        task: expectDefined(task, 'task'),
+        fields: expectDefined(fields, 'fields'),
+        minimise: expectDefined(minimise, 'minimise'),
+        sitePatterns: identifiers?.sitePatterns ?? [],
+        secondDetector,
+        plausibility,
+        personSecret: vault.subkey('person-key'),
+        stagingPath: this.#drafts.stagingPath(draft.id),
+        stagingKey: this.#drafts.key,
+        onProgress: (done, total, rows) => onProgress?.({ what: 'reading', done, total, rows, startedAtMs }),
+        signal,
+      }),
+    );
+    const reading = { ...counted, notes: [...counted.notes, ...(await plausibility.notes())] };
+    await audit({ kind: 'imported', id: draft.id, rows: reading.rows, rowErrors: reading.rowErrors }, roleOf(draft));
+    const stagedBy = stagingHash(draft);
+    const sample = { of: stagedBy.slice(0, 24), texts: reading.rows };
+    const facts = { ...draft.facts, reading, sample, split: null, training: null };
+    const staged = { ...draft, facts, stagedBy, splitBy: null };
+    const read = { ...staged, facts: { ...facts, singly: await this.#singly(staged, signal) } };
+    await this.#drafts.write(read);
+    return read;
+  }
+
+  async #plan(draft: Draft, { signal, onProgress }: WorkControls) {
+    const startedAtMs = this.#options.nowMs();
+    const total = draft.facts.reading?.rows ?? 0;
+    const plan = await planContent({
+      staged: this.#staged(draft),
+      rows: total,
+      decisions: await this.#decisions(draft),
+      task: draft.answers.task?.task ?? 'classification',
+      split: expectDefined(draft.answers.split, 'split'),
+      signal,
+      onProgress: (rows) => onProgress?.({ what: 'comparing', done: rows, total, rows, startedAtMs }),
+    });
+    const splitBy = splitHash(draft);
+    await this.#drafts.write({ ...draft, facts: { ...draft.facts, split: plan.facts }, splitBy });
+    this.#planned = { id: draft.id, splitBy, arrangement: plan.arrangement };
+    return plan.arrangement;
+  }
+
+  #staged(draft: Draft): Staged {
+    if (draft.stagedBy === null)
+      throw new Failure('option-invalid', 'The data has not been read yet. Complete the earlier steps.');
+    return { path: this.#drafts.stagingPath(draft.id), key: this.#drafts.key };
+  }
+
+  #rows(draft: Draft) {
+    const { path, key } = this.#staged(draft);
+    return readStaging(path, key);
+  }
+
+  async #decisions(draft: Draft): Promise<FindingDecisions> {
+    const { identifiers } = draft.answers;
+    const secret = this.#options.vault.subkey('findings');
+    const left = missedIdentifiersOf(draft);
+    return left.length === 0
+      ? new FindingDecisions(identifiers, secret)
+      : new FindingDecisions(identifiers, secret, await MissedIdentifiers.of(this.#rows(draft), left, secret));
+  }
+
+  /** Returns a random sample of redacted texts, which a steward reads to find missed identifiers. */
+  async sample(id: string, request: SampleRequest, signal?: AbortSignal): Promise<SamplePage> {
+    const draft = await this.#drafts.read(id);
+    const rows = this.#rows(draft);
+    const of = expectDefined(draft.facts.sample, 'sample');
+    const page = await sampleTexts(rows, await this.#decisions(draft), of, request, signal);
+    await this.#options.audit({ kind: 'rows-shown', id, rows: new Set(page.texts.map(({ number }) => number)).size });
+    return page;
+  }
+
+  /** Returns unredacted findings for a steward who decides on them individually. */
+  async findings(id: string, request: FindingsRequest, signal?: AbortSignal): Promise<FindingsPage> {
+    const draft = await this.#drafts.read(id);
+    const page = await (await this.#decisions(draft)).page(this.#staged(draft), request, signal);
+    await this.#options.audit({ kind: 'rows-shown', id, rows: page.findings.length });
+    return page;
+  }
+
+  /**
+   * Runs a few training steps on a sample and stores their cost.
+   * @throws Any failure of `tryTraining`, or cancelled.
+   */
+  async estimate(id: string, tryTraining: TryTraining, signal?: AbortSignal): Promise<ImportView> {
+    const draft = await this.#drafts.read(id);
+    const { reading } = draft.facts;
+    const task = draft.answers.task?.task ?? 'classification';
+    expectSupport(task, 'fine-tuning');
+    const rows = { task, rows: reading?.rows ?? 0, signal };
+    const sample = await trainingSample(this.#staged(draft), await this.#decisions(draft), rows);
+    const training = await tryTraining(sample, signal);
+    throwIfCancelled(signal);
+    const measured = { ...draft, facts: { ...draft.facts, training } };
+    await this.#drafts.write(measured);
+    return viewOf(measured);
+  }
+
+  /**
+   * Returns three rows, redacted according to the decisions so far. If `columns` is given, as it is before the source is read, the rows
+   * come from the source with those column uses, and every finding is redacted.
+   */
+  async preview(id: string, columns: ImportAnswer<'fields'>['columns'] | null = null): Promise<PreviewRows> {
+    const draft = await this.#drafts.read(id);
+    if (columns !== null) {
+      const rows = await sampleRows(
+        draft.path,
+        readOptionsOf(importAnswerSchemas.source.parse(draft.answers.source ?? {})),
+        columns,
+      );
+      await this.#options.audit({ kind: 'rows-shown', id, rows: rows.length });
+      return { rows: [...rows] };
+    }
+    const decisions = await this.#decisions(draft);
+    const rows: PreviewRows['rows'] = [];
+    const task = draft.answers.task?.task ?? 'classification';
+    const { offsets, labelsIn } = specOf(task).target;
+    for await (const staged of this.#rows(draft)) {
+      const { first, second, outcome } = decisions.masked(staged, task);
+      rows.push({
+        first: (offsets?.shown(outcome, first) ?? first).slice(0, 2000),
+        second: second?.slice(0, 2000) ?? null,
+        outcome: (writes(task) ? outcome : labelsIn(outcome).map(defaultMasked).join(', ')).slice(0, 500),
+      });
+      if (rows.length === 3) break;
+    }
+    await this.#options.audit({ kind: 'rows-shown', id, rows: rows.length });
+    return { rows };
+  }
+
+  /** Returns the source's first rows under the current reading options, so that the encoding and columns can be checked first. */
+  async firstRows(id: string): Promise<FirstRows> {
+    const { path, answers } = await this.#drafts.read(id);
+    const rows = await firstRows(path, readOptionsOf(importAnswerSchemas.source.parse(answers.source ?? {})));
+    await this.#options.audit({ kind: 'rows-shown', id, rows: rows.rows.length });
+    return rows;
+  }
+
+  /** Returns the latest form contents, whether or not they were submitted. */
+  async forms(id: string): Promise<ImportForms | null> {
+    return await this.#drafts.readForms(id);
+  }
+
+  /** @throws Failure import-missing, disk-full. */
+  async keepForms(id: string, forms: ImportForms): Promise<void> {
+    await this.#drafts.writeForms(id, forms);
+  }
+
+  async cancel(id: string): Promise<void> {
+    await this.#drafts.remove(id);
+  }
+
+  /**
+   * Writes the rows, registers the version, stores the consent and removes the staged data.
+   * @throws Failure option-invalid, naming the first incomplete step. Nothing is registered in that case.
+   */
+  async sign(id: string, controls: WorkControls = {}): Promise<DatasetCard> {
+    const registered = this.#registeredFrom(await this.#drafts.read(id));
+    if (registered !== null) {
+      await this.#drafts.remove(id);
+      return registered;
+    }
+    await this.work(id, controls);
+    let draft = await this.#drafts.read(id);
+    const open = importProblems(draft).find(({ isBlocking }) => isBlocking);
+    if (open !== undefined)
+      throw new Failure(
+        'option-invalid',
+        `The import step ${open.step} is incomplete (${open.code}). Complete it, then sign.`,
+      );
+    const last = this.#planned?.id === id && this.#planned.splitBy === draft.splitBy ? this.#planned : null;
+    const arrangement = last?.arrangement ?? (await this.#plan(draft, controls));
+    draft = await this.#drafts.read(id);
+    const { vault, records, audit, nowMs } = this.#options;
+    const reading = expectDefined(draft.facts.reading, 'reading');
+    const task = expectDefined(draft.answers.task, 'task');
+    expectLabelsKept(vault, this.#registry.find(task.dataset, null)?.card);
+    const decisions = await this.#decisions(draft);
+    const written = await writeContent({
+      staged: this.#staged(draft),
+      decisions,
+      arrangement,
+      content: vault.content,
+      task: task.task,
+      reading,
+      signal: controls.signal,
+    });
+    const card = cardOfImport(draft, written, {
+      version: this.#registry.nextVersion(task.dataset),
+      atMs: nowMs(),
+      decisions,
+    });
+    const { permission } = draft.answers;
+    try {
+      if (permission?.when === 'now') records.check(card, permission);
+      await audit({ kind: 'checked', card }, roleOf(draft));
+      if (card.identifiers.verdict.kind === 'override') await audit({ kind: 'overridden', card });
+      await audit({ kind: isSignedOff(card) ? 'signed' : 'registered-unsigned', card }, roleOf(draft));
+    } catch (error) {
+      if (this.#registry.versionsOf(card.dataset).every((known) => known.card.contentSha256 !== card.contentSha256))
+        await vault.content.remove(card.contentSha256);
+      throw error;
+    }
+    await this.#drafts.write({ ...draft, signedAtMs: card.createdAtMs });
+    vault.database.transaction(() => {
+      this.#registry.register(card, 'ready', written.recordIds);
+      if (permission?.when === 'now') records.consent(card, permission);
+    });
+    await this.#registry.marks.write(card);
+    await this.#drafts.remove(id);
+    this.#planned = null;
+    return card;
+  }
+
+  /** Returns the card of an import that was registered but whose draft remains because the program ended in between, or else null. */
+  #registeredFrom({ answers, signedAtMs }: Draft): DatasetCard | null {
+    const versions = signedAtMs === undefined ? [] : this.#registry.versionsOf(answers.task?.dataset ?? '');
+    return versions.find(({ card }) => card.createdAtMs === signedAtMs)?.card ?? null;
+  }
+}

@@ -1,0 +1,63 @@
+// Generates the spellings under which a person's key may appear in a dataset. Only keyed hashes are stored, so each spelling has to be
+// derived from the given key and looked up.
+
+import { dateText } from '../readers/cell-format.ts';
+import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
+
+const isNumber = (key: string): boolean => /^\d+$/.test(key);
+const withoutZeros = (digits: string): string => digits.replace(/^0+(?=\d)/, '');
+const maxDigits = 20;
+
+/** Strips what a list may add to a key: CSV quotes, a trailing separator and invisible characters. */
+function bare(key: string): string {
+  const seen = key.replaceAll(/[\p{Cf}\p{Cc}]/gu, '').trim();
+  return seen
+    .replace(/[,;]$/, '')
+    .replace(/^"(.*)"$|^'(\d+)$/, '$1$2')
+    .trim();
+}
+
+const plain = (key: string): string => key.replace(/^(\d+)\.0+$/, '$1');
+
+/**
+ * Returns the equivalent spellings of a key, with the normalised key first. They include "1234.0", because many programs write numbers that
+ * way if a column has an empty cell.
+ */
+export function equivalentSpellings(key: string): readonly string[] {
+  const keys = bare(key) === '' ? [] : [plain(bare(key)), plain(key.trim()), key.trim()];
+  return [...new Set(keys.flatMap((one) => (isNumber(one) ? [one, `${one}.0`] : [one])))];
+}
+
+/**
+ * Returns the key with more or fewer leading zeros, which spreadsheets add and remove. If a dataset has the exact key, these spellings
+ * denote other people.
+ */
+export function paddedSpellings(key: string): readonly string[] {
+  if (!isNumber(key)) return [];
+  const digits = withoutZeros(key);
+  const widths = Array.from({ length: maxDigits - digits.length }, (_, more) => digits.length + more + 1);
+  return [digits, `${digits}.0`, ...widths.map((width) => digits.padStart(width, '0'))];
+}
+
+/**
+ * Returns what the first version of the file readers made of a key. In workbooks they read a number without its format, to 15 digits, and
+ * as a date if its format was Text. In JSON and Parquet decimals they read it as the nearest float64.
+ */
+export function misreadSpellings(key: string, { kind }: DatasetCard['source']): readonly string[] {
+  const writings: string[] = [];
+  const digits = withoutZeros(key.replaceAll(/\D/g, ''));
+  if ((kind === 'workbook' || kind === 'table-folder') && digits !== '' && digits.length <= maxDigits) {
+    writings.push(BigInt(Number(Number(digits).toPrecision(15))).toString());
+    if (key === digits) writings.push(dateText(digits, false), dateText(digits, true));
+  }
+  if (kind !== 'csv' && kind !== 'workbook' && /^-?\d{16,}$/.test(key)) writings.push(String(Number(key)));
+  return writings;
+}
+
+/**
+ * Returns a long number as rounded by programs without 64-bit integers. The result may be another person's key, so it is only suggested.
+ */
+export function roundedSpellings(key: string): readonly string[] {
+  if (!/^\d{16,}$/.test(key)) return [];
+  return [String(Number(key)), String(Number(Number(key).toPrecision(15))), key.slice(0, 15).padEnd(key.length, '0')];
+}

@@ -1,0 +1,177 @@
+// Holds a dataset's labelled rows in memory, so that they can be checked and corrected without reading the stored version again.
+// It leaves out the rows of withdrawn people. Labels that were imported from a file can be confirmed but not changed.
+
+import { Failure } from '../../common/base/failure.ts';
+import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
+import type { LabelDecision, ListedLabel } from '../../common/schemas/datasets/label-review.ts';
+import { hasLabelSets, specOf, supports } from '../../common/schemas/tasks/index.ts';
+import { rowsOf } from './card-facts.ts';
+import { GivenLabels } from './given-labels.ts';
+import type { HospitalData } from './hospital-data.ts';
+import { cardToLabel } from './labelled-versions.ts';
+import { leftOutOf } from './left-out.ts';
+import { requireLocalUse } from './permission.ts';
+import { SecondLabels } from './second-labels.ts';
+import { isAmong } from './stored-rows.ts';
+
+/** A label with its row's redacted text and the person's keyed hash, which `listed` removes. */
+export type LabelledRow = ListedLabel &
+  Pick<DatasetRow, 'first' | 'second' | 'person'> & {
+    /** True if the row was reopened on the labelling screen. It is not listed until it has been labelled again. */
+    isOpen: boolean;
+  };
+
+export function listed({ row, sourceRow, part, isSkipped, labels, by, correctedFrom }: LabelledRow): ListedLabel {
+  return { row, sourceRow, part, isSkipped, labels, by, correctedFrom };
+}
+
+/** Returns the version whose rows the labels refer to. @throws Failure dataset-missing, option-invalid, not-permitted. */
+export function cardToReview(data: HospitalData, dataset: string, atMs: number): DatasetCard {
+  const { card, state } = data.datasets.version(dataset, null);
+  if ((card.toLabel ?? card.labelled) !== undefined) return cardToLabel(data, dataset, atMs);
+  if (state !== 'ready')
+    throw new Failure('not-permitted', `${card.title} cannot be reviewed, because its status is "${state}".`);
+  requireLocalUse(card, data, atMs);
+  return card;
+}
+
+/** Returns a value that changes when there is another version, a withdrawal, or a label from the labelling screen. */
+const stateOf = ({ vault }: HospitalData, card: DatasetCard): string =>
+  [card.dataset, card.version, leftOutOf(vault, card.dataset).size, new GivenLabels(vault, card).revision()].join();
+
+export class LabelList {
+  readonly card: DatasetCard;
+  readonly names: readonly string[];
+  readonly #data: HospitalData;
+  readonly #store: GivenLabels;
+  readonly #state: string;
+  readonly #rows = new Map<number, LabelledRow>();
+  #hasSourceRows: boolean;
+
+  private constructor(data: HospitalData, card: DatasetCard) {
+    [this.#data, this.card, this.names] = [data, card, card.toLabel?.labels ?? card.labels];
+    [this.#store, this.#state] = [new GivenLabels(data.vault, card), stateOf(data, card)];
+    this.#hasSourceRows = card.source.rows + card.source.rowErrors === rowsOf(card);
+  }
+
+  /** @throws Failure dataset-missing, dataset-damaged, option-invalid, not-permitted. */
+  static async open(data: HospitalData, dataset: string, atMs: number): Promise<LabelList> {
+    const card = cardToReview(data, dataset, atMs);
+    if (!supports(card.task, 'labelling'))
+      throw new Failure(
+        'option-invalid',
+        `Labels can be checked for classification tasks, not for the task ${card.task}.`,
+      );
+    const list = new LabelList(data, card);
+    await list.#load();
+    return list;
+  }
+
+  async #load(): Promise<void> {
+    const { card } = this;
+    const [given, correctedFrom] = [this.#store.all(), this.#store.correctedFrom()];
+    const leftOut = leftOutOf(this.#data.vault, card.dataset);
+    const { labelsIn } = specOf(card.task).target;
+    let row = -1;
+    for await (const stored of this.#data.datasets.rows(card)) {
+      const label = given.get(++row);
+      const { part, first, second, person, outcome, sourceRow } = stored;
+      this.#hasSourceRows ||= sourceRow !== undefined;
+      if (isAmong(stored, leftOut) || (label === undefined && card.toLabel !== undefined)) continue;
+      this.#rows.set(row, {
+        row,
+        sourceRow: sourceRow ?? row + 1,
+        part,
+        first,
+        second,
+        person,
+        labels: label?.labels ?? labelsIn(outcome).map((name) => this.names.indexOf(name)),
+        isSkipped: label?.state === 'skipped',
+        isOpen: label?.state === 'open',
+        by: label?.by ?? null,
+        correctedFrom: correctedFrom.get(row) ?? null,
+      });
+    }
+    // If an import left rows out and recorded no row numbers, a row's position says nothing about its place in the file.
+    if (!this.#hasSourceRows) for (const one of this.#rows.values()) one.sourceRow = null;
+  }
+
+  /** True if this list is for `dataset` and is up to date. @throws Failure not-permitted if the permission has ended. */
+  isCurrent(dataset: string, atMs: number): boolean {
+    return stateOf(this.#data, cardToReview(this.#data, dataset, atMs)) === this.#state;
+  }
+
+  /** Returns the labelled and skipped rows in the order of the file. */
+  all(): LabelledRow[] {
+    return [...this.#rows.values()].filter(({ isOpen }) => !isOpen);
+  }
+
+  /** @throws Failure option-invalid. */
+  get(row: number): LabelledRow {
+    const found = this.#rows.get(row);
+    if (found === undefined)
+      throw new Failure('option-invalid', 'This row has no label, or its patient has been withdrawn. Reopen the page.');
+    return found;
+  }
+
+  has(row: number): boolean {
+    return this.#rows.get(row)?.isOpen === false;
+  }
+
+  /**
+   * Returns the labels sorted and without duplicates.
+   * @param isComplete False if the row is unfinished, so that it needs no label yet.
+   * @throws Failure option-invalid.
+   */
+  validLabels(labels: readonly number[], isComplete = true): number[] {
+    const sorted = [...new Set(labels)].toSorted((a, b) => a - b);
+    const isOne = !isComplete || hasLabelSets(this.card.task) || sorted.length === 1;
+    if (!isOne || sorted.some((label) => label >= this.names.length))
+      throw new Failure('option-invalid', `The selected labels are not valid for ${this.card.title}. Reopen the page.`);
+    return sorted;
+  }
+
+  /** @throws Failure option-invalid if the labels were imported from a file. */
+  expectEditable(): void {
+    if (this.card.toLabel === undefined)
+      throw new Failure(
+        'option-invalid',
+        `The labels of ${this.card.title} were imported from a file. Correct them there, and import the file as a new version.`,
+      );
+  }
+
+  /** Stores a reviewer's decision. A change is written to the audit log first. @throws Failure option-invalid, disk-full. */
+  async decide({ row, labels: chosen, by, resolves }: LabelDecision, atMs: number): Promise<void> {
+    const [known, labels] = [this.get(row), this.validLabels(chosen)];
+    const { vault, log } = this.#data;
+    const { dataset, version } = this.card;
+    const isChanged = known.isSkipped || known.isOpen || labels.join() !== known.labels.join();
+    if (isChanged) {
+      this.expectEditable();
+      const object = { kind: 'dataset', id: dataset };
+      await log.append({ action: 'label.corrected', role: 'steward', outcome: 'done', object, counts: { version } });
+      // A withdrawal may have happened during the wait, and must not be followed by a new record about the person.
+      if (!this.isCurrent(dataset, atMs))
+        throw new Failure('option-invalid', `${this.card.title} has just changed. Correct the label again.`);
+    }
+    vault.database.transaction(() => {
+      if (isChanged) this.#store.correct({ row, labels, by }, atMs);
+      this.#store.putReviewed({ row, labels, by }, known.person, atMs);
+      if (resolves) new SecondLabels(vault, this.card).resolve(row, by);
+    });
+    if (isChanged)
+      Object.assign(known, {
+        labels,
+        by,
+        correctedFrom: known.correctedFrom ?? known.by,
+        isSkipped: false,
+        isOpen: false,
+      });
+  }
+
+  /** Returns a test for whether a reviewer has chosen or confirmed a row's current labels. */
+  reviewed(): (row: LabelledRow) => boolean {
+    const reviewed = this.#store.reviewed();
+    return ({ row, labels }) => reviewed.get(row)?.join() === labels.join();
+  }
+}

@@ -1,0 +1,171 @@
+// Creates an ordinary dataset version from an unlabelled version and the labels that users assigned. It holds only the labelled rows, each
+// in the split that the import gave it. Training, studies and privacy accounts therefore never see an unlabelled row.
+
+import { createHash } from 'node:crypto';
+import { Failure } from '../../common/base/failure.ts';
+import { groupBy } from '../../common/base/group-by.ts';
+import { ContentWriter } from '../import/build-content.ts';
+import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
+import type { ToLabel } from '../../common/schemas/datasets/labelling.ts';
+import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { outcomeOf } from '../../common/schemas/tasks/multi-label/index.ts';
+import { rowsOf } from './card-facts.ts';
+import { GivenLabels, hasNewLabels, labelsSha256, type GivenLabel } from './given-labels.ts';
+import type { HospitalData } from './hospital-data.ts';
+import { leftOutOf } from './left-out.ts';
+import { requireLocalUse } from './permission.ts';
+import { isAmong, type LeftOut } from './stored-rows.ts';
+
+type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records'>;
+export type UnlabelledCard = DatasetCard & { readonly toLabel: ToLabel };
+export type PooledRow = DatasetRow & { readonly row: number };
+
+/** Yields a version's rows with their numbers, without those of the people in `leftOut`. @throws Failure dataset-damaged. */
+export async function* numberedRows(
+  { datasets }: Pick<Registry, 'datasets'>,
+  card: DatasetCard,
+  leftOut: LeftOut,
+): AsyncGenerator<PooledRow> {
+  let row = -1;
+  for await (const stored of datasets.rows(card)) {
+    row++;
+    if (!isAmong(stored, leftOut)) yield { ...stored, row };
+  }
+}
+
+/**
+ * Returns the version whose rows are being labelled, if that is permitted.
+ * @throws Failure dataset-missing, option-invalid, not-permitted.
+ */
+export function cardToLabel(
+  { datasets, records }: Registry,
+  dataset: string,
+  atMs: number,
+  { isSigning = false } = {},
+): UnlabelledCard {
+  const newest = datasets.version(dataset, null).card;
+  const { card, state } = datasets.version(dataset, newest.labelled?.of ?? newest.version);
+  const { toLabel } = card;
+  if (toLabel === undefined)
+    throw new Failure(
+      'option-invalid',
+      `${card.title} was imported with labels. To label it yourself, import it without a label column.`,
+    );
+  if (state !== 'ready')
+    throw new Failure('not-permitted', `${card.title} cannot be labelled, because its status is "${state}".`);
+  // A consent may name a labelled version and also covers later ones, so the newest version is the one to check.
+  // The time limit for an unsigned dataset must not prevent the signature that lifts it.
+  requireLocalUse(isSigning ? { ...newest, signByMs: undefined } : newest, { records }, atMs);
+  return { ...card, toLabel };
+}
+
+/** The approximate number of unlabelled rows that the pool holds in addition to the labelled ones. */
+const unlabelledPoolSize = 5000;
+
+/**
+ * Returns the rows to label in a reproducible random order, excluding withdrawn people. `pool` has every row that was already handled and
+ * the first few thousand others, and `rows` is the total number available.
+ * @throws Failure dataset-damaged.
+ */
+export async function poolOf(registry: Registry, card: DatasetCard, answered: ReadonlyMap<number, unknown>) {
+  const leftOut = leftOutOf(registry.vault, card.dataset);
+  const share = (unlabelledPoolSize + answered.size) / rowsOf(card);
+  const drawn: { readonly lot: number; readonly row: PooledRow }[] = [];
+  let rows = 0;
+  for await (const stored of numberedRows(registry, card, leftOut)) {
+    const { row } = stored;
+    rows++;
+    const lot = createHash('sha256').update(`${card.contentSha256} ${row}`).digest().readUInt32BE() / 2 ** 32;
+    if (lot < share || answered.has(row)) drawn.push({ lot, row: stored });
+  }
+  return { rows, pool: drawn.toSorted((a, b) => a.lot - b.lot).map((one) => one.row) };
+}
+
+/** Returns true if the training rows have at least two different label sets and at least one test row is labelled. */
+export function hasEnoughLabels(given: readonly Pick<GivenLabel & DatasetRow, 'labels' | 'part'>[]): boolean {
+  const kinds = new Set(given.filter(({ part }) => part === 'train').map(({ labels }) => labels.join()));
+  return kinds.size >= 2 && given.some(({ part }) => part === 'test');
+}
+
+/**
+ * Returns the version that contains all assigned labels, creating a new one unless the newest already has them.
+ * @throws Failure data-empty if there are too few labels, disk-full, and the failures of `cardToLabel`.
+ */
+export async function keepLabels(
+  data: Registry & Pick<HospitalData, 'log'>,
+  dataset: string,
+  atMs: number,
+): Promise<DatasetCard> {
+  const { vault, datasets } = data;
+  const { toLabel, ...source } = cardToLabel(data, dataset, atMs);
+  const newest = datasets.version(dataset, null).card;
+  if (newest.labelled !== undefined && !hasNewLabels(vault, newest)) return newest;
+  const answered = new GivenLabels(vault, source).all();
+  const { pool } = await poolOf(data, source, answered);
+  const given = pool.flatMap((row) => {
+    const label = answered.get(row.row);
+    return label?.state === 'given' ? [{ ...row, ...label }] : [];
+  });
+  if (!hasEnoughLabels(given))
+    throw new Failure('data-empty', `${source.title} needs at least two different labels. Label more rows.`);
+  const writer = await ContentWriter.create(vault.content, source.task, toLabel.labels);
+  const rows = { train: 0, validation: 0, test: 0 };
+  const { sealed, labels, statistics } = await writer.whole(async () => {
+    for (const { row: _row, state: _state, isProposed: _isProposed, labels: places, ...kept } of given) {
+      const names = toLabel.labels.filter((_, place) => places.includes(place));
+      await writer.add({ ...kept, outcome: hasLabelSets(source.task) ? outcomeOf(names) : (names[0] ?? '') });
+      rows[kept.part]++;
+    }
+    return { people: new Set(given.flatMap(({ person }) => person ?? [])).size, lengths: source.statistics.lengths };
+  });
+  const isChosen = pool.some(({ row, part }) => part === 'train' && (answered.get(row)?.state ?? 'open') === 'open');
+  const labelled = {
+    of: source.version,
+    sha256: labelsSha256(answered),
+    by: [...groupBy(given, ({ by }) => by)].map(([name, own]) => ({ name, rows: own.length })),
+    proposed: isChosen ? given.filter(({ isProposed }) => isProposed).length : 0,
+    skipped: [...answered.values()].filter(({ state }) => state === 'skipped').length,
+    without: rowsOf(source) - given.length,
+  };
+  const version = datasets.nextVersion(dataset);
+  const content = { contentSha256: sealed.sha256, contentBytes: sealed.bytes };
+  const card = { ...source, ...content, version, createdAtMs: atMs, labels: [...labels], rows, statistics, labelled };
+  const counts = { proposed: labelled.proposed, labellers: labelled.by.length };
+  await registerLabelled(data, card, counts, () => void cardToLabel(data, dataset, atMs));
+  return card;
+}
+
+/**
+ * Logs and registers a version whose content has been written. The content is removed if that fails.
+ * @param expectCurrent Repeats the caller's checks, because the dataset may have been erased in the meantime.
+ * @param onRegistered Runs in the transaction that registers the version.
+ */
+export async function registerLabelled(
+  { vault, datasets, log }: Registry & Pick<HospitalData, 'log'>,
+  card: DatasetCard,
+  counts: Readonly<Record<string, number>>,
+  expectCurrent: () => void,
+  onRegistered?: () => void,
+): Promise<void> {
+  const { dataset, version, rows, contentSha256 } = card;
+  try {
+    await log.append({
+      action: 'dataset.labelled',
+      role: 'steward',
+      outcome: 'done',
+      object: { kind: 'dataset', id: dataset },
+      counts: { version, ...rows, ...counts },
+      hashes: { content: contentSha256 },
+    });
+    expectCurrent();
+    vault.database.transaction(() => {
+      datasets.register(card, 'ready');
+      onRegistered?.();
+    });
+  } catch (error) {
+    const isKept = datasets.versionsOf(dataset).some((one) => one.card.contentSha256 === contentSha256);
+    if (!isKept) await vault.content.remove(contentSha256);
+    throw error;
+  }
+  await datasets.marks.write(card);
+}

@@ -1,0 +1,248 @@
+// Decides whether a dataset may be used in a study right now. Commands, the app, resumed runs and every new round all use this check. Each
+// required record must exist and be in force, and the first one that is not gives the reason for refusal.
+
+import { assertNever } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { coversVersion, isSignedOff, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
+import { matchUse } from '../../common/schemas/datasets/duo.ts';
+import {
+  isForTerms,
+  type Consent,
+  type Permission,
+  type PermissionRefusal,
+} from '../../common/schemas/datasets/records.ts';
+import { responds } from '../../common/schemas/tasks/index.ts';
+import type { DatasetRegistry, RegisteredVersion } from './datasets.ts';
+import { dayOf } from '../../common/schemas/datasets/days.ts';
+import type { Records } from './records.ts';
+
+type PermissionQuestion = {
+  readonly dataset: string;
+  /** Null for the newest version. */
+  readonly version: number | null;
+  readonly study: string;
+  readonly atMs: number;
+  /** The hash of a federated study's terms. If it is given, only consents for these terms count. */
+  readonly termsHash?: string | undefined;
+  /** True for a test run in the app, which may use locally assigned labels, forms or responses before any governance record exists. */
+  readonly isTrial?: boolean;
+};
+
+type Registry = {
+  readonly datasets: Pick<DatasetRegistry, 'find'>;
+  readonly records: Pick<Records, 'find' | 'consentsOf'>;
+};
+
+const soonMs = 30 * 24 * 3_600_000;
+
+export function permissionFor(question: PermissionQuestion, { datasets, records }: Registry): Permission {
+  const { atMs, termsHash } = question;
+  const version = datasets.find(question.dataset, question.version);
+  if (version === null) return refuse('dataset-unknown', question.dataset);
+  const unusable = unusableVersion(version);
+  if (unusable !== null) return unusable;
+  if (
+    question.isTrial === true &&
+    ((version.card.labelled ?? version.card.form) !== undefined || responds(version.card.task))
+  ) {
+    const { study } = question;
+    const permitted = {
+      kind: 'permitted',
+      consent: study,
+      approval: study,
+      untilMs: Infinity,
+      endsSoon: false,
+    } as const;
+    return refusalOfLocalUse(version.card, records, atMs) ?? permitted;
+  }
+  if (!isSignedOff(version.card)) return refuse('dataset-unsigned', null);
+  const study = records.find(question.study);
+  if (study?.kind !== 'study') return refuse('study-unknown', question.study);
+  if (endOf(study.endsOn) <= atMs) return refuse('study-ended', study.id, endOf(study.endsOn));
+  const consents = records
+    .consentsOf(question.dataset)
+    .filter((consent) => termsHash === undefined || isForTerms(consent, study, termsHash))
+    .filter((consent) => consent.study === study.id && coversVersion(consent, version.card));
+  const outcomes = consents.map((consent) => permissionFromConsent(consent, atMs, records));
+  const permitted = outcomes.find((outcome) => outcome.kind === 'permitted');
+  if (permitted === undefined) return outcomes.at(-1) ?? refuse('consent-missing', study.id);
+  const untilMs = Math.min(permitted.untilMs, endOf(study.endsOn));
+  // A dataset that was imported without a permission has no restrictions of its own, so only its consent applies.
+  const { permittedUse } = version.card;
+  const conflict =
+    permittedUse.length === 0
+      ? undefined
+      : matchUse(study.uses, permittedUse, dayOf(atMs)).find(({ verdict }) => verdict === 'conflicts');
+  if (conflict !== undefined) return refuse('use-conflict', conflict.code);
+  // This check is the last, so that it never hides a withdrawal or a record that is still missing.
+  if (startOf(study.startsOn) > atMs) return refuse('study-not-started', study.id, startOf(study.startsOn));
+  return { ...permitted, untilMs, endsSoon: untilMs - atMs < soonMs };
+}
+
+/**
+ * Returns the reason to refuse a use outside any study (labelling, a test run in the app, or measuring text lengths), or null to allow it.
+ * Such uses need no consent, but they end when all the dataset's consents are withdrawn or all consents for this version have ended.
+ * For an unsigned dataset they also end at its time limit.
+ */
+function refusalOfLocalUse(card: DatasetCard, records: Registry['records'], atMs: number): Refused | null {
+  const { signByMs = Infinity } = card;
+  if (!isSignedOff(card) && signByMs <= atMs) return refuse('sign-off-overdue', null, signByMs);
+  const consents = records.consentsOf(card.dataset);
+  const areAllWithdrawn = consents.every(({ withdrawnAtMs }) => withdrawnAtMs !== null);
+  const endings = consents
+    .filter((consent) => areAllWithdrawn || coversVersion(consent, card))
+    .map((consent) => {
+      const study = records.find(consent.study);
+      if (study?.kind === 'study' && endOf(study.endsOn) <= atMs)
+        return refuse('study-ended', study.id, endOf(study.endsOn));
+      const outcome = permissionFromConsent(consent, atMs, records);
+      // A consent that is not yet in force is treated like no consent, so it does not block local use.
+      const hasEnded = consent.withdrawnAtMs !== null || (outcome.untilMs ?? Infinity) <= atMs;
+      return outcome.kind === 'refused' && hasEnded ? outcome : null;
+    });
+  return endings.includes(null) ? null : (endings.at(-1) ?? null);
+}
+
+/**
+ * Call this before rows are used outside any study.
+ * @throws Failure not-permitted, with the reason in the message.
+ */
+export function requireLocalUse(card: DatasetCard, { records }: Pick<Registry, 'records'>, atMs: number): void {
+  const refusal = refusalOfLocalUse(card, records, atMs);
+  if (refusal !== null) throw notUsable(card.dataset, refusal);
+}
+
+function unusableVersion({ state, card }: RegisteredVersion): Permission | null {
+  switch (state) {
+    case 'ready':
+      return card.toLabel === undefined ? null : refuse('dataset-unlabelled', null);
+    case 'removed':
+      return refuse('dataset-removed', null);
+    case 'damaged':
+      return refuse('dataset-damaged', null);
+    case 'awaiting-signature':
+      return refuse('dataset-unsigned', null);
+  }
+}
+
+function permissionFromConsent(consent: Consent, atMs: number, records: Registry['records']): Permission {
+  if (consent.withdrawnAtMs !== null) return refuse('consent-withdrawn', consent.id, consent.withdrawnAtMs);
+  if (consent.needsSecondSignature && consent.signatures.length < 2) return refuse('consent-unsigned', consent.id);
+  const approval = records.find(consent.approval);
+  // A consent never outlasts its approval. If both have expired, report the approval, because it must be renewed first.
+  if (approval?.kind === 'approval' && endOf(approval.validUntil) <= atMs)
+    return refuse('approval-expired', approval.number, endOf(approval.validUntil));
+  if (startOf(consent.validFrom) > atMs || endOf(consent.validUntil) <= atMs)
+    return refuse('consent-expired', consent.id, endOf(consent.validUntil));
+  if (approval?.kind !== 'approval') return refuse('approval-missing', consent.approval);
+  if (startOf(approval.validFrom) > atMs)
+    return refuse('approval-not-yet-valid', approval.number, startOf(approval.validFrom));
+  const ends = [endOf(consent.validUntil), endOf(approval.validUntil)];
+  if (consent.agreement !== null) {
+    const agreement = records.find(consent.agreement);
+    if (agreement?.kind !== 'agreement' || endOf(agreement.validUntil) <= atMs)
+      return refuse(
+        'agreement-expired',
+        consent.agreement,
+        agreement?.kind === 'agreement' ? endOf(agreement.validUntil) : null,
+      );
+    ends.push(endOf(agreement.validUntil));
+  }
+  const study = records.find(consent.study);
+  if (study?.kind === 'study') {
+    const conflict = matchUse(study.uses, consent.permittedUse, dayOf(atMs)).find(
+      ({ verdict }) => verdict === 'conflicts',
+    );
+    if (conflict !== undefined) return refuse('use-conflict', conflict.code);
+  }
+  return { kind: 'permitted', consent: consent.id, approval: approval.id, untilMs: Math.min(...ends), endsSoon: false };
+}
+
+/** @throws Failure not-permitted, with the reason in the message. */
+export function requirePermission(
+  question: PermissionQuestion,
+  registry: Registry,
+): Extract<Permission, { kind: 'permitted' }> {
+  const permission = permissionFor(question, registry);
+  if (permission.kind === 'permitted') return permission;
+  throw notUsable(question.dataset, permission);
+}
+
+const notUsable = (dataset: string, refusal: Refused): Failure =>
+  new Failure('not-permitted', `${dataset} cannot be used: ${describeRefusal(refusal)}`);
+
+/**
+ * Requires a registered dataset, which has an approval and a consent, for a real study. Plain files are allowed only in simulated studies.
+ * @throws Failure not-permitted.
+ */
+export function expectRegistered({ isSimulated }: { readonly isSimulated: boolean }, dataset: string | null): void {
+  if (isSimulated || dataset !== null) return;
+  throw new Failure(
+    'not-permitted',
+    'This study accepts only registered datasets. Import the file with its approval and consent (cloister import), then join with --dataset and --sign. No data was read or sent.',
+  );
+}
+
+type Refused = Extract<Permission, { kind: 'refused' }>;
+
+/** Explains a refusal and its remedy. The text refers to records and never names a person. */
+export function describeRefusal({ reason, record, untilMs }: Refused): string {
+  const on = untilMs === null ? '' : ` on ${longDay(untilMs - 1)}`;
+  const firstDay = untilMs === null ? 'a later date' : longDay(untilMs);
+  switch (reason) {
+    case 'dataset-unknown':
+      return 'there is no such dataset on this computer. Import it first.';
+    case 'dataset-removed':
+      return 'its rows were removed. Import a new version.';
+    case 'dataset-damaged':
+      return 'the stored copy does not match its checksum. Import it again, or restore a backup.';
+    case 'dataset-unsigned':
+      return 'a data steward’s signature is missing for this version. Sign the dataset in the app, under Data, and use its newest version.';
+    case 'sign-off-overdue':
+      return `the time for using it without a data steward’s signature ended${on}. Its rows and labels are kept. Sign or erase the dataset in the app, under Data.`;
+    case 'dataset-unlabelled':
+      return 'its rows have no labels yet. Label them in the app, under Data.';
+    case 'study-unknown':
+      return `the project ${record ?? ''} is not registered. Add it with cloister record add.`;
+    case 'study-not-started':
+      return `the project ${record ?? ''} does not start until ${firstDay}.`;
+    case 'study-ended':
+      return `the project ${record ?? ''} ended${on}.`;
+    case 'consent-missing':
+      return `this version has no consent for the project ${record ?? ''}. A data steward can add one.`;
+    case 'consent-unsigned':
+      return `consent ${record ?? ''} needs the signature of a second data steward.`;
+    case 'consent-withdrawn':
+      return `consent ${record ?? ''} was withdrawn and no longer permits any use.`;
+    case 'consent-expired':
+      return `consent ${record ?? ''} has not started yet or has expired (its validity ends${on}). A data steward can add a new consent.`;
+    case 'approval-missing':
+      return `approval ${record ?? ''} is not registered. Add it with cloister record add.`;
+    case 'approval-not-yet-valid':
+      return `approval ${record ?? ''} only becomes valid on ${firstDay}.`;
+    case 'approval-expired':
+      return `approval ${record ?? ''} expired${on}. Add the new approval and a consent that refers to it.`;
+    case 'agreement-expired':
+      return `the data-use agreement ${record ?? ''} ${untilMs === null ? 'is not registered' : `expired${on}`}. Add a valid agreement and a consent that refers to it.`;
+    case 'use-conflict':
+      return `the project's purpose conflicts with the dataset's permitted uses (${record ?? ''}).`;
+    default:
+      return assertNever(reason);
+  }
+}
+
+function refuse(reason: PermissionRefusal, record: string | null, untilMs: number | null = null): Refused {
+  return { kind: 'refused', reason, record, untilMs };
+}
+
+/** Days begin and end in this computer's local time. */
+const startOf = (day: string): number => new Date(`${day}T00:00:00`).getTime();
+function endOf(day: string): number {
+  const date = new Date(`${day}T00:00:00`);
+  date.setDate(date.getDate() + 1);
+  return date.getTime();
+}
+
+function longDay(atMs: number): string {
+  return new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric' }).format(atMs);
+}

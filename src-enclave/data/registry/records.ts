@@ -1,0 +1,180 @@
+// Stores this hospital's governance records: studies, approvals, agreements and consents. A record is kept as it was signed, except that a
+// consent can receive a second signature or be withdrawn. Other records expire or are superseded.
+
+import { z } from 'zod';
+import { Failure } from '../../common/base/failure.ts';
+import {
+  recordSchema,
+  type Approval,
+  type Consent,
+  type GovernanceRecord,
+  type StudyEntry,
+} from '../../common/schemas/datasets/records.ts';
+import type { Vault } from '../../security/storage/vault.ts';
+
+const row = z.object({ body: z.string() });
+
+type Kind = GovernanceRecord['kind'];
+type OfKind<K extends Kind> = Extract<GovernanceRecord, { kind: K }>;
+
+/** A warning for the steward. The record is stored anyway. */
+type RecordWarning = {
+  readonly code: 'approval-ends-before-study';
+  readonly approval: string;
+  readonly study: string;
+};
+
+export class Records {
+  readonly #database: Vault['database'];
+
+  constructor(vault: Pick<Vault, 'database'>) {
+    this.#database = vault.database;
+  }
+
+  /**
+   * Validates and stores a record.
+   * @throws Failure record-invalid, with the reason in the message, or record-missing if it refers to an unknown record. Nothing is stored
+   * in either case.
+   */
+  add(
+    given: unknown,
+    nowMs: number,
+  ): { readonly record: GovernanceRecord; readonly warnings: readonly RecordWarning[] } {
+    const { record, warnings } = this.check(given);
+    this.#database.run('insert into record values (?, ?, ?, ?)', [
+      record.id,
+      record.kind,
+      JSON.stringify(record),
+      nowMs,
+    ]);
+    return { record, warnings };
+  }
+
+  /** Validates a record as `add` does, without storing it. */
+  check(given: unknown): { readonly record: GovernanceRecord; readonly warnings: readonly RecordWarning[] } {
+    const parsed = recordSchema.safeParse(given);
+    if (!parsed.success) {
+      const [issue] = parsed.error.issues;
+      throw invalid(`${issue?.path.join('.') || 'kind'}: ${issue?.message ?? 'is invalid'}`);
+    }
+    const record = parsed.data;
+    if (this.find(record.id) !== null)
+      throw invalid(`a record with the ID ${record.id} already exists; choose another ID`);
+    return { record, warnings: this.#crossCheck(record) };
+  }
+
+  #crossCheck(record: GovernanceRecord): readonly RecordWarning[] {
+    switch (record.kind) {
+      case 'study':
+        inOrder(record.startsOn, record.endsOn, 'the study ends before it starts');
+        if (record.uses.research.includes('disease') && record.uses.disease === null)
+          throw invalid('uses.disease is required for a disease-specific study');
+        return [];
+      case 'approval': {
+        inOrder(record.validFrom, record.validUntil, 'the approval ends before it starts');
+        return record.studies.flatMap((id) => endsBefore(record, this.get(id, 'study')));
+      }
+      case 'agreement':
+        inOrder(record.signedOn, record.validUntil, 'the agreement ends before it was signed');
+        for (const id of record.studies) this.get(id, 'study');
+        return [];
+      case 'consent':
+        return this.#checkConsent(record);
+    }
+  }
+
+  #checkConsent(consent: Consent): readonly RecordWarning[] {
+    inOrder(consent.validFrom, consent.validUntil, 'the consent ends before it starts');
+    const study = this.get(consent.study, 'study');
+    const approval = this.get(consent.approval, 'approval');
+    if (!approval.studies.includes(study.id))
+      throw invalid(`the approval ${approval.number} does not cover the study ${study.id}`);
+    if (consent.validUntil > approval.validUntil)
+      throw invalid(
+        `a consent cannot last longer than its approval: ${approval.number} ends on ${approval.validUntil}; choose that date or an earlier one`,
+      );
+    if (consent.agreement !== null && !this.get(consent.agreement, 'agreement').studies.includes(study.id))
+      throw invalid(`the agreement ${consent.agreement} does not cover the study ${study.id}`);
+    const [first, second] = consent.signatures;
+    if (first !== undefined && second !== undefined && plain(first.name) === plain(second.name))
+      throw invalid('the two signatures must be from different people');
+    return endsBefore(approval, study);
+  }
+
+  find(id: string): GovernanceRecord | null {
+    const found = this.#database.one('select body from record where id = ?', [id], row);
+    return found === null ? null : recordSchema.parse(JSON.parse(found.body));
+  }
+
+  /** @throws Failure record-missing if there is no record with this ID and kind. */
+  get<K extends Kind>(id: string, kind: K): OfKind<K> {
+    const found = this.find(id);
+    if (found === null || !isOfKind(found, kind))
+      throw new Failure(
+        'record-missing',
+        `There is no ${kind} ${id} on this computer. Add it first with cloister record add.`,
+      );
+    return found;
+  }
+
+  list<K extends Kind>(kind: K): readonly OfKind<K>[] {
+    return this.#database
+      .all('select body from record where kind = ? order by added_at_ms, id', [kind], row)
+      .map(({ body }) => recordSchema.parse(JSON.parse(body)))
+      .filter((record) => isOfKind(record, kind));
+  }
+
+  consentsOf(dataset: string): readonly Consent[] {
+    return this.list('consent').filter((consent) => consent.dataset === dataset);
+  }
+
+  /**
+   * Adds the second steward's signature to a consent.
+   * @throws Failure record-missing, record-invalid.
+   */
+  signSecond(id: string, name: string, atMs: number): Consent {
+    const consent = this.get(id, 'consent');
+    const [first] = consent.signatures;
+    if (consent.signatures.length > 1) throw invalid('the consent already has two signatures');
+    if (first !== undefined && plain(first.name) === plain(name))
+      throw invalid('the two signatures must be from different people');
+    return this.#replace({ ...consent, signatures: [...consent.signatures, { name, role: 'second-steward', atMs }] });
+  }
+
+  /** Withdraws a consent, along with the consents for a federated study's terms that build on it. Calling it again has no effect. */
+  withdrawConsent(id: string, atMs: number): Consent {
+    const consent = this.get(id, 'consent');
+    if (consent.withdrawnAtMs !== null) return consent;
+    if (consent.termsHash === undefined)
+      for (const other of this.consentsOf(consent.dataset))
+        if (other.study === consent.study && other.version >= consent.version && other.termsHash !== undefined)
+          this.withdrawConsent(other.id, atMs);
+    return this.#replace({ ...consent, withdrawnAtMs: atMs });
+  }
+
+  #replace(consent: Consent): Consent {
+    const checked = recordSchema.parse(consent);
+    this.#database.run('update record set body = ? where id = ?', [JSON.stringify(checked), consent.id]);
+    return consent;
+  }
+}
+
+function isOfKind<K extends Kind>(record: GovernanceRecord, kind: K): record is OfKind<K> {
+  return record.kind === kind;
+}
+
+const plain = (name: string): string => name.trim().normalize('NFKC').toLowerCase();
+
+function inOrder(from: string, to: string, wrong: string): void {
+  if (from > to) throw invalid(wrong);
+}
+
+function endsBefore(approval: Approval, study: StudyEntry): readonly RecordWarning[] {
+  return approval.validUntil < study.endsOn
+    ? [{ code: 'approval-ends-before-study', approval: approval.validUntil, study: study.endsOn }]
+    : [];
+}
+
+function invalid(wrong: string): Failure {
+  return new Failure('record-invalid', `The record cannot be saved: ${wrong}.`);
+}

@@ -1,0 +1,180 @@
+// Stores the forms that people have reviewed among a version's given labels, and creates the dataset's next version from them. That version
+// has all rows of the previous one except those of withdrawn people, each in the same split.
+
+import { Failure } from '../../common/base/failure.ts';
+import { ContentWriter } from '../import/build-content.ts';
+import type { ReviewedForm } from '../../common/ipc/form-review-calls.ts';
+import { importedVersionOf, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
+import { fieldFailure, type Form } from '../../common/schemas/tasks/fields/form.ts';
+import { outcomeOf, statedIn, unfilled } from '../../common/schemas/tasks/fields/index.ts';
+import { typedValue } from '../../common/schemas/tasks/fields/typed-value.ts';
+import { FormDrafts } from './form-drafts.ts';
+import { eraseWithdrawnLabels, GivenLabels } from './given-labels.ts';
+import type { HospitalData } from './hospital-data.ts';
+import { numberedRows, registerLabelled, type PooledRow } from './labelled-versions.ts';
+import { leftOutOf } from './left-out.ts';
+import { requireLocalUse } from './permission.ts';
+import { moveRowValues } from './row-values.ts';
+import { isAmong } from './stored-rows.ts';
+
+type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
+export type FormCard = DatasetCard & { readonly form: Form };
+type Place = Pick<ReviewedForm, 'dataset' | 'version' | 'row'>;
+
+/**
+ * Returns the dataset's newest version, if its forms may be reviewed.
+ * @param expected The version that the caller is working on.
+ * @throws Failure dataset-missing, option-invalid, not-permitted.
+ */
+export function formCard(data: Registry, dataset: string, atMs: number, expected?: number): FormCard {
+  const { card, state } = data.datasets.version(dataset, null);
+  const { form, title, version } = card;
+  if (form === undefined) throw new Failure('option-invalid', `${title} was not imported for structured extraction.`);
+  if (state !== 'ready')
+    throw new Failure('not-permitted', `${title} cannot be reviewed, because its status is "${state}".`);
+  requireLocalUse(card, data, atMs);
+  if (expected !== undefined && expected !== version)
+    throw new Failure('option-invalid', `${title} has a new version. Start the review again.`);
+  return { ...card, form };
+}
+
+/** Yields a version's rows, without those of withdrawn people. @throws Failure dataset-damaged. */
+export const currentRows = (data: Registry, card: DatasetCard): AsyncGenerator<PooledRow> =>
+  numberedRows(data, card, leftOutOf(data.vault, card.dataset));
+
+const noRow = (): Failure => new Failure('option-invalid', 'This letter is no longer in the dataset. Skip it.');
+
+/** @throws Failure option-invalid if there is no such row or its patient has been withdrawn, and those of `formCard`. */
+export async function formRow(data: Registry, { dataset, version, row }: Place, atMs: number) {
+  const card = formCard(data, dataset, atMs, version);
+  for await (const stored of currentRows(data, card)) {
+    if (stored.row > row) break;
+    if (stored.row < row) continue;
+    /** Call this after every wait, because the permission may have ended or the patient may have been withdrawn. */
+    const expectCurrent = (): void => {
+      formCard(data, dataset, atMs, version);
+      if (isAmong(stored, leftOutOf(data.vault, dataset))) throw noRow();
+    };
+    return { card, stored, expectCurrent };
+  }
+  throw noRow();
+}
+
+/**
+ * A stored form cannot mark single fields as unread, so the first form of an unfilled row must cover every field.
+ * @throws Failure form-incomplete.
+ */
+function expectWholeForm({ form }: FormCard, outcome: string, reviewed: readonly { readonly name: string }[]): void {
+  const missing = form.fields.find((field) => !reviewed.some(({ name }) => name === field.name));
+  if (outcome === unfilled && missing !== undefined)
+    throw new Failure(
+      'form-incomplete',
+      `This letter has no form yet, and the review lacks the field "${missing.name}", which would be stored as "not stated". Fill the whole form.`,
+    );
+}
+
+/** Stores a reviewed form, after writing it to the audit log. @throws Failure option-invalid, form-incomplete, disk-full, and those of `formRow`. */
+export async function saveForm(data: Registry, { entries, by, ...place }: ReviewedForm, atMs: number): Promise<void> {
+  const { card, stored, expectCurrent } = await formRow(data, place, atMs);
+  const store = new GivenLabels(data.vault, card);
+  const values = entries.map(({ name, entry }) => {
+    const field = card.form.fields.find((one) => one.name === name);
+    const value = field && typedValue(field, entry, stored.first);
+    if (field === undefined || value === undefined)
+      throw fieldFailure(name, 'cannot have this value. Correct it, or leave it empty.', 'option-invalid');
+    return [name, value, field.type === 'text'] as const;
+  });
+  const before = store.outcomes().get(place.row) ?? stored.outcome;
+  expectWholeForm(card, before, entries);
+  const known = new Map([...statedIn(before), ...values].map((one) => [one[0], one]));
+  const outcome = outcomeOf(card.form.fields.map(({ name }) => known.get(name) ?? [name, null]));
+  await data.log.append({
+    action: 'label.corrected',
+    role: 'steward',
+    outcome: 'done',
+    object: { kind: 'dataset', id: card.dataset },
+    counts: { version: card.version },
+  });
+  expectCurrent();
+  data.vault.database.transaction(() => {
+    store.put({ row: place.row, state: 'given', labels: [], by, isProposed: false }, stored.person, atMs, outcome);
+    new FormDrafts(data.vault, card).remove(place.row);
+  });
+}
+
+/** @throws Failure disk-full, and those of `formRow`. */
+export async function draftForm(data: Registry, draft: Omit<ReviewedForm, 'by'>, atMs: number): Promise<void> {
+  const { card, stored, expectCurrent } = await formRow(data, draft, atMs);
+  expectCurrent();
+  new FormDrafts(data.vault, card).put(draft.row, draft.entries, stored.person);
+}
+
+/** The extractor learns only words that the letters of five people share, so fewer training forms teach it next to nothing. */
+const minForms = { train: 8, validation: 0, test: 2 };
+
+/** Returns the least number of forms that are missing for a test run. A set that is smaller than its minimum needs all its forms. */
+export async function missingForms(data: Registry, dataset: string, atMs: number): Promise<number> {
+  const card = formCard(data, dataset, atMs);
+  const saved = new GivenLabels(data.vault, card).outcomes();
+  const [missing, blank] = [{ ...minForms }, { train: 0, validation: 0, test: 0 }];
+  for await (const { row, part, outcome } of currentRows(data, card)) {
+    if (outcome === unfilled && !saved.has(row)) blank[part]++;
+    else missing[part] = Math.max(0, missing[part] - 1);
+    if (missing.train + missing.test === 0) break;
+  }
+  return Math.min(missing.train, blank.train) + Math.min(missing.test, blank.test);
+}
+
+/**
+ * Returns the version that contains all reviewed forms, creating a new one unless the newest already has them.
+ * @throws Failure disk-full, and those of `formCard`.
+ */
+export async function keepForms(data: Registry, dataset: string, atMs: number): Promise<DatasetCard> {
+  const { vault, datasets } = data;
+  const source = formCard(data, dataset, atMs);
+  const store = new GivenLabels(vault, source);
+  const [outcomes, given, earlier, revision] = [store.outcomes(), store.all(), store.reviewers(), store.revision()];
+  if (outcomes.size === 0) return source;
+  const writer = await ContentWriter.create(vault.content, source.task, source.labels);
+  const rows = { train: 0, validation: 0, test: 0 };
+  const marks: { readonly row: number; readonly by: string; readonly person: string | null }[] = [];
+  const keptRows: number[] = [];
+  const { sealed, labels, statistics } = await writer.whole(async () => {
+    const people = new Set<string>();
+    for await (const { row, ...kept } of currentRows(data, source)) {
+      const by = given.get(row)?.by ?? earlier.get(row);
+      if (by !== undefined) marks.push({ row: rows.train + rows.validation + rows.test, by, person: kept.person });
+      await writer.add({ ...kept, outcome: outcomes.get(row) ?? kept.outcome });
+      rows[kept.part]++;
+      keptRows.push(row);
+      if (kept.person !== null) people.add(kept.person);
+    }
+    return { people: people.size, lengths: source.statistics.lengths };
+  });
+  const card = {
+    ...source,
+    contentSha256: sealed.sha256,
+    contentBytes: sealed.bytes,
+    version: datasets.nextVersion(dataset),
+    createdAtMs: atMs,
+    labels: [...labels],
+    rows,
+    statistics,
+    reviewed: { of: importedVersionOf(source), forms: marks.length },
+  };
+  const expectCurrent = (): void => {
+    formCard(data, dataset, atMs, source.version);
+    if (store.revision() !== revision)
+      throw new Failure('option-invalid', `A form of ${source.title} has just been saved. Try again.`);
+  };
+  await registerLabelled(data, card, { reviewed: marks.length }, expectCurrent, () => {
+    const [next, drafts] = [new GivenLabels(vault, card), new FormDrafts(vault, source)];
+    // These marks keep the reviewed rows out of later reviews.
+    for (const { row, by, person } of marks) next.putReviewed({ row, labels: [], by }, person, atMs);
+    for (const row of drafts.all().keys())
+      if (keptRows.includes(row)) drafts.move(row, { version: card.version, row: keptRows.indexOf(row) });
+    moveRowValues(vault, source, card.version, keptRows);
+    eraseWithdrawnLabels(vault);
+  });
+  return card;
+}

@@ -1,0 +1,143 @@
+// Stores a "mark" for each row of a dataset version: whether it is a training, validation or test row, and shortened hashes of its person
+// and its text. Marks are written at import, so that the network process (relay) and `dataset privacy` can count rows and compare datasets
+// without reading any text.
+
+import { hash } from 'node:crypto';
+import { z } from 'zod';
+import { Failure } from '../../common/base/failure.ts';
+import { mayReadRows } from '../../security/confinement/row-guard.ts';
+import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
+import { shortHash } from '../../security/storage/person-key.ts';
+import { readSealedWithFileKey } from '../../security/storage/sealed-stream.ts';
+import type { Vault } from '../../security/storage/vault.ts';
+import { rowsOfContent } from './stored-rows.ts';
+
+/**
+ * One row's set in the split and its 52-bit hashes (`shortHash`). `person` is the hash of the person ID, and `stored` that of the value
+ * that a spreadsheet cell stores, if the cell displays the ID differently.
+ */
+export type RowMark = {
+  readonly part: DatasetRow['part'];
+  readonly person: number | null;
+  readonly stored: number | null;
+  readonly text: number;
+};
+
+/** The path of a dataset version's encrypted rows, with a key that opens only that file. */
+export const sealedRowsSchema = z.strictObject({ path: z.string(), fileKey: z.base64(), contentSha256: z.string() });
+export type SealedRows = z.infer<typeof sealedRowsSchema>;
+
+/** Computes a version's per-row hashes (`encodeMarks`) in a separate, confined process, for a caller that may not read rows. */
+export type MarkElsewhere = (rows: SealedRows) => Promise<Uint8Array>;
+
+type Version = Pick<DatasetCard, 'contentSha256'>;
+
+const parts = ['train', 'validation', 'test'] as const;
+/** The size of one row's entry, which is four little-endian doubles: its set in the split and its `person`, `stored` and `text` hashes. */
+const markBytes = 32;
+const absent = -1;
+const marksInPiece = 2048;
+
+/**
+ * Reads the rows and yields each one's set in the split and its hashes, encoded in chunks.
+ * @throws Failure dataset-damaged, dataset-missing.
+ */
+export async function* encodeMarks({ path, fileKey, contentSha256 }: SealedRows): AsyncGenerator<Uint8Array> {
+  const rows = rowsOfContent({ contentSha256 }, readSealedWithFileKey(path, Buffer.from(fileKey, 'base64')));
+  const shortened = (person: string | null | undefined): number => (person ? shortHash(person) : absent);
+  let [piece, filled] = [Buffer.alloc(marksInPiece * markBytes), 0];
+  for await (const { part, person, stored, first, second } of rows) {
+    const text = shortHash(hash('sha256', `${first}\u0000${second ?? ''}`));
+    for (const value of [parts.indexOf(part), shortened(person), shortened(stored), text])
+      filled = piece.writeDoubleLE(value, filled);
+    if (filled < piece.length) continue;
+    yield piece;
+    [piece, filled] = [Buffer.alloc(piece.length), 0];
+  }
+  yield piece.subarray(0, filled);
+}
+
+function* decodeMarks(bytes: Buffer): Generator<RowMark, void, void> {
+  const personAt = (offset: number): number | null => {
+    const value = bytes.readDoubleLE(offset);
+    return value === absent ? null : value;
+  };
+  for (let at = 0; at < bytes.length; at += markBytes)
+    yield {
+      part: parts[bytes.readDoubleLE(at)] ?? 'train',
+      person: personAt(at + 8),
+      stored: personAt(at + 16),
+      text: bytes.readDoubleLE(at + 24),
+    };
+}
+
+/** Keeps each version's per-row hashes in an encrypted file beside its rows, so that they are overwritten when the rows are erased. */
+export class RowMarks {
+  readonly #vault: Pick<Vault, 'database' | 'content'>;
+  readonly #markElsewhere: MarkElsewhere | undefined;
+
+  /** @param markElsewhere Required in a process that may not read rows. */
+  constructor(vault: Pick<Vault, 'database' | 'content'>, markElsewhere?: MarkElsewhere) {
+    this.#vault = vault;
+    this.#markElsewhere = markElsewhere;
+  }
+
+  /**
+   * Returns the set in the split and the hashes of every stored row, including those of withdrawn people. Their file is written first if it
+   * is damaged or missing, as it is for a version that an earlier release imported.
+   * @throws Failure dataset-damaged, dataset-missing, not-confined, disk-full.
+   */
+  async of(version: Version): Promise<Iterable<RowMark>> {
+    const kept = this.#fileOf(version);
+    const bytes = await (kept === null ? null : this.#read(kept).catch(nullIfUnreadable));
+    return decodeMarks(bytes ?? (await this.#read(await this.write(version))));
+  }
+
+  /**
+   * Computes and stores a version's per-row hashes, and returns the SHA-256 of their file.
+   * @throws Failure dataset-damaged, dataset-missing, not-confined, disk-full.
+   */
+  async write({ contentSha256 }: Version): Promise<string> {
+    const { content, database } = this.#vault;
+    const { path, fileKey } = await content.grantOf(contentSha256);
+    const rows = { path, fileKey: Buffer.from(fileKey).toString('base64'), contentSha256 };
+    const pieces = mayReadRows() || !this.#markElsewhere ? encodeMarks(rows) : [await this.#markElsewhere(rows)];
+    const writer = await content.create();
+    try {
+      // Files are named by their hash. Without this header, two versions that differ only in their labels would share one file.
+      await writer.write(Buffer.from(contentSha256, 'hex'));
+      for await (const piece of pieces) await writer.write(piece);
+    } catch (error) {
+      await writer.discard();
+      throw error;
+    }
+    const { sha256 } = await writer.finish();
+    database.run('insert or replace into row_marks values (?, ?)', [contentSha256, sha256]);
+    return sha256;
+  }
+
+  async erase(version: Version): Promise<void> {
+    const kept = this.#fileOf(version);
+    if (kept === null) return;
+    await this.#vault.content.remove(kept);
+    this.#vault.database.run('delete from row_marks where content = ?', [version.contentSha256]);
+  }
+
+  #fileOf({ contentSha256 }: Version): string | null {
+    const sql = 'select marks from row_marks where content = ?';
+    return this.#vault.database.one(sql, [contentSha256], z.object({ marks: z.string() }))?.marks ?? null;
+  }
+
+  async #read(sha256: string): Promise<Buffer> {
+    const pieces: Uint8Array[] = [];
+    for await (const piece of this.#vault.content.read(sha256)) pieces.push(Buffer.from(piece));
+    const headerBytes = 32;
+    return Buffer.concat(pieces).subarray(headerBytes);
+  }
+}
+
+/** Returns null for a sealed file that is damaged or missing, and throws any other error. */
+export function nullIfUnreadable(error: unknown): null {
+  if (error instanceof Failure && (error.code === 'dataset-damaged' || error.code === 'dataset-missing')) return null;
+  throw error;
+}

@@ -1,0 +1,56 @@
+// Stores a value for each row of a version in the vault's encrypted database: the user's own record ID, or a model's prediction. They are
+// kept apart from the rows, so that no run or study loads them and a withdrawal can delete them.
+
+import { z } from 'zod';
+import type { RowValue } from '../import/build-content.ts';
+import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
+import type { Vault } from '../../security/storage/vault.ts';
+
+const tables = ['row_id', 'row_prediction'] as const;
+type Table = (typeof tables)[number];
+type Store = Pick<Vault, 'database'>;
+type Version = Pick<DatasetCard, 'dataset' | 'version'>;
+
+const isWithdrawn = (dataset: string, person: string, stored: string): string =>
+  `exists (select 1 from opt_out where opt_out.dataset in ('', ${dataset}) and opt_out.person in (${person}, ${stored}))`;
+
+/**
+ * Stores the values, except those of people who have been withdrawn.
+ * @param values The values, or their JSON.
+ * @throws Failure disk-full.
+ */
+export function putRowValues(
+  { database }: Store,
+  table: Table,
+  { dataset, version }: Version,
+  values: readonly RowValue[] | Buffer,
+): void {
+  database.run(
+    `insert or replace into ${table} select ?, ?, value ->> 0, value ->> 1, value ->> 2, value ->> 3 from json_each(?)
+     where not ${isWithdrawn('?', 'value ->> 2', 'value ->> 3')}`,
+    [dataset, version, Buffer.isBuffer(values) ? values.toString() : JSON.stringify(values), dataset],
+  );
+}
+
+export function rowValues({ database }: Store, table: Table, { dataset, version }: Version): Map<number, string> {
+  const sql = `select row, value from ${table} where dataset = ? and version = ?`;
+  const found = database.all(sql, [dataset, version], z.object({ row: z.int(), value: z.string() }));
+  return new Map(found.map(({ row, value }) => [row, value]));
+}
+
+/** Moves all values to a later version. @param rows For each row of that version, its position in `from`. */
+export function moveRowValues({ database }: Store, from: Version, to: number, rows: readonly number[]): void {
+  for (const table of tables) {
+    database.run(
+      `insert into ${table} select own.dataset, ?, kept.key, own.value, own.person, own.stored
+       from json_each(?) as kept cross join ${table} as own on own.dataset = ? and own.version = ? and own.row = kept.value`,
+      [to, JSON.stringify(rows), from.dataset, from.version],
+    );
+    database.run(`delete from ${table} where dataset = ? and version = ?`, [from.dataset, from.version]);
+  }
+}
+
+export function eraseWithdrawnRowValues({ database }: Store): void {
+  for (const table of tables)
+    database.run(`delete from ${table} as own where ${isWithdrawn('own.dataset', 'own.person', 'own.stored')}`);
+}

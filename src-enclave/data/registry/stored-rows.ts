@@ -1,0 +1,126 @@
+// Reads a version's stored rows, verifies them against its hash, and converts them to a dataset for training.
+
+import { createHash } from 'node:crypto';
+import { Failure } from '../../common/base/failure.ts';
+import { parseJsonBytes } from '../../common/base/json.ts';
+import { expectMayReadRows } from '../../security/confinement/row-guard.ts';
+import { linesOf } from '../import/staging.ts';
+import { PlausibilityCheck } from '../rows/plausibility.ts';
+import { exampleStore, type Example, type TaskDataset } from '../rows/task-data.ts';
+import {
+  datasetRowSchema,
+  isActivelySampled,
+  type DatasetCard,
+  type DatasetGrant,
+  type DatasetRow,
+} from '../../common/schemas/datasets/dataset.ts';
+import { maskingOfReport } from '../../common/schemas/datasets/masking.ts';
+import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
+import { specOf } from '../../common/schemas/tasks/index.ts';
+import { noteOf } from '../../common/i18n/note-words.ts';
+import { readSealedWithFileKey } from '../../security/storage/sealed-stream.ts';
+import { misreadWarning } from './misreadings.ts';
+
+/** The keyed hashes of the people whose rows are excluded. */
+export type LeftOut = { readonly has: (person: string) => boolean };
+
+export const isAmong = ({ person, stored }: DatasetRow, people: LeftOut): boolean =>
+  person !== null && (people.has(person) || (stored !== undefined && people.has(stored)));
+
+/**
+ * Yields a version's rows, validating each one. The content hash is checked after the last row, so iteration completes only if it matches
+ * the card.
+ */
+export async function* rowsOfContent(
+  card: Pick<DatasetCard, 'contentSha256'>,
+  pieces: AsyncIterable<Uint8Array>,
+): AsyncGenerator<DatasetRow, void, undefined> {
+  expectMayReadRows();
+  const hash = createHash('sha256');
+  const hashed = async function* () {
+    for await (const piece of pieces) {
+      hash.update(piece);
+      yield piece;
+    }
+  };
+  for await (const line of linesOf(hashed())) yield datasetRowSchema.parse(parseJsonBytes(line));
+  if (hash.digest('hex') !== card.contentSha256)
+    throw new Failure(
+      'dataset-damaged',
+      'The stored dataset does not match its checksum, so it was not used. Import it again, or restore a backup.',
+    );
+}
+
+/**
+ * Loads the rows that a grant gives access to.
+ * @throws Failure dataset-damaged, or data-empty if no training rows remain.
+ */
+export async function loadGranted({ path, fileKey, card, leftOut }: DatasetGrant): Promise<TaskDataset> {
+  const pieces = readSealedWithFileKey(path, Buffer.from(fileKey, 'base64'));
+  return await taskDatasetOf(card, rowsOfContent(card, pieces), new Set(leftOut));
+}
+
+/** @throws Failure dataset-damaged, or data-empty if no training rows remain. */
+export async function taskDatasetOf(
+  card: DatasetGrant['card'] & Pick<DatasetCard, 'declaredForm'>,
+  rows: AsyncIterable<DatasetRow>,
+  leftOut: LeftOut,
+): Promise<TaskDataset> {
+  const { target } = specOf(card.task);
+  const numbers = new Map(card.labels.map((label, number) => [label, number]));
+  const examples: Record<DatasetRow['part'], Example[]> = { train: [], validation: [], test: [] };
+  // Earlier releases imported without the check. A signed dataset always opens, so its findings are only warnings here.
+  const check = new PlausibilityCheck(card.task, { known: card.labelled && card.labels });
+  const store = exampleStore();
+  let [row, withoutLabel] = [-1, 0];
+  for await (const kept of rows) {
+    row++;
+    if (isAmong(kept, leftOut)) continue;
+    if (card.form && kept.outcome === unfilled) {
+      withoutLabel++;
+      continue;
+    }
+    check.add(kept);
+    const { part, first, second, outcome, person, group } = kept;
+    examples[part].push(
+      store.keep({
+        row,
+        first,
+        second,
+        ...target.numbered(outcome, (label) => numbers.get(label) ?? unknownLabel()),
+        ...(person === null ? {} : { person }),
+        ...(group === null ? {} : { group }),
+      }),
+    );
+  }
+  if (examples.train.length === 0)
+    throw new Failure(
+      'data-empty',
+      withoutLabel > 0
+        ? `No training row of ${card.title} has a form that is filled in. Review its forms in the app first.`
+        : `${card.title} has no training rows left. Import a version with more rows.`,
+    );
+  return {
+    name: `${card.dataset} version ${card.version}`,
+    sha256: card.contentSha256,
+    task: card.task,
+    labels: card.labels,
+    ...(card.form && { form: card.form }),
+    ...(card.declaredForm && { declaredForm: card.declaredForm }),
+    examples,
+    partitions: new Map(),
+    rowsDropped: { withoutText: 0, withoutLabel, outsideSplit: 0 },
+    notes: [
+      ...misreadWarning(card),
+      ...(await check.notes()),
+      ...(withoutLabel > 0 ? [noteOf('forms-unfilled', { count: withoutLabel })] : []),
+      ...(isActivelySampled(card) ? [noteOf('labels-proposed')] : []),
+      ...(card.isModelLabelled ? [noteOf('model-labelled')] : []),
+    ],
+    masking: maskingOfReport(card.identifiers),
+  };
+}
+
+function unknownLabel(): never {
+  throw new TypeError('a stored row has a label that is not on its dataset card');
+}

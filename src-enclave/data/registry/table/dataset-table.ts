@@ -1,0 +1,198 @@
+// Joins a dataset's stored rows with their record IDs, human values and predictions. The app's table, its export and the prediction of
+// its rows all read this one join. It leaves out withdrawn people, and needs the same permission as labelling.
+
+import { z } from 'zod';
+import { Failure } from '../../../common/base/failure.ts';
+import { fieldAt, findInValues } from '../../forms/form-identifiers.ts';
+import {
+  predictedValueSchema,
+  type RowStatus,
+  type TableModel,
+  type TableRow,
+} from '../../../common/schemas/datasets/dataset-table.ts';
+import { importerOf, type DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
+import type { ReviewSummary } from '../../../common/schemas/datasets/label-review.ts';
+import type { FieldValue } from '../../../common/schemas/tasks/fields/form.ts';
+import { statedIn, unfilled } from '../../../common/schemas/tasks/fields/index.ts';
+import { hasOffsets, hasTarget, specOf, supports, writes } from '../../../common/schemas/tasks/index.ts';
+import type { Span } from '../../../common/schemas/tasks/spans/offsets.ts';
+import { writtenSpans } from '../../../common/schemas/tasks/spans/span-cell.ts';
+import { rowsOf } from '../card-facts.ts';
+import { GivenLabels } from '../given-labels.ts';
+import type { HospitalData } from '../hospital-data.ts';
+import { cardToReview } from '../label-list.ts';
+import { numberedRows, type PooledRow } from '../labelled-versions.ts';
+import { leftOutOf } from '../left-out.ts';
+import { rowValues } from '../row-values.ts';
+import { tableModelOf } from './stored-predictions.ts';
+
+/** A row of the table with its stored row, which stays in the enclave. */
+export type JoinedRow = Omit<TableRow, 'excerpt'> & { readonly source: PooledRow };
+
+/** The rows of a larger version are read from the disk each time. */
+const maxCachedBytes = 250_000_000;
+const predictionSchema = z.array(predictedValueSchema);
+
+/** Writes labels in a fixed order, so that equal sets have equal values. */
+export const labelsValue = (names: readonly string[]): string => names.toSorted().join('; ');
+
+export const spansValue = (text: string, spans: readonly Span[]): string =>
+  spans
+    .toSorted((a, b) => a.start - b.start)
+    .map(({ start, end, label }) => `${label}: ${text.slice(start, end)}`)
+    .join('; ');
+
+/** Stands for an identifier among the form values of an earlier release, which stored them without checking. */
+export const redactedValue = '[REDACTED]';
+
+function valuesIn({ task, form, identifiers }: DatasetCard, outcome: string, text: string): FieldValue[] | null {
+  if (!hasTarget(task)) return [];
+  if (outcome === unfilled) return null;
+  if (form !== undefined) {
+    const stated = new Map(statedIn(outcome).map(([name, value]) => [name, value]));
+    if (identifiers.valuesRemoved === undefined)
+      for (const { start } of findInValues(outcome, form)) stated.set(fieldAt(outcome, start), redactedValue);
+    return form.fields.map(({ name }) => stated.get(name) ?? null);
+  }
+  if (hasOffsets(task)) return [spansValue(text, writtenSpans(outcome) ?? [])];
+  return [writes(task) ? outcome : labelsValue(specOf(task).target.labelsIn(outcome))];
+}
+
+function statusOf(
+  card: DatasetCard,
+  { human, predicted, by, correctedFrom, isSkipped }: Omit<JoinedRow, 'status'>,
+): RowStatus {
+  if (human !== null && by === null) return card.isModelLabelled ? 'generated' : 'imported';
+  if (human !== null) return correctedFrom === null ? 'labelled' : 'corrected';
+  // A model does not settle a text that a person could not decide.
+  if (isSkipped) return 'skipped';
+  if (predicted === null) return 'empty';
+  return predicted.every(({ isReliable }) => isReliable) ? 'predicted' : 'review';
+}
+
+function readEntries({ vault }: HospitalData, card: DatasetCard) {
+  const store = new GivenLabels(vault, card);
+  const predictions = [...rowValues(vault, 'row_prediction', card)];
+  return {
+    given: store.all(),
+    forms: store.outcomes(),
+    correctedFrom: store.correctedFrom(),
+    reviewers: card.form && store.reviewers(),
+    ids: rowValues(vault, 'row_id', card),
+    predictions: new Map(predictions.map(([row, json]) => [row, predictionSchema.parse(JSON.parse(json))])),
+  };
+}
+
+export class DatasetTable {
+  /** The version that the rows' positions refer to. */
+  readonly card: DatasetCard;
+  readonly data: HospitalData;
+  readonly #nowMs: () => number;
+  readonly #leftOut: ReadonlySet<string>;
+  readonly #names: readonly string[];
+  #cached: readonly PooledRow[] | null = null;
+  #entries: (ReturnType<typeof readEntries> & { readonly changes: number | undefined }) | null = null;
+
+  /** @throws Failure dataset-missing, not-permitted. */
+  constructor(data: HospitalData, dataset: string, nowMs: () => number) {
+    [this.data, this.#nowMs] = [data, nowMs];
+    this.card = cardToReview(data, dataset, nowMs());
+    this.#leftOut = leftOutOf(data.vault, dataset);
+    this.#names = this.card.toLabel?.labels ?? this.card.labels;
+  }
+
+  /** False after a withdrawal, or if another version holds the rows now. @throws Failure not-permitted if the permission has ended. */
+  isCurrent(): boolean {
+    const { dataset, version } = this.card;
+    return (
+      cardToReview(this.data, dataset, this.#nowMs()).version === version &&
+      leftOutOf(this.data.vault, dataset).size === this.#leftOut.size
+    );
+  }
+
+  /** Call this after every wait, before anything is shown, stored or exported. @throws Failure not-permitted. */
+  expectCurrent(): void {
+    if (!this.isCurrent())
+      throw new Failure(
+        'not-permitted',
+        `${this.card.title} has a new version, or patients were just withdrawn from it. Try again.`,
+      );
+  }
+
+  model(): TableModel | null {
+    return this.#currentEntries().predictions.size === 0
+      ? null
+      : (tableModelOf(this.data.vault, this.card.dataset)?.model ?? null);
+  }
+
+  summary(): ReviewSummary {
+    const { given, reviewers } = this.#currentEntries();
+    const names = [...(reviewers?.values() ?? []), ...[...given.values()].map(({ by }) => by)];
+    return {
+      question: this.card.toLabel?.question ?? '',
+      names: [...this.#names],
+      annotators: [...new Set(names)].toSorted(),
+      by: names.at(-1) ?? importerOf(this.card),
+    };
+  }
+
+  /** Yields the rows in the order of the file. @throws Failure dataset-damaged. */
+  async *rows(): AsyncGenerator<JoinedRow, void, undefined> {
+    const { card } = this;
+    const { given, forms, correctedFrom, reviewers, ids, predictions } = this.#currentEntries();
+    // If rows were left out and no row numbers were recorded, a row's position says nothing about its place in the file.
+    const isWhole = card.source.rows + card.source.rowErrors === rowsOf(card);
+    const hasOwnLabels = card.toLabel === undefined && supports(card.task, 'labelling');
+    for await (const source of this.#cached ?? this.#read()) {
+      const { row, part, first, outcome } = source;
+      const answer = given.get(row);
+      const isGiven = answer?.state === 'given';
+      const imported = hasOwnLabels ? specOf(card.task).target.labelsIn(outcome) : [];
+      const labels = isGiven ? answer.labels : imported.map((name) => this.#names.indexOf(name));
+      const joined = {
+        source,
+        row,
+        part,
+        labels,
+        sourceRow: source.sourceRow ?? (isWhole ? row + 1 : null),
+        id: ids.get(row) ?? null,
+        isSkipped: answer?.state === 'skipped',
+        by: answer?.state === 'open' ? null : (answer?.by ?? reviewers?.get(row) ?? null),
+        correctedFrom: correctedFrom.get(row) ?? null,
+        human:
+          isGiven && card.toLabel
+            ? [labelsValue(labels.map((label) => this.#names[label] ?? ''))]
+            : valuesIn(card, forms.get(row) ?? outcome, first),
+        predicted: predictions.get(row) ?? null,
+      };
+      yield Object.assign(joined, { status: statusOf(card, joined) });
+    }
+  }
+
+  /** @throws Failure option-invalid, dataset-damaged. */
+  async get(row: number): Promise<PooledRow> {
+    for await (const one of this.#cached ?? this.#read()) if (one.row === row) return one;
+    throw new Failure('option-invalid', 'This row is no longer in the dataset. Reopen the page.');
+  }
+
+  async *#read(): AsyncGenerator<PooledRow, void, undefined> {
+    const all: PooledRow[] | null = this.card.contentBytes <= maxCachedBytes ? [] : null;
+    for await (const row of numberedRows(this.data, this.card, this.#leftOut)) {
+      all?.push(row);
+      yield row;
+    }
+    this.#cached = all;
+  }
+
+  /** Reads the database again only if this process has written to it. No other process writes IDs, labels or predictions meanwhile. */
+  #currentEntries(): ReturnType<typeof readEntries> {
+    const changes = this.data.vault.database.one(
+      'select total_changes() as count',
+      [],
+      z.object({ count: z.number() }),
+    )?.count;
+    if (this.#entries === null || this.#entries.changes !== changes)
+      this.#entries = { ...readEntries(this.data, this.card), changes };
+    return this.#entries;
+  }
+}

@@ -1,0 +1,89 @@
+// Divides training examples among virtual hospitals, either IID or non-IID (skewed by label, as in Hsu et al., arXiv 1909.06335). The
+// functions are pure: they take labels and a random generator and return indices. Every example goes to exactly one hospital.
+
+import { groupBy } from '../../common/base/group-by.ts';
+import { expectDefined, expectPositiveInteger } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
+import type { Random } from '../../common/base/random.ts';
+import type { RowTarget } from '../../common/schemas/tasks/spec.ts';
+
+const maximumDraws = 2000;
+
+/**
+ * Returns a stratified partition, as ascending indices into `labels` for each hospital. The hospitals' sizes differ by at most one, and so
+ * do their counts of each label. `labels[i]` is null for text generation.
+ * @throws Failure too-many-hospitals.
+ */
+export function partitionIid(labels: readonly (number | null)[], hospitals: number, random: Random): number[][] {
+  expectEnough(labels.length, hospitals, 1);
+  const parts: number[][] = Array.from({ length: hospitals }, () => []);
+  const dealt = groupByLabel(labels).flatMap((group) => random.shuffle(group));
+  for (const [position, index] of dealt.entries()) expectDefined(parts[position % hospitals], 'hospital').push(index);
+  return parts.map(ascending);
+}
+
+/**
+ * Returns a label-skewed partition, in which each label is divided among the hospitals by a draw from a symmetric Dirichlet(alpha)
+ * distribution. The draw is repeated until every hospital has at least `minimum` examples.
+ * @throws Failure too-many-hospitals if no such partition is found.
+ */
+export function partitionDirichlet(
+  labels: readonly (number | null)[],
+  hospitals: number,
+  alpha: number,
+  random: Random,
+  minimum = 1,
+): number[][] {
+  expectEnough(labels.length, hospitals, minimum);
+  const groups = groupByLabel(labels);
+  for (let draw = 0; draw < maximumDraws; draw++) {
+    const parts: number[][] = Array.from({ length: hospitals }, () => []);
+    for (const group of groups) {
+      const shuffled = random.shuffle(group);
+      const shares = random.dirichlet(alpha, hospitals);
+      let [start, cumulative] = [0, 0];
+      for (const [hospital, share] of shares.entries()) {
+        cumulative += share;
+        const end = hospital === hospitals - 1 ? shuffled.length : Math.round(cumulative * shuffled.length);
+        const part = expectDefined(parts[hospital], 'hospital');
+        for (const index of shuffled.slice(start, end)) part.push(index);
+        start = end;
+      }
+    }
+    if (parts.every((part) => part.length >= minimum)) return parts.map(ascending);
+  }
+  throw new Failure(
+    'too-many-hospitals',
+    `With dirichlet:${alpha}, ${labels.length} examples could not be divided so that each of ${hospitals} ` +
+      `hospitals has at least ${minimum}. Use fewer hospitals, a larger ALPHA or more data.`,
+  );
+}
+
+export const labelsOfRow = ({ label, annotations = [] }: RowTarget): readonly number[] =>
+  label === null ? [...new Set(annotations.map((one) => one.label))] : [label];
+
+/** Returns the label by which each row is partitioned: its rarest one if it has several, or null if it has none. */
+export function rarestLabels(rows: readonly RowTarget[]): readonly (number | null)[] {
+  const all = rows.map(labelsOfRow);
+  const counts: number[] = [];
+  for (const labels of all) for (const label of labels) counts[label] = (counts[label] ?? 0) + 1;
+  return all.map((labels) => labels.toSorted((a, b) => (counts[a] ?? 0) - (counts[b] ?? 0))[0] ?? null);
+}
+
+/** Groups the indices by label, in ascending order of labels. Null counts as a label of its own and comes first. */
+export function groupByLabel(labels: readonly (number | null)[]): (readonly number[])[] {
+  const groups = groupBy([...labels.keys()], (index) => labels[index] ?? -1);
+  return [...groups].sort(([left], [right]) => left - right).map(([, group]) => group);
+}
+
+function expectEnough(examples: number, hospitals: number, minimum: number): void {
+  expectPositiveInteger(hospitals, 'hospitals');
+  expectPositiveInteger(minimum, 'minimum');
+  if (hospitals * minimum <= examples) return;
+  throw new Failure(
+    'too-many-hospitals',
+    `${examples} training examples are too few for ${hospitals} hospitals. Use at most ${Math.floor(examples / minimum)} hospitals, or more data.`,
+  );
+}
+
+const ascending = (indices: readonly number[]): number[] => [...indices].sort((left, right) => left - right);

@@ -1,0 +1,103 @@
+// Computes a hospital's contributions to the sums of the linear stage from its rows. Virtual and real hospitals both use it.
+
+import { createHash } from 'node:crypto';
+import { expectDefined } from '../../common/base/expect.ts';
+import type { Journal } from '../../common/base/journal.ts';
+import { isOfValidation, type LinearOptions } from '../participants/linear-participant.ts';
+import { sumRule, type SumTerms } from '../../common/schemas/study/contributors.ts';
+import type { LinearProgress } from '../../common/schemas/study/hospital-events.ts';
+import type { LinearTerms } from '../../common/wire/linear-sums.ts';
+import type { Membership } from '../../common/wire/masked-steps.ts';
+import { linearRows } from '../../ml/recipe/linear-rows.ts';
+import { fingerprintTexts, type EncodedText } from '../../ml/training/batching/encode.ts';
+import type { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
+import { LinearSite } from '../../ml/training/linear/site.ts';
+import { labelCheck } from './label-check.ts';
+import type { Form } from '../../common/schemas/tasks/fields/form.ts';
+
+type Rows = SumTerms & { readonly texts: readonly EncodedText[] };
+
+export type LinearHost<Event> = {
+  readonly terms: LinearTerms;
+  /** Set for structured extraction, which needs no encoder. */
+  readonly form?: Form | undefined;
+  readonly validation: readonly EncodedText[];
+  /**
+   * Stores a hash of the first combination of hospitals and rows that this hospital contributed to. No other combination gets exact sums,
+   * because subtracting two totals could reveal one hospital's or person's data. Null if the hospital runs in its server's process.
+   */
+  readonly journal: Pick<Journal, 'read' | 'write'> | null;
+  readonly keyJournal?: LinearOptions<Event>['keyJournal'];
+  /** Tells the user about a long wait. */
+  readonly status: (message: string) => Iterable<Event>;
+  /** Warns the user of labels that seem to be swapped. Without it, the labels are not checked. */
+  readonly onSwapped?: (labels: readonly number[]) => Iterable<Event>;
+  readonly onProgress?: ((event: LinearProgress) => void) | undefined;
+};
+
+type Surroundings = {
+  readonly frozen: (() => Promise<FrozenModel>) | undefined;
+  readonly membership: Membership | undefined;
+  /** Throws if the rows may not be used any more. */
+  readonly expectPermitted: () => Promise<void>;
+};
+
+/** Returns one virtual hospital's validation set. A simulation distributes the run's validation rows round-robin. */
+export const validationShare = <Row>(rows: readonly Row[], hospital: number, hospitals: number): Row[] =>
+  rows.filter((_, row) => row % hospitals === hospital);
+
+export function linearSums<Event>(
+  rows: Rows,
+  { terms, form, validation, journal, keyJournal, status, onSwapped, onProgress }: LinearHost<Event>,
+  surroundings: Surroundings,
+): LinearOptions<Event> {
+  const membership = expectDefined(surroundings.membership, 'membership');
+  let site: LinearSite | null = null;
+  let check: ReturnType<typeof labelCheck> | undefined;
+  let sums = 0;
+  const onRead = (done: number, texts: number): void => onProgress?.({ kind: 'texts-read', done, texts });
+  let fingerprint: Promise<string> | null = null;
+  const fingerprintRows = async (): Promise<string> => {
+    const hash = createHash('sha256');
+    for (const texts of [rows.texts, validation]) await fingerprintTexts(hash, texts);
+    return hash.digest('hex');
+  };
+  return {
+    terms,
+    membership,
+    journal,
+    keyJournal,
+    rule: sumRule(rows, 'training'),
+    validationRows: validation.length,
+    rowsSha256: () => (fingerprint ??= fingerprintRows()),
+    contribute: async function* (question, takes, signal) {
+      await surroundings.expectPermitted();
+      const frozen = form ? null : await expectDefined(surroundings.frozen, 'frozen model')();
+      if (site === null) {
+        const maxRows = rows.aggregation === 'fedavg' ? undefined : rows.aggregation.mostRows;
+        const train = linearRows(rows.texts, terms, { width: frozen?.encoder.width ?? 0, form, maxRows });
+        const isSample = train.length < rows.texts.length;
+        const reason =
+          train.length === maxRows ? 'The study’s terms set this limit.' : 'More would not fit into memory.';
+        if (question.query.kind === 'counts')
+          yield* status(
+            isSample
+              ? `Reading a sample of ${train.length} of the ${rows.texts.length} training texts to fit the linear models. ${reason}`
+              : `Reading ${train.length} training texts to fit the linear models.`,
+          );
+        const termKey = Buffer.from(membership.shared, 'base64');
+        const model = frozen
+          ? { ...frozen.labelSpace, encoder: frozen.encoder }
+          : { classes: form?.fields.length ?? 0, isMultiLabel: true, form, countsProfile: terms.countsProfile };
+        site = new LinearSite({ ...model, train, validation, termKey, revision: terms.revision });
+        check = onSwapped && labelCheck({ ...model, train, revision: terms.revision });
+      }
+      const contribution = await site.contribute(question, { signal, onRead }, takes);
+      const swapped = (await check?.(question)) ?? [];
+      if (onSwapped && swapped.length > 0) yield* onSwapped(swapped);
+      // Sums over the validation rows do not fit the linear models: they choose between models, also after later rounds.
+      if (!isOfValidation(question.query)) onProgress?.({ kind: 'linear-sum', sums: ++sums });
+      return contribution;
+    },
+  };
+}

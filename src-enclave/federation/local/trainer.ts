@@ -1,0 +1,233 @@
+// The training that one hospital does on its own rows: the gradient of a step (FedSGD) or a whole round (FedAvg). Simulated and real
+// hospitals share this code, so they compute the same results. Each passes in how to save checkpoints, charge the privacy budget and report
+// progress.
+
+import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { flatParameters, splitParameters, type ParameterLayout } from '../../ml/engine/parameter-layout.ts';
+import type { MessageOf } from '../coordinators/common-coordinator.ts';
+import {
+  maskingOf,
+  stepsCharged,
+  type DistributedDpSgd,
+  type MaskingOptions,
+} from '../participants/secure-fedsgd-participant.ts';
+import type { ParticipantOptions, Train } from '../participants/participant.ts';
+import type { Stepping } from '../participants/fedsgd-participant.ts';
+import { Failure } from '../../common/base/failure.ts';
+import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import type { LinearTerms } from '../../common/wire/linear-sums.ts';
+import type { Membership } from '../../common/wire/masked-steps.ts';
+import { maxWindowsOf } from '../../ml/recipe/linear-rows.ts';
+import { trainerOptions, type TrainerNumbers } from '../../ml/recipe/schedule.ts';
+import type { EncodedText } from '../../ml/training/batching/encode.ts';
+import { windowCount } from '../../ml/training/batching/windows.ts';
+import { countLabels } from '../../ml/training/collapse-detection.ts';
+import { roundRules, reportedLabelCounts } from '../../ml/training/federated/round-rules.ts';
+import { StepGradients } from '../../ml/training/federated/step-gradients.ts';
+import type { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
+import type { ModelSession } from '../../ml/training/model-session.ts';
+import type { TimedStep } from '../../ml/training/resumable-training.ts';
+import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
+import { linearSums, type LinearHost } from './linear-sums.ts';
+import { dpSgdOptions, privacySpent, type SiteNoise } from './site-noise.ts';
+
+/** One hospital in a federation: its rows, and the settings that it trains with. */
+export type Site = Pick<
+  StudyTerms,
+  'hospitals' | 'mayAddHospitals' | 'minimumHospitals' | 'rounds' | 'aggregation' | 'unattested' | 'flower'
+> & {
+  readonly isSimulated?: boolean;
+  /** The hospital's name. Its position in `hospitals` selects its stream of random numbers. */
+  readonly name: string;
+  readonly texts: readonly EncodedText[];
+  readonly classes: number;
+  readonly numbers: TrainerNumbers;
+  /** Null if the site trains without differential privacy. */
+  readonly noise: SiteNoise | null;
+};
+
+/** A finished step. `step` and `steps` count within the round; `before` and `ahead` are the steps of earlier and later rounds. */
+export type AnsweredStep = TimedStep & Readonly<Record<'round' | 'before' | 'ahead', number>>;
+
+type StepHost<Event> = Pick<MaskingOptions, 'minOtherRows' | 'onMemberRows'> & {
+  /** The secret that rows are sampled with. Without it they follow from the seed alone, as in a simulation. */
+  readonly samplingSecret?: string | undefined;
+  readonly session: () => ModelSession;
+  /** Returns the model before any training. It is given if the head is fitted first. */
+  readonly frozen: (() => Promise<FrozenModel>) | undefined;
+  /**
+   * The minimum batch size, which overrides a smaller request from the server. It does not apply under secure aggregation, where the
+   * hospital selects a step's rows itself (`Draw` in step-gradients.ts).
+   */
+  readonly minRows: number;
+  readonly sendsLabelCounts: boolean;
+  /** Required for secure aggregation. */
+  readonly membership: Membership | undefined;
+  /**
+   * Stores the last DP-SGD step that the hospital responded to, so that it cannot release a second result for that step after a restart.
+   * Null if the hospital runs in its server's process, as in a simulation.
+   */
+  readonly journal: DistributedDpSgd['journal'];
+  /**
+   * What the hospital needs for the linear stage, which fits linear models before fine-tuning. Undefined if the study has no such stage.
+   */
+  readonly linear: LinearHost<Event> | undefined;
+  /**
+   * Charges a simulated hospital's privacy budget; a real hospital checks its budget when it sends a message (disclosure-gate.ts). It is
+   * called before every training step and linear-stage sum, with null if no budget is spent, and throws if the computation is not
+   * permitted.
+   */
+  readonly charge?: (spent: PrivacySpend | null) => Promise<void>;
+  /**
+   * Called before the gradient is sent. `examples` is the number of rows, response tokens or (under DP-SGD) people that it was computed
+   * from.
+   */
+  readonly report: (step: AnsweredStep, examples: number) => AsyncIterable<Event> | Iterable<Event>;
+};
+
+/** What a hospital needs for the linear stage, in either training mode. */
+export type SiteHost<Event> = Pick<StepHost<Event>, 'frozen' | 'membership' | 'linear' | 'charge'>;
+
+const sumsOf = <Event>(site: Site, host: SiteHost<Event>) =>
+  host.linear && linearSums(site, host.linear, { ...host, expectPermitted: async () => await host.charge?.(null) });
+
+/**
+ * Returns the functions with which a hospital responds to the server in synchronous training. The same request always gets the same
+ * gradient, bit for bit.
+ */
+export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<Event> {
+  const { texts, numbers, noise } = site;
+  const stream = site.hospitals.indexOf(site.name);
+  const gradients = new StepGradients({
+    texts,
+    seed: numbers.seed,
+    stream,
+    frozen: host.frozen,
+    secret: host.samplingSecret,
+  });
+  const windows = windowCount(texts);
+  const minBatch = Math.min(host.minRows, texts.length);
+  return {
+    rows: texts.length,
+    masking: maskingOf(site, {
+      membership: host.membership,
+      minOtherRows: host.minOtherRows ?? null,
+      onMemberRows: host.onMemberRows,
+      noise: noise && { ...noise, journal: host.journal },
+    }),
+    ...(host.sendsLabelCounts && { labels: countLabels(texts, site.classes) }),
+    linear: sumsOf(site, host),
+    answer: async function* (question, signal) {
+      const { round, step, steps, before, ahead, part, rate } = question;
+      const startMs = performance.now();
+      await host.charge?.(noise && privacySpent(noise, stepsCharged(noise, part)));
+      const batch = Math.max(question.batch, minBatch);
+      const session = host.session();
+      const readsKeyPassages =
+        windows <= maxWindowsOf(host.linear?.terms, session.definition.config.hiddenSize)
+          ? question.readsKeyPassages
+          : undefined;
+      const { answer, told } = await gradients.answer(session, { ...question, batch, readsKeyPassages }, signal);
+      const learningRate = rate * numbers.learningRate;
+      const seconds = (performance.now() - startMs) / 1000;
+      yield* host.report({ round, step, steps, before, ahead, ...told, learningRate, seconds }, answer.examples);
+      return answer;
+    },
+  };
+}
+
+export type LocalRound = {
+  /** The round, counted from 1. */
+  readonly round: number;
+  /** The shared adapter that the round starts from. */
+  readonly adapter: NamedTensors;
+  readonly options: TrainerOptions;
+  /** The privacy account's entry at the end of this round, or null without differential privacy. */
+  readonly spent: PrivacySpend | null;
+};
+
+/**
+ * Charges the round to the privacy account and trains it from its last checkpoint. It returns null if the round must not be trained again.
+ */
+export type RunRound<Event> = (
+  round: LocalRound,
+  signal?: AbortSignal,
+) => AsyncGenerator<Event, Pick<Trainer, 'parameters' | 'meanLoss'> | null, void>;
+
+/** Returns the number of optimiser steps that the site takes in each round. */
+export function stepsPerRound({ texts, numbers, noise, rounds }: Site): number {
+  return noise ? noise.steps / rounds : numbers.epochs * Trainer.stepsPerEpoch(texts.length, numbers.batch);
+}
+
+type StageHost = { readonly terms: LinearTerms; readonly frozen: () => Promise<FrozenModel> };
+
+/** Applies what the linear stage found to a round's options. @param found Undefined if the stage was abandoned. */
+async function afterLinearStage(
+  options: TrainerOptions,
+  { texts, classes, noise }: Site,
+  { terms, frozen }: StageHost,
+  found: MessageOf<'announce'>['afterLinear'],
+): Promise<TrainerOptions> {
+  const slowed = { ...options, learningRate: options.learningRate / (terms.tuningFactor ?? 1) };
+  if (found === undefined || noise !== null) return slowed;
+  const model = found.readsKeyPassages && (await frozen());
+  const offsets = found.labelOffsets?.length === classes && { labelOffsets: Float32Array.from(found.labelOffsets) };
+  return {
+    ...(found.hasRandomHead ? slowed : options),
+    roundRules: { ...offsets, ...options.roundRules },
+    passagesBy: model && windowCount(texts) <= maxWindowsOf(terms, model.features.width) ? model : undefined,
+  };
+}
+
+/**
+ * Returns the function with which a hospital trains one round (FedAvg). That function throws Failure not-permitted for a round that the
+ * privacy budget was not planned for.
+ */
+export function roundTrainer<Event>(
+  site: Site,
+  layout: ParameterLayout,
+  runRound: RunRound<Event>,
+  stage?: StageHost,
+): Train<Event> {
+  const { texts, classes, numbers, noise, rounds, aggregation } = site;
+  const steps = stepsPerRound(site);
+  return async function* (round, _rounds, adapter, signal, allLabels, afterLinear) {
+    if (noise !== null && round > rounds)
+      throw new Failure(
+        'not-permitted',
+        `The server requested round ${round}, but the privacy budget (ε) covers only ${rounds}. No update was sent. Tell the study office.`,
+      );
+    const start = flatParameters(layout, adapter);
+    const usual = {
+      ...trainerOptions(numbers, rounds * steps, site.hospitals.indexOf(site.name), round),
+      ...roundRules(aggregation, { round, start, texts, allLabels: allLabels ?? null }, classes),
+      ...(noise && { privacy: await dpSgdOptions(noise, steps) }),
+    };
+    const options = stage ? await afterLinearStage(usual, site, stage, afterLinear) : usual;
+    const spent = noise && privacySpent(noise, round * steps);
+    const trained = yield* runRound({ round, adapter, options, spent }, signal);
+    if (trained === null) return { adapter, examples: texts.length, loss: 0 };
+    return {
+      adapter: splitParameters(layout, trained.parameters),
+      examples: texts.length,
+      // The loss is not protected by differential privacy, so 0 is sent in its place.
+      loss: noise ? 0 : trained.meanLoss,
+      ...reportedLabelCounts(aggregation, texts, classes),
+    };
+  };
+}
+
+/** Returns a hospital's parts in training in rounds. With differential privacy it abstains from the linear stage, whose sums are exact. */
+export function roundParts<Event>(
+  site: Site,
+  layout: ParameterLayout,
+  runRound: RunRound<Event>,
+  host: SiteHost<Event>,
+): Pick<ParticipantOptions<Event>, 'train' | 'linear'> {
+  const stage = host.linear && host.frozen && { terms: host.linear.terms, frozen: host.frozen };
+  return {
+    train: roundTrainer(site, layout, runRound, stage),
+    linear: stage && (site.noise === null ? sumsOf(site, host) : null),
+  };
+}

@@ -1,0 +1,218 @@
+// Reads and writes the study office's folder of a study. It holds the files that stay at the office, and in `send` one file for the
+// server's operator and one invitation for each hospital.
+
+import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { z } from 'zod';
+import { approvesSoftware } from '../../security/attestation/context.ts';
+import { hospitalRules } from '../../security/attestation/policy-file.ts';
+import { writeFileAtomically } from '../../common/base/atomic-file.ts';
+import { Failure, orFail } from '../../common/base/failure.ts';
+import { devicePublicBytes } from '../../security/channel/device-evidence.ts';
+import { makeInvitation, parseStudySecret, readTerms } from '../../security/channel/invitation.ts';
+import {
+  isServerAddress,
+  nameInStudySchema,
+  studyFiles,
+  type InvitationBody,
+  type StudyTerms,
+} from '../../common/schemas/study/study.ts';
+import { serverFileSuffix, writeServerFile } from './server-file.ts';
+import { readStudyFiles } from './study-files.ts';
+import { policyFacts } from './study-policy.ts';
+import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
+import { noPolicy } from '../../common/schemas/study/unattested.ts';
+import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
+
+const dayMs = 86_400_000;
+const validatorsFile = 'validators.json';
+
+export type OfficeFolder = {
+  readonly path: string;
+  readonly terms: StudyTerms;
+  readonly studySecret: Uint8Array;
+  readonly office: KeyObject;
+  /** The office's public key, as 64 hexadecimal digits. */
+  readonly officeKey: string;
+  /** The server address and the policy that the latest invitations were made with. Null before the first invitation. */
+  readonly server: string | null;
+  readonly policy: string | null;
+};
+
+function readText(path: string): string | null {
+  return existsSync(path) ? readFileSync(path, 'utf8') : null;
+}
+
+function readBeside(folder: string, name: string): Buffer {
+  return orFail(
+    'study-invalid',
+    `${name} is missing from the folder that contains study.json. Restore the study folder from a backup.`,
+    () => readFileSync(join(folder, name)),
+  );
+}
+
+/** @param named The study's folder, or its study.json. @throws Failure study-invalid. */
+export function readOfficeFolder(named: string): OfficeFolder {
+  const path = existsSync(join(named, studyFiles.terms)) ? named : dirname(named);
+  if (!existsSync(join(path, studyFiles.terms)))
+    throw new Failure('study-invalid', `There is no study in ${named}. Use the folder created by cloister study.`);
+  const office = createPrivateKey(readBeside(path, studyFiles.officeKey));
+  return {
+    path,
+    terms: readTerms(readBeside(path, studyFiles.terms)),
+    studySecret: parseStudySecret(readBeside(path, studyFiles.secret)),
+    office,
+    officeKey: Buffer.from(devicePublicBytes(createPublicKey(office))).toString('hex'),
+    server: readText(join(path, studyFiles.server))?.trim() ?? null,
+    policy: readText(join(path, studyFiles.policy)),
+  };
+}
+
+/** Returns a policy for testing, valid for a year, that accepts a simulated server, which is not attested. */
+export function testPolicy(now: Date): string {
+  const at = (days: number): string => new Date(now.getTime() + days * dayMs).toISOString();
+  const policy = {
+    name: 'trial',
+    version: 1,
+    validFrom: at(-1),
+    validUntil: at(365),
+    accept: { allowSimulated: true },
+  };
+  return `${JSON.stringify({ schema: 1, policy, signatures: [] })}\n`;
+}
+
+/** The terms of a study, or the choices from which they will be made. */
+export type ServerTerms = Pick<StudyTerms, 'isSimulated' | 'attestsHospitals'> & { readonly unattested?: unknown };
+
+/** Returns the policy that follows from the kind of server, or null for an attested server, whose policy the office must supply. */
+export const impliedPolicy = ({ unattested, isSimulated }: ServerTerms): string | null =>
+  unattested ? noPolicy : isSimulated ? testPolicy(new Date()) : null;
+
+/** Rejects settings that every hospital would refuse. @throws Failure option-invalid for the address, policy-refused for the policy. */
+export function expectUsable(
+  { isSimulated, attestsHospitals, unattested }: ServerTerms,
+  server: string,
+  policy: string,
+): void {
+  if (!isServerAddress(server))
+    throw new Failure('option-invalid', '--server must be the address of the server, such as wss://study.example.org.');
+  if (unattested !== undefined) {
+    if (policy === noPolicy) return;
+    throw new Failure(
+      'policy-refused',
+      'This study’s server is not attested, so it cannot be checked against an attestation policy. To require attestation, create a study without --unattested.',
+    );
+  }
+  const { policy: accepted, validUntilMs } = policyFacts(Buffer.from(policy));
+  if (validUntilMs < Date.now())
+    throw new Failure(
+      'policy-refused',
+      'This attestation policy has expired, so every hospital would reject it. Use a newer policy.',
+    );
+  if (attestsHospitals && !approvesSoftware(hospitalRules(Buffer.from(policy)) ?? {}))
+    throw new Failure(
+      'policy-refused',
+      'This attestation policy lists no approved software for hospitals, so the server would reject every hospital. Create the policy with cloister policy --hospital-tpm-key.',
+    );
+  if (isSimulated || approvesSoftware(accepted)) return;
+  throw new Failure(
+    'policy-refused',
+    'This attestation policy lists no approved software for the server, so every hospital would reject the server. See docs/attestation.md for what to list.',
+  );
+}
+
+/** @throws Failure option-invalid if the terms that the other hospitals agreed to do not allow this hospital to be invited. */
+export function expectInvitable(terms: StudyTerms, hospital: string, validates = false): void {
+  const { counts, mayAddHospitals } = terms;
+  const hospitals = everyoneIn(terms);
+  if (validates && counts?.results === undefined)
+    throw new Failure(
+      'option-invalid',
+      'This study’s terms do not allow validating hospitals. To validate its result, create a separate study with cloister study --validate ADAPTER.',
+    );
+  if (validates && terms.hospitals.includes(hospital) && counts?.given === undefined)
+    throw new Failure(
+      'option-invalid',
+      `${hospitalNameIn(terms, hospital)} provides training data for this study, so it cannot also be a validating hospital.`,
+    );
+  if (hospitals.includes(hospital) || (mayAddHospitals === true && nameInStudySchema.safeParse(hospital).success))
+    return;
+  throw new Failure(
+    'option-invalid',
+    mayAddHospitals === true
+      ? `${hospital} is not a valid hospital name. Use only lower-case letters, digits and hyphens, as in st-anna.`
+      : `${hospital} is not one of the study’s hospitals (${hospitals.map((id) => hospitalNameIn(terms, id)).join(', ')}), and the agreed terms do not allow adding hospitals. Create a new study to include it.`,
+  );
+}
+
+export function invitationOf(
+  { terms, studySecret, office }: OfficeFolder,
+  given: Pick<InvitationBody, 'hospital' | 'server' | 'policy' | 'authority' | 'validates'> & { readonly days: number },
+): { readonly text: string; readonly expiresAt: string } {
+  const { days, ...invitation } = given;
+  const expiresAt = new Date(Date.now() + days * dayMs).toISOString();
+  return { text: makeInvitation({ ...invitation, terms, expiresAt }, studySecret, office), expiresAt };
+}
+
+/**
+ * Returns the validators invited since the study was created, with the expiry of each invitation. The server does not know of a validator
+ * until it connects.
+ */
+export function invitedValidators({ path }: Pick<OfficeFolder, 'path'>): Readonly<Record<string, string>> {
+  return orFail('study-invalid', `${validatorsFile} in ${path} is damaged. Delete it.`, () =>
+    z.record(z.string(), z.string()).parse(JSON.parse(readText(join(path, validatorsFile)) ?? '{}')),
+  );
+}
+
+/** Records an invited validator. @param expiresAt When the invitation expires. Null removes the validator from the list. */
+export async function awaitValidator(folder: OfficeFolder, hospital: string, expiresAt: string | null): Promise<void> {
+  const all = { ...invitedValidators(folder), [hospital]: expiresAt ?? undefined };
+  await writeFileAtomically(join(folder.path, validatorsFile), `${JSON.stringify(all)}\n`);
+}
+
+/** Saves the server's address and attestation policy, and writes the file for the server's operator. @returns The path of that file. */
+export async function writeForOperator(folder: OfficeFolder, server: string, policy: string): Promise<string> {
+  const { path, terms, officeKey } = folder;
+  await writeFileAtomically(join(path, studyFiles.server), `${server}\n`);
+  await writeFileAtomically(join(path, studyFiles.policy), policy);
+  const file = join(await sendFolder(path), `${terms.id}${serverFileSuffix}`);
+  const { initialAdapter } = readStudyFiles(path);
+  const secret = Buffer.from(folder.studySecret).toString('hex');
+  await writeServerFile(file, { terms, server, policy, secret, officeKey, initialAdapter });
+  return file;
+}
+
+/** Writes a hospital's invitation as a file in `send`. @returns The path of that file. */
+export async function writeInvitation(
+  folder: OfficeFolder,
+  given: Parameters<typeof invitationOf>[1],
+): Promise<string> {
+  const file = join(await sendFolder(folder.path), `${given.hospital}.cloister-study`);
+  const { text, expiresAt } = invitationOf(folder, given);
+  await writeFileAtomically(file, text, 0o600);
+  if (given.validates) await awaitValidator(folder, given.hospital, expiresAt);
+  return file;
+}
+
+/** The paths of the files to send. `forOperator` is null in a Flower study, whose server receives Flower's files instead. */
+export type SentFiles = { readonly forOperator: string | null; readonly invitations: readonly string[] };
+
+/** Writes the file for the server's operator and an invitation for each hospital. */
+export async function writeFilesToSend(
+  folder: OfficeFolder,
+  place: Omit<Parameters<typeof invitationOf>[1], 'hospital'>,
+): Promise<SentFiles> {
+  const { terms } = folder;
+  const forOperator = terms.flower === undefined ? await writeForOperator(folder, place.server, place.policy) : null;
+  const invitations: string[] = [];
+  for (const hospital of everyoneIn(terms)) invitations.push(await writeInvitation(folder, { ...place, hospital }));
+  return { forOperator, invitations };
+}
+
+async function sendFolder(path: string): Promise<string> {
+  const folder = join(path, 'send');
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  return folder;
+}

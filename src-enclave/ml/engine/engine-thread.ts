@@ -1,0 +1,74 @@
+// A request-and-reply handle for the worker thread in which an executor computes. The thread keeps the process alive only while requests
+// are pending.
+
+import { expectDefined } from '../../common/base/expect.ts';
+import { asError, Failure, throwIfCancelled } from '../../common/base/failure.ts';
+import { startRuntimeThread, type RuntimeThread } from './runtime-thread.ts';
+import { unlessCancelled } from './unless-cancelled.ts';
+
+export type ThreadRequest<Request> = { readonly id: number; readonly request: Request };
+export type Reply<Answer> = { readonly id: number } & ({ readonly answer: Answer } | { readonly error: string });
+
+type Pending<Answer> = { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void };
+
+export class EngineThread<Request, Answer> {
+  readonly #thread: RuntimeThread;
+  readonly #pending = new Map<number, Pending<Answer>>();
+  readonly #inFlight = new Set<Promise<Answer>>();
+  #nextId = 0;
+  #fault: Error | null = null;
+
+  /** @param options Passed to the thread as its `workerData`. */
+  constructor(file: URL, name: string, options: object) {
+    this.#thread = startRuntimeThread(file, name, options);
+    const { worker } = this.#thread;
+    worker.on('message', (reply: Reply<Answer>) => {
+      const pending = expectDefined(this.#pending.get(reply.id), 'request');
+      this.#pending.delete(reply.id);
+      if (this.#pending.size === 0) worker.unref();
+      if ('answer' in reply) pending.resolve(reply.answer);
+      else pending.reject(new Failure('engine-failed', `The engine could not run this model: ${reply.error}`));
+    });
+    worker.on('error', (error) => this.#fail(error));
+    worker.on('messageerror', (error) => this.#fail(error));
+    worker.on('exit', () =>
+      this.#fail(
+        new Failure('engine-failed', 'The engine stopped unexpectedly. Run the same command again with --resume.'),
+      ),
+    );
+    worker.unref();
+  }
+
+  #fail(error: unknown): void {
+    this.#fault ??= asError(error);
+    for (const pending of this.#pending.values()) pending.reject(this.#fault);
+    this.#pending.clear();
+  }
+
+  /**
+   * Sends a request to the thread and waits for the reply.
+   * @param handedOver Buffers to transfer to the thread. The caller can no longer use them.
+   * @throws Failure engine-failed, cancelled.
+   */
+  async ask(request: Request, signal?: AbortSignal, handedOver: readonly ArrayBuffer[] = []): Promise<Answer> {
+    if (this.#fault) throw this.#fault;
+    const id = this.#nextId++;
+    throwIfCancelled(signal);
+    const answer = new Promise<Answer>((resolve, reject) => {
+      this.#pending.set(id, { resolve, reject });
+      this.#thread.worker.ref();
+      this.#thread.worker.postMessage({ id, request } satisfies ThreadRequest<Request>, handedOver);
+    });
+    this.#inFlight.add(answer);
+    const settled = (): boolean => this.#inFlight.delete(answer);
+    answer.then(settled, settled);
+    return await unlessCancelled(answer, signal);
+  }
+
+  /** Stops the thread once the pending requests have finished. */
+  async end(): Promise<void> {
+    this.#fault ??= new Failure('cancelled', 'The engine was closed.');
+    await Promise.allSettled(this.#inFlight);
+    await this.#thread.end();
+  }
+}

@@ -1,0 +1,101 @@
+// Caches the result of the GPU probe in the model store until the driver or the runtime changes. The probe runs in a separate process
+// (host/probes.ts), because a driver can crash the process that uses it.
+
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { release } from 'node:os';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { cudaProviderBytes, cudaVariables, hasNvidiaDriver, isCudaSetUp } from '../../common/base/cuda.ts';
+import { gpuProviderSchema, type GpuProvider } from '../../common/options/gpu-providers.ts';
+import { writeProbeCache, readProbeCache } from './probe-cache.ts';
+import { onnxRuntimeVersion } from './onnx/runtime-version.ts';
+
+export { gpuProviderSchema, type GpuProvider };
+
+/** The outcome of testing one provider. The test uses no patient data, so `error` can quote the driver. */
+export const gpuOutcomeSchema = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('correct'), seconds: z.number(), cpuSeconds: z.number() }),
+  z.object({ kind: z.literal('failed'), error: z.string() }),
+  z.object({ kind: z.enum(['absent', 'not-installed', 'wrong', 'crashed', 'timed-out']) }),
+]);
+export type GpuOutcome = z.output<typeof gpuOutcomeSchema>;
+const testSchema = z.object({ provider: gpuProviderSchema, outcome: gpuOutcomeSchema });
+export type GpuTest = z.output<typeof testSchema>;
+
+/** The maximum ratio of GPU time to CPU time. Other work on the CPU disturbs the measurement, so a small gain does not count. */
+export const maxTimeRatio = 0.7;
+
+/** Earlier releases stored no `tests`. */
+const cacheSchema = z.object({ graphics: gpuProviderSchema.nullable(), tests: z.array(testSchema).optional() });
+
+export const gpuCacheFile = (folder: string): string => join(folder, '.graphics.json');
+
+function textOf(path: string): string {
+  try {
+    return readFileSync(path, 'utf8').trim();
+  } catch {
+    return '';
+  }
+}
+
+/** Returns a folder's modification time, which changes when a driver is installed into it. */
+function changedAt(folder: string): string {
+  return existsSync(folder) ? String(statSync(folder).mtimeMs) : '';
+}
+
+/** Returns values that change when the CUDA provider or NVIDIA's libraries are installed, or another card is chosen. */
+function cudaSetup(environment: NodeJS.ProcessEnv): readonly string[] {
+  return [
+    `CUDA ${cudaProviderBytes()} ${existsSync('/dev/nvidia-uvm')}`,
+    ...cudaVariables.map((name) => environment[name] ?? ''),
+    ...['/etc/ld.so.cache', ...(environment['LD_LIBRARY_PATH']?.split(':') ?? [])].map(changedAt),
+  ];
+}
+
+function linuxDriver(environment: NodeJS.ProcessEnv): string | null {
+  const given = environment['VK_DRIVER_FILES'] ?? '';
+  const devices = existsSync('/dev/dri') ? readdirSync('/dev/dri').filter((name) => name.startsWith('renderD')) : [];
+  if (given === '' && devices.length === 0 && !hasNvidiaDriver()) return null;
+  const ids = devices.map((name) => textOf(`/sys/class/drm/${name}/device/uevent`));
+  const cuda = isCudaSetUp() ? cudaSetup(environment) : [];
+  return [given, ...ids, textOf('/sys/module/nvidia/version'), changedAt('/usr/share/vulkan/icd.d'), ...cuda].join(' ');
+}
+
+/** Returns a fingerprint that changes when the GPU, its driver or the runtime changes. Null if no GPU is visible. */
+function gpuFingerprint(environment: NodeJS.ProcessEnv = process.env): string | null {
+  const system = `${process.platform} ${release()}, ONNX Runtime ${onnxRuntimeVersion()}`;
+  if (process.platform === 'darwin') return system;
+  const drivers = join(environment['SystemRoot'] ?? 'C:\\Windows', 'System32', 'DriverStore', 'FileRepository');
+  const driver = process.platform === 'win32' ? changedAt(drivers) : linuxDriver(environment);
+  return driver === null ? null : `${system}, ${driver}`;
+}
+
+async function readCache(folder: string): Promise<z.output<typeof cacheSchema> | null> {
+  const driver = gpuFingerprint();
+  if (driver === null) return { graphics: null, tests: [] };
+  return await readProbeCache(gpuCacheFile(folder), cacheSchema, { driver });
+}
+
+/** Returns the GPU provider to use on this computer, null if there is none, or undefined if the probe has not run yet. */
+export const knownGpu = async (folder: string): Promise<GpuProvider | null | undefined> =>
+  (await readCache(folder))?.graphics;
+
+/** Returns the test of each provider, none if no GPU is visible, or undefined if the probe has not run yet. */
+export const knownGpuTests = async (folder: string): Promise<readonly GpuTest[] | undefined> =>
+  (await readCache(folder))?.tests;
+
+/** Returns the fastest correct provider among those that need at most `ratio` of the CPU's time, or null. */
+export function fastestGpu(tests: readonly GpuTest[], ratio = maxTimeRatio): GpuProvider | null {
+  const timed = tests.flatMap(({ provider, outcome }) =>
+    outcome.kind === 'correct' && outcome.seconds <= ratio * outcome.cpuSeconds ? [{ provider, ...outcome }] : [],
+  );
+  return timed.toSorted((a, b) => a.seconds - b.seconds)[0]?.provider ?? null;
+}
+
+export async function cacheGpu(folder: string, tests: readonly GpuTest[]): Promise<void> {
+  await writeProbeCache(
+    gpuCacheFile(folder),
+    { graphics: fastestGpu(tests), tests },
+    { driver: gpuFingerprint() ?? '' },
+  );
+}

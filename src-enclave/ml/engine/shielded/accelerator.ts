@@ -1,0 +1,140 @@
+// The enclave's client for an untrusted accelerator. An unrequested frame, or one of the wrong size, ends the connection. The caller must
+// verify the products.
+
+import { connect, type Socket } from 'node:net';
+import { z } from 'zod';
+import { Failure } from '../../../common/base/failure.ts';
+import {
+  decodeHead,
+  encodeHead,
+  HEAD_BYTES,
+  socketAddress,
+  type FrameHead,
+  type FrameKind,
+} from './accelerator-wire.ts';
+import type { Multiplier, RingMatrix } from './multiplier.ts';
+
+type Awaited = {
+  readonly kind: FrameKind;
+  /** The buffer for the payload, or null if its length is not known in advance. */
+  readonly into: Uint8Array | null;
+  readonly resolve: (bytes: Uint8Array) => void;
+  readonly reject: (error: Error) => void;
+};
+
+const MAX_HELLO_BYTES = 4096;
+const helloSchema = z.object({ protocol: z.literal(1), name: z.string().max(200) });
+
+const lost = (): Failure =>
+  new Failure(
+    'accelerator-failed',
+    'The connection to the accelerator was lost. Restart the accelerator, then resume. No saved progress is lost.',
+  );
+const wrong = (): Failure =>
+  new Failure('accelerator-wrong', 'The accelerator sent an unexpected message. Use another accelerator.');
+
+export class Accelerator implements Multiplier {
+  #name = '';
+  readonly #socket: Socket;
+  readonly #awaited: Awaited[] = [];
+  readonly #head = new Uint8Array(HEAD_BYTES);
+  #target: Uint8Array = this.#head;
+  #filled = 0;
+  #fault: Error | null = null;
+
+  /** @param address `host:port`, or the path of a local socket. Connection errors are reported by the first request. */
+  constructor(address: string) {
+    const onread = {
+      buffer: () => this.#target.subarray(this.#filled),
+      callback: (count: number) => {
+        this.#received(count);
+        return true;
+      },
+    };
+    this.#socket = connect({ ...socketAddress(address), onread, noDelay: true });
+    // Keep-alive detects a machine that disappears without closing the connection.
+    this.#socket.setKeepAlive(true, 10_000);
+    this.#socket.on('error', () => this.#fail(lost()));
+    this.#socket.on('close', () => this.#fail(lost()));
+    this.#await('hello', null)
+      .then((hello) => {
+        const parsed = helloSchema.safeParse(parseJson(hello));
+        if (parsed.success) this.#name = parsed.data.name;
+        else this.#fail(wrong());
+      })
+      .catch(() => {});
+  }
+
+  /** The name that the accelerator reports for itself. Empty until its `hello` has arrived. */
+  get name(): string {
+    return this.#name;
+  }
+
+  #fail(error: Error): void {
+    this.#fault ??= error;
+    for (const { reject } of this.#awaited.splice(0)) reject(this.#fault);
+    this.#socket.destroy();
+  }
+
+  #received(count: number): void {
+    this.#filled += count;
+    if (this.#filled < this.#target.length) return;
+    const [next] = this.#awaited;
+    if (next === undefined) return this.#fail(wrong());
+    if (this.#target === this.#head) {
+      const head = decodeHead(this.#head);
+      const isAsked =
+        head?.kind === next.kind &&
+        (next.into === null ? head.byteLength <= MAX_HELLO_BYTES : head.byteLength === next.into.length);
+      if (head === null || !isAsked) return this.#fail(wrong());
+      this.#target = next.into ?? new Uint8Array(head.byteLength);
+      this.#filled = 0;
+      if (head.byteLength > 0) return;
+    }
+    const bytes = this.#target;
+    this.#target = this.#head;
+    this.#filled = 0;
+    this.#awaited.shift();
+    if (this.#awaited.length === 0) this.#socket.unref();
+    next.resolve(bytes);
+  }
+
+  async #await(kind: FrameKind, into: Uint8Array | null): Promise<Uint8Array> {
+    if (this.#fault) throw this.#fault;
+    return await new Promise<Uint8Array>((resolve, reject) => {
+      this.#awaited.push({ kind, into, resolve, reject });
+      this.#socket.ref();
+    });
+  }
+
+  async #request(head: Omit<FrameHead, 'byteLength'>, bytes: Uint8Array, response: Promise<unknown>): Promise<void> {
+    this.#socket.write(encodeHead({ ...head, byteLength: bytes.length }));
+    // Also wait for the write to finish, however early a response arrives, because the operating system reads `bytes` until then. Otherwise
+    // the caller could reuse this memory for values without a one-time pad, and those would be sent to the accelerator.
+    const written = new Promise<void>((resolve, reject) => {
+      this.#socket.write(bytes, (error) => (error == null ? resolve() : reject(lost())));
+    });
+    await Promise.all([response, written]);
+  }
+
+  async load(matrix: number, { values, inner, outer }: RingMatrix): Promise<void> {
+    const bytes = new Uint8Array(values.buffer, values.byteOffset, values.length);
+    await this.#request({ kind: 'load', matrix, inner, outer }, bytes, this.#await('loaded', new Uint8Array()));
+  }
+
+  async multiply(matrix: number, rows: Uint8Array, answer: Uint8Array): Promise<void> {
+    await this.#request({ kind: 'multiply', matrix, inner: 0, outer: 0 }, rows, this.#await('answer', answer));
+  }
+
+  async dispose(): Promise<void> {
+    this.#fail(new Failure('cancelled', 'The engine was closed.'));
+  }
+}
+
+function parseJson(bytes: Uint8Array): unknown {
+  try {
+    return JSON.parse(Buffer.from(bytes).toString('utf8'));
+  } catch {
+    return null;
+  }
+}

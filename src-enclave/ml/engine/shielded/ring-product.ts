@@ -1,0 +1,205 @@
+// Computes X·W mod 2³² for int32 rows and int8 matrices with ONNX Runtime, either by multiplying the four byte planes of X separately or in
+// float64. Which form is exact and fastest depends on the CPU, and ring-choice.ts decides. The work is done in cache-sized tiles, in reused
+// memory.
+
+import { expectDefined } from '../../../common/base/expect.ts';
+import { onnxRuntimeVersion } from '../onnx/runtime-version.ts';
+import { InferenceSession, Tensor } from 'onnxruntime-node';
+import { writeOnnxModel } from '../onnx/model-writer.ts';
+import type { Block } from '../block-heap.ts';
+import { copyBytes, freeWhole } from '../bulk-memory.ts';
+import { Kernels } from './kernels.ts';
+import type { Multiplier, RingMatrix } from './multiplier.ts';
+import { productModel, type RingForm } from './ring-model.ts';
+
+/** The rows per call if the runtime packs the matrix again in every call. */
+const ROWS_TOGETHER = 512;
+/** The results per call if the matrix stays packed. They are few enough to stay in the cache until they are combined. */
+const RESULTS_TOGETHER = 72 * 1024;
+/** The maximum number of terms in a float64 sum. 2³¹ · 127 · 2048 is below 2⁵¹, so `wrap` still gets exact low bits. */
+const MAX_SUM_TERMS = 2048;
+const TILE_VALUES = 2 ** 20;
+
+/** A part of a matrix and the session that multiplies by it. `inputs` holds the values unless the session does. */
+type Tile = {
+  readonly inner: number;
+  readonly session: InferenceSession;
+  readonly inputs: { readonly matrix?: Tensor };
+};
+type Strip = { readonly width: number; readonly tiles: readonly Tile[] };
+type TiledMatrix = Omit<RingMatrix, 'values'> & { readonly strips: readonly Strip[] };
+
+/** Splits the range from 0 to `end` into pieces of at most `step`. */
+const pieces = (end: number, step: number): readonly { readonly from: number; readonly length: number }[] =>
+  Array.from({ length: Math.ceil(end / step) }, (_, i) => ({ from: i * step, length: Math.min(step, end - i * step) }));
+
+/** Cuts a matrix into strips of columns, and each strip into tiles. */
+function tiled({ values, inner, outer }: RingMatrix): readonly (readonly RingMatrix[])[] {
+  const width = 16 * Math.floor(TILE_VALUES / Math.min(inner, MAX_SUM_TERMS) / 16);
+  return pieces(outer, width).map((columns) =>
+    pieces(inner, MAX_SUM_TERMS).map((rows) => {
+      const tile = new Int8Array(rows.length * columns.length);
+      for (let row = 0; row < rows.length; row++) {
+        const start = (rows.from + row) * outer + columns.from;
+        tile.set(values.subarray(start, start + columns.length), row * columns.length);
+      }
+      return { values: tile, inner: rows.length, outer: columns.length };
+    }),
+  );
+}
+
+function sessionOptions(provider: string, threads: number): InferenceSession.SessionOptions {
+  const isProcessor = provider === 'cpu';
+  return {
+    executionProviders: [provider],
+    intraOpNumThreads: threads,
+    interOpNumThreads: 1,
+    graphOptimizationLevel: 'disabled',
+    logSeverityLevel: isProcessor ? 3 : 4,
+    extra: {
+      session: {
+        // Spinning threads would take CPU time from the code that is waiting for the result.
+        intra_op: { allow_spinning: '0' },
+        // Fail if the GPU lacks an operator, rather than run it on the CPU under the GPU's name.
+        ...(isProcessor ? {} : { disable_cpu_ep_fallback: '1' }),
+      },
+    },
+  };
+}
+
+export class RingProduct implements Multiplier {
+  readonly name: string;
+  readonly #form: RingForm;
+  /** The session for all tiles, or null if each tile has its own. */
+  readonly #shared: InferenceSession | null;
+  readonly #kernels = new Kernels(false);
+  readonly #matrices = new Map<number, TiledMatrix>();
+
+  private constructor(name: string, form: RingForm, shared: InferenceSession | null) {
+    this.name = name;
+    this.#form = form;
+    this.#shared = shared;
+  }
+
+  /** @param provider An ONNX Runtime execution provider. The runtime's error propagates if the provider cannot run this form. */
+  static async create(provider: string, form: RingForm, threads: number): Promise<RingProduct> {
+    // The runtime packs a constant matrix only once, but that takes a session for each tile, and every session starts its own threads.
+    const isPacked = provider === 'cpu' && form === 'int8' && threads === 1;
+    const shared = isPacked
+      ? null
+      : await InferenceSession.create(writeOnnxModel(productModel(form)), sessionOptions(provider, threads));
+    return new RingProduct(`onnxruntime-node ${onnxRuntimeVersion()} ${provider}, ${form} products`, form, shared);
+  }
+
+  async #openTile(tile: RingMatrix): Promise<Tile> {
+    const { values, inner, outer } = tile;
+    if (this.#shared)
+      return { inner, session: this.#shared, inputs: { matrix: new Tensor('int8', values, [inner, outer]) } };
+    const options = { ...sessionOptions('cpu', 1), enableCpuMemArena: false };
+    const session = await InferenceSession.create(writeOnnxModel(productModel(this.#form, tile)), options);
+    return { inner, session, inputs: {} };
+  }
+
+  async #unload(id: number): Promise<void> {
+    const tiles = this.#matrices.get(id)?.strips.flatMap((strip) => strip.tiles) ?? [];
+    this.#matrices.delete(id);
+    for (const { session } of tiles) if (session !== this.#shared) await session.release();
+  }
+
+  async load(id: number, matrix: RingMatrix): Promise<void> {
+    await this.#unload(id);
+    const strips: Strip[] = [];
+    for (const parts of tiled(matrix)) {
+      const tiles: Tile[] = [];
+      for (const part of parts) tiles.push(await this.#openTile(part));
+      strips.push({ width: expectDefined(parts[0], 'tile').outer, tiles });
+    }
+    this.#matrices.set(id, { inner: matrix.inner, outer: matrix.outer, strips });
+  }
+
+  async multiply(id: number, rows: Uint8Array, answer: Uint8Array): Promise<void> {
+    const { inner, outer, strips } = expectDefined(this.#matrices.get(id), 'matrix');
+    const all = answer.length / (4 * outer);
+    const maxRows = this.#shared
+      ? ROWS_TOGETHER
+      : Math.min(ROWS_TOGETHER, Math.ceil(RESULTS_TOGETHER / (strips[0]?.width ?? 1)));
+    for (const { from, length: count } of pieces(all, maxRows)) {
+      const operands = this.#operands(rows.subarray(4 * from * inner, 4 * (from + count) * inner), count, inner);
+      let column = 0;
+      for (const { width, tiles } of strips) {
+        const target = this.#kernels.take(4 * count * width);
+        this.#kernels.integers(target, count * width).fill(0);
+        for (const [index, tile] of tiles.entries())
+          await this.#addProduct(expectDefined(operands[index], 'operand'), count, width, tile, target);
+        copyRows(
+          this.#kernels.bytes(target, 4 * count * width),
+          4 * width,
+          answer,
+          4 * (from * outer + column),
+          4 * outer,
+        );
+        this.#kernels.give(target);
+        column += width;
+      }
+      this.#kernels.give(...operands);
+    }
+  }
+
+  /**
+   * Splits the rows into ranges of at most `MAX_SUM_TERMS` columns. For the int8 form, each range is also split into its four byte planes.
+   */
+  #operands(rows: Uint8Array, count: number, inner: number): readonly Block[] {
+    return pieces(inner, MAX_SUM_TERMS).map(({ from, length }) => {
+      const words = this.#kernels.take(4 * count * length);
+      copyRows(rows.subarray(4 * from), 4 * inner, this.#kernels.bytes(words, 4 * count * length), 0, 4 * length);
+      if (this.#form === 'float64') return words;
+      const planes = this.#kernels.take(4 * count * length);
+      this.#kernels.split(words, count, length, planes);
+      this.#kernels.give(words);
+      return planes;
+    });
+  }
+
+  async #addProduct(
+    operand: Block,
+    count: number,
+    outer: number,
+    { inner, session, inputs }: Tile,
+    target: Block,
+  ): Promise<void> {
+    const kernels = this.#kernels;
+    const isBytes = this.#form === 'int8';
+    const size = count * outer;
+    const products = kernels.take(isBytes ? 16 * size : 8 * size);
+    const x = isBytes
+      ? new Tensor('uint8', kernels.bytes(operand, 4 * count * inner), [4 * count, inner])
+      : new Tensor('int32', kernels.integers(operand, count * inner), [count, inner]);
+    const returned = await session.run(
+      { x, ...inputs },
+      {
+        products: isBytes
+          ? new Tensor('int32', kernels.integers(products, 4 * size), [4 * count, outer])
+          : new Tensor('float64', kernels.doubles(products, size), [count, outer]),
+      },
+    );
+    // The runtime also returns a copy of the products. Left to the garbage collector, the copies take as long as the multiplication.
+    const copy = returned['products']?.data;
+    if (ArrayBuffer.isView(copy) && copy.buffer !== x.data.buffer) freeWhole(copy);
+    if (isBytes) kernels.combine(products, count, outer, target);
+    else kernels.wrap(products, size, target);
+    kernels.give(products);
+  }
+
+  async dispose(): Promise<void> {
+    for (const id of this.#matrices.keys()) await this.#unload(id);
+    await this.#shared?.release();
+  }
+}
+
+/** Copies rows between buffers with different strides (in bytes). The smaller stride is the number of bytes copied per row. */
+function copyRows(source: Uint8Array, stride: number, target: Uint8Array, at: number, targetStride: number): void {
+  if (stride === targetStride) return copyBytes(source, target.subarray(at));
+  const width = Math.min(stride, targetStride);
+  for (let row = 0; row * stride < source.length; row++)
+    target.set(source.subarray(row * stride, row * stride + width), at + row * targetStride);
+}

@@ -1,0 +1,118 @@
+// The executor for `--arithmetic int16`. It multiplies frozen matrices in 16-bit integers and computes everything else in float32, with
+// WebAssembly kernels generated for each program (docs/decisions/0014-kernels-of-our-own.md). Results are bit-identical for any number of
+// threads.
+
+import { expectDefined, expectPositiveInteger } from '../../../common/base/expect.ts';
+import { createSerialQueue } from '../../../common/base/serial-queue.ts';
+import { ownModule } from '../../../common/base/source-program.ts';
+import type { Shape } from '../../tensor/operation.ts';
+import { EngineThread } from '../engine-thread.ts';
+import { expectInputs, type CompiledProgram, type Executor, type Program, type WeightSource } from '../executor.ts';
+import { sharedFloats } from '../parameter-layout.ts';
+import { withWeightPieces } from '../weight-pieces.ts';
+import { ownBuffersOf } from './pack-matrix.ts';
+import type { BankedMatrix } from './packed-matrix.ts';
+import { fittingPlan, planWithin } from './plan/fitting-plan.ts';
+import { makePlan } from './plan/make-plan.ts';
+import { translate, type Translated } from './plan/translate.ts';
+import type { Source } from './plan/values.ts';
+import { encodeSteps } from './run/stored-plans.ts';
+import type { WasmAnswer, WasmOptions, WasmRequest } from './worker.ts';
+
+const workerFile = ownModule(import.meta.url, './worker.ts', 'wasm-worker');
+
+export type WasmExecutorOptions = WasmOptions & {
+  /** A training step that would need more memory recomputes some of its layers instead. The results are the same. */
+  readonly stepBytes?: number | undefined;
+};
+
+export class WasmExecutor implements Executor {
+  readonly name = `WebAssembly on V8 ${process.versions.v8.split('.', 2).join('.')}`;
+  readonly #weights: WeightSource;
+  readonly #threads: number;
+  readonly #stepBytes: number | undefined;
+  readonly #thread: EngineThread<WasmRequest, WasmAnswer>;
+  readonly #sent = new Set<string>();
+  readonly #matrices = new Map<string, BankedMatrix>();
+  readonly #inTurn = createSerialQueue();
+  #gradients = sharedFloats(0);
+  #nextId = 0;
+
+  constructor(weights: WeightSource, { threads, bankBytes, stepBytes }: WasmExecutorOptions) {
+    this.#stepBytes = stepBytes;
+    this.#weights = weights;
+    this.#threads = expectPositiveInteger(threads, 'threads');
+    this.#thread = new EngineThread(workerFile, 'kernels', { threads, bankBytes });
+  }
+
+  async #send({ name, part }: Extract<Source, { kind: 'weight' }>, shape: Shape): Promise<void> {
+    const key = `${part} ${name}`;
+    // Scales are sent together with their integers.
+    if (part === 'scales' || this.#sent.has(key)) return;
+    const weights = this.#weights;
+    if (part === 'floats')
+      await this.#thread.ask({ kind: part, name, values: weights.readOwn?.(name) ?? weights.read(name) });
+    else {
+      const own = weights.groups?.(name) ?? weights.int8Rows(name) ?? weights.readOwn?.(name);
+      const request = { kind: 'matrix', name, shape, matrix: own ?? weights.read(name) } as const;
+      const { held } = await this.#thread.ask(request, undefined, own ? ownBuffersOf(own) : []);
+      this.#matrices.set(name, expectDefined(held, name));
+    }
+    this.#sent.add(key);
+  }
+
+  async compile(whole: Program): Promise<CompiledProgram> {
+    const program = withWeightPieces(whole, (name) => this.#weights.pieces?.(name, true) ?? null);
+    const translated = translate(program);
+    const given = translated.values.all.filter((value) => value.kind === 'given');
+    await this.#inTurn(async () => {
+      for (const { source, shape } of given) if (source.kind === 'weight') await this.#send(source, shape);
+    });
+    const id = this.#nextId++;
+    const planOf = ({ values, results }: Translated) => makePlan(values, results, this.#threads, this.#matrices);
+    const plan =
+      this.#stepBytes === undefined
+        ? fittingPlan(program, planOf(translated), planOf)
+        : planWithin(program, planOf(translated), planOf, this.#stepBytes);
+    await this.#thread.ask({ kind: 'load', id, plan: { ...plan, steps: encodeSteps(plan.steps) } });
+    return this.#compiled(id, {
+      inputs: given.flatMap(({ source, shape }) => (source.kind === 'input' ? [{ name: source.name, shape }] : [])),
+      outputs: [...program.outputs.keys()],
+      parameters: program.layout.length,
+      gradients: program.gradients.length > 0 ? program.layout.length : 0,
+    });
+  }
+
+  /** This is a separate method so that its closures do not keep the graph in memory. */
+  #compiled(id: number, signature: Signature): CompiledProgram {
+    if (signature.gradients > this.#gradients.length) this.#gradients = sharedFloats(signature.gradients);
+    return {
+      run: async ({ inputs, parameters, dropout, filling, targets: named }, signal) => {
+        expectInputs(inputs, signature.inputs);
+        const given = { inputs, parameters: parameters.subarray(0, signature.parameters), dropout, filling };
+        const targets = signature.outputs.map((name) => named?.get(name) ?? null);
+        const gradients = this.#gradients.subarray(0, signature.gradients);
+        const answer = await this.#thread.ask({ kind: 'run', id, given, targets, gradients }, signal);
+        const outputs = signature.outputs.map(
+          (name, index) => [name, expectDefined(targets[index] ?? answer.outputs?.[index], name)] as const,
+        );
+        return { outputs: new Map(outputs), gradients };
+      },
+      dispose: async () => {
+        await this.#thread.ask({ kind: 'release', id });
+      },
+    };
+  }
+
+  async dispose(): Promise<void> {
+    await this.#thread.end();
+  }
+}
+
+/** A program's inputs and outputs, and the numbers of values in its parameters and gradients. */
+type Signature = {
+  readonly inputs: readonly { readonly name: string; readonly shape: Shape }[];
+  readonly outputs: readonly string[];
+  readonly parameters: number;
+  readonly gradients: number;
+};

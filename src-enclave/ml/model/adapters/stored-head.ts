@@ -1,0 +1,95 @@
+// Works out which head a saved adapter has, from cloister.json if present and otherwise from PEFT's conventions for sequence
+// classification.
+
+import { Failure } from '../../../common/base/failure.ts';
+import type { NamedTensor, NamedTensors } from '../../../common/base/named-tensors.ts';
+import { isEncoder, type ModelConfig } from '../config.ts';
+import type { ClassificationHead } from '../heads/classification-head.ts';
+import type { HeadConfig, ModelDefinition } from '../model-definition.ts';
+import { tagCount } from '../objectives/token-tags.ts';
+import type { WeightStore } from '../weights/weight-store.ts';
+import { writes, hasLabelSets, type Task } from '../../../common/schemas/tasks/index.ts';
+
+type StoredFacts = {
+  readonly task: Task;
+  readonly pooling: ClassificationHead['pooling'] | null;
+  readonly labels: readonly string[];
+  readonly extractor?: 'generative' | undefined;
+};
+
+/** Returns the pooling that the family's ForSequenceClassification class uses in transformers. */
+export function publishedPooling(config: ModelConfig): ClassificationHead['pooling'] {
+  if (!isEncoder(config)) return 'last';
+  return config.classifier === null ? 'pooler' : 'own';
+}
+
+/** @throws Failure adapter-invalid, adapter-mismatch. */
+export function headOf(
+  config: ModelConfig,
+  tensors: NamedTensors,
+  sidecar: StoredFacts | null,
+  type: string | null,
+): HeadConfig {
+  const weight = [...tensors].find(([name]) =>
+    /^base_model\.(?:model\.)?(?:classifier|score)\.(?:out_proj\.)?weight$/.test(name),
+  )?.[1];
+  if (!weight) {
+    if (type === 'SEQ_CLS' || (sidecar && !writes(sidecar.task) && !sidecar.extractor))
+      throw new Failure(
+        'adapter-invalid',
+        'The adapter is for classification but has no classification head. Export it again with its head.',
+      );
+    return { kind: 'languageModel' };
+  }
+  if (type === 'TOKEN_CLS' && sidecar === null)
+    throw new Failure(
+      'adapter-invalid',
+      "The adapter classifies tokens, but its label names are missing. Copy cloister.json from its run into the adapter's folder.",
+    );
+  const isRead = isEncoder(config);
+  const pooling = sidecar?.pooling ?? publishedPooling(config);
+  const classes = weight.shape[0] ?? 0;
+  const named = sidecar?.labels.length ?? classes;
+  if (classes < 1 || classes !== (pooling === 'tokens' ? tagCount(named) : named))
+    throw new Failure(
+      'adapter-invalid',
+      `The adapter's classifier has ${classes} outputs, but cloister.json lists ${sidecar?.labels.length ?? 0} labels. Export the adapter again.`,
+    );
+  const isThere = ['mean', 'first', 'tokens'].includes(pooling) ? isRead : pooling === publishedPooling(config);
+  if (!isThere)
+    throw new Failure(
+      'adapter-mismatch',
+      `The adapter's classifier uses "${pooling}" pooling, which this base model does not support. Use the base model that the adapter was trained on.`,
+    );
+  return {
+    kind: 'classification',
+    pooling,
+    classes,
+    module: isRead ? 'classifier' : 'score',
+    dropout: isRead ? config.hiddenDropout : 0,
+    ...(sidecar && hasLabelSets(sidecar.task) && { isMultiLabel: true }),
+  };
+}
+
+/**
+ * Fills in the tensors of a family's own classifier that the adapter file lacks, using the base model's. PEFT saves only the modules listed
+ * in `modules_to_save` and leaves the others unchanged.
+ * @throws Failure adapter-invalid if neither has a required tensor.
+ */
+export function withHeadOfBase(
+  tensors: NamedTensors,
+  { head, parameters, headParameterNames }: ModelDefinition,
+  weights: WeightStore | null,
+): NamedTensors {
+  if (head.kind !== 'classification' || head.pooling !== 'own') return tensors;
+  const missing = parameters.filter(({ name }) => headParameterNames.has(name) && !tensors.has(name));
+  const added = missing.map(({ name, shape }): [string, NamedTensor] => {
+    const own = name.replace(/^base_model\.(?:model\.)?/, '');
+    if (weights?.tensors.has(own)) return [name, { shape, values: weights.read(own) }];
+    throw new Failure(
+      'adapter-invalid',
+      `The adapter's classifier needs ${own}, which neither the adapter nor its base model contains. Train the adapter again with that layer in modules_to_save.`,
+    );
+  });
+  return new Map([...tensors, ...added]);
+}

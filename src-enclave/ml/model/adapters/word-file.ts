@@ -1,0 +1,115 @@
+// Reads and writes word_head.safetensors, which is saved with an adapter whose head also uses word counts. PEFT ignores it;
+// docs/adapter-format.md describes the format and has Python code to read it.
+
+import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { Failure } from '../../../common/base/failure.ts';
+import { vectorOf, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
+import { sumBy } from '../../../common/base/sums.ts';
+import {
+  arePlaces,
+  areStarts,
+  countings,
+  profileWidth,
+  type Counting,
+  type TermWeights,
+  type WordHead,
+} from '../heads/word-head.ts';
+import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../weights/safetensors-file.ts';
+import { columnsOf, type Form } from '../../../common/schemas/tasks/fields/form.ts';
+
+export const wordFileName = 'word_head.safetensors';
+
+const charPrefix = 'char_';
+/** The loaders of earlier manuals look for `bias`. With another name they stop, instead of miscounting the terms. */
+const biasName = (counting: Counting | undefined): string => (counting ? `${counting}_bias` : 'bias');
+
+/** A word head without character n-grams was made by an earlier release, which counted pairs of words instead. */
+export const hasWordPairs = (folder: string): boolean =>
+  !readSafetensorsFile(join(folder, wordFileName)).tensors.has(`${charPrefix}terms`);
+
+/** A Markdown warning about what a word head with word pairs can reveal. */
+export const wordPairsStatement = `**\`${wordFileName}\` was made by an earlier release and can reveal patients’ sentences, including names.** It lists the pairs of words that occur in two or more training rows (in two or more people’s, if the data named them). The pairs can be chained into sentences, and their weights show which labels they are associated with. Train the model again before you share it.`;
+
+/** A Markdown warning about a word head of release 0.2.0, whose minimum number of people did not apply to each label. */
+export const rareLabelStatement = `**\`${wordFileName}\` was made with the recipe of release 0.2.0. If a label belongs to few patients, its weights can list the words of their letters.** Train the model again before you share it.`;
+
+/** Returns a warning in plain text if the word head has pairs of words, and nothing otherwise. */
+export const earlierWordsWarning = (words: WordHead | null): readonly string[] =>
+  words?.chars === null ? [wordPairsStatement.replaceAll(/[*`]/g, '')] : [];
+
+/** Returns the number of columns of a task's word head. */
+export const wordColumns = ({
+  labels,
+  form,
+}: {
+  readonly labels: readonly string[];
+  readonly form?: Form | undefined;
+}): number => (form ? sumBy(form.fields, columnsOf) : labels.length);
+
+export function wordTensors({ bias, chars, counting, profile, usualAssertions, ...words }: WordHead): NamedTensors {
+  const entries = (prefix: string, { terms, idf, weight, sparse }: TermWeights): [string, NamedTensor][] => [
+    [`${prefix}terms`, vectorOf(terms)],
+    [`${prefix}idf`, vectorOf(idf)],
+    [`${prefix}weight`, sparse ? vectorOf(weight) : { shape: [terms.length, bias.length], values: weight }],
+    ...Object.entries(sparse ?? {}).map(([name, values]): [string, NamedTensor] => [prefix + name, vectorOf(values)]),
+  ];
+  return new Map([
+    ...entries('', words),
+    [biasName(counting), vectorOf(bias)],
+    ...(chars ? entries(charPrefix, chars) : []),
+    ...(usualAssertions ? [['usual_assertions', vectorOf(usualAssertions)] as const] : []),
+    ...Object.entries(profile ?? {}).map(([name, values]) => [`profile_${name}`, vectorOf(values)] as const),
+  ]);
+}
+
+/** Returns null if a tensor is missing or does not fit the number of classes. */
+export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | null {
+  const termWeights = (prefix: string): TermWeights | null => {
+    const [terms, idf, weight, starts, labels] = ['terms', 'idf', 'weight', 'starts', 'labels'].map(
+      (name) => tensors.get(prefix + name)?.values,
+    );
+    if (!terms || !weight || idf?.length !== terms.length) return null;
+    if (!starts && !labels) return weight.length === terms.length * classes ? { terms, idf, weight } : null;
+    if (starts?.length !== terms.length + 1 || labels?.length !== weight.length) return null;
+    return areStarts(starts, weight.length) && arePlaces(labels, classes)
+      ? { terms, idf, weight, sparse: { starts, labels } }
+      : null;
+  };
+  const counting = countings.find((one) => tensors.has(biasName(one)));
+  const [words, chars, bias] = [termWeights(''), termWeights(charPrefix), tensors.get(biasName(counting))?.values];
+  const hasChars = [...tensors.keys()].some((name) => name.startsWith(charPrefix));
+  const [traits, fields] = ['traits', 'fields'].map((name) => tensors.get(`profile_${name}`)?.values);
+  const fits = words && traits && fields && traits.length * profileWidth === words.terms.length * fields.length;
+  if ((traits ?? fields) && !fits) return null;
+  const usualAssertions = tensors.get('usual_assertions')?.values;
+  return words && bias?.length === classes && hasChars === (chars !== null)
+    ? {
+        ...words,
+        bias,
+        chars,
+        ...(counting && { counting }),
+        ...(usualAssertions && { usualAssertions }),
+        ...(fits && { profile: { traits, fields } }),
+      }
+    : null;
+}
+
+/** Writes the word head. Passing null removes any file that an earlier adapter left in this folder. */
+export async function writeWordHead(folder: string, words: WordHead | null): Promise<void> {
+  const path = join(folder, wordFileName);
+  if (words === null) return await rm(path, { force: true });
+  await writeSafetensorsFile(path, wordTensors(words), { format: 'pt' });
+}
+
+/** @throws Failure adapter-invalid if the file is missing or does not fit the number of classes; model-corrupt. */
+export function readWordHead(folder: string, classes: number): WordHead {
+  const path = join(folder, wordFileName);
+  const head = existsSync(path) ? wordHeadOf(floatTensors(readSafetensorsFile(path)), classes) : null;
+  if (head !== null) return head;
+  throw new Failure(
+    'adapter-invalid',
+    `This adapter uses word features, but ${wordFileName} in ${basename(folder)} is missing or damaged. Copy the adapter's whole folder, or export it again.`,
+  );
+}

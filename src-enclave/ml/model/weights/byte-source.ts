@@ -1,0 +1,90 @@
+// Random access to a file in bounded reads, on which the parsers of untrusted weight files are built. It never reads more than is
+// requested, and records the file's size at opening so that the parsers can check their offsets.
+
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { basename } from 'node:path';
+
+import { asFailure, Failure, hasCode } from '../../../common/base/failure.ts';
+import { widenBfloat16, widenFloat16 } from '../../../common/base/half-floats.ts';
+import { bitsOf, bytesOf } from './float-buffer.ts';
+
+/** Reads are split into pieces of this size, because the operating system refuses single reads of 2 GiB or more. */
+const MAX_READ_BYTES = 1 << 28;
+
+export interface ByteSource {
+  readonly path: string;
+  /** The file's base name, for error messages. */
+  readonly name: string;
+  readonly sizeBytes: number;
+  /** Fills `target` with the bytes at `offset`. @throws Failure model-corrupt if the file ends first. */
+  readInto(target: Uint8Array, offset: number): void;
+  close(): void;
+}
+
+/** @throws Failure model-missing if the file does not exist; no-permission if it cannot be read. */
+export function openByteSource(path: string): ByteSource {
+  const name = basename(path);
+  const descriptor = openForReading(path, name);
+  const status = fstatSync(descriptor);
+  if (!status.isFile()) {
+    closeSync(descriptor);
+    throw new Failure('model-missing', `${name} is not a file. Give the path of a weight file.`);
+  }
+  let isOpen = true;
+  return {
+    path,
+    name,
+    sizeBytes: status.size,
+    readInto(target, offset) {
+      if (!isOpen) throw new TypeError(`${name} was closed`);
+      let done = 0;
+      while (done < target.byteLength) {
+        const wanted = Math.min(MAX_READ_BYTES, target.byteLength - done);
+        const got = readSync(descriptor, target, done, wanted, offset + done);
+        if (got === 0) throw corrupt(name, `the file ends at byte ${offset + done}, in the middle of its data`);
+        done += got;
+      }
+    },
+    close() {
+      if (isOpen) closeSync(descriptor);
+      isOpen = false;
+    },
+  };
+}
+
+/** Fills a typed array with the file's bytes at `offset`, and returns it. */
+export function filled<Numbers extends ArrayBufferView>(source: ByteSource, offset: number, numbers: Numbers): Numbers {
+  source.readInto(bytesOf(numbers), offset);
+  return numbers;
+}
+
+/** Reads 16-bit floats (F16 or BF16) at `offset` into `values` as float32, and returns `values`. */
+export function filledFromHalves(
+  source: ByteSource,
+  offset: number,
+  format: string,
+  values: Float32Array,
+): Float32Array {
+  const halves = filled(source, offset, new Uint16Array(values.length));
+  if (format === 'F16') widenFloat16(halves, bitsOf(values));
+  else widenBfloat16(halves, bitsOf(values));
+  return values;
+}
+
+/** Returns the standard failure for a weight file that violates its format. */
+export function corrupt(fileName: string, reason: string): Failure {
+  return new Failure(
+    'model-corrupt',
+    `${fileName} is damaged or in the wrong format: ${reason}. Copy or download the file again.`,
+  );
+}
+
+function openForReading(path: string, name: string): number {
+  try {
+    return openSync(path, 'r');
+  } catch (error) {
+    if (hasCode(error, 'ENOENT', 'ENOTDIR'))
+      throw new Failure('model-missing', `The file ${path} does not exist. Check the path.`, { cause: error });
+    throw asFailure(error, `reading ${name}`);
+  }
+}

@@ -1,0 +1,29 @@
+// Allocates buffers for dequantised weights, in ordinary memory or in memory that worker threads can share.
+
+import { Failure } from '../../../common/base/failure.ts';
+
+/** The length of the longest float32 array. Electron's allocator ends just below 2 GiB (electron/electron#52923). */
+export const maxFloats = process.versions['electron'] === undefined ? Infinity : 2 ** 29 - 2 ** 20;
+
+/**
+ * Returns a zero-filled float32 array, backed by a SharedArrayBuffer if `shared`.
+ * @throws Failure model-unsupported if it would be longer than `maxFloats`.
+ */
+export function allocateFloats(length: number, shared: boolean): Float32Array {
+  if (length > maxFloats)
+    throw new Failure(
+      'model-unsupported',
+      'This operation needs a matrix of 2 GiB or more in one piece, which the app cannot allocate. Run it on the command line with Node.js.',
+    );
+  return shared ? new Float32Array(new SharedArrayBuffer(length * 4)) : new Float32Array(length);
+}
+
+/** Returns a byte view of an array, without copying it. */
+export function bytesOf(values: ArrayBufferView): Uint8Array {
+  return new Uint8Array(values.buffer, values.byteOffset, values.byteLength);
+}
+
+/** Returns a uint32 view of a float32 array, without copying it. */
+export function bitsOf(values: Float32Array): Uint32Array {
+  return new Uint32Array(values.buffer, values.byteOffset, values.length);
+}

@@ -1,0 +1,16 @@
+// Derives the message size of a federation's linear stage from its model and its number of labels.
+
+import { Failure } from '../../common/base/failure.ts';
+import { isForManyLabels, maxLinearBytes, type Revised } from '../../common/wire/linear-sums.ts';
+import { maxSumBytes } from '../training/linear/fit-vocabulary.ts';
+import { maxSparseSumBytes } from '../training/linear/many-labels/sizes.ts';
+
+/** @throws Failure option-invalid if one sum would exceed the limit for messages. */
+export function linearSumBytes(shape: Parameters<typeof maxSumBytes>[0], recipe: Revised): number {
+  const bytes = isForManyLabels(recipe) ? maxSparseSumBytes(shape) : maxSumBytes(shape);
+  if (bytes <= maxLinearBytes) return bytes;
+  throw new Failure(
+    'option-invalid',
+    `With this model, the head for ${shape.outputs} labels is too large to send in the linear stage. Choose a smaller model or fewer labels.`,
+  );
+}

@@ -1,0 +1,38 @@
+// Derives from a study's terms how large a hospital's pad book must be. It assumes the largest vocabulary and the longest training that
+// the terms allow, so most studies use much less (docs/channel.md).
+
+import { assumedSize } from '../../common/schemas/study/expected-size.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { maxSteps } from './response-limits.ts';
+import { studyTraffic } from './study-traffic.ts';
+
+/** Returns the numbers of training rows at each hospital for which the size of a pad book is stated. */
+export function statedRows({ expected }: StudyTerms): readonly [number, number] {
+  const rows = expected?.rows ?? assumedSize.rows;
+  return [rows, 10 * rows];
+}
+
+/** An allowance for the counts of a study's results, and for three connections, each of which discards up to 4 MiB. */
+const reserveBytes = 15e6;
+/** An allowance for twenty more short connections, which the linear stage needs if hospitals take turns being online. */
+const turnsBytes = 30e6;
+/** The terms do not state the length of the model's vectors, which is assumed to be at most this. */
+const maxWidth = 8192;
+
+/**
+ * Returns the size for `cloister pad create --size`, in bytes for each direction and rounded up to whole megabytes. The hidden states of a
+ * split study are not included, because they depend on the length of the texts.
+ * @param rowsPerHospital The maximum mean number of training rows of a hospital. It matters only in synchronous training and with many labels.
+ */
+export function padBytesNeeded(terms: StudyTerms, rowsPerHospital: number): number {
+  const steps = maxSteps(terms, rowsPerHospital * terms.hospitals.length);
+  const { up, down } = studyTraffic(terms, {
+    steps,
+    rows: rowsPerHospital * terms.hospitals.length,
+    tokens: Infinity,
+    width: maxWidth,
+  });
+  // A round's adapter may be sent again when the round is announced.
+  const repeated = (terms.rounds + 1) * terms.adapterBytes;
+  return 1e6 * Math.ceil((reserveBytes + Math.max(up, down) + repeated + (terms.linear ? turnsBytes : 0)) / 1e6);
+}

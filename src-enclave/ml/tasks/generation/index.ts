@@ -1,0 +1,42 @@
+// The generative tasks, in which a decoder is trained on responses to questions, on the assistant's turns in a conversation, or on plain
+// text.
+
+import { Failure } from '../../../common/base/failure.ts';
+import { isEncoder } from '../../model/config.ts';
+import { encoderRefusal } from '../../../common/schemas/results/unfit-model.ts';
+import { unreadOf } from '../../training/evaluation/evaluation.ts';
+import { writeAnswers } from '../../training/generation/answers.ts';
+import type { TaskKind } from '../task-kind.ts';
+import { encodeAnswer, encodeConversation, encodePlainText, defaultResponseTokens } from './encode.ts';
+
+const writing = (encode: TaskKind['encode']): TaskKind => ({
+  encode: (example, tokenizer, config, options) => {
+    if (!isEncoder(config)) return encode(example, tokenizer, config, options);
+    throw new Failure('model-unsupported', encoderRefusal);
+  },
+  anyTarget: (tokens) => ({ kind: 'completion', start: Math.floor(tokens / 2) }),
+  head: () => ({ kind: 'languageModel' }),
+  evaluator: (labels) => ({
+    labels,
+    judge: (_logits, texts, _decision, loss = Number.NaN) => {
+      const metrics = { examples: texts.length, loss, perplexity: Math.exp(loss), ...unreadOf(texts) };
+      return { metrics, confusion: null, logits: [], probabilities: [], said: [] };
+    },
+    fitDecision: () => null,
+  }),
+  predict: async (model, batch, signal) => {
+    const writer = { ...model, tokenizer: model.checkpoint.tokenizer() };
+    const room = model.whole ? defaultResponseTokens : Math.floor(model.maxTokens / 2);
+    const written = await writeAnswers(
+      writer,
+      batch.map(({ encoded }) => encoded),
+      room,
+      signal,
+    );
+    return written.map((answer) => ({ kind: 'written', answer }));
+  },
+});
+
+export const generation = writing(encodeAnswer);
+export const chat = writing(encodeConversation);
+export const pretraining = writing(encodePlainText);

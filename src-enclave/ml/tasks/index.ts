@@ -1,0 +1,51 @@
+// Maps each task to its implementation. This is the only place where tasks are looked up.
+
+import type { Example } from '../../data/rows/task-data.ts';
+import type { ModelConfig } from '../model/config.ts';
+import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
+import type { Task } from '../../common/schemas/tasks/index.ts';
+import type { EncodeOptions, FreshText } from '../training/batching/encode.ts';
+import type { Evaluator } from '../training/evaluation/evaluation.ts';
+import { chat, generation, pretraining } from './generation/index.ts';
+import { singleLabel } from './single-label/index.ts';
+import { spans } from './spans/index.ts';
+import type { TaskKind } from './task-kind.ts';
+import { multiLabel } from './multi-label/index.ts';
+import { fields } from './fields/index.ts';
+import type { Form } from '../../common/schemas/tasks/fields/form.ts';
+
+const kinds: Readonly<Record<Task, TaskKind>> = {
+  classification: singleLabel,
+  pair: singleLabel,
+  context: singleLabel,
+  generation,
+  chat,
+  pretraining,
+  'multi-label': multiLabel,
+  spans,
+  fields,
+};
+
+export const kindOf = (task: Task): TaskKind => kinds[task];
+
+type Evaluated = { readonly task: Task; readonly labels: readonly string[]; readonly form?: Form | undefined };
+
+export const evaluatorOf = ({ task, labels, form }: Evaluated): Evaluator => kinds[task].evaluator(labels, form);
+
+/** Encodes the examples, and also returns how many were truncated. @throws Failure data-invalid, model-unsupported. */
+export function encodeExamples(
+  examples: readonly Example[],
+  tokenizer: TextTokenizer,
+  config: ModelConfig,
+  options: EncodeOptions,
+): { readonly texts: readonly FreshText[]; readonly truncated: number } {
+  const texts = examples.map((example): FreshText => {
+    const { person, group } = example;
+    return {
+      ...kinds[options.task].encode(example, tokenizer, config, options),
+      ...(person === undefined ? {} : { person }),
+      ...(group === undefined ? {} : { group }),
+    };
+  });
+  return { texts, truncated: texts.filter(({ unread }) => unread !== undefined).length };
+}

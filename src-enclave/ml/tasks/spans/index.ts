@@ -1,0 +1,54 @@
+// The entity recognition task, implemented as token classification: a linear head on each word's first token, as in transformers'
+// ForTokenClassification models.
+
+import { expectDefined } from '../../../common/base/expect.ts';
+import { Failure } from '../../../common/base/failure.ts';
+import { isEncoder } from '../../model/config.ts';
+import { tagCount } from '../../model/objectives/token-tags.ts';
+import type { FoundSpan } from '../../../common/schemas/tasks/spans/offsets.ts';
+import type { ReadCase, TaskKind, TrainedModel } from '../task-kind.ts';
+import { logitsByText } from '../../training/evaluation/evaluation.ts';
+import { encodeSpans, piecesBy, taggedWords } from './encode.ts';
+import { spansEvaluator } from './evaluator.ts';
+import { decodeTags, spansOf } from './tags.ts';
+
+/** Decodes the spans of a text. A span's probability is that of its least likely tag. @param logits Shape [words, tags]. */
+export function foundSpans(
+  { labels, checkpoint }: Pick<TrainedModel, 'labels' | 'checkpoint'>,
+  { text }: Pick<ReadCase, 'text'>,
+  logits: Float32Array,
+): readonly FoundSpan[] {
+  const words = taggedWords(text, piecesBy(checkpoint.tokenizer()));
+  const { tags, probabilities } = decodeTags(logits, tagCount(labels.length));
+  return spansOf(tags).map(({ start, end, label }) => ({
+    start: expectDefined(words[start], 'word').start,
+    end: expectDefined(words[end - 1], 'word').end,
+    label: expectDefined(labels[label], 'label'),
+    probability: probabilities.slice(start, end).reduce((least, one) => Math.min(least, one)),
+  }));
+}
+
+export const spans: TaskKind = {
+  encode: (example, tokenizer, _, reading) => encodeSpans(example, tokenizer, reading),
+  anyTarget: (tokens) => ({ kind: 'tokens', tags: new Int16Array(tokens) }),
+  head: ({ name, config }, labels) => {
+    if (!isEncoder(config))
+      throw new Failure(
+        'model-unsupported',
+        `Entity recognition needs an encoder, but ${name} is a generative model. Choose an encoder, such as the built-in model.`,
+      );
+    const classes = tagCount(labels);
+    return { kind: 'classification', pooling: 'tokens', classes, module: 'classifier', dropout: config.hiddenDropout };
+  },
+  evaluator: spansEvaluator,
+  predict: async (model, batch, signal) => {
+    const { session, parameters } = model;
+    const texts = batch.map(({ encoded }) => encoded);
+    const { logits } = await session.predict(texts, texts.length, parameters, signal);
+    const byText = logitsByText(logits, texts, session.definition.head);
+    return batch.map((read, row) => ({
+      kind: 'spans',
+      spans: foundSpans(model, read, expectDefined(byText[row], 'logits')),
+    }));
+  },
+};

@@ -1,0 +1,69 @@
+// The interface that each task implements: encoding, head, evaluation and prediction. Lower-level folders define the types of these parts
+// and receive them as arguments. The tasks are described as data in common/schemas/tasks.
+
+import type { Example } from '../../data/rows/task-data.ts';
+import type { Checkpoint } from '../model/checkpoint.ts';
+import type { ModelConfig } from '../model/config.ts';
+import type { PoolingChoice } from '../model/heads/published-classifier.ts';
+import type { HeadConfig } from '../model/model-definition.ts';
+import type { Target } from '../model/objectives/objective.ts';
+import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
+import type { Decision } from '../../common/schemas/results/decision.ts';
+import type { ModelFacts, Unlikeness } from '../../common/schemas/results/tried-models.ts';
+import type { Edit, FoundSpan } from '../../common/schemas/tasks/spans/offsets.ts';
+import type { DecidingPassage } from '../training/attribution/passage.ts';
+import type { EncodedText, EncodeOptions, FreshText } from '../training/batching/encode.ts';
+import type { Evaluator } from '../training/evaluation/evaluation.ts';
+import type { ModelSession } from '../training/model-session.ts';
+import type { Extracted, Form } from '../../common/schemas/tasks/fields/form.ts';
+
+export type TrainedModel = ModelFacts & {
+  readonly checkpoint: Checkpoint;
+  readonly session: ModelSession;
+  readonly parameters: Float32Array;
+  /** The calibration and thresholds that belong to `parameters`, or null if none were fitted. */
+  readonly decision: Decision | null;
+};
+
+export type Case = { readonly text: string; readonly pair: string | null };
+
+/** An input as the model reads it, with identifiers redacted as in training. */
+export type ReadCase = Case & {
+  readonly encoded: EncodedText;
+  readonly isTruncated: boolean;
+  readonly unlikeTraining?: Unlikeness | undefined;
+  /** The edits that redaction made to `text`. */
+  readonly edits: readonly Edit[];
+};
+
+/** A model's prediction for one input. The predictions table and the screens render each kind. */
+export type Answer =
+  | {
+      readonly kind: 'label';
+      readonly label: number;
+      readonly probabilities: readonly number[];
+      readonly passage: DecidingPassage;
+    }
+  /** The spans' offsets refer to the text as the model read it. */
+  | { readonly kind: 'spans'; readonly spans: readonly FoundSpan[] }
+  | { readonly kind: 'labels'; readonly labels: readonly number[]; readonly probabilities: readonly number[] }
+  /** One result for each field of the form. Quotations refer to the text as the model read it. */
+  | { readonly kind: 'fields'; readonly fields: readonly Extracted[] }
+  | { readonly kind: 'written'; readonly answer: string };
+
+export type TaskKind = {
+  /** Encodes an example. `unread` in the result counts the truncated tokens. @throws Failure data-invalid, model-unsupported. */
+  readonly encode: (
+    example: Example,
+    tokenizer: TextTokenizer,
+    config: ModelConfig,
+    options: EncodeOptions,
+  ) => FreshText;
+  /** Returns a placeholder target for a synthetic text of this many tokens, which is used to time a step. */
+  readonly anyTarget: (tokens: number) => Target;
+  /** Creates a new, untrained head. */
+  readonly head: (checkpoint: Checkpoint, labels: number, pooling: PoolingChoice) => HeadConfig;
+  readonly evaluator: (labels: readonly string[], form?: Form) => Evaluator;
+  /** Returns one prediction for each input in the batch. */
+  readonly predict: (model: TrainedModel, batch: readonly ReadCase[], signal?: AbortSignal) => Promise<Answer[]>;
+};

@@ -1,0 +1,86 @@
+// Initialises a linear head from a description of each label. Under DP-SGD a few positives cannot outweigh the noise, but a head that
+// already responds to "pleural effusion" finds them. Only the descriptions and fixed, made-up texts are read, never a patient's text,
+// so this uses none of the privacy budget. The result is an ordinary head (docs/adapter-format.md).
+
+import { expectDefined } from '../../../common/base/expect.ts';
+import { dot } from '../../../common/base/sums.ts';
+import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
+import { classesOf } from '../../model/model-definition.ts';
+import { classTarget } from '../../model/objectives/objective.ts';
+import type { ModelSession } from '../model-session.ts';
+import { affirmingSentences, backgroundPassages, earlierPassages, nonAffirmingSentences } from './description-texts.ts';
+
+/**
+ * The scales of a head. They are in "spreads", the root mean square distance of the background passages' vectors from their mean, a unit
+ * that suits every encoder. A window's logit is zero at `thresholdInSpreads` from that mean in a label's direction. A larger
+ * `logitsPerSpread` withstands more noise, but training then corrects a poor description more slowly.
+ */
+const scales = {
+  /** Only one label's weights are trained, so they get the whole signal. */
+  oneLabel: { logitsPerSpread: 22, thresholdInSpreads: 0.22 },
+  allLabels: { logitsPerSpread: 44, thresholdInSpreads: 0.22 },
+  /** A run of release 0.2.0 resumes from the head that it began with. */
+  earlier: { logitsPerSpread: 30, thresholdInSpreads: 1 / 3 },
+} as const;
+/** The weight of what separates an affirmed finding from a mere mention, relative to what separates it from other findings. */
+const affirmationWeight = 0.5;
+const maxPassageTokens = 256;
+
+const minus = (a: Float64Array, b: Float64Array): Float64Array => a.map((value, at) => value - (b[at] ?? 0));
+
+function unit(vector: Float64Array): Float64Array {
+  const norm = Math.sqrt(dot(vector, vector));
+  return vector.map((value) => value / norm);
+}
+
+function meanOf(vectors: readonly Float64Array[]): Float64Array {
+  const first = expectDefined(vectors[0], 'a vector');
+  return first.map((_, at) => vectors.reduce((sum, vector) => sum + (vector[at] ?? 0), 0) / vectors.length);
+}
+
+/**
+ * Overwrites the weights and the bias of each described label in `head`. The weights point in the direction of sentences that affirm the
+ * description, and away from both other clinical text and sentences that only mention it.
+ * @param session A session of a model whose only trained part is a linear head.
+ * @param descriptions The description of each label, by the label's index.
+ * @param head The weights [classes, width], followed by the biases.
+ */
+export async function describeHead(
+  session: ModelSession,
+  tokenizer: TextTokenizer,
+  descriptions: ReadonlyMap<number, string>,
+  head: Float32Array,
+  kind: keyof typeof scales,
+): Promise<void> {
+  const { hiddenSize: width, maxPositions } = session.definition.config;
+  const limits = { maxTokens: Math.min(maxPassageTokens, maxPositions), cut: 'longest-first' } as const;
+  const read = async (passages: readonly string[]): Promise<readonly Float64Array[]> => {
+    const texts = passages.map((passage) => {
+      const words = tokenizer.encode(passage, { addSpecialTokens: false });
+      const { ids, typeIds } = tokenizer.join(words.ids, null, limits);
+      return { ids, typeIds, target: classTarget(0) };
+    });
+    return (await session.vectors(texts, head)).map((vector) => Float64Array.from(vector));
+  };
+  const neutral = await read(kind === 'earlier' ? earlierPassages('') : backgroundPassages());
+  const centre = meanOf(neutral);
+  const deviations = neutral.map((vector) => minus(vector, centre));
+  const spread = Math.sqrt(deviations.reduce((sum, deviation) => sum + dot(deviation, deviation), 0) / neutral.length);
+  const directionOf = async (description: string): Promise<Float64Array> => {
+    if (kind === 'earlier') return minus(meanOf(await read(earlierPassages(`${description}. `))), centre);
+    const affirmed = meanOf(await read(affirmingSentences(description)));
+    const affirmation = unit(minus(affirmed, meanOf(await read(nonAffirmingSentences(description)))));
+    return unit(minus(affirmed, centre)).map((value, at) => value + affirmationWeight * (affirmation[at] ?? 0));
+  };
+  const { logitsPerSpread, thresholdInSpreads } = scales[kind];
+  const firstBias = classesOf(session.definition.head) * width;
+  for (const [label, description] of descriptions) {
+    const direction = await directionOf(description);
+    const scale = logitsPerSpread / spread / Math.sqrt(dot(direction, direction));
+    // A model with very few positions may cut the description off.
+    if (!Number.isFinite(scale)) continue;
+    const weights = direction.map((value) => scale * value);
+    head.set(weights, label * width);
+    head[firstBias + label] = -dot(weights, centre) - logitsPerSpread * thresholdInSpreads;
+  }
+}

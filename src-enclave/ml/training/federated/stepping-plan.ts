@@ -1,0 +1,80 @@
+// Plans the number of steps and the batch size of synchronous training. It applies the centralised recipe to the total row count of all
+// hospitals.
+
+import type { Task, TrainingNumber } from '../../../common/schemas/results/run-events.ts';
+import { minRowsInSum } from '../../../common/wire/masked-steps.ts';
+import { passesOverLongTexts } from '../linear/tuning-plan.ts';
+import { trainingRecipe, warmupFraction, withPasses } from '../scale-to-dataset.ts';
+
+/** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/security.md). */
+export const minRowsPerHospital = 4;
+/** At least two hospitals take part in each step. */
+const minBatch = 2 * minRowsPerHospital;
+/** Secure aggregation doubles the smallest batch and so halves the steps of an epoch. Long texts get a third epoch to make up for it. */
+const minSecurePasses = 3;
+
+type ToTrain = {
+  readonly task: Task;
+  /** The number of rounds that the steps are divided into. The shared adapter is published after each. */
+  readonly rounds: number;
+  /** The number of epochs over all rounds. */
+  readonly passes: number;
+  readonly batch: number;
+  readonly open: readonly TrainingNumber[];
+  /** True if the texts are long documents, which get fewer epochs (see `trainingRecipe`). A server does not know this in advance. */
+  readonly isLong?: boolean;
+  readonly warmup?: number | undefined;
+  /** True if the study uses secure aggregation. */
+  readonly isMasked?: boolean;
+  /** The number of DP-SGD steps in all rounds, which does not depend on the rows. Undefined without differential privacy. */
+  readonly noisySteps?: number | undefined;
+};
+
+/** What a server knows after the linear stage. `rounds` is the number of rounds that remain for fine-tuning. */
+export type AfterLinearStage = {
+  readonly rounds: number;
+  readonly isLong: boolean;
+  readonly maxPasses?: number | undefined;
+};
+
+type StepLength = {
+  readonly batch: number;
+  /** The number of epochs over every hospital's rows, in all rounds together. */
+  readonly passes: number;
+  /** The number of steps in one round. */
+  readonly steps: number;
+  /** The factor by which the given learning rates are multiplied. */
+  readonly rateShare: number;
+};
+
+export function steppingPlan({
+  task,
+  rounds,
+  passes,
+  batch: given,
+  open,
+  isLong = false,
+  isMasked = false,
+  noisySteps,
+  warmup = warmupFraction,
+}: ToTrain) {
+  const minBatchRows = isMasked ? minRowsInSum : minBatch;
+  return {
+    leastRows: minRowsPerHospital,
+    warmupFraction: warmup,
+    hasNoise: noisySteps !== undefined,
+    lengthFor: (rows: number, known: AfterLinearStage = { rounds, isLong }): StepLength => {
+      if (noisySteps !== undefined)
+        return { batch: given, passes, steps: Math.floor(noisySteps / rounds), rateShare: 1 };
+      const rates = { learningRate: 1, headLearningRate: 1 };
+      const recipe = trainingRecipe(
+        { batch: isMasked ? Math.max(given, minBatchRows) : given, epochs: passes, ...rates },
+        { rows, task, open, isLong: known.isLong, minBatchRows },
+      );
+      const maxPasses = isMasked && known.maxPasses === passesOverLongTexts.min ? minSecurePasses : known.maxPasses;
+      const { batch, epochs } = withPasses(recipe, task, rows, open.includes('epochs') ? maxPasses : undefined);
+      const steps = Math.ceil((epochs * Math.ceil(rows / batch)) / known.rounds);
+      return { batch, passes: epochs, steps, rateShare: recipe.learningRate };
+    },
+  };
+}

@@ -1,0 +1,100 @@
+// Packs a complete model into one set of tensors, the form in which a server stores and publishes it. The adapter's tensors keep their
+// names. The word head, the decision, the baseline and a replaced linear stage use prefixes that no adapter has.
+
+import { z } from 'zod';
+import { Failure } from '../../../common/base/failure.ts';
+import { jsonOrNull } from '../../../common/base/json.ts';
+import { vectorOf, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
+import { wordHeadOf, wordTensors } from '../../model/adapters/word-file.ts';
+import { decisionSchema } from '../../../common/schemas/results/decision.ts';
+import type { Baseline, CompleteModel } from './fit-linear.ts';
+import { underPrefix, withPrefix } from './sums.ts';
+import { fineTuningSchema, type FineTuning, outcomeFor } from '../../../common/schemas/results/kept-model.ts';
+import type { StudyTerms } from '../../../common/schemas/study/study.ts';
+import { linearForm } from '../../../common/options/reading.ts';
+
+/** How a model came about. Only terms with `linear.revision` publish it, so that the models of earlier studies keep their hashes. */
+export type ModelHistory = {
+  readonly fineTuning?: FineTuning | undefined;
+  /** The linear stage, if a fine-tuned model has replaced it. Its `adapter` has only the head, because the rest is the initial adapter. */
+  readonly linear?: CompleteModel | undefined;
+};
+
+type Part = Omit<CompleteModel, 'adapter'> & Pick<ModelHistory, 'fineTuning'>;
+
+export type PublishedModel = CompleteModel &
+  ModelHistory & {
+    readonly baseline: Baseline | null;
+    /** False for a bare adapter, as studies without a linear stage publish it. */
+    readonly isComplete: boolean;
+  };
+
+const prefixes = ['model', 'baseline', 'linear', 'linear-head'] as const;
+const [modelPrefix, baselinePrefix, linearPrefix, linearHeadPrefix] = prefixes;
+const decisionName = 'decision';
+const carriedSchema = z.object({ decision: decisionSchema.nullable(), fineTuning: fineTuningSchema.optional() });
+
+function entriesOf(prefix: string, { words, decision, fineTuning }: Part): [string, NamedTensor][] {
+  // Each float32 value holds one byte of the JSON text.
+  const bytes = vectorOf(Float32Array.from(Buffer.from(JSON.stringify({ decision, fineTuning }))));
+  return withPrefix(prefix, new Map([...(words ? wordTensors(words) : []), [decisionName, bytes]]));
+}
+
+export function packModel(
+  model: CompleteModel,
+  baseline: Baseline | null,
+  { fineTuning, linear }: ModelHistory = {},
+): NamedTensors {
+  const ofBaseline = baseline ? entriesOf(baselinePrefix, baseline) : [];
+  const ofLinear = linear ? [...entriesOf(linearPrefix, linear), ...withPrefix(linearHeadPrefix, linear.adapter)] : [];
+  return new Map([...model.adapter, ...entriesOf(modelPrefix, { ...model, fineTuning }), ...ofBaseline, ...ofLinear]);
+}
+
+/** Returns the history of the model that is published after a round of fine-tuning. @param before The model published before it. */
+export function historyAfter(before: PublishedModel, isTuned: boolean, headTensors: readonly string[]): ModelHistory {
+  if (before.fineTuning === undefined) return {};
+  if (!isTuned) return { fineTuning: 'discarded' };
+  const adapter = new Map([...before.adapter].filter(([name]) => headTensors.includes(name)));
+  return { fineTuning: 'kept', linear: before.linear ?? { adapter, words: before.words, decision: before.decision } };
+}
+
+/** Returns the adapter's own tensors. */
+export const adapterIn = (tensors: NamedTensors): NamedTensors =>
+  new Map([...tensors].filter(([name]) => !prefixes.some((prefix) => name.startsWith(`${prefix}/`))));
+
+const carriedIn = ({ values }: NamedTensor) =>
+  carriedSchema.safeParse(jsonOrNull(Buffer.from(Uint8Array.from(values)).toString())).data;
+
+function partOf(tensors: NamedTensors, classes: number): Part {
+  const carried = tensors.get(decisionName);
+  const words = wordHeadOf(tensors, classes);
+  const { decision, fineTuning } = (carried && carriedIn(carried)) ?? {};
+  if (decision === undefined || (words === null && tensors.size > 1))
+    throw new Failure(
+      'adapter-mismatch',
+      'The model from the server does not match this study. Tell the study office.',
+    );
+  return { words, decision, ...(fineTuning && { fineTuning }) };
+}
+
+/** @throws Failure adapter-mismatch if the word heads or decisions are damaged. */
+export function unpackModel(tensors: NamedTensors, classes: number): PublishedModel {
+  const [own, other] = [underPrefix(modelPrefix, tensors), underPrefix(baselinePrefix, tensors)];
+  const adapter = adapterIn(tensors);
+  if (own.size === 0) return { adapter, words: null, decision: null, baseline: null, isComplete: false };
+  const { words = null, decision = null } = other.size === 0 ? {} : partOf(other, classes);
+  const head = underPrefix(linearHeadPrefix, tensors);
+  const replaced = head.size > 0 && {
+    linear: { adapter: head, ...partOf(underPrefix(linearPrefix, tensors), classes) },
+  };
+  return { adapter, ...partOf(own, classes), ...replaced, baseline: words && { words, decision }, isComplete: true };
+}
+
+/** Returns the outcome of fine-tuning for a study's published model. It is undefined if it is unknown, and for the linear extractor. */
+export function fineTuningIn({ recipe, steps, counts }: StudyTerms, tensors: NamedTensors): FineTuning | undefined {
+  if (linearForm(recipe) || counts?.given !== undefined) return undefined;
+  const carried = tensors.get(`${modelPrefix}/${decisionName}`);
+  const outcome =
+    carried === undefined ? 'kept' : steps?.linear?.isFinal ? 'head-only' : carriedIn(carried)?.fineTuning;
+  return outcomeFor(recipe.adapter === 'head' && recipe.sparse === undefined, outcome);
+}

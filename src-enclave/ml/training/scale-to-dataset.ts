@@ -1,0 +1,81 @@
+// Derives the default batch size, epochs, learning rates and warm-up from the number of rows. It serves all training with a single
+// optimiser: centralised training, and synchronous training, where `rows` is the total of all hospitals. The functions are pure, so the
+// recipe can be recomputed wherever it is needed. docs/accuracy.md describes the rules.
+
+import type { Task, TrainingNumber } from '../../common/schemas/results/run-events.ts';
+import { defaultBatchSize } from '../../common/options/default-hyperparameters.ts';
+import { hasFields, writes, specOf } from '../../common/schemas/tasks/index.ts';
+
+/** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */
+export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
+
+type ToTrain = {
+  readonly rows: number;
+  readonly task: Task;
+  /** The settings that the user did not choose. Only these are adapted, to suit the rows and the fixed settings. */
+  readonly open: readonly TrainingNumber[];
+  /** The batch size is never reduced below this. */
+  readonly minBatchRows?: number;
+  /** True if the texts are long and the head has been fitted on them. */
+  readonly isLong?: boolean;
+};
+
+/** The fraction of the steps in which the learning rates rise from 0. */
+export const warmupFraction = 0.06;
+/** Gradients are clipped to this global norm. */
+export const maxGradientNorm = 1;
+
+/**
+ * Returns the hyperparameters for fine-tuning after the linear stage.
+ * @param maxPasses If given, the epochs are set to reach the task's `enoughSteps`, up to this many (linear/tuning-plan.ts).
+ */
+export function withPasses<Numbers extends TrainingNumbers>(
+  numbers: Numbers,
+  task: Task,
+  rows: number,
+  maxPasses?: number,
+): Numbers {
+  const enough = Math.ceil(specOf(task).defaults.enoughSteps / Math.ceil(rows / numbers.batch));
+  return maxPasses === undefined ? numbers : { ...numbers, epochs: Math.min(maxPasses, enough) };
+}
+
+/**
+ * With few rows, the batch size is first halved down to `smallBatch`. If adding epochs is not enough, it is then halved down to
+ * `smallestBatch`.
+ */
+const [smallBatch, smallestBatch] = [8, 4];
+
+/**
+ * Returns the settings to train with. Small datasets get smaller batches and more epochs, until there are enough steps. Learning rates are
+ * scaled down with the square root of the batch size, because small batches have noisier gradients (Malladi et al., arXiv 2205.10287).
+ */
+export function trainingRecipe(
+  given: TrainingNumbers,
+  { rows, task, open, minBatchRows = smallestBatch, isLong = false }: ToTrain,
+): TrainingNumbers {
+  const { enoughSteps: enough, maxEpochs } = specOf(task).defaults;
+  const isOpen = (name: TrainingNumber): boolean => open.includes(name);
+  let { batch, epochs } = given;
+  const isShort = (): boolean => epochs * Math.ceil(rows / batch) < enough;
+  const halveTo = (least: number): void => {
+    while (isOpen('batch') && batch >= 2 * Math.max(least, minBatchRows) && isShort()) batch = Math.floor(batch / 2);
+  };
+  const addPasses = (): void => {
+    if (isOpen('epochs')) epochs = Math.max(epochs, Math.min(maxEpochs, Math.ceil(enough / Math.ceil(rows / batch))));
+  };
+  if (isLong && isOpen('epochs')) epochs = 1;
+  halveTo(smallBatch);
+  // Generative tasks try the smallest batches before adding epochs.
+  const isGenerative = writes(task) || hasFields(task);
+  if (!isGenerative && !isLong) addPasses();
+  if (!isLong) halveTo(smallestBatch);
+  if (isGenerative) addPasses();
+  // If the user chose the batch size, the learning rates are not scaled.
+  const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / defaultBatchSize(task))) : 1;
+  return {
+    batch,
+    epochs,
+    learningRate: given.learningRate * (isOpen('learningRate') ? share : 1),
+    headLearningRate: given.headLearningRate * (isOpen('headLearningRate') ? share : 1),
+  };
+}

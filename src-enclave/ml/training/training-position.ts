@@ -1,0 +1,50 @@
+// Serialises the progress of one round's training, with all state that affects its next step.
+
+import { z } from 'zod';
+import { expectDefined } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { decodeTensorFrame, encodeTensorFrame } from '../../common/wire/tensor-frame.ts';
+import type { TrainerSnapshot } from './trainer.ts';
+
+const hash = z.string().regex(/^[0-9a-f]{64}$/);
+const roundSchema = z.object({
+  round: z.int().positive(),
+  /** The hashes of the adapter that the round starts from, and of everything that it is trained on. */
+  base: hash,
+  inputs: hash,
+  /** In split training: the step after which the sum of losses began. Earlier releases omit it, and sum from the first step. */
+  lossSince: z.int().nonnegative().optional(),
+});
+type TrainedRound = z.infer<typeof roundSchema>;
+const headerSchema = roundSchema.extend({ step: z.int().positive(), lossSum: z.number() });
+
+type TrainingPosition = TrainedRound & { readonly snapshot: TrainerSnapshot };
+
+const flat = (values: Float32Array) => ({ shape: [values.length], values });
+
+export function writeTrainingPosition(round: TrainedRound, snapshot: TrainerSnapshot): Uint8Array {
+  const { step, lossSum, parameters, firstMoment, secondMoment } = snapshot;
+  const tensors = new Map([
+    ['parameters', flat(parameters)],
+    ['first', flat(firstMoment)],
+    ['second', flat(secondMoment)],
+  ]);
+  return encodeTensorFrame({ ...round, step, lossSum }, tensors);
+}
+
+/** @throws Failure run-invalid. */
+export function readTrainingPosition(bytes: Uint8Array): TrainingPosition {
+  try {
+    const { message, tensors } = decodeTensorFrame(bytes);
+    const { step, lossSum, ...round } = headerSchema.parse(message);
+    const values = (name: string): Float32Array => expectDefined(tensors?.get(name), name).values;
+    const [parameters, firstMoment, secondMoment] = [values('parameters'), values('first'), values('second')];
+    return { ...round, snapshot: { step, lossSum, parameters, firstMoment, secondMoment } };
+  } catch (error) {
+    throw new Failure(
+      'run-invalid',
+      'This version of Cloister cannot read the training journal. Start again in a new folder.',
+      { cause: error },
+    );
+  }
+}

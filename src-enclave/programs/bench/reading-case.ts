@@ -1,0 +1,78 @@
+// The benchmark's inference case: whole letters go through the frozen encoder, as they do before a linear model is fitted. Our time covers
+// everything from the texts to one vector per window. A peer receives passages that are already cut, and only has to tokenise them.
+
+import { expectDefined } from '../../common/base/expect.ts';
+import { sumOf } from '../../common/base/sums.ts';
+import type { Executor } from '../../ml/engine/executor.ts';
+import { openCheckpoint, type Checkpoint } from '../../ml/model/checkpoint.ts';
+import { ModelDefinition } from '../../ml/model/model-definition.ts';
+import { chooseReading } from '../../workflows/runs/plan/choose-reading.ts';
+import { loadSample } from '../../workflows/runs/run-data.ts';
+import { encodeExamples } from '../../ml/tasks/index.ts';
+import { cutIntoWindows } from '../../ml/training/batching/cut-windows.ts';
+import { rowsIn } from '../../ml/training/batching/window-steps.ts';
+import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
+import { ModelSession } from '../../ml/training/model-session.ts';
+import { samples } from '../../common/schemas/datasets/samples.ts';
+
+function readerOf({ config }: Checkpoint) {
+  const head = { kind: 'classification', pooling: 'mean', classes: 2, module: 'classifier', dropout: 0 } as const;
+  const definition = new ModelDefinition(config, { kind: 'head' }, head);
+  const { task } = samples.letters;
+  return { definition, reading: { ...chooseReading({ task, maxTokens: null, readsWhole: true }, definition), task } };
+}
+
+export type Letters = {
+  readonly letters: readonly string[];
+  readonly passages: readonly string[];
+  readonly tokens: number;
+};
+
+/**
+ * Returns `count` clinical letters from the built-in sample for each of `laps` benchmark runs. Letters repeat only after the whole sample
+ * has been used.
+ */
+export async function lettersOfLaps(model: string, count: number, laps: number): Promise<readonly Letters[]> {
+  const all = Object.values((await loadSample('letters')).examples).flat();
+  const checkpoint = openCheckpoint(model);
+  try {
+    const { reading } = readerOf(checkpoint);
+    return Array.from({ length: laps }, (_, lap) => {
+      const some = Array.from({ length: count }, (__, place) =>
+        expectDefined(all[(lap * count + place) % all.length], 'letter'),
+      );
+      const windows = some.flatMap(
+        (one) => cutIntoWindows(one, checkpoint.tokenizer(), checkpoint.config, reading).windows,
+      );
+      return {
+        letters: some.map(({ first }) => first),
+        passages: windows.map(({ source }) => source),
+        tokens: sumOf(windows.map(({ ids }) => ids.length)),
+      };
+    });
+  } finally {
+    checkpoint.close();
+  }
+}
+
+/**
+ * Returns a function that runs letters through the encoder. That function returns the mean norm of the vectors, for comparison with the
+ * peer.
+ */
+export function letterReader(
+  checkpoint: Checkpoint,
+  executor: Executor,
+): (letters: readonly string[]) => Promise<number> {
+  const { config } = checkpoint;
+  const { definition, reading } = readerOf(checkpoint);
+  const frozen = new FrozenModel(new ModelSession(definition, executor), new Float32Array(definition.layout.length));
+  return async (letters) => {
+    const examples = letters.map((first, row) => ({ row, first, second: null, label: 0, answer: null }));
+    const { texts } = encodeExamples(examples, checkpoint.tokenizer(), config, reading);
+    await frozen.read(texts);
+    const vectors = texts.flatMap((text) => rowsIn(frozen.vectorsOf(text), config.hiddenSize));
+    return (
+      sumOf(vectors.map((vector) => Math.sqrt(vector.reduce((sum, value) => sum + value * value, 0)))) / vectors.length
+    );
+  };
+}

@@ -1,0 +1,95 @@
+// Implements `cloister consent`, which records and checks what a dataset may be used for, and handles withdrawals and their certificates.
+
+import { assertNever } from '../../common/base/expect.ts';
+import { typedText } from '../../data/readers/typed-text.ts';
+import { addRecord } from '../../data/registry/add-record.ts';
+import { describeRefusal, permissionFor } from '../../data/registry/permission.ts';
+import { certificateOf, certificateText, verifyCertificate } from '../../data/registry/withdrawal.ts';
+import { confirmedCertificates } from '../../data/registry/withdrawal-confirmation.ts';
+import { formatCount } from '../../reports/format.ts';
+import type { Invocation } from './invocation.ts';
+import { type ExitCode, exitCodes } from './exit-codes.ts';
+import { requiredText, optionalText, readGiven } from './read-flags.ts';
+import { withHospital } from './open-hospital.ts';
+import { readJson, writeOut } from './record-commands.ts';
+import { runWithdrawal } from './withdraw-command.ts';
+import { describeMisses, describeUnconfirmed } from './withdrawal-words.ts';
+import { localDate } from '../../reports/local-time.ts';
+
+type ConsentAction = 'check' | 'add' | 'list' | 'withdraw' | 'certificate' | 'verify';
+
+/** @throws Failure. */
+export async function runConsentCommand(action: ConsentAction, value: string, asked: Invocation): Promise<ExitCode> {
+  const { given, context, print } = asked;
+  if (action === 'verify') return await verifyFile(value, asked);
+  if (action === 'withdraw') return await runWithdrawal(asked);
+  const body = action === 'add' ? await readJson(requiredText(given, 'from')) : null;
+  return await withHospital(asked, { mayCreate: action === 'add' }, async (data) => {
+    const { vault, datasets, records } = data;
+    switch (action) {
+      case 'check': {
+        const question = {
+          dataset: requiredText(given, 'dataset'),
+          version: null,
+          study: requiredText(given, 'study'),
+          atMs: context.nowMs(),
+        };
+        const permission = permissionFor(question, { datasets, records });
+        const isPermitted = permission.kind === 'permitted';
+        print(
+          { permission },
+          isPermitted
+            ? `Permitted by consent ${permission.consent} until ${localDate(permission.untilMs - 1)}.${permission.endsSoon ? ' The permission expires within 30 days.' : ''}`
+            : `Not permitted: ${describeRefusal(permission)}`,
+        );
+        return isPermitted ? exitCodes.ok : exitCodes.policyRefuses;
+      }
+      case 'add': {
+        const { record } = await addRecord(data, body, context.nowMs());
+        print({ record }, `Added ${record.kind} ${record.id}.`);
+        return exitCodes.ok;
+      }
+      case 'list': {
+        const consents = records.list('consent');
+        const certificates = (await confirmedCertificates(data)).map(({ certificate }) => certificate);
+        print({ consents, certificates }, [
+          ...consents.map(
+            (consent) =>
+              `${consent.id}  ${consent.dataset} version ${consent.version} in ${consent.study}  ${consent.withdrawnAtMs === null ? `until ${consent.validUntil}` : 'withdrawn'}`,
+          ),
+          ...certificates.flatMap((certificate) => {
+            const { id, scope, rows, unmatched } = certificate;
+            return [
+              `${id}  withdrawal of ${scope}, ${formatCount(rows)} rows${unmatched === undefined ? '' : `; unmatched patient IDs: ${formatCount(unmatched.keys)}`}`,
+              ...describeUnconfirmed(certificate).map((line) => `  ${line}`),
+            ];
+          }),
+          ...(consents.length + certificates.length === 0 ? ['No consents have been recorded yet.'] : []),
+        ]);
+        return exitCodes.ok;
+      }
+      case 'certificate': {
+        await confirmedCertificates(data);
+        await writeOut(optionalText(given, 'out'), certificateText(certificateOf(vault, value)), context);
+        return exitCodes.ok;
+      }
+      default:
+        return assertNever(action);
+    }
+  });
+}
+
+async function verifyFile(path: string, { given, print }: Invocation): Promise<ExitCode> {
+  const key = optionalText(given, 'key');
+  const { isGenuine, certificate, key: own } = verifyCertificate(Buffer.from(typedText(await readGiven(path))), key);
+  print({ isGenuine, certificate, key: own }, [
+    ...(isGenuine ? [...describeMisses(certificate), ...describeUnconfirmed(certificate)] : []),
+    isGenuine
+      ? `Certificate ${certificate.id} has a valid signature from ${key === null ? `the key that it names, ${own}` : 'the key passed with --key'}.`
+      : 'The signature is invalid: the certificate was modified, or was signed with a different key.',
+    ...(isGenuine && key === null
+      ? ['Compare this key with a copy that you received from the hospital separately.']
+      : []),
+  ]);
+  return isGenuine ? exitCodes.ok : exitCodes.evidenceBad;
+}

@@ -1,0 +1,167 @@
+// Declares the data commands: `import`, `dataset`, `record`, `consent`, `vault` and `egress`.
+
+import { inSmallHeap } from '../../common/base/small-heap.ts';
+import {
+  backupFlags,
+  certificateFlags,
+  certificateVerifyFlags,
+  consentCheckFlags,
+  importFlags,
+  privacyAccountFlags,
+  recordAddFlags,
+  recordExportFlags,
+  retrainFlags,
+  storedFlags,
+  tableFlags,
+  withdrawFlags,
+} from './data-flags.ts';
+import { consentExamples, datasetExamples, importExamples, recordExamples, vaultExamples } from './data-help.ts';
+import { output } from './flags.ts';
+import { actions, type CommandText } from './program-parts.ts';
+
+const aDataset = { '<name>': 'name of the dataset' };
+const aRecord = { '<id>': 'ID of the record' };
+const aBackup = { '<folder>': 'backup folder' };
+
+const datasetCommands: readonly CommandText[] = [
+  {
+    name: 'privacy',
+    arguments: aDataset,
+    summary: 'show or set a dataset’s differential privacy budget',
+    flags: privacyAccountFlags,
+    run: async (asked, name = '') => await (await import('./privacy-command.ts')).runPrivacyCommand(name, asked),
+  },
+  ...actions(
+    [
+      ['list', 'list datasets', storedFlags],
+      ['show', 'show a dataset’s details', storedFlags, aDataset],
+      ['verify', 'verify a dataset’s stored rows against their hash', storedFlags, aDataset],
+      ['remove', 'erase a dataset’s rows and keep its dataset card', storedFlags, aDataset],
+    ],
+    async (action, asked, name) => await (await import('./dataset-commands.ts')).runDatasetCommand(action, name, asked),
+  ),
+  {
+    name: 'export',
+    arguments: aDataset,
+    summary: 'export a dataset’s record IDs, values and predictions',
+    flags: tableFlags,
+    run: async (asked, name = '') => await (await import('./table-command.ts')).runTableCommand(name, asked),
+  },
+];
+
+const recordCommands = actions(
+  [
+    ['add', 'add a record', recordAddFlags],
+    ['list', 'list records', storedFlags],
+    ['show', 'show a record', storedFlags, aRecord],
+    ['export', 'export a record as JSON, FHIR R5 or ISO/IEC TS 27560', recordExportFlags, aRecord],
+  ],
+  async (action, asked, id) => await (await import('./record-commands.ts')).runRecordCommand(action, id, asked),
+);
+
+const consentCommands: readonly CommandText[] = [
+  ...actions(
+    [
+      ['check', 'check whether a dataset may be used in a project', consentCheckFlags],
+      ['add', 'add a consent record', recordAddFlags],
+      ['list', 'list consents and withdrawal certificates', storedFlags],
+      ['withdraw', 'withdraw patients, a dataset or all of this hospital’s data', withdrawFlags],
+      [
+        'certificate',
+        'export a withdrawal certificate',
+        certificateFlags,
+        { '<id>': 'certificate ID, such as WC-0001' },
+      ],
+      [
+        'verify',
+        'verify a withdrawal certificate’s signature',
+        certificateVerifyFlags,
+        { '<file>': 'certificate file' },
+      ],
+    ],
+    async (action, asked, value) =>
+      await (await import('./consent-commands.ts')).runConsentCommand(action, value, asked),
+  ),
+  {
+    name: 'retrain',
+    arguments: { '<id>': 'withdrawal certificate ID, such as WC-0001' },
+    summary: 'retrain the affected runs without the withdrawn rows',
+    flags: retrainFlags,
+    run: async (asked, id = '') => await (await import('./retrain-command.ts')).runRetrainCommand(id, asked),
+  },
+];
+
+const vaultCommands: readonly CommandText[] = [
+  {
+    name: 'status',
+    summary: 'show how the stored data is protected',
+    flags: storedFlags,
+    run: async (asked) => await (await import('./vault-commands.ts')).showVaultStatus(asked),
+  },
+  {
+    name: 'passphrase',
+    summary: 'change the passphrase',
+    flags: storedFlags,
+    run: async (asked) => await (await import('./vault-commands.ts')).changePassphrase(asked),
+  },
+  ...actions(
+    [
+      ['backup', 'back up the stored data to a new folder', backupFlags, aBackup],
+      ['restore', 'restore lost stored data from a backup', backupFlags, aBackup],
+    ],
+    async (action, asked, folder) =>
+      await (await import('./vault-commands.ts')).runBackupCommand(action, folder, asked),
+  ),
+];
+
+export const dataCommands: readonly CommandText[] = [
+  {
+    name: 'import',
+    arguments: { '[source]': 'CSV, TSV, JSONL, Parquet or FHIR NDJSON file, OMOP folder, or folder of text files' },
+    summary: 'import and de-identify a dataset',
+    description: 'Reads exported data, checks it for identifiers, and registers it as a dataset on this computer.',
+    flags: importFlags,
+    examples: importExamples,
+    run: async (asked, source) => {
+      const { runImport } = await import('./import-command.ts');
+      return await inSmallHeap(async () => await runImport(source ?? null, asked));
+    },
+  },
+  {
+    name: 'dataset',
+    summary: 'list, show, verify and remove datasets',
+    description: 'Manages the datasets on this computer, and shows their contents and permitted uses.',
+    examples: datasetExamples,
+    commands: datasetCommands,
+  },
+  {
+    name: 'record',
+    summary: 'manage records of projects, ethics approvals, agreements and consents',
+    description: 'Manages the governance records that permit the use of a dataset.',
+    examples: recordExamples,
+    commands: recordCommands,
+  },
+  {
+    name: 'consent',
+    summary: 'check, add and withdraw consent',
+    description: 'Manages what a dataset may be used for, and withdraws patients or datasets from use.',
+    examples: consentExamples,
+    commands: consentCommands,
+  },
+  {
+    name: 'vault',
+    summary: 'manage the encrypted storage for datasets and records',
+    description:
+      'Manages the encrypted storage for datasets and records. Its key is protected by the system keystore or a passphrase.',
+    examples: vaultExamples,
+    commands: vaultCommands,
+  },
+  {
+    name: 'egress',
+    summary: 'show what studies have sent from this computer',
+    description:
+      'Shows how much data each study has sent from this computer, as counted separately by the enclave and the network relay.',
+    flags: [output],
+    run: async (asked) => await (await import('./egress-command.ts')).runEgressCommand(asked),
+  },
+];

@@ -1,0 +1,160 @@
+// Implements `cloister dataset`, which lists, describes, verifies and removes the datasets registered on this computer. It prints counts
+// and decisions, never rows.
+
+import { assertNever } from '../../common/base/expect.ts';
+import { coversVersion, duoTerms, splitUnitOf, type DatasetView } from '../../common/schemas/datasets/dataset.ts';
+import { rowsOf } from '../../data/registry/card-facts.ts';
+import { permissionFor } from '../../data/registry/permission.ts';
+import { datasetView } from '../../data/registry/dataset-view.ts';
+import { datasetsWithAccount } from '../../data/registry/privacy-account.ts';
+import { deleteDueSecrets } from '../../data/registry/run-secrets.ts';
+import { keepMarks } from '../../data/registry/same-people.ts';
+import { formatBytes, formatCount } from '../../reports/format.ts';
+import type { Invocation } from './invocation.ts';
+import { type ExitCode, exitCodes } from './exit-codes.ts';
+import { withHospital } from './open-hospital.ts';
+import { localDate, localTime } from '../../reports/local-time.ts';
+import { splitWords } from './import-words.ts';
+
+type DatasetAction = 'list' | 'show' | 'verify' | 'remove';
+
+/** @throws Failure dataset-missing, vault-locked, passphrase-wrong. */
+export async function runDatasetCommand(action: DatasetAction, name: string, asked: Invocation): Promise<ExitCode> {
+  const { context, print } = asked;
+  if (action === 'verify') await context.confine?.({ named: asked.given });
+  return await withHospital(asked, {}, async (data) => {
+    const { datasets, records, log } = data;
+    switch (action) {
+      case 'list': {
+        const found: DatasetView[] = [];
+        for (const dataset of datasets.names()) found.push(await datasetView(dataset, data));
+        print(
+          { datasets: found },
+          found.length === 0 ? 'No datasets yet. To add one, run: cloister import FILE' : found.map(describeLine),
+        );
+        return exitCodes.ok;
+      }
+      case 'show': {
+        const view = await datasetView(name, data);
+        const consents = records.consentsOf(name).filter((consent) => coversVersion(consent, view.card));
+        const permissions = consents.map((consent) => ({
+          study: consent.study,
+          consent: consent.id,
+          permission: permissionFor(
+            { dataset: name, version: null, study: consent.study, atMs: context.nowMs() },
+            { datasets, records },
+          ),
+        }));
+        print({ ...view, permissions }, [
+          ...describeDataset(view),
+          ...permissions.map(({ study, consent, permission }) =>
+            permission.kind === 'permitted'
+              ? `May be used in ${study} until ${localDate(permission.untilMs - 1)} (consent ${consent})`
+              : `May not be used in ${study}: ${permission.reason}`,
+          ),
+          ...(permissions.length === 0 ? ['May not be used in a study yet: this version has no consent record.'] : []),
+          ...describeMisreading(view),
+        ]);
+        return exitCodes.ok;
+      }
+      case 'verify': {
+        const isWhole = await datasets.verify(name, null);
+        print(
+          { dataset: name, isWhole },
+          isWhole
+            ? 'The stored rows match the hash on the dataset card.'
+            : 'The stored rows do not match the hash on the dataset card. Import the dataset again.',
+        );
+        return isWhole ? exitCodes.ok : exitCodes.evidenceBad;
+      }
+      case 'remove': {
+        const { card } = datasets.version(name, null);
+        await log.append({
+          action: 'dataset.removed',
+          role: 'steward',
+          outcome: 'done',
+          object: { kind: 'dataset', id: name },
+          counts: { rows: rowsOf(card) },
+        });
+        if ((await log.use(datasetsWithAccount)).includes(name)) await keepMarks(name, data);
+        datasets.remove(name);
+        await deleteDueSecrets(data, context.nowMs());
+        await datasets.eraseRemoved();
+        print({ dataset: name }, `Erased the rows of ${name}. Its dataset card and usage history are kept.`);
+        return exitCodes.ok;
+      }
+      default:
+        return assertNever(action);
+    }
+  });
+}
+
+function describeLine({ card, state, withdrawn, rowsLeft, misread }: DatasetView): string {
+  const parts = [
+    `${card.dataset} version ${card.version}`,
+    card.title,
+    `${formatCount(rowsOf({ rows: rowsLeft }))} rows`,
+    `${card.columns.filter(({ use }) => use !== 'leave-out').length} of ${card.columns.length} columns`,
+    ...(withdrawn > 0 ? [`${formatCount(withdrawn)} withdrawn`] : []),
+    ...(state === 'ready' ? [] : [state]),
+    ...(card.toLabel ? ['unlabelled'] : card.isModelLabelled ? ['model-labelled'] : []),
+    ...(misread.length === 0 ? [] : [`may have been imported incorrectly; see cloister dataset show ${card.dataset}`]),
+  ];
+  return parts.join('  ');
+}
+
+function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView): readonly string[] {
+  const { train, validation, test } = rowsLeft;
+  const limit =
+    card.signByMs === undefined ? '' : `; labelling and test runs need a signature from ${localDate(card.signByMs)}`;
+  return [
+    `${card.title} (${card.dataset}, version ${card.version}, ${state})`,
+    `Rows        train ${formatCount(train)}, validation ${formatCount(validation)}, test ${formatCount(test)}; ${formatBytes(card.contentBytes)}`,
+    `Task        ${card.task}${card.labels.length > 0 ? `: ${card.statistics.labels.map(({ label, rows }) => `${label} ${rows === null ? 'fewer than 10 or not reported' : formatCount(rows)}`).join(', ')}` : ''}`,
+    ...describeLabelling(card),
+    `Patients    ${card.statistics.people === null ? 'not reported' : formatCount(card.statistics.people)}; ${formatCount(withdrawn)} withdrawn`,
+    `Source      ${card.source.fileName}, ${formatCount(card.source.rows)} rows, ${formatCount(card.source.rowErrors)} unreadable`,
+    `Columns     ${card.columns
+      .filter(({ use }) => use !== 'leave-out')
+      .map(({ name, use }) => `${name} (${use})`)
+      .join(', ')}; ${card.columns.filter(({ use }) => use === 'leave-out').length} left out`,
+    ...(card.recordId === undefined ? [] : [`Record ID   ${card.recordId}, stored encrypted apart from the rows`]),
+    `Split       ${splitWords[splitUnitOf(card.split)]}`,
+    `Identifiers ${card.identifiers.summary}, ${card.identifiers.verdict.kind}`,
+    ...(card.identifiers.valuesRemoved
+      ? [`Form values ${formatCount(card.identifiers.valuesRemoved)} removed as identifiers`]
+      : []),
+    `Permitted   ${card.permittedUse.map(({ code, value }) => `${nameOf(code)}${value === null ? '' : ` (${value})`}`).join(', ') || 'not specified'}`,
+    `Hash        ${card.contentSha256}`,
+    `Signed      ${card.signatures.map(({ name, atMs }) => `${name}, ${localTime(atMs)}`).join('; ') || `not yet${limit}`}`,
+    ...uses.map(
+      ({ run, kind, study, firstRound, lastRound }) =>
+        `Used in     ${run} (${kind}, ${study}), rounds ${firstRound ?? 'none yet'} to ${lastRound ?? 'none yet'}`,
+    ),
+  ];
+}
+
+function describeLabelling({ toLabel, labelled, isModelLabelled }: DatasetView['card']): readonly string[] {
+  if (toLabel !== undefined)
+    return [`Labels      none yet; label the rows in the app as: ${toLabel.labels.join(', ')}`];
+  if (labelled === undefined) return isModelLabelled ? ['Labels      generated by a model'] : [];
+  const by = labelled.by.map(({ name, rows }) => `${name} ${formatCount(rows)}`).join(', ');
+  return [
+    `Labels      by ${by}; ${formatCount(labelled.proposed)} rows selected by a model for labelling, ${formatCount(labelled.without)} rows of version ${labelled.of} unlabelled`,
+  ];
+}
+
+function describeMisreading({ card, misread }: DatasetView): readonly string[] {
+  if (misread.length === 0) return [];
+  return [
+    '',
+    'This dataset was imported by an older version of Cloister, which silently misread some files. Possible problems:',
+    ...misread.map(({ message }) => `  - ${message}`),
+    `Run cloister import on ${card.source.fileName} again with the name ${card.dataset}. This creates version ${card.version + 1}, which needs its own consent record.`,
+    'Withdrawn patients stay withdrawn. Models trained on this version are not corrected, so retrain them.',
+  ];
+}
+
+function nameOf(code: string): string {
+  return new Map<string, string>(Object.entries(duoTerms)).get(code) ?? code;
+}

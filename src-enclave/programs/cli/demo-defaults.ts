@@ -1,0 +1,55 @@
+// Implements `simulate --demo`, which `npm run simulate` passes. Its settings are defaults: each gives way to the user's flags, and a
+// protection that gives way is reported.
+
+import { Failure } from '../../common/base/failure.ts';
+import { clinicalModel } from '../../common/options/built-in-models.ts';
+import type { SimulateOptions } from '../../common/options/run-options.ts';
+import { hasFields, taskNames } from '../../common/schemas/tasks/index.ts';
+import { isSecure } from '../../common/wire/aggregation-rule.ts';
+import { minRowsInSum } from '../../common/wire/masked-steps.ts';
+import type { GivenFlags } from './invocation.ts';
+
+/** Returns why secure aggregation would override one of the user's choices, or null. */
+function overriddenChoice(given: GivenFlags, { together, batch }: SimulateOptions): string | null {
+  if (given['aggregate'] !== undefined) return '--aggregate does not include secure.';
+  return given['batch'] !== undefined && together !== 'rounds' && batch < minRowsInSum
+    ? `it needs a --batch of at least ${minRowsInSum}.`
+    : null;
+}
+
+/**
+ * @param resolve Resolves the user's flags on top of the given defaults.
+ * @throws Failure option-invalid if the user's own flags are invalid.
+ */
+export function withDemoDefaults(
+  given: GivenFlags,
+  task: unknown,
+  resolve: (defaults: GivenFlags) => SimulateOptions,
+): SimulateOptions {
+  // The linear extractor exists only for the general encoder.
+  const isForm = taskNames.some((name) => name === task && hasFields(name));
+  let defaults: GivenFlags = { sample: 'letters', ...(!isForm && { model: clinicalModel }) };
+  let options = resolve(defaults);
+  if (options.resume.kind !== 'no') return options;
+  const notes: string[] = [];
+  /** Adds a default, or returns why it conflicts with the other options. */
+  const add = (flags: GivenFlags): string | null => {
+    try {
+      options = resolve({ ...defaults, ...flags });
+      defaults = { ...defaults, ...flags };
+      return null;
+    } catch (error) {
+      if (error instanceof Failure && error.code === 'option-invalid') return error.message;
+      throw error;
+    }
+  };
+  if (!isSecure(options.aggregate)) {
+    const reason = overriddenChoice(given, options) ?? add({ secureAggregation: true });
+    if (reason !== null) notes.push(`Secure aggregation is off: ${reason}`);
+  }
+  if (options.channel !== 'pad') {
+    const reason = given['channel'] === undefined ? add({ channel: 'pad' }) : 'you chose --channel keystream.';
+    if (reason !== null) notes.push(`One-time pads are off: ${reason}`);
+  }
+  return { ...options, demoDefaults: { applied: Object.keys(defaults).filter((name) => !(name in given)), notes } };
+}

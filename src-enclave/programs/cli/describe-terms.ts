@@ -1,0 +1,26 @@
+// Formats a study's terms for the terminal, where the user reads them before approving.
+
+import type { InvitationBody, StudyTerms } from '../../common/schemas/study/study.ts';
+import { termRows } from '../../common/schemas/study/term-rows.ts';
+import { inWords, sentence } from '../../common/i18n/sentence.ts';
+
+export function describeTerms(
+  terms: StudyTerms,
+  reader?: Pick<InvitationBody, 'hospital' | 'validates'>,
+): readonly string[] {
+  const { recipe, steps } = terms;
+  const canAsk = steps === undefined && recipe.split === undefined;
+  const asking = canAsk
+    ? `. You can request ${recipe.privacy ? 'a smaller ε' : 'differential privacy'} with --epsilon`
+    : '';
+  return [
+    ...(terms.isSimulated
+      ? ['SIMULATED: the server is not attested, so you cannot verify which software it runs.']
+      : []),
+    `Study     ${terms.title}`,
+    ...termRows(terms, recipe.privacy, reader).map(({ topic, says }) => {
+      const line = `${inWords(sentence(`terms.topics.${topic}`)).padEnd(10)}${inWords(says)}`;
+      return topic === 'people' ? line + asking : line;
+    }),
+  ];
+}

@@ -1,0 +1,47 @@
+// Reads `cloister join --members-code`, and says whose keys a hospital relies on.
+
+import { Failure } from '../../common/base/failure.ts';
+import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
+import {
+  issuedKeysCaution,
+  keyGroupOf,
+  membersSentences,
+  type MembersView,
+} from '../../common/schemas/study/members.ts';
+import type { InvitationBody } from '../../common/schemas/study/study.ts';
+import { inWords } from '../../common/i18n/sentence.ts';
+import type { GivenFlags } from './invocation.ts';
+import { optionalText } from './read-flags.ts';
+
+/** @throws Failure option-invalid. */
+export function membersCodeFlag(
+  given: GivenFlags,
+  { terms, hospital, validates }: InvitationBody,
+): Pick<HospitalJob, 'membersCode'> {
+  const text = optionalText(given, 'membersCode');
+  if (text === null) return {};
+  if (keyGroupOf(terms, hospital, validates) === null)
+    throw new Failure(
+      'option-invalid',
+      `This hospital has no members’ code, because ${terms.ownKeys ? 'it takes part in no secure sum' : 'the study office issues the keys under these terms'}. Remove --members-code.`,
+    );
+  if (text === 'ask') return { membersCode: text };
+  const digits = text.replaceAll(/[\s-]/g, '');
+  if (/^\d{60}$/.test(digits)) return { membersCode: digits.replaceAll(/\d{5}(?!$)/g, '$& ') };
+  throw new Failure('option-invalid', '--members-code must be the code’s 60 digits, or ask.');
+}
+
+/** Returns the line for a study in which the office issues the keys, or null for any other. */
+export function describeIssuedKeys(invitation: InvitationBody): string | null {
+  const caution = issuedKeysCaution(invitation.terms, invitation);
+  return caution && `${inWords(caution)}.`;
+}
+
+/** @param view Has the hospitals' names in place of their identifiers. */
+export function describeMembers(view: MembersView): string {
+  const text = membersSentences(view, {})
+    .map((says) => `${inWords(says)}.`)
+    .join(' ');
+  const line = `The members’ code is ${view.code}. ${text}`;
+  return view.state === 'unconfirmed' ? `warning: ${line} Then pass the code to --members-code.` : line;
+}

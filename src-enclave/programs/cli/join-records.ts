@@ -1,0 +1,58 @@
+// Supports `cloister join --dataset`. It finds the study record that matches the invitation and, with `--sign`, carries an existing consent
+// over to the invitation's terms.
+
+import { Failure } from '../../common/base/failure.ts';
+import {
+  consentsForTerms,
+  earlierConsent,
+  needsTwoSignatures,
+  recordsToJoin,
+  studyOfTerms,
+} from '../../common/schemas/datasets/joining.ts';
+import type { Joining } from '../../common/schemas/datasets/joining.ts';
+import { addRecord } from '../../data/registry/add-record.ts';
+import { findDataset } from '../../data/registry/dataset-access.ts';
+import type { HospitalData } from '../../data/registry/hospital-data.ts';
+import { permissionFor, requirePermission } from '../../data/registry/permission.ts';
+import type { Invocation } from './invocation.ts';
+import { optionalText } from './read-flags.ts';
+
+const kinds = ['study', 'approval', 'agreement', 'consent'] as const;
+
+/** @returns The id of the study record. @throws Failure not-permitted, record-missing, record-invalid. */
+export async function studyToJoin(
+  data: HospitalData,
+  dataset: string,
+  invited: Pick<Joining, 'terms' | 'termsHash'>,
+  { given, context, say }: Invocation,
+): Promise<string> {
+  const records = kinds.flatMap((kind): Joining['records'] => data.records.list(kind));
+  const [card, atMs] = [findDataset(data, dataset), context.nowMs()];
+  const joining = { ...invited, card, records, atMs };
+  const id = optionalText(given, 'study') ?? studyOfTerms(joining)?.id;
+  if (id === undefined)
+    throw new Failure(
+      'not-permitted',
+      `No project has the title “${invited.terms.title}”. Select one with --study (see cloister record list), or add the project, its approval and a consent with cloister record add.`,
+    );
+  const names = [optionalText(given, 'sign'), optionalText(given, 'secondSign')].filter((name) => name !== null);
+  const question = { dataset: card.dataset, version: card.version, study: id, atMs };
+  if (names.length === 0 || permissionFor({ ...question, termsHash: invited.termsHash }, data).kind === 'permitted')
+    return id;
+  const approval = data.records.get(requirePermission(question, data).approval, 'approval');
+  const study = data.records.get(id, 'study');
+  // Users rerun `join --sign` after a stop, and doing so must not renew a consent that was withdrawn.
+  if (consentsForTerms(joining, study).some(({ withdrawnAtMs }) => withdrawnAtMs !== null))
+    throw new Failure(
+      'not-permitted',
+      `The consent for these terms was withdrawn, and --sign cannot renew it. A data steward can add a new consent with cloister record add, using the termsHash ${invited.termsHash}.`,
+    );
+  if (needsTwoSignatures(joining, study) && names.length < 2)
+    throw new Failure('not-permitted', `${card.dataset} requires two signatures. Pass --sign and --second-sign.`);
+  const earlier = earlierConsent(joining, study);
+  if (earlier === null) throw new TypeError('a dataset that is permitted has a consent');
+  for (const record of recordsToJoin(joining, { ...earlier, study, uses: study.uses, approval, names }))
+    await addRecord(data, record, atMs);
+  say(`Signed a consent for these terms under ethics approval ${approval.number} of the project ${study.title}.`);
+  return id;
+}

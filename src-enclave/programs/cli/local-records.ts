@@ -1,0 +1,37 @@
+// Provides this computer's audit log and withdrawal certificates to commands that pass a model on or continue training one.
+
+import { dataFolders } from '../../common/base/data-root.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { openAuditLog } from '../../security/ledger/audit-log.ts';
+import { releasesCloseToRun } from '../../data/registry/close-releases.ts';
+import type { HospitalData } from '../../data/registry/hospital-data.ts';
+import { listCertificates } from '../../data/registry/withdrawal.ts';
+import type { LocalRecords } from '../../workflows/runs/release/withdrawals.ts';
+import type { Invocation } from './invocation.ts';
+
+/** @param store Returns the stored data, if the command keeps it open itself. */
+export function localRecords(asked: Invocation, store?: () => Promise<HospitalData>): LocalRecords {
+  const { dataRoot, nowMs } = asked.context;
+  const log = openAuditLog(dataFolders(dataRoot).ledger, nowMs);
+  return {
+    log,
+    async lookUp(run) {
+      const read = async ({ vault, datasets }: HospitalData) => ({
+        certificates: listCertificates(vault),
+        // This log has already read its entries, whereas the stored data's own would read them again.
+        close: await releasesCloseToRun(run, { vault, datasets, log }),
+      });
+      try {
+        if (store) return await read(await store());
+        // This module also loads the import and redaction code, which most callers never need.
+        const { withHospital } = await import('./open-hospital.ts');
+        return await withHospital(asked, { allowsSharedAccess: true }, read);
+      } catch (error) {
+        if (error instanceof Failure && error.code === 'dataset-missing') return { certificates: [], close: [] };
+        // Scripts that export without a passphrase keep working. They get a warning that nothing was checked.
+        if (error instanceof Failure && error.code === 'vault-locked') return null;
+        throw error;
+      }
+    },
+  };
+}

@@ -1,0 +1,226 @@
+// Implements `cloister study` and `cloister invite`, with which the study office sets up a study. It is loaded only when one of them runs.
+
+import { existsSync } from 'node:fs';
+import { writeFileAtomically } from '../../common/base/atomic-file.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { readInvitation, termsHash } from '../../security/channel/invitation.ts';
+import {
+  awaitValidator,
+  expectInvitable,
+  expectUsable,
+  impliedPolicy,
+  invitationOf,
+  readOfficeFolder,
+  writeForOperator,
+  writeFilesToSend,
+  type OfficeFolder,
+  type SentFiles,
+  type ServerTerms,
+} from '../../federation/server/office-folder.ts';
+import { createStudy } from '../../workflows/studies/create-study.ts';
+import { rememberOffice } from '../../workflows/host/known-offices.ts';
+import type { Invocation, GivenFlags } from './invocation.ts';
+import { describeTerms } from './describe-terms.ts';
+import { optionalText, readPolicy, requiredText, wholeNumber } from './read-flags.ts';
+import { localRecords } from './local-records.ts';
+import { planStudy } from './study-choices.ts';
+import { costOfRounds, describeTrainingMode } from '../../reports/describe-training-mode.ts';
+import { confirmationCode } from '../../common/schemas/study/key-code.ts';
+import { studyFiles, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { noPolicy, unattestedCautions } from '../../common/schemas/study/unattested.ts';
+import { minHospitalsInSum, isSecure } from '../../common/wire/aggregation-rule.ts';
+import { estimateCost } from '../../workflows/studies/estimate-cost.ts';
+import { usualComputer } from '../../workflows/runs/compute/measure-pace.ts';
+import { describeEstimate } from './describe-cost.ts';
+import { flowerAppWarnings, superLinkFlags } from './flower-flags.ts';
+import { unattestedAdvice } from './unattested-advice.ts';
+import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
+import { differencesFrom } from '../../workflows/studies/like-run.ts';
+import { likeSentence } from '../../common/schemas/study/like-topics.ts';
+import { inWords } from '../../common/i18n/sentence.ts';
+import { localDate } from '../../reports/local-time.ts';
+import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
+import { describeNameProblem, identifierOf, nameProblem, tidyName } from '../../common/schemas/study/real-names.ts';
+import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
+import { formatCount } from '../../reports/format.ts';
+
+type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
+
+/** Reads the server's address and policy for the invitations. Returns null without `--server`, in which case invitations are made later. */
+function placeFlags(given: GivenFlags, terms: ServerTerms & Pick<StudyTerms, 'flower'>): Place | null {
+  const server = optionalText(given, 'server');
+  if (server === null) return null;
+  const days = wholeNumber(given, 'days') ?? 14;
+  if (terms.flower !== undefined) return { ...superLinkFlags(given, server), days };
+  const named = optionalText(given, 'policy');
+  const policy = named === null ? impliedPolicy(terms) : readPolicy(named);
+  if (policy === null)
+    throw new Failure(
+      'option-invalid',
+      '--server requires --policy, which defines the attestation evidence that hospitals accept from the server. For a server that cannot be attested, see --unattested.',
+    );
+  expectUsable(terms, server, policy);
+  return { server, policy, days };
+}
+
+/** @throws Failure. */
+export async function makeStudy(path: string, asked: Invocation): Promise<void> {
+  const { isJson, context, print } = asked;
+  const { passphraseFile: _passphraseFile, ...given } = asked.given;
+  const { choices, proposal, like, aboutForm, line: megabitsPerSecond } = await planStudy(given, context);
+  const place = placeFlags(given, choices);
+  const aboutAdapter: string[] = [];
+  const terms = await createStudy(path, choices, {
+    records: localRecords(asked),
+    warn: (line) => aboutAdapter.push(line),
+  });
+  const warnings = [
+    ...aboutForm,
+    ...aboutAdapter,
+    ...unattestedCautions(terms).map((caution) => `${inWords(caution)}.`),
+    ...flowerAppWarnings(given, terms),
+  ];
+  const advice = unattestedAdvice(terms);
+  const reason = proposal === null ? [] : ['', describeTrainingMode(proposal, null, terms.steps?.linear?.isFinal)];
+  const differences = like && differencesFrom(like, terms);
+  const folder = readOfficeFolder(path);
+  const files = place === null ? null : await writeFilesToSend(folder, place);
+  // Register the study so that the app lists it. If that fails, the user can still open its folder in the app.
+  if (terms.flower === undefined) await rememberOffice(context.dataRoot, path).catch(() => undefined);
+  const { officeKey } = folder;
+  const code = confirmationCode(officeKey);
+  const computer = usualComputer(context.storeRoot, context.cores);
+  const cost = isJson ? [] : ['', ...(await describeEstimate(estimateCost({ terms, megabitsPerSecond }, computer)))];
+  print(
+    {
+      folder: path,
+      termsHash: termsHash(terms),
+      officeKey,
+      confirmationCode: code,
+      terms,
+      ...files,
+      ...(terms.channel === 'pad' && { padBookBytes: padBytesNeeded(terms, statedRows(terms)[0]) }),
+      ...(differences && { differences }),
+      ...(warnings.length > 0 && { warnings }),
+      ...(advice.length > 0 && { advice }),
+    },
+    [
+      ...describeTerms(terms),
+      ...(terms.linear === undefined ? [] : ['', costOfRounds]),
+      ...reason,
+      ...cost,
+      ...(differences === null ? [] : ['', inWords(likeSentence(differences), 'en')]),
+      ...secureAggregationHint(terms),
+      ...(terms.channel === 'pad' ? ['', ...padBookAdvice(terms)] : []),
+      ...(advice.length === 0 ? [] : ['', ...advice]),
+      ...(aboutAdapter.length === 0
+        ? []
+        : ['', 'The server’s operator and all hospitals will receive the earlier adapter.']),
+      ...warnings.map((warning) => `warning: ${warning}`),
+      '',
+      `Hash of the terms   ${termsHash(terms)}`,
+      `Study office key    ${officeKey}`,
+      `Confirmation code   ${code}`,
+      `Created ${path}. Do not share this folder: ${studyFiles.officeKey} and ${studyFiles.secret} are secret.`,
+      ...(files === null ? ['Next, run cloister invite for each hospital.'] : nextSteps(path, terms, files)),
+    ],
+  );
+}
+
+function padBookAdvice(terms: StudyTerms): readonly string[] {
+  const [usualRows, manyRows] = statedRows(terms);
+  const [usual, large] = [usualRows, manyRows].map((rows) => `${padBytesNeeded(terms, rows) / 1e6}MB`);
+  const command = `Create a pad book for each hospital: cloister pad create FOLDER --size ${usual}`;
+  if (terms.recipe.split)
+    return [command, 'Add the size of that hospital’s hidden states, which cloister simulate --method split reports.'];
+  const rows = `That covers up to ${formatCount(usualRows)} training rows at each hospital. For ${formatCount(manyRows)} rows, use ${large}.`;
+  return usual === large ? [command] : [command, rows];
+}
+
+/** Returns a note that the server sees each hospital's update, if the study could use secure aggregation but does not. */
+function secureAggregationHint({
+  steps,
+  recipe,
+  aggregation,
+  hospitals,
+  flower,
+  counts,
+}: StudyTerms): readonly string[] {
+  if (isSecure(aggregation) || counts?.given !== undefined || recipe.split !== undefined) return [];
+  const seen = `${flower ? 'The SuperLink’s operator' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
+  const flags = `${steps ? '--together steps ' : ''}--secure-aggregation`;
+  const when = hospitals.length < minHospitalsInSum ? ` (requires at least ${minHospitalsInSum} hospitals)` : '';
+  return ['', `${seen}. To reveal only the total of all hospitals, use ${flags}${when}.`];
+}
+
+const nextSteps = (path: string, terms: StudyTerms, { forOperator, invitations }: SentFiles): readonly string[] => [
+  '',
+  'Send each party its file privately, and read the confirmation code to each hospital (by phone, for example):',
+  ...(forOperator === null ? [] : [`  ${forOperator}   the server’s operator runs: cloister serve FILE`]),
+  ...invitations.map(
+    (file, at) =>
+      `  ${file}   ${terms.names ? hospitalNameIn(terms, everyoneIn(terms)[at] ?? '') : 'the hospital'} runs: cloister join FILE ${terms.isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"'}`,
+  ),
+  ...(terms.isSimulated
+    ? []
+    : [
+        'Before joining, each hospital imports its data, with an ethics approval for a study of the same title: cloister import FILE',
+      ]),
+  ...(forOperator === null
+    ? []
+    : [`To follow the study and download its results, run: cloister office follow ${path}`]),
+];
+
+/** Returns the server's address and policy for an invitation. Without flags, the values last stored with the study are used. */
+function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }: OfficeFolder): Place {
+  const server = (optionalText(given, 'server') ?? known ?? requiredText(given, 'server')).trim();
+  const days = wholeNumber(given, 'days') ?? 14;
+  if (terms.flower !== undefined) return { ...superLinkFlags(given, server), days };
+  const named = optionalText(given, 'policy');
+  const policy = named !== null ? readPolicy(named) : terms.unattested ? noPolicy : kept;
+  if (policy === null) throw new Failure('option-invalid', '--policy is required.');
+  expectUsable(terms, server, policy);
+  return { server, policy, days };
+}
+
+/** Returns the identifier of the hospital that `--hospital` gives by name or identifier. @throws Failure option-invalid. */
+function invitedHospital(terms: StudyTerms, typed: string): string {
+  const name = tidyName(typed);
+  const known = everyoneIn(terms).find((id) => name === id || name === hospitalNameIn(terms, id));
+  if (known !== undefined) return known;
+  const problem = nameProblem([...everyoneIn(terms).map((id) => hospitalNameIn(terms, id)), name]);
+  if (problem !== null) throw new Failure('option-invalid', `${describeNameProblem(problem)}.`);
+  return identifierOf(name);
+}
+
+/** @throws Failure. */
+export async function invite({ given, print }: Invocation): Promise<void> {
+  const folder = readOfficeFolder(requiredText(given, 'study').trim());
+  const { terms } = folder;
+  const hospital = invitedHospital(terms, requiredText(given, 'hospital'));
+  const isNamed = everyoneIn(terms).includes(hospital);
+  const validates = given['validates'] === true;
+  expectInvitable(terms, hospital, validates);
+  const place = invitedPlace(given, folder);
+  const out = optionalText(given, 'out') ?? `${terms.id}-${hospital}.cloister-study`;
+  if (existsSync(out)) throw new Failure('run-exists', `${out} already exists. Choose another name with --out.`);
+  const { text, expiresAt } = invitationOf(folder, { ...place, hospital, ...(validates && { validates }) });
+  const { officeKey } = readInvitation(Buffer.from(text));
+  const code = confirmationCode(officeKey);
+  await writeFileAtomically(out, text, 0o600);
+  if (validates) await awaitValidator(folder, hospital, expiresAt);
+  const { server, policy } = place;
+  if (terms.flower === undefined && (server !== folder.server || policy !== folder.policy))
+    await writeForOperator(folder, server, policy);
+  print({ file: out, hospital, expiresAt, officeKey, confirmationCode: code }, [
+    `Created ${out} for ${hospitalNameIn(terms, hospital)}. The invitation expires on ${localDate(expiresAt)} if it is not used.`,
+    ...(isNamed
+      ? []
+      : [
+          `${hospital} is not named in the terms. They allow the study office to add hospitals, so the other hospitals need not approve again.`,
+        ]),
+    'The invitation contains a secret. Send it privately, to that hospital only.',
+    `Read this confirmation code to the hospital (by phone, for example): ${code}`,
+    `The code is derived from the study office key, ${officeKey}`,
+  ]);
+}

@@ -1,0 +1,74 @@
+// Implements `cloister vault`, which shows how this computer's stored data is protected, changes its passphrase, and backs it up or
+// restores it.
+
+import { resolve } from 'node:path';
+import { Failure } from '../../common/base/failure.ts';
+import { makeBackup, restoreBackup } from '../../data/registry/backup.ts';
+import { noKeystore, systemKeystore } from '../../security/storage/keystore.ts';
+import { vaultStatus } from '../../security/storage/vault.ts';
+import type { Invocation } from './invocation.ts';
+import { optionalText } from './read-flags.ts';
+import { askPassphrase, newPassphrase, openStored, readPassphrase, unlockOf } from './open-hospital.ts';
+import { terminalPrompter } from './prompter.ts';
+import { prompts } from '../../common/i18n/en/prompts.ts';
+
+/**
+ * Backs up the stored data to a new folder, or restores such a backup after the stored data was lost.
+ * @throws Failure option-invalid, or any failure from storage/vault-copy.ts or registry/backup.ts.
+ */
+export async function runBackupCommand(action: 'backup' | 'restore', folder: string, asked: Invocation): Promise<void> {
+  const { given, context, print } = asked;
+  const prompter = terminalPrompter(asked);
+  const path = optionalText(given, 'backupPassphraseFile');
+  const passphrase = path === null ? await askPassphrase(prompter, 'backup') : await readPassphrase(path);
+  if (passphrase === null)
+    throw new Failure('option-invalid', 'A backup has its own passphrase. Pass it with --backup-passphrase-file FILE.');
+  const { dataRoot, nowMs } = context;
+  if (action === 'restore') {
+    await restoreBackup(dataRoot, resolve(folder), passphrase, nowMs);
+    print({ folder }, [
+      'Restored the stored data. Unlock it with the backup’s passphrase.',
+      'Privacy budget spent on another computer after the backup was made is not included. Compare cloister dataset privacy NAME with your records.',
+    ]);
+    return;
+  }
+  const keystore = systemKeystore();
+  const { state, protection } = await vaultStatus(dataRoot, keystore);
+  if (state === 'absent')
+    throw new Failure('dataset-missing', 'No data is stored yet, so there is nothing to back up.');
+  const unlock = await unlockOf(protection, keystore, asked, prompter);
+  await makeBackup(dataRoot, { unlock, to: resolve(folder), passphrase: passphrase.passphrase }, nowMs);
+  print(
+    { folder },
+    `Backed up the stored data to ${folder}. Only the backup’s passphrase can unlock it. It includes privacy budgets and their spending, but not pad books or the rest of the audit log.`,
+  );
+}
+
+export async function showVaultStatus({ context, print }: Invocation): Promise<void> {
+  const status = await vaultStatus(context.dataRoot, systemKeystore());
+  const sentence =
+    status.state === 'absent'
+      ? 'No data is stored yet.'
+      : status.protection === 'keystore'
+        ? 'The stored data is encrypted with a key held in the system keystore.'
+        : 'The stored data is encrypted and protected by a passphrase.';
+  const keystore = status.isKeystoreAvailable ? 'This computer has a keystore.' : 'This computer has no keystore.';
+  print(status, `${sentence} ${keystore}`);
+}
+
+/** @throws Failure vault-locked, passphrase-wrong, option-invalid. */
+export async function changePassphrase(asked: Invocation): Promise<void> {
+  const prompter = terminalPrompter(asked);
+  if (prompter === null)
+    throw new Failure('option-invalid', 'Changing the passphrase requires an interactive terminal.');
+  const vault = await openStored(asked, { prompter });
+  try {
+    await vault.protect({
+      passphrase: await newPassphrase(prompter, 'The passphrase was not changed.'),
+      keystore: noKeystore,
+    });
+  } finally {
+    vault.close();
+  }
+  asked.print({}, prompts.passphraseChanged);
+}

@@ -1,0 +1,119 @@
+// Formats the outcome of a withdrawal for the terminal. It says "Done" only if every key matched a person and every dataset could be
+// searched.
+
+import type { KeysFound } from '../../common/schemas/datasets/data-view.ts';
+import { unconfirmedOf, type Certificate } from '../../common/schemas/datasets/records.ts';
+import { formatCount, plural } from '../../reports/format.ts';
+
+const maxListed = 20;
+
+const quoted = (key: string): string => `"${key.length > 80 ? `${key.slice(0, 80)}…` : key}"`;
+
+function listed(lines: readonly string[]): readonly string[] {
+  const more = lines.length - maxListed;
+  return [
+    ...lines.slice(0, maxListed),
+    ...(more > 0 ? [`and ${formatCount(more)} more (use --json for the full list).`] : []),
+  ].map((line) => `  ${line}`);
+}
+
+const notSearched = (datasets: readonly string[]): readonly string[] =>
+  datasets.map(
+    (name) =>
+      `${name} was not searched, because it was imported without a patient ID column. If it contains these patients, withdraw the dataset and import it again without them.`,
+  );
+
+export function describeKeys({ unmatched, foundAs, withoutKeys }: KeysFound): readonly string[] {
+  return [
+    ...(unmatched.length === 0 ? [] : [`${plural(unmatched.length, 'ID matches', 'IDs match')} no patient:`]),
+    ...listed(
+      unmatched.map(
+        ({ key, place, near }) =>
+          `line ${place}: ${quoted(key)}${near.length === 0 ? '' : `. Did you mean ${near.map(quoted).join(' or ')}?`}`,
+      ),
+    ),
+    ...notSearched(withoutKeys),
+    ...(foundAs.length === 0
+      ? []
+      : [`${plural(foundAs.length, 'ID was', 'IDs were')} found with a different spelling:`]),
+    ...listed(foundAs.map(({ key, as }) => `${quoted(key)} as ${quoted(as)}`)),
+  ];
+}
+
+/** Lists the keys that matched nobody and the datasets that could not be searched, as recorded in a certificate. */
+export function describeMisses({ unmatched, notSearched: datasets = [] }: Certificate): readonly string[] {
+  return [
+    ...(unmatched === undefined ? [] : [`${plural(unmatched.keys, 'ID', 'IDs')} in the list matched no patient:`]),
+    ...listed(
+      (unmatched?.first ?? []).map(
+        ({ place, nearKeys }) =>
+          `line ${place}${nearKeys === 0 ? '' : ` (${plural(nearKeys, 'similar ID', 'similar IDs')} found)`}`,
+      ),
+    ),
+    ...notSearched(datasets),
+  ];
+}
+
+/** Lists what a certificate cannot confirm yet: that runs have stopped, or that a server has deleted hidden states. */
+export function describeUnconfirmed(certificate: Certificate): readonly string[] {
+  const { atWork, atServer } = unconfirmedOf(certificate);
+  const lines = [
+    ...atWork.map((run) => `It is not yet confirmed that ${run} has stopped.`),
+    ...atServer.map(
+      (run) =>
+        `The server of ${run} has not yet confirmed that it deleted the hidden states, and can train on them until it is notified. Keep cloister join or the app running for that study.`,
+    ),
+  ];
+  return lines.length === 0
+    ? []
+    : [
+        ...lines,
+        `After confirmation, export an updated certificate with: cloister consent certificate ${certificate.id}`,
+      ];
+}
+
+export function describeWithdrawal(certificate: Certificate, out: string | null): readonly string[] {
+  const { id, unmatched, notUndone, fromNowOn } = certificate;
+  const runs = notUndone.map(
+    ({ run, firstRound, lastRound, hasLaterModels, buildsOn }) =>
+      `${run}${buildsOn === undefined ? '' : ` (builds on ${buildsOn})`}, rounds ${firstRound ?? 'none'} to ${lastRound ?? 'none'}${hasLaterModels && lastRound !== null ? ' and every later model of that study' : ''}`,
+  );
+  return [
+    describeLeftOut(certificate),
+    ...(fromNowOn.runsStopped.length > 0 ? [`Stopped runs: ${fromNowOn.runsStopped.join(', ')}.`] : []),
+    ...(fromNowOn.hiddenStates ?? []).flatMap(({ run, isDeleted }) =>
+      isDeleted ? [`The hidden states of ${run} were deleted from this computer and from the server.`] : [],
+    ),
+    ...describeUnconfirmed(certificate),
+    ...(unmatched === undefined
+      ? []
+      : [
+          `${plural(unmatched.keys, 'ID was', 'IDs were')} not found in any dataset on this computer, and will be excluded from future imports.`,
+        ]),
+    ...(runs.length > 0
+      ? [
+          `Already trained on the withdrawn data: ${runs.join('; ')}. The withdrawal does not remove what these models have learned.`,
+        ]
+      : []),
+    ...(certificate.caution === undefined ? [] : [certificate.caution]),
+    ...notUndone.flatMap(({ run, hasUnattestedServer }) =>
+      hasUnattestedServer
+        ? [
+            `The server of ${run} is not attested. Its operator may have kept totals and models that include the withdrawn data.`,
+          ]
+        : [],
+    ),
+    ...(runs.length === 0 && certificate.people !== 0 ? ['No run had used the withdrawn data.'] : []),
+    `Certificate ${id}${out === null ? ` was issued. Export it with cloister consent certificate ${id} --out FILE` : ` was saved to ${out}`}.`,
+  ];
+}
+
+function describeLeftOut({ people, rows, unmatched, notSearched: datasets, fromNowOn }: Certificate): string {
+  if (people === 0)
+    return unmatched === undefined
+      ? 'Nothing changed: these patients were already withdrawn.'
+      : 'No patient was withdrawn.';
+  const isWhole = unmatched === undefined && datasets === undefined;
+  const whose = people === null ? '' : ` from ${plural(people, 'patient', 'patients')}`;
+  return `${isWhole ? 'Done.' : 'Only partly done.'} Excluded from all future use: ${plural(rows, 'row', 'rows')}${whose}.${fromNowOn.contentErased ? ' The stored rows were erased.' : ''}`;
+}

@@ -1,0 +1,107 @@
+// Holds the enclave's handle on this computer's stored data. A vault protected by the system keystore opens automatically, and one
+// protected by a passphrase opens when the user enters it. Other code gets the data from here, and is refused while the vault is locked.
+
+import { createSerialQueue } from '../../../common/base/serial-queue.ts';
+import { Failure } from '../../../common/base/failure.ts';
+import type { VaultState } from '../../../common/schemas/datasets/data-view.ts';
+import { openHospitalData, type HospitalData } from '../../../data/registry/hospital-data.ts';
+import type { Keystore } from '../../../security/storage/keystore.ts';
+import { createVault, openVault, pathsIn, vaultFolder, vaultStatus } from '../../../security/storage/vault.ts';
+import { openDataKey } from '../../../security/storage/vault-key.ts';
+
+type DataVaultOptions = {
+  readonly dataRoot: string;
+  readonly keystore: Keystore;
+  readonly nowMs: () => number;
+  readonly onChanged: (state: VaultState) => void;
+};
+
+export class DataVault {
+  readonly #options: DataVaultOptions;
+  readonly #inTurn = createSerialQueue();
+  #data: HospitalData | null = null;
+
+  constructor(options: DataVaultOptions) {
+    this.#options = options;
+  }
+
+  /** The open data, or null while the vault is locked or does not exist. */
+  get data(): HospitalData | null {
+    return this.#data;
+  }
+
+  /** @throws Failure vault-locked. */
+  expectOpen(): HospitalData {
+    if (this.#data === null)
+      throw new Failure('vault-locked', 'The stored data is locked. Unlock it on the Data page, then try again.');
+    return this.#data;
+  }
+
+  /**
+   * Returns the vault's state, after opening the vault if the keystore holds its key.
+   * @throws Failure from opening it, such as data-folder-in-use, run-invalid or state-newer.
+   */
+  async state(): Promise<VaultState> {
+    return await this.#inTurn(async () => {
+      const { dataRoot, keystore } = this.#options;
+      const found = await vaultStatus(dataRoot, keystore);
+      if (this.#data === null && found.protection === 'keystore')
+        await openVault(dataRoot, { passphrase: null, keystore }).then(
+          async (vault) => await this.#open(vault),
+          (error: unknown) => {
+            // If the keystore has lost the key, the vault stays locked. The code on a recovery sheet can still open it.
+            if (!(error instanceof Failure && error.code === 'vault-locked')) throw error;
+          },
+        );
+      return { ...found, state: this.#data === null ? found.state : 'open' };
+    });
+  }
+
+  /**
+   * Opens the vault, or creates it if it does not exist. A null passphrase means that the keystore is used.
+   * @throws Failure vault-locked, passphrase-wrong, option-invalid if the passphrase is too short, data-folder-in-use.
+   */
+  async unlock(passphrase: string | null): Promise<VaultState> {
+    const { dataRoot, keystore, onChanged } = this.#options;
+    await this.#inTurn(async () => {
+      if (this.#data !== null) return;
+      const { state } = await vaultStatus(dataRoot, keystore);
+      const open = state === 'absent' ? createVault : openVault;
+      await this.#open(await open(dataRoot, { passphrase, keystore }));
+    });
+    const state = await this.state();
+    onChanged(state);
+    return state;
+  }
+
+  /** @throws Failure vault-locked, passphrase-wrong, option-invalid for a passphrase that is too short. */
+  async changePassphrase(current: string | null, next: string): Promise<VaultState> {
+    const { dataRoot, keystore } = this.#options;
+    await this.#inTurn(async () => {
+      const { vault, log } = this.expectOpen();
+      // Verify the current passphrase, so that access to an unlocked window is not enough to change it.
+      (await openDataKey(pathsIn(vaultFolder(dataRoot)).key, { passphrase: current, keystore })).fill(0);
+      await log.append({
+        action: 'settings.changed',
+        role: 'steward',
+        outcome: 'done',
+        object: { kind: 'setting', id: 'passphrase' },
+      });
+      await vault.protect({ passphrase: next, keystore });
+    });
+    return await this.state();
+  }
+
+  async #open(vault: Awaited<ReturnType<typeof openVault>>): Promise<void> {
+    this.#data = await openHospitalData(this.#options.dataRoot, vault, this.#options.nowMs);
+  }
+
+  async close(): Promise<void> {
+    await this.#inTurn(async () => {
+      await Promise.resolve();
+      const data = this.#data;
+      this.#data = null;
+      data?.close();
+    });
+  }
+}

@@ -1,0 +1,150 @@
+// Manages one review of a dataset's labels: it runs the check for likely mistakes, and leads a second annotator
+// through a random sample without revealing the first labels.
+
+import { Failure } from '../../../common/base/failure.ts';
+import { createRandom } from '../../../common/base/random.ts';
+import type {
+  AgreementView,
+  LabelText,
+  LikelyMistakes,
+  SecondSample,
+} from '../../../common/schemas/datasets/label-review.ts';
+import type { LabelAnswer } from '../../../common/schemas/datasets/labelling.ts';
+import { cohensKappa } from '../../../common/schemas/results/kappa.ts';
+import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
+import type { HospitalData } from '../../../data/registry/hospital-data.ts';
+import { listed, type LabelList } from '../../../data/registry/label-list.ts';
+import { datasetAgreement, SecondLabels } from '../../../data/registry/second-labels.ts';
+import type { TextReader } from '../../../workflows/runs/labelling/text-reader.ts';
+import { LabelCheck } from './label-check.ts';
+
+export type ReviewOptions = { readonly openReader: () => Promise<TextReader>; readonly nowMs: () => number };
+
+const comparable = (name: string | null): string | undefined =>
+  name?.normalize('NFKC').toLowerCase().replaceAll(/[\s.]/g, '');
+
+export class LabelReview {
+  readonly list: LabelList;
+  readonly #data: HospitalData;
+  readonly #options: ReviewOptions;
+  readonly #second: SecondLabels;
+  readonly #shown = new Set<number>();
+  #check: LabelCheck | null = null;
+
+  constructor(data: HospitalData, list: LabelList, options: ReviewOptions) {
+    [this.#data, this.list, this.#options] = [data, list, options];
+    this.#second = new SecondLabels(data.vault, list.card);
+  }
+
+  /** Returns a row's redacted text. The audit log counts each row once per review. @throws Failure option-invalid, disk-full. */
+  async #text(row: number): Promise<LabelText> {
+    const { first, second } = this.list.get(row);
+    const { dataset, version } = this.list.card;
+    if (!this.#shown.has(row))
+      await this.#data.log.append({
+        action: 'rows.shown',
+        role: 'steward',
+        outcome: 'done',
+        object: { kind: 'dataset', id: dataset },
+        counts: { rows: 1, version },
+      });
+    this.#shown.add(row);
+    return { first, second };
+  }
+
+  /** @throws Failure option-invalid, engine-failed. The next call then starts the check again. */
+  async mistakes(batch: number): Promise<LikelyMistakes> {
+    if (this.#check?.batch !== batch) await this.end();
+    this.#check ??= new LabelCheck(this.list, batch, this.#options.openReader);
+    try {
+      return this.#check.view();
+    } catch (error) {
+      await this.end();
+      throw error;
+    }
+  }
+
+  /** Draws up to `rows` rows that no sample contains yet and that `by` has not labelled or corrected. @throws Failure option-invalid. */
+  drawSample(by: string, rows: number): void {
+    this.list.expectEditable();
+    const earlier = this.#second.all();
+    if (earlier.some(({ isFinal }) => !isFinal))
+      throw new Failure('option-invalid', 'Another sample is still being labelled. Finish that sample first.');
+    const [sampled, name] = [new Set(earlier.map(({ row }) => row)), comparable(by)];
+    const eligible = this.list
+      .all()
+      .filter(({ row, isSkipped }) => !isSkipped && !sampled.has(row))
+      .filter((one) => comparable(one.by) !== name && comparable(one.correctedFrom) !== name);
+    if (eligible.length === 0)
+      throw new Failure(
+        'option-invalid',
+        'Every labelled row was labelled under this name or is already in a sample. The second annotator must be a different person.',
+      );
+    const drawn = createRandom(1, 'second-sample', this.list.card.contentSha256, sampled.size)
+      .shuffle(eligible)
+      .slice(0, rows)
+      .map(({ row, labels, by: firstBy, person }) => ({ row, firstLabels: labels, firstBy: firstBy ?? '', person }));
+    this.#second.addSample(drawn, by, this.#options.nowMs());
+  }
+
+  /** Returns the unfinished sample with its first unanswered row. @throws Failure option-invalid, disk-full. */
+  async showSample(): Promise<SecondSample> {
+    const { rows, progress } = this.#unfinished();
+    if (progress === null) throw new Failure('option-invalid', 'No sample is being labelled. Reopen the page.');
+    const open = rows.find(({ state }) => state === 'open');
+    const shown = open === undefined ? null : { row: open.row, labels: open.labels, ...(await this.#text(open.row)) };
+    return { ...progress, canUndo: progress.done > 0, shown };
+  }
+
+  /** @throws Failure option-invalid, disk-full. */
+  answerSample({ row, state, labels: ticked }: Omit<LabelAnswer, 'by'>): void {
+    const labels = state === 'skipped' ? [] : this.list.validLabels(ticked, state === 'given');
+    if (!this.#second.answer({ row, state, labels }, this.#options.nowMs()))
+      throw new Failure('option-invalid', 'This row is no longer in the sample, so its label was not saved.');
+  }
+
+  /** Reopens the last answered row. In a multi-label task its labels stay ticked. */
+  undoSample(): void {
+    const last = this.#unfinished().rows.findLast(({ state }) => state !== 'open');
+    if (last !== undefined)
+      this.answerSample({ row: last.row, state: 'open', labels: hasLabelSets(this.list.card.task) ? last.labels : [] });
+  }
+
+  finishSample(): void {
+    this.#second.finishSample();
+  }
+
+  agreement(): AgreementView {
+    const { card, names } = this.list;
+    const compared = this.#second.compared();
+    const ofLabel = (label: number) =>
+      cohensKappa(compared.map(({ firstLabels, labels }) => [firstLabels.includes(label), labels.includes(label)]));
+    return {
+      unfinished: this.#unfinished().progress,
+      overall: datasetAgreement(this.#data.vault, card),
+      byLabel: hasLabelSets(card.task) ? names.flatMap((_, label) => ofLabel(label) ?? []) : [],
+      skipped: this.#second.all().filter(({ isFinal, state }) => isFinal && state === 'skipped').length,
+      disagreements: compared
+        .filter(({ firstLabels, labels }) => firstLabels.join() !== labels.join())
+        .map(({ row, firstLabels, firstBy, labels, by, resolvedBy }) => ({
+          ...listed(this.list.get(row)),
+          first: { labels: firstLabels, by: firstBy },
+          second: { labels, by },
+          resolvedBy,
+        })),
+    };
+  }
+
+  /** Stops the check for likely mistakes. */
+  async end(): Promise<void> {
+    const check = this.#check;
+    this.#check = null;
+    await check?.end();
+  }
+
+  #unfinished() {
+    const rows = this.#second.all().filter(({ isFinal }) => !isFinal);
+    const done = rows.filter(({ state }) => state !== 'open').length;
+    return { rows, progress: rows[0] === undefined ? null : { by: rows[0].by, done, rows: rows.length } };
+  }
+}

@@ -1,0 +1,121 @@
+// Handles the app's calls for a dataset's table and for reviewing its labels, one at a time. Every call checks the dataset's permission and
+// withdrawals, and reads the rows again if they have changed or the process has restarted.
+
+import { constants, copyFile, mkdtemp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createSerialQueue } from '../../../common/base/serial-queue.ts';
+import { savingFailure, underFreeName } from '../../../workflows/host/save-place.ts';
+import type { LabelExport } from '../../../common/ipc/label-calls.ts';
+import type { Handlers } from '../../../common/ipc/contract.ts';
+import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
+import { LabelList } from '../../../data/registry/label-list.ts';
+import { DatasetTable } from '../../../data/registry/table/dataset-table.ts';
+import { exportTable } from '../../../workflows/runs/table/export-table.ts';
+import type { DataVault } from './data-vault.ts';
+import { TableView } from './table-view.ts';
+import { LabelReview, type ReviewOptions } from './label-review.ts';
+
+type LabelServiceOptions = ReviewOptions & {
+  readonly vault: DataVault;
+  /** Ends the labelling session, whose copy of the labels a correction would outdate. */
+  readonly endLabelling: () => Promise<void>;
+  readonly onChanged: () => void;
+};
+
+/** @throws Failure disk-full, no-permission, and those of `exportTable`. */
+async function saveTable(table: DatasetTable, { folder, ...request }: LabelExport & { readonly folder: string }) {
+  const { dataset, format } = request;
+  let working: string | null = null;
+  try {
+    working = await mkdtemp(join(folder, '.table-'));
+    const { file } = await exportTable(table, request, working);
+    const name = [
+      `${dataset}-${format === 'redcap' ? 'redcap' : 'table'}`,
+      format === 'xlsx' ? '.xlsx' : '.csv',
+    ] as const;
+    return await underFreeName(folder, name, async (path) => await copyFile(file, path, constants.COPYFILE_EXCL));
+  } catch (error) {
+    throw savingFailure(error);
+  } finally {
+    if (working !== null) await rm(working, { recursive: true, force: true });
+  }
+}
+
+export function createLabelService({ vault, endLabelling, onChanged, ...options }: LabelServiceOptions) {
+  const inTurn = createSerialQueue();
+  let review: LabelReview | null = null;
+  let view: TableView | null = null;
+  const endReview = async (): Promise<void> => {
+    const ending = review;
+    review = null;
+    await ending?.end();
+  };
+  const end = async (): Promise<void> => {
+    view = null;
+    await endReview();
+  };
+  const viewOf = async (dataset: string): Promise<TableView> => {
+    await vault.state();
+    try {
+      if (view?.table.card.dataset !== dataset || !view.table.isCurrent())
+        view = new TableView(new DatasetTable(vault.expectOpen(), dataset, options.nowMs));
+      return view;
+    } catch (error) {
+      await end();
+      throw error;
+    }
+  };
+  const viewing = async <Result>(dataset: string, act: (current: TableView) => Result | Promise<Result>) =>
+    await inTurn(async () => await act(await viewOf(dataset)));
+  const reviewOf = async (dataset: string): Promise<LabelReview> => {
+    await vault.state();
+    try {
+      if (review?.list.isCurrent(dataset, options.nowMs()) === true) return review;
+    } catch (error) {
+      // The permission has ended, so the texts are dropped from memory.
+      await end();
+      throw error;
+    }
+    await endReview();
+    const data = vault.expectOpen();
+    review = new LabelReview(data, await LabelList.open(data, dataset, options.nowMs()), options);
+    // Check again, because somebody may have been withdrawn while the rows were loading.
+    return await reviewOf(dataset);
+  };
+  const reviewing = async <Result>(dataset: string, act: (current: LabelReview) => Result | Promise<Result>) =>
+    await inTurn(async () => await act(await reviewOf(dataset)));
+  const sampleAfter = async (dataset: string, act: (current: LabelReview) => void) =>
+    await reviewing(dataset, async (current) => {
+      act(current);
+      return await current.showSample();
+    });
+  const handlers: Handlers<EnclaveContract>['labels'] = {
+    summary: ({ dataset }) => viewing(dataset, ({ table }) => table.summary()),
+    page: ({ dataset, filter, page }) => viewing(dataset, (current) => current.page(filter, page)),
+    text: ({ dataset, row }) => viewing(dataset, (current) => current.text(row)),
+    decide: ({ dataset, ...decision }) =>
+      inTurn(async () => {
+        await endLabelling();
+        const { list } = await reviewOf(dataset);
+        if (list.has(decision.row) || decision.resolves) return await list.decide(decision, options.nowMs());
+        list.expectEditable();
+        await (
+          await viewOf(dataset)
+        ).label({ ...decision, labels: list.validLabels(decision.labels) }, options.nowMs());
+      }),
+    mistakes: ({ dataset, batch }) => reviewing(dataset, (current) => current.mistakes(batch)),
+    agreement: ({ dataset }) => reviewing(dataset, (current) => current.agreement()),
+    drawSample: ({ dataset, by, rows }) => reviewing(dataset, (current) => current.drawSample(by, rows)),
+    showSample: ({ dataset }) => reviewing(dataset, (current) => current.showSample()),
+    answerSample: ({ dataset, ...answer }) => sampleAfter(dataset, (current) => current.answerSample(answer)),
+    undoSample: ({ dataset }) => sampleAfter(dataset, (current) => current.undoSample()),
+    finishSample: ({ dataset }) => reviewing(dataset, (current) => current.finishSample()),
+    export: (request) => viewing(request.dataset, ({ table }) => saveTable(table, request)),
+    close: async () => {
+      await inTurn(end);
+      // Listing the datasets hashes all their labels, so corrections are announced once here rather than one by one.
+      onChanged();
+    },
+  };
+  return { handlers, end: async () => await inTurn(end) };
+}

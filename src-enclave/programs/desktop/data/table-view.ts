@@ -1,0 +1,102 @@
+// Shows a dataset's table to the app, one page or one text at a time. The audit log counts each row once, before its text is sent.
+
+import { needsReview, type TablePage, type TableRow } from '../../../common/schemas/datasets/dataset-table.ts';
+import {
+  labelsPerPage,
+  type LabelDecision,
+  type LabelFilter,
+  type LabelText,
+} from '../../../common/schemas/datasets/label-review.ts';
+import { GivenLabels } from '../../../data/registry/given-labels.ts';
+import type { DatasetTable, JoinedRow } from '../../../data/registry/table/dataset-table.ts';
+
+const excerptLength = 200;
+
+function matcherOf({ label, by, part, search, isToReview }: LabelFilter): (row: JoinedRow) => boolean {
+  const phrase = new RegExp(
+    search
+      .trim()
+      .replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&')
+      .replaceAll(/\s+/g, '\\s+'),
+    'i',
+  );
+  return (one) =>
+    (!isToReview || needsReview(one.status)) &&
+    (label === null || (label === 'skipped' ? one.isSkipped : one.labels.includes(label))) &&
+    (by === null || one.by === by) &&
+    (part === null || one.part === part) &&
+    [one.id, one.source.first, one.source.second].some((text) => phrase.test(text ?? ''));
+}
+
+function withExcerpt({ source: { first }, ...row }: JoinedRow): TableRow {
+  const excerpt = first.slice(0, excerptLength).replaceAll(/\s+/g, ' ') + (first.length > excerptLength ? '…' : '');
+  return { ...row, excerpt };
+}
+
+export class TableView {
+  readonly table: DatasetTable;
+  readonly #shown = new Set<number>();
+
+  constructor(table: DatasetTable) {
+    this.table = table;
+  }
+
+  /** @throws Failure not-permitted, dataset-damaged, disk-full. */
+  async page(filter: LabelFilter, wanted: number): Promise<TablePage> {
+    const isMatch = matcherOf(filter);
+    const counts = { page: 0, matches: 0, total: 0, toReview: 0 };
+    let rows: JoinedRow[] = [];
+    for await (const one of this.table.rows()) {
+      counts.total++;
+      if (needsReview(one.status)) counts.toReview++;
+      if (!isMatch(one)) continue;
+      const page = Math.floor(counts.matches++ / labelsPerPage);
+      if (page > wanted) continue;
+      if (page > counts.page) [counts.page, rows] = [page, []];
+      rows.push(one);
+    }
+    await this.#logShown(rows.map(({ row }) => row));
+    return {
+      ...counts,
+      version: this.table.card.version,
+      model: this.table.model(),
+      rows: rows.map(withExcerpt),
+    };
+  }
+
+  /** @throws Failure option-invalid, and those of `page`. */
+  async text(row: number): Promise<LabelText> {
+    const { first, second } = await this.table.get(row);
+    await this.#logShown([row]);
+    return { first, second };
+  }
+
+  /** Stores the first labels of a row. The caller validates them. @throws The failures of `text`. */
+  async label({ row, labels, by }: LabelDecision, atMs: number): Promise<void> {
+    const { person, part } = await this.table.get(row);
+    await this.#log('label.corrected');
+    // Like rows that a model proposes, training rows that were picked from the table are not a random sample.
+    const label = { row, labels, by, state: 'given', isProposed: part === 'train' } as const;
+    new GivenLabels(this.table.data.vault, this.table.card).put(label, person, atMs);
+  }
+
+  async #logShown(rows: readonly number[]): Promise<void> {
+    const fresh = rows.filter((row) => !this.#shown.has(row));
+    if (fresh.length === 0) return this.table.expectCurrent();
+    await this.#log('rows.shown', { rows: fresh.length });
+    for (const row of fresh) this.#shown.add(row);
+  }
+
+  async #log(action: 'rows.shown' | 'label.corrected', counts: Readonly<Record<string, number>> = {}): Promise<void> {
+    const { dataset, version } = this.table.card;
+    const object = { kind: 'dataset', id: dataset };
+    await this.table.data.log.append({
+      action,
+      role: 'steward',
+      outcome: 'done',
+      object,
+      counts: { ...counts, version },
+    });
+    this.table.expectCurrent();
+  }
+}

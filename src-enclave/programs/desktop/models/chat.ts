@@ -1,0 +1,53 @@
+// Generates the next response of a conversation that the user types. It decodes greedily, as `cloister generate` does by default. Nothing is
+// stored.
+
+import { setImmediate } from 'node:timers/promises';
+import { Failure } from '../../../common/base/failure.ts';
+import { conversationText, holdsRoleLine, messagesIn, type Message } from '../../../data/rows/conversation.ts';
+import { editedAs } from '../../../data/identifiers/default-redaction.ts';
+import type { Emit } from '../../../common/ipc/contract.ts';
+import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
+import type { ChatReply, ChatRequest } from '../../../common/ipc/generation-calls.ts';
+import { responds } from '../../../common/schemas/tasks/index.ts';
+import { askedText } from '../../../workflows/runs/predict/encode-prompt.ts';
+import { defaultResponseTokens } from '../../../ml/tasks/generation/encode.ts';
+import { streamAnswer } from '../../../ml/training/generation/answers.ts';
+import { greedy } from '../../../ml/training/generation/sampling.ts';
+import type { OpenedModel } from './opened-models.ts';
+
+/** @throws Failure option-invalid; data-invalid if the conversation is too long for the model; cancelled. */
+export async function chat(
+  model: OpenedModel,
+  { request, side, earlier, text }: ChatRequest,
+  emit: Emit<EnclaveContract>,
+  signal: AbortSignal,
+): Promise<ChatReply> {
+  const { checkpoint, session, masking } = model;
+  if (!responds(model.task))
+    throw new Failure('option-invalid', 'This model was not trained to respond. Choose a chat model.');
+  if (text.trim() === '' || holdsRoleLine(text))
+    throw new Failure('option-invalid', 'Type a message. It must not contain a role line such as ⟦user⟧.');
+  const turns = earlier.flatMap((turn): Message[] => [
+    { role: 'user', content: turn.text },
+    { role: 'assistant', content: turn.response },
+  ]);
+  const typed = turns.length === 0 ? text : conversationText([...turns, { role: 'user', content: text }]);
+  // The whole conversation is redacted at once, as in training.
+  const prompt = masking === null ? typed : editedAs(masking, typed).text;
+  const parameters = side === 'base' ? model.initial : model.parameters;
+  const pieces = streamAnswer(
+    { session, parameters, tokenizer: checkpoint.tokenizer() },
+    askedText(prompt, checkpoint, model),
+    { maxNewTokens: defaultResponseTokens, sampling: greedy, seed: 0 },
+    signal,
+  );
+  let response = '';
+  for (;;) {
+    const { done, value } = await pieces.next();
+    if (done) return { response: response.trimEnd(), isCut: !value, read: messagesIn(prompt).at(-1)?.content ?? '' };
+    response += value;
+    emit('models.writing', { request, response });
+    // The engine may never yield to the event loop, which delivers notifications and the request to stop.
+    await setImmediate();
+  }
+}

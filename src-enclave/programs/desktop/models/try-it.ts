@@ -1,0 +1,116 @@
+// Predicts a text that the user typed and attributes the prediction to words. The text is not stored.
+
+import { expectDefined } from '../../../common/base/expect.ts';
+import { Failure } from '../../../common/base/failure.ts';
+import { wordLogits } from '../../../ml/model/heads/word-head.ts';
+import type { FilledForm } from '../../../common/schemas/results/filled-form.ts';
+import type { DecidingWords, TryItResult } from '../../../common/schemas/results/tried-models.ts';
+import { formatCount } from '../../../reports/format.ts';
+import { givenSpans } from '../../../workflows/runs/predict/found-spans.ts';
+import { predictTexts, type Prediction } from '../../../workflows/runs/predict/predict-texts.ts';
+import { expectTexts, type Predictor } from '../../../workflows/runs/predict/predictor.ts';
+import { contrastOf, tokenAttributions } from '../../../ml/training/attribution/attribution.ts';
+import { wordsIn } from '../../../ml/training/attribution/text-words.ts';
+import { windowsOf } from '../../../ml/training/batching/windows.ts';
+import type { Case } from '../../../ml/tasks/task-kind.ts';
+import { thresholdOf } from '../../../ml/tasks/multi-label/decision.ts';
+import type { OpenedModel } from './opened-models.ts';
+
+async function predicted(model: Predictor, given: Case): Promise<Extract<Prediction, { read: unknown }>> {
+  expectTexts(model, given.pair !== null, 'the second text');
+  const prediction = expectDefined((await predictTexts(model, [given]))[0], 'prediction');
+  if (prediction.kind === 'empty')
+    throw new Failure('option-invalid', 'The text is empty. Type a text to get a prediction.');
+  if (prediction.kind === 'too-long')
+    throw new Failure(
+      'data-invalid',
+      `The text exceeds the model’s limit of ${formatCount(model.maxTokens)} tokens. Shorten it.`,
+    );
+  return prediction;
+}
+
+/** Pairs each extracted value with its field. The quotations refer to the text as the model read it, which may be redacted. */
+export function filledForm({ form }: Predictor, { read, fields }: Extract<Prediction, { kind: 'fields' }>): FilledForm {
+  const values = expectDefined(form, 'form').fields.map((field, at) => {
+    const { value, confidence, quote, review } = expectDefined(fields[at], 'value');
+    return { field, value, confidence, quote, review };
+  });
+  return { text: read.text, values };
+}
+
+type Labelled = Extract<Prediction, { kind: 'label' }>;
+
+/** @throws Failure option-invalid, data-invalid. */
+export async function tryCase(model: OpenedModel, given: Case): Promise<TryItResult> {
+  const adapter = await predicted(model, given);
+  // Only a generative model is compared with its base model, because an untrained classifier's output is random.
+  const base = adapter.kind === 'written' ? await predicted({ ...model, parameters: model.initial }, given) : null;
+  const { encoded, isTruncated, unlikeTraining } = adapter.read;
+  const { finding = null } = model.decision ?? {};
+  return {
+    labels: [...model.labels],
+    adapter: 'probabilities' in adapter ? [...adapter.probabilities] : [],
+    said: adapter.kind === 'label' ? (model.labels[adapter.label] ?? null) : null,
+    answers:
+      base?.kind === 'written' && adapter.kind === 'written' ? { base: base.answer, adapter: adapter.answer } : null,
+    passage: adapter.kind === 'label' && encoded.windows !== undefined ? adapter.passage.text : '',
+    ...(finding && { finding: { label: model.labels[finding.label] ?? '', threshold: finding.threshold } }),
+    ...(adapter.kind === 'labels' && {
+      thresholds: model.labels.map((_, label) => thresholdOf(model.decision, label)),
+    }),
+    ...(adapter.kind === 'spans' && { spans: [...givenSpans(adapter)] }),
+    ...(adapter.kind === 'fields' && { filled: filledForm(model, adapter) }),
+    tokens: encoded.ids.length,
+    isTruncated,
+    ...(unlikeTraining && { unlikeTraining }),
+  };
+}
+
+/**
+ * Returns the texts of the window that determined the prediction. For a pair, these are the shorter text and a passage of the longer one.
+ */
+function textsOfPassage({ read: { text, pair, encoded }, passage }: Labelled): readonly string[] {
+  if (encoded.windows === undefined) return pair === null ? [text] : [text, pair];
+  if (pair === null) return [passage.text];
+  return text.length <= pair.length ? [text, passage.text] : [passage.text, pair];
+}
+
+/**
+ * Attributes a prediction to the words of the passage that determined it. Returns null if attribution is not possible: the model does not
+ * predict a single label, or its adapter uses prompt tuning.
+ */
+export async function wordsOfCase(model: OpenedModel, given: Case): Promise<DecidingWords | null> {
+  const { parameters, labels, session, checkpoint } = model;
+  if (labels.length < 2) return null;
+  const prediction = await predicted(model, given);
+  if (prediction.kind !== 'label') return null;
+  const { read, label, probabilities, passage } = prediction;
+  const tokenizer = checkpoint.tokenizer();
+  const windows = windowsOf(read.encoded);
+  const window = expectDefined(windows[passage.window], 'window');
+  const contrast = contrastOf(Float32Array.from(probabilities, (share, index) => (index === label ? 2 : share)));
+  const shares = await tokenAttributions(session, tokenizer, window, contrast, parameters);
+  if (shares === null) return null;
+  const found = wordsIn(textsOfPassage(prediction), Array.from(window.ids), tokenizer);
+  const head = session.definition.words;
+  /** Returns the word head's margin for the passage with one word left out (none if null), weighted as in `decidingPassage`. */
+  const countedLead = (without: object | null): number => {
+    if (head === null) return 0;
+    const left = found.map((words) => words.flatMap((word) => (word === without ? [] : [word.text])).join(' '));
+    const lead = wordLogits(head, left).reduce((sum, logit, own) => sum + logit * (contrast[own] ?? 0), 0);
+    return lead / Math.sqrt(windows.length);
+  };
+  const counted = countedLead(null);
+  const texts = found.map((words) =>
+    words.map((word) => ({
+      text: word.text,
+      share: shares.subarray(word.from, word.to).reduce((sum, share) => sum + share, counted - countedLead(word)),
+    })),
+  );
+  const largest = Math.max(Number.MIN_VALUE, ...texts.flat().map(({ share }) => Math.abs(share)));
+  return {
+    answer: expectDefined(labels[contrast.indexOf(1)], 'answer'),
+    against: expectDefined(labels[contrast.indexOf(-1)], 'other answer'),
+    texts: texts.map((words) => words.map((word) => ({ ...word, share: word.share / largest }))),
+  };
+}

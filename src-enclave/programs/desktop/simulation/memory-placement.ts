@@ -1,0 +1,125 @@
+// Places a simulation's server and hospitals in the app's enclave, which can start no process and open no connection. The user may falsify
+// the server's evidence. The hospitals are not told of that: their own verifier has to notice it.
+
+import { EventEmitter, once } from 'node:events';
+import { expectDefined } from '../../../common/base/expect.ts';
+import { Failure, hasCode } from '../../../common/base/failure.ts';
+import type { RunLinks, Tampering } from '../../../common/schemas/results/run-links.ts';
+import type { HospitalEvent } from '../../../common/schemas/study/hospital-events.ts';
+import type { RunContext } from '../../../workflows/runs/run-context.ts';
+import { falseEvidence } from '../../../workflows/simulation/false-evidence.ts';
+import { openMemoryServer, type MemoryServer } from '../../../workflows/simulation/memory-server.ts';
+import type { Placement, RunningHospital, VirtualHospital } from '../../../workflows/simulation/placement.ts';
+import type { SimulatedStudy } from '../../../workflows/simulation/simulated-study.ts';
+import { LinkWatch } from './link-watch.ts';
+import { runInMemory } from './memory-hospital.ts';
+
+export class MemoryPlacement implements Placement {
+  readonly #context: RunContext;
+  readonly #watch: LinkWatch;
+  readonly #changes = new EventEmitter().setMaxListeners(0);
+  #server: MemoryServer | null = null;
+  #tampering: Tampering | null = null;
+  /** How often the server has presented false evidence. */
+  #forgeries = 0;
+  #isHeld = false;
+
+  constructor(context: RunContext, earlier: RunLinks) {
+    this.#context = context;
+    this.#watch = new LinkWatch(earlier);
+  }
+
+  get isServing(): boolean {
+    return this.#server !== null;
+  }
+
+  async links(): Promise<RunLinks> {
+    return { ...(await this.#watch.read()), isServing: this.isServing, tampering: this.#tampering };
+  }
+
+  /** Falsifies the server's evidence and drops its connections, so that each hospital shakes hands again. Null restores the evidence. */
+  tamper(tampering: Tampering | null): void {
+    this.#tampering = tampering;
+    if (tampering !== null) this.#server?.disconnect();
+    this.#changes.emit('change');
+  }
+
+  /** Keeps the hospitals and the server from training during `work`, which may include a pause. */
+  async *holding<Event>(work: AsyncGenerator<Event, void, void>): AsyncGenerator<Event, void, void> {
+    this.#isHeld = true;
+    try {
+      yield* work;
+    } finally {
+      this.#isHeld = false;
+      this.#changes.emit('change');
+    }
+  }
+
+  async startServer(study: SimulatedStudy): Promise<void> {
+    const { storeRoot, threads } = this.#context.options;
+    this.#server = await openMemoryServer(study, {
+      storeRoot,
+      threads,
+      mayCompute: () => this.#mayCompute(),
+      makeEvidence: async (reportData) => {
+        if (this.#tampering !== null) this.#forgeries++;
+        return falseEvidence(this.#tampering ?? 'honest', reportData);
+      },
+    });
+    this.#watch.begin(study);
+  }
+
+  startHospital(name: string, hospital: VirtualHospital): RunningHospital {
+    const stop = new AbortController();
+    const watched: VirtualHospital = {
+      ...hospital,
+      compute: async (request) => {
+        await this.#mayCompute();
+        return await hospital.compute(request);
+      },
+      onBytes: (up, down) => {
+        hospital.onBytes(up, down);
+        this.#watch.count(name, up, down);
+      },
+      onDisclosed: (disclosures) => {
+        hospital.onDisclosed(disclosures);
+        this.#watch.disclosed(disclosures);
+      },
+    };
+    return {
+      ended: this.#takePart(name, watched, stop.signal),
+      stop: () => stop.abort(new Failure('cancelled', 'Stopped on request.')),
+    };
+  }
+
+  async close(): Promise<void> {
+    const server = this.#server;
+    this.#server = null;
+    this.#tampering = null;
+    await server?.close();
+    // This is the last chance to read the pad books before they are deleted.
+    await this.#watch.read();
+  }
+
+  async #mayCompute(): Promise<void> {
+    while (this.#isHeld) await once(this.#changes, 'change');
+  }
+
+  /** Runs a hospital. One that refuses falsified evidence ends, as in a real study, and is started again when the evidence is restored. */
+  async #takePart(name: string, hospital: VirtualHospital, signal: AbortSignal): Promise<void> {
+    const onNews = (event: HospitalEvent): void => {
+      this.#watch.hear(name, event);
+      if (event.kind === 'linear-sum' || event.kind === 'texts-read' || event.kind === 'states')
+        this.#context.onHeartbeat?.();
+    };
+    for (;;) {
+      const forgeries = this.#forgeries;
+      try {
+        return await runInMemory(hospital, expectDefined(this.#server, 'server'), onNews, signal);
+      } catch (error) {
+        if (!hasCode(error, 'attestation-refused') || forgeries === this.#forgeries) throw error;
+      }
+      while (this.#tampering !== null) await once(this.#changes, 'change', { signal });
+    }
+  }
+}

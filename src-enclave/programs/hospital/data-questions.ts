@@ -1,0 +1,77 @@
+// Sends the requests of a hospital's process about its registered dataset: once for access to the rows, and before each round for
+// permission to continue. The parent process supplies the responses. Access is granted in encrypted form, so a process in between cannot
+// read it.
+
+import { asError, Failure, failureCodes } from '../../common/base/failure.ts';
+import { parseJsonBytes } from '../../common/base/json.ts';
+import type { TaskDataset } from '../../data/rows/task-data.ts';
+import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
+import { datasetGrantSchema } from '../../common/schemas/datasets/dataset.ts';
+import type { LoggedDisclosure } from '../../common/schemas/study/disclosures.ts';
+import { type SealedBytes, type FromEnclave, type ToEnclave } from '../../common/schemas/study/hospital-events.ts';
+import { loadGranted } from '../../data/registry/stored-rows.ts';
+import { openGrantRequest } from '../../security/storage/key-grant.ts';
+
+export type DataQuestions = {
+  /** @throws Failure not-permitted, dataset-damaged, dataset-missing, data-empty. */
+  readonly openData: () => Promise<TaskDataset>;
+  /**
+   * Checks the dataset's permission before a round.
+   * @param learning The privacy cost to charge, or null if differential privacy is not used.
+   * @throws Failure not-permitted.
+   */
+  readonly expectPermitted: (learning?: PrivacySpend | null) => Promise<void>;
+};
+
+/** Loads a registered dataset. @param grantTo Returns the grant, encrypted for the given public key. */
+export async function openGranted(grantTo: (publicKey: string) => Promise<string>): Promise<TaskDataset> {
+  const request = openGrantRequest();
+  return await loadGranted(datasetGrantSchema.parse(parseJsonBytes(request.open(await grantTo(request.publicKey)))));
+}
+
+type Answer = Extract<ToEnclave, { kind: 'data-granted' | 'round-permitted' | 'data-refused' }>;
+type Waiting = { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void };
+
+export class DataPort implements DataQuestions {
+  readonly #post: (message: FromEnclave) => void;
+  readonly #waiting: Waiting[] = [];
+
+  /** @param signal When aborted, rejects all pending requests. */
+  constructor(post: (message: FromEnclave) => void, signal: AbortSignal) {
+    this.#post = post;
+    signal.addEventListener('abort', () => {
+      for (const { reject } of this.#waiting.splice(0)) reject(asError(signal.reason));
+    });
+  }
+
+  take(answer: Answer): void {
+    const question = this.#waiting.shift();
+    if (answer.kind !== 'data-refused') return question?.resolve(answer);
+    const code = failureCodes.find((known) => known === answer.code) ?? 'engine-failed';
+    question?.reject(new Failure(code, answer.message));
+  }
+
+  openData = async (): Promise<TaskDataset> =>
+    await openGranted(async (publicKey) => {
+      const answer = await this.#ask({ kind: 'data-wanted', publicKey });
+      if (answer.kind !== 'data-granted')
+        throw new TypeError('expected a data-granted response from the parent process');
+      return answer.sealed;
+    });
+
+  expectPermitted = async (learning: PrivacySpend | null = null): Promise<void> => {
+    await this.#ask({ kind: 'round-wanted', learning });
+  };
+
+  /** Resolves once the disclosures are in the audit log. `sent` is what the process has sent so far. */
+  async logDisclosures(disclosures: readonly LoggedDisclosure[], sent: SealedBytes): Promise<void> {
+    await this.#ask({ kind: 'disclosing', sent, disclosures });
+  }
+
+  async #ask(question: FromEnclave): Promise<Answer> {
+    return await new Promise((resolve, reject) => {
+      this.#waiting.push({ resolve, reject });
+      this.#post(question);
+    });
+  }
+}

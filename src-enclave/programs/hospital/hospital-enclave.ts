@@ -1,0 +1,398 @@
+// Runs a hospital's part in a study inside its enclave process: checks that the invitation's terms were approved, opens the data and the
+// model, and trains until the study ends. It reaches the network only through its parent process.
+
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeFileAtomically } from '../../common/base/atomic-file.ts';
+import { hasCode } from '../../common/base/failure.ts';
+import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { termsHash } from '../../security/channel/invitation.ts';
+import type { Transport } from '../../security/channel/transport.ts';
+import { adapterHash } from '../../federation/shared/adapter-hash.ts';
+import { modelToValidate, type CountEvent } from '../../federation/counts/count-part.ts';
+import { Participant, type Conversation, type ParticipantEvent } from '../../federation/participants/participant.ts';
+import { summingOf } from '../../federation/participants/secure-participant.ts';
+import { forgetNoiseKey } from '../../security/privacy/noise-key.ts';
+import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import { encodeTensorFrame } from '../../common/wire/tensor-frame.ts';
+import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
+import type { InvitationBody, StudyRecipe, WaitNote } from '../../common/schemas/study/study.ts';
+import { evaluationBatch } from '../../workflows/runs/evaluation/evaluated-rows.ts';
+import { evaluateModel, evenlySpread } from '../../ml/training/evaluation/evaluation.ts';
+import type { ModelSession } from '../../ml/training/model-session.ts';
+import { numberPeople } from '../../ml/training/activations/cut-parts.ts';
+import { hiddenStatesFolder, removeParts } from '../../security/storage/sent-states.ts';
+import { CutFolder, cutKeyOf } from './cut-folder.ts';
+import { describeRows } from './describe-rows.ts';
+import type { DisclosureGate, GateOptions } from './disclosure-gate.ts';
+import { gateOf } from './hospital-gate.ts';
+import type { HospitalFolder } from './hospital-folder.ts';
+import { adapterShapes, type HospitalModel } from './hospital-model.ts';
+import { expectConnectable, hospitalLink, toHospitalEvent, verified, type Route } from './hospital-link.ts';
+import { HospitalConnection, type HospitalConnectionEvent } from './hospital-connection.ts';
+import { withinHours } from './within-hours.ts';
+import { HospitalStatusFile } from './hospital-status-file.ts';
+import { hospitalSite, linearHostOf } from './hospital-site.ts';
+import { keyExchanger, type Credentials, type KeyedLink } from './key-exchange.ts';
+import { clear } from './message-contents.ts';
+import { checkPadSupply } from './pad-supply.ts';
+import { journalledRound } from './round-training.ts';
+import { HospitalCounts } from './hospital-counts.ts';
+import { HospitalResult } from './hospital-result.ts';
+import { takeBack, takeSplitPart, type SplitEvent } from './split-part.ts';
+import { stepAnswers } from './synchronous-training.ts';
+import { whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
+import { roundParts } from '../../federation/local/trainer.ts';
+
+export type HospitalSurroundings = ParentServices &
+  Route & {
+    /** Waits for this hospital's turn to compute, and resolves to the function that ends the turn. */
+    readonly takeTurn: () => Promise<() => void>;
+    readonly emit: (event: HospitalEvent, atMs: number) => void;
+    /** Writes disclosures to the audit log. */
+    readonly log: GateOptions['log'];
+    readonly onCheckServer?: (check: () => void) => void;
+    readonly signal: AbortSignal;
+  };
+
+type LocalEvent =
+  Extract<HospitalEvent, { kind: 'step' | 'evaluation' | 'status' | 'warning' }> | SplitEvent | CountEvent;
+
+/** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
+export async function runHospital(job: HospitalJob, surroundings: HospitalSurroundings): Promise<void> {
+  await whileOpen(job, surroundings, {
+    expect: (invitation, folder) => expectConnectable(invitation, job, folder, surroundings.connect),
+    work: async (opened) => {
+      await new HospitalRun(opened, surroundings).run().catch(async (error: unknown) => {
+        // The study was called off, so it will not resume.
+        if (hasCode(error, 'study-too-small')) await opened.folder.deleteSecrets();
+        throw error;
+      });
+      await opened.folder.deleteSecrets();
+    },
+  });
+}
+
+class HospitalRun {
+  readonly #job: HospitalJob;
+  readonly #surroundings: HospitalSurroundings;
+  readonly #folder: HospitalFolder;
+  readonly #model: HospitalModel;
+  readonly #invitation: InvitationBody;
+  readonly #status: HospitalStatusFile;
+  readonly #result: HospitalResult;
+  readonly #gate: DisclosureGate;
+  readonly #counts: HospitalCounts;
+  readonly #exchangeKeys: ReturnType<typeof keyExchanger>;
+  /** The last round whose result has been reported. The server sends a result again to a hospital that reconnects. */
+  #lastPublished = 0;
+  /** This hospital's part in the stage record, which the server sends before each result. */
+  #recorded: Pick<WaitNote, 'participation'> = {};
+
+  constructor(opened: Opened, surroundings: HospitalSurroundings) {
+    const { invitation, job, folder, model } = opened;
+    this.#invitation = invitation;
+    this.#job = job;
+    this.#surroundings = surroundings;
+    this.#folder = folder;
+    this.#model = model;
+    this.#status = new HospitalStatusFile(folder.path, invitation);
+    this.#result = new HospitalResult(opened, surroundings);
+    this.#gate = gateOf(opened, surroundings);
+    this.#counts = new HospitalCounts(opened, this.#gate);
+    this.#exchangeKeys = keyExchanger({ ...opened, show: (view) => this.#emit({ kind: 'members', ...view }) });
+  }
+
+  async run(): Promise<void> {
+    const { terms, validates } = this.#invitation;
+    await this.#gate.expectStudyAllowed();
+    for (const { event, atMs } of await this.#folder.earlierEvents()) {
+      if (event.kind === 'published') this.#lastPublished = Math.max(this.#lastPublished, event.round);
+      this.#counts.hear(event);
+      this.#surroundings.emit(event, atMs);
+    }
+    const opened = { invitation: this.#invitation, job: this.#job, folder: this.#folder, model: this.#model };
+    if (this.#job.evaluatesShared)
+      for (const event of [...describeRows(opened), ...this.#counts.warnings()]) await this.#emit(event);
+    for await (const event of checkPadSupply(opened)) await this.#emit(event);
+    if (validates) {
+      const { round, tensors } = await this.#runWithReconnect(modelToValidate);
+      this.#gate.published = { round, adapterHash: adapterHash(tensors) };
+      return await this.#finish(tensors, round);
+    }
+    const final = await this.#runWithReconnect(this.#train.bind(this));
+    // The study office may have ended the study before its last planned round.
+    await this.#finish(final, this.#lastPublished || terms.rounds);
+  }
+
+  async *#train(
+    transport: Transport,
+    signal: AbortSignal,
+    suite?: 1 | 2,
+  ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
+    const { split } = this.#invitation.terms.recipe;
+    const link = await this.#exchangeKeys(transport, signal);
+    yield* this.#counts.beforeTraining(link, signal);
+    return yield* split
+      ? this.#withHiddenStates(split, link.transport, signal)
+      : this.#inRounds(link, signal, suite === 2);
+  }
+
+  /** Runs the protocol to completion, reconnecting when the connection drops. */
+  async #runWithReconnect<Result>(takePart: Conversation<LocalEvent, Result>): Promise<Result> {
+    const { signal, onCheckServer } = this.#surroundings;
+    const { terms } = this.#invitation;
+    const link = hospitalLink(this.#invitation, this.#job, this.#folder, this.#surroundings);
+    const connection = new HospitalConnection<LocalEvent, Result>({
+      ...link,
+      gate: this.#gate,
+      onVerifiedAgain: async (proved) => await this.#emit(verified(proved, true)),
+      onWaiting: ({ participation, ...note }) => {
+        if (participation) this.#recorded = { participation };
+        // A validator waits only for the final model, so it is not shown what each step is waiting for.
+        else if (!this.#invitation.validates) this.#show({ kind: 'waiting', ...note }, Date.now());
+      },
+      takePart,
+    });
+    onCheckServer?.(() => connection.checkServer());
+    const running = withinHours(this.#job.hours, (open) => connection.run(open), signal);
+    try {
+      for (;;) {
+        const next = await running.next();
+        if (next.done === true) return next.value;
+        for await (const event of this.#toEvents(next.value)) {
+          // In synchronous training the server already knows the step, so no progress is sent.
+          if (event.kind === 'step' && terms.steps === undefined)
+            await connection.reportProgress({ round: event.round, step: event.step, steps: event.steps });
+          if (event.kind === 'evaluation' && event.isShared)
+            await this.#gate.report(clear('validation-metrics'), () => link.reportEvaluation?.(event.metrics));
+          await this.#emit(event);
+        }
+      }
+    } catch (error) {
+      if (hasCode(error, 'contribution-refused')) await this.#gate.logResponses();
+      throw error;
+    } finally {
+      await this.#status.written;
+    }
+  }
+
+  #inRounds(
+    { transport, credentials: { peersSecret, membership } }: KeyedLink,
+    signal: AbortSignal,
+    hasFarewell: boolean,
+  ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors, void> {
+    const { hospital, terms } = this.#invitation;
+    const show = (event: HospitalEvent): void => this.#surroundings.emit(event, Date.now());
+    const participant = new Participant<LocalEvent>({
+      hasFarewell,
+      id: hospital,
+      transport,
+      termsHash: termsHash(terms),
+      expectedShapes: adapterShapes(this.#model),
+      ...summingOf(terms, { journal: this.#folder.sums, peersSecret: peersSecret ?? null, membership }),
+      ...(terms.steps
+        ? {
+            train: stepAnswers(
+              this.#model,
+              { hospital, terms, membership },
+              this.#folder,
+              show,
+              this.#gate.onMemberRows,
+            ),
+          }
+        : this.#roundParts(show, membership)),
+    });
+    return participant.run(signal);
+  }
+
+  #roundParts(show: (event: HospitalEvent) => void, membership: Credentials['membership']) {
+    const { definition, train, inputsSha256, frozen } = this.#model;
+    const site = hospitalSite({
+      invitation: this.#invitation,
+      job: this.#job,
+      model: this.#model,
+      folder: this.#folder.path,
+    });
+    const runRound = journalledRound<LocalEvent>(
+      {
+        layout: definition.layout,
+        texts: train,
+        inputsSha256,
+        journal: this.#folder.training,
+        withSession: (work) => this.#inTurn(work),
+      },
+      {
+        step: (round, step) => ({ kind: 'step', round, ...step }),
+        after: (round, session, parameters) => this.#evaluateOwn(round, session, parameters),
+      },
+    );
+    const linear = linearHostOf(this.#model, this.#invitation.terms, this.#folder, show);
+    return roundParts(site, definition.layout, runRound, { frozen, linear, membership });
+  }
+
+  async *#withHiddenStates(
+    split: NonNullable<StudyRecipe['split']>,
+    transport: Transport,
+    signal: AbortSignal,
+  ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
+    const { terms } = this.#invitation;
+    const { train, heldOut, inputsSha256 } = this.#model;
+    const hasNoise = terms.recipe.privacy !== undefined;
+    // The validation set is not sent with DP, where hospitals evaluate the model. A simulation sends it only for the linear stage.
+    const texts = { trained: train, heldOut: split.linear || (this.#job.evaluatesShared && !hasNoise) ? heldOut : [] };
+    const path = join(this.#folder.path, hiddenStatesFolder);
+    const hash = termsHash(terms);
+    const key = cutKeyOf(this.#folder.device.privateKey, hash);
+    const madeFor = `${hash} ${inputsSha256}`;
+    // Remove stale hidden states here and on the server first, because computing new ones may take hours.
+    if (await CutFolder.isStale(path, madeFor)) {
+      await removeParts(path);
+      yield* takeBack(transport, hash, signal);
+    }
+    const prepare = async function* (this: HospitalRun): AsyncGenerator<SplitEvent, CutFolder, void> {
+      const folder = await CutFolder.open(path, key, madeFor);
+      await this.#gate.expectAllowed(clear('hidden-states'));
+      const endTurn = await this.#surroundings.takeTurn();
+      try {
+        const session = this.#model.session();
+        const parameters = await this.#model.initial();
+        const people = hasNoise || split.linear ? numberPeople(train) : undefined;
+        const options = { ...split, batchSize: terms.recipe.batch, people };
+        for await (const progress of folder.fill(session, texts, parameters, options, signal))
+          yield { kind: 'states', doing: 'compute', ...progress };
+      } finally {
+        await this.#model.releaseEngine();
+        endTurn();
+      }
+      return folder;
+    };
+    return yield* takeSplitPart(
+      {
+        hospital: this.#invitation.hospital,
+        keepsModel: split.keepsModel === true,
+        transport,
+        termsHash: hash,
+        expectedShapes: adapterShapes(this.#model),
+        rounds: terms.rounds,
+        examples: train.length,
+        key,
+        prepare: prepare.bind(this),
+      },
+      signal,
+    );
+  }
+
+  /** Saves a copy of a round's adapter in a simulation. A real hospital keeps only the latest adapter. */
+  async #keepRound(name: string, content: Uint8Array): Promise<void> {
+    if (!this.#job.keepsRounds) return;
+    const folder = join(this.#folder.path, 'rounds');
+    await mkdir(folder, { recursive: true });
+    await writeFileAtomically(join(folder, name), content);
+  }
+
+  /** Runs `work` during this hospital's turn. Hospitals take turns only when they share a computer. */
+  async *#inTurn<T, Result>(
+    work: (session: ModelSession) => AsyncGenerator<T, Result, void>,
+  ): AsyncGenerator<T, Result, void> {
+    const endTurn = await this.#surroundings.takeTurn();
+    try {
+      return yield* work(this.#model.session());
+    } finally {
+      endTurn();
+    }
+  }
+
+  async #finish(adapter: NamedTensors | null, rounds: number): Promise<void> {
+    await forgetNoiseKey(this.#folder.path);
+    const { adapterHash: hash } = this.#gate.published;
+    const tested = adapter && (await this.#result.saveAndTest(adapter));
+    if (tested !== null)
+      await this.#emit({ kind: 'evaluation', round: rounds, isShared: true, split: 'test', ...tested.evaluation });
+    if (this.#counts.wantsTest) {
+      const count = this.#counts.afterTesting(tested && (await tested.contenders()), hash);
+      const exchange = this.#exchangeKeys;
+      await this.#runWithReconnect(async function* (transport, signal) {
+        yield* count(await exchange(transport, signal), signal);
+      });
+      await this.#result.deleteLocalOnlyModel();
+    }
+    const folder = adapter && this.#result.folder;
+    await this.#gate.logResponses();
+    await this.#emit({ kind: 'finished', adapterHash: hash, rounds, folder, ...this.#recorded });
+    await this.#status.written;
+  }
+
+  async *#evaluateOwn(
+    round: number,
+    session: ModelSession,
+    parameters: Float32Array,
+  ): AsyncGenerator<LocalEvent, void, void> {
+    const { validation, evaluator } = this.#model;
+    const texts = evenlySpread(validation, this.#job.ownRows);
+    if (this.#job.ownRows === 0 || texts.length === 0) return;
+    const { signal } = this.#surroundings;
+    const evaluation = await evaluateModel(session, texts, evaluator, parameters, evaluationBatch, signal);
+    yield { kind: 'evaluation', round, isShared: false, split: 'validation', ...evaluation };
+  }
+
+  async *#toEvents(event: HospitalConnectionEvent<LocalEvent>): AsyncGenerator<HospitalEvent, void, void> {
+    switch (event.kind) {
+      case 'announced':
+      case 'contributed':
+      case 'warning':
+        yield event;
+        return;
+      case 'connecting':
+      case 'offline':
+      case 'refused':
+      case 'verified':
+      case 'pad-burned':
+        yield toHospitalEvent(event);
+        return;
+      case 'training':
+        yield event.event;
+        return;
+      case 'round-completed': {
+        this.#gate.published = { round: event.round, adapterHash: event.adapterHash };
+        if (event.round <= this.#lastPublished) return;
+        const { round, hospitals, loss, adapter, adapterHash: hash } = event;
+        if (adapter !== null) {
+          await this.#keepRound(`${round}.adapter`, encodeTensorFrame(null, adapter));
+          await this.#result.save(adapter);
+        }
+        yield { kind: 'published', round, hospitals, loss, adapterHash: hash, ...this.#recorded };
+        this.#lastPublished = round;
+        // The server of a split study has already evaluated the adapter, unless the study uses differential privacy.
+        const { split, privacy } = this.#invitation.terms.recipe;
+        const isMeasured = (split !== undefined && privacy === undefined) || !this.#job.evaluatesShared;
+        if (isMeasured || adapter === null || this.#model.validation.length === 0) return;
+        yield {
+          kind: 'evaluation',
+          round,
+          isShared: true,
+          split: 'validation',
+          ...(await this.#result.validate(adapter)),
+        };
+        return;
+      }
+      case 'notice':
+        yield { kind: 'status', message: event.message };
+        return;
+      case 'waiting':
+    }
+  }
+
+  async #emit(event: HospitalEvent): Promise<void> {
+    const atMs = Date.now();
+    await this.#folder.append(event, atMs);
+    this.#counts.hear(event);
+    this.#show(event, atMs);
+    if (event.kind === 'evaluation') for (const warning of this.#result.takeWarnings()) await this.#emit(warning);
+  }
+
+  #show(event: HospitalEvent, atMs: number): void {
+    this.#surroundings.emit(event, atMs);
+    this.#status.apply(event, atMs);
+  }
+}

@@ -1,0 +1,319 @@
+// Opens the model that a study's terms name, together with this hospital's own rows, and checks both against the terms. This happens only
+// after the terms have been approved.
+
+import { expectDefined } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { createExecutor, resolveComputing } from '../../ml/engine/choose-engine.ts';
+import type { Executor, WeightSource } from '../../ml/engine/executor.ts';
+import { RemoteExecutor, type AskLender } from '../../ml/engine/remote/remote-executor.ts';
+import type { Checkpoint } from '../../ml/model/checkpoint.ts';
+import type { ExpectedShapes } from '../../federation/shared/tensor-checks.ts';
+import type { ModelDefinition } from '../../ml/model/model-definition.ts';
+import { weightSource } from '../../ml/model/weights/weight-source.ts';
+import { describeLabelCounts, summariseLabels, suppressed } from '../../data/rows/label-summary.ts';
+import { expectPlausible } from '../../data/rows/plausibility.ts';
+import type { TaskDataset } from '../../data/rows/task-data.ts';
+import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
+import type { InvitationBody, StudyTerms } from '../../common/schemas/study/study.ts';
+import { linearStageIn } from '../../common/wire/linear-sums.ts';
+import { expectRoom } from '../../workflows/runs/plan/choose-reading.ts';
+import { loadChosenData, withLabels } from '../../workflows/runs/run-data.ts';
+import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../workflows/runs/run-model.ts';
+import { usualAnswers } from '../../common/schemas/results/generation-metrics.ts';
+import { textsToAnswer } from '../../workflows/runs/evaluation/score-generation.ts';
+import { expectRowSpace, sizesOf } from '../../workflows/runs/plan/row-space.ts';
+import { encodeRows } from '../../workflows/runs/encode-rows.ts';
+import { studyPasses } from '../../workflows/runs/plan/study-work.ts';
+import { truncatedTextsMessage, earlierAdapterPrivacyWarning } from '../../workflows/runs/plan/run-warnings.ts';
+import { expectMemory, longRunMessage } from '../../workflows/runs/plan/resource-check.ts';
+import { textsSha256, type EncodedText } from '../../ml/training/batching/encode.ts';
+import { openSession } from '../../ml/training/activations/activation-cache.ts';
+import type { ModelSession } from '../../ml/training/model-session.ts';
+import { promptNotes } from '../../ml/tasks/generation/reasoning.ts';
+import { evaluatorOf } from '../../ml/tasks/index.ts';
+import type { Evaluator } from '../../ml/training/evaluation/evaluation.ts';
+import { validationShare } from '../../federation/local/linear-sums.ts';
+import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
+import type { DataQuestions } from './data-questions.ts';
+import type { KeptRows } from './persistent-split.ts';
+import { rowCounts } from '../../federation/counts/row-counts.ts';
+import { formNotes } from '../../workflows/runs/fields/form-notes.ts';
+import { inForm } from '../../data/forms/in-form.ts';
+import { linearForm } from '../../common/options/reading.ts';
+import { expectLabelMemory } from '../../workflows/runs/plan/label-memory.ts';
+import { leakageOf, noLeakedRows, type LeakedRows } from '../../data/rows/leakage/dataset-leakage.ts';
+
+export type HospitalModel = {
+  readonly definition: ModelDefinition;
+  readonly train: readonly EncodedText[];
+  readonly validation: readonly EncodedText[];
+  /** The validation rows that contribute to the sums by which the study's model is selected. */
+  readonly heldOut: readonly EncodedText[];
+  readonly test: readonly EncodedText[];
+  /** The test rows that overlap with this hospital's own training rows. */
+  readonly leaked: LeakedRows;
+  /** The test rows for which a generative model generates text during evaluation. */
+  readonly toAnswer: readonly EncodedText[];
+  /** The fields of JSON responses whose F1 the study pools. */
+  readonly jsonFields: readonly string[];
+  readonly checkpoint: Checkpoint;
+  readonly labels: readonly string[];
+  readonly evaluator: Evaluator;
+  readonly inputsSha256: string;
+  /** This hospital's contribution to the feasibility count. */
+  readonly rowCounts: Uint32Array;
+  readonly masking: TaskDataset['masking'];
+  /** Notes from reading the rows, as sentences. They contain counts, never values from the data. */
+  readonly notes: readonly string[];
+  /** Returns the initial parameters of the study's adapter. In a split study, the frozen front layers use their part of them. */
+  readonly initial: () => Promise<Float32Array>;
+  readonly session: () => ModelSession;
+  /** Returns the untrained model with its cache of computed vectors. Only available for a model with a linear head. */
+  readonly frozen: () => Promise<FrozenModel>;
+  readonly releaseEngine: () => Promise<void>;
+  readonly close: () => Promise<void>;
+};
+
+async function rowsOf(
+  { data: own }: HospitalJob,
+  kept: KeptRows | null,
+  { task, labels, form }: StudyTerms['recipe'],
+  { openData }: Pick<DataQuestions, 'openData'>,
+): Promise<TaskDataset> {
+  const labelOf = new Map(Object.entries(own.labelMap ?? {}));
+  if (own.dataset === null) {
+    const choices = { ...own, task, form, labels: labels.length > 0 ? labels : null };
+    const rows = await loadChosenData(choices, kept === null ? {} : { study: { labelOf, divide: kept.divide } });
+    // A virtual hospital's rows have been checked by its simulation.
+    expectPlausible(rows, own.confirmReading === true || own.rows !== null);
+    return rows;
+  }
+  const dataset = await openData();
+  if (dataset.task !== task)
+    throw new Failure(
+      'option-invalid',
+      `The dataset ${dataset.name} is for the task ${dataset.task}, but the study’s task is ${task}.`,
+    );
+  return withLabels(inForm(dataset, form), labels.length > 0 ? labels : undefined, labelOf);
+}
+
+/** Where models are stored on this computer, and which engine runs them. */
+type ModelPlace = Pick<HospitalJob, 'storeRoot' | 'weights' | 'threads' | 'engine' | 'arithmetic' | 'accelerators'> & {
+  /** If given, the parent process computes instead of an engine in this process. */
+  readonly lender?: AskLender;
+};
+
+/** Returns a factory for the executor to use. The accelerator code is loaded only if there are accelerators. */
+async function executorsOf(
+  weights: WeightSource,
+  { storeRoot, threads, engine, arithmetic = 'float32', accelerators, lender }: Omit<ModelPlace, 'weights'>,
+): Promise<() => Executor> {
+  if (lender !== undefined) return () => new RemoteExecutor(lender);
+  if (accelerators !== undefined) {
+    const { createShieldedExecutor } = await import('../../workflows/runs/compute/shielded-engine.ts');
+    return () => createShieldedExecutor(weights, { threads, addresses: accelerators });
+  }
+  const computing = await resolveComputing({ storeRoot, engine: engine ?? 'auto', arithmetic });
+  return () => createExecutor(computing, weights, threads);
+}
+
+/** A study's model without any data. */
+export type StudyModel = Pick<HospitalModel, 'definition' | 'initial' | 'session' | 'releaseEngine' | 'close'> & {
+  readonly checkpoint: Checkpoint;
+  /** Returns the executor behind `session`. */
+  readonly executor: () => Executor;
+};
+
+/**
+ * Opens the base model that the terms name.
+ * @param texts Returns the texts that the model's sessions will process. It is called after the rows have been read.
+ * @throws Failure model-missing, option-invalid, or model-corrupt if the local model is not the one that the terms name.
+ */
+export async function openStudyModel(
+  { recipe, model }: StudyTerms,
+  { weights, ...place }: ModelPlace,
+  texts: () => readonly (readonly EncodedText[])[] = () => [],
+): Promise<StudyModel> {
+  const checkpoint = await openNamedModel(place.storeRoot, model.name, weights);
+  try {
+    if (checkpoint.sha256() !== model.sha256)
+      throw new Failure(
+        'model-corrupt',
+        `The model ${model.name} on this computer differs from the model in the study’s terms. Add the study’s model with cloister model add.`,
+      );
+    const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });
+    expectRoom(definition, recipe);
+    const newExecutor = await executorsOf(weightSource(checkpoint.weights), place);
+    let engine: { readonly session: ModelSession; readonly executor: Executor } | null = null;
+    const opened = () => {
+      if (engine === null) {
+        const executor = newExecutor();
+        engine = { executor, session: openSession(definition, executor, recipe.keptLayers ?? 0, texts()) };
+      }
+      return engine;
+    };
+    const releaseEngine = async (): Promise<void> => {
+      const open = engine;
+      engine = null;
+      await open?.executor.dispose();
+    };
+    return {
+      checkpoint,
+      definition,
+      initial: async () => {
+        const initial = initialParameters(definition, recipe.seed, checkpoint);
+        await startPrefix(opened().session, checkpoint.tokenizer(), initial);
+        return initial;
+      },
+      session: () => opened().session,
+      executor: () => opened().executor,
+      releaseEngine,
+      close: async () => {
+        await releaseEngine();
+        checkpoint.close();
+      },
+    };
+  } catch (error) {
+    checkpoint.close();
+    throw error;
+  }
+}
+
+/** If `validates` is set, all rows are used as the test set. */
+type RowsJob = HospitalJob & Pick<ModelPlace, 'lender'> & Partial<Pick<InvitationBody, 'validates' | 'hospital'>>;
+
+/** Opens the study's model with this hospital's rows. @throws Failure if the local model or data do not match the terms. */
+export async function openHospitalModel(
+  terms: StudyTerms,
+  job: RowsJob,
+  data: Pick<DataQuestions, 'openData'>,
+  kept: KeptRows | null = null,
+): Promise<HospitalModel> {
+  let texts: readonly (readonly EncodedText[])[] = [];
+  const model = await openStudyModel(terms, job, () => texts);
+  try {
+    const rows = await rowsFor(model, terms, { job, data, kept });
+    texts = [rows.train, rows.validation.length > 0 ? rows.validation : rows.heldOut, rows.test];
+    let read: FrozenModel | null = null;
+    const frozen = async (): Promise<FrozenModel> => {
+      if (read?.session !== model.session()) read = new FrozenModel(model.session(), await model.initial());
+      return read;
+    };
+    return { ...model, ...rows, frozen };
+  } catch (error) {
+    await model.close();
+    throw error;
+  }
+}
+
+async function rowsFor(
+  model: StudyModel,
+  terms: StudyTerms,
+  { job, data, kept }: { job: RowsJob; data: Pick<DataQuestions, 'openData'>; kept: KeptRows | null },
+): Promise<
+  Pick<
+    HospitalModel,
+    | 'notes'
+    | 'toAnswer'
+    | 'jsonFields'
+    | 'train'
+    | 'validation'
+    | 'heldOut'
+    | 'test'
+    | 'leaked'
+    | 'labels'
+    | 'evaluator'
+    | 'inputsSha256'
+    | 'masking'
+    | 'rowCounts'
+  >
+> {
+  const { recipe, steps, hospitals, counts } = terms;
+  const { labels: asked } = recipe;
+  const { checkpoint, definition } = model;
+  const dataset = await rowsOf(job, kept, recipe, data);
+  await kept?.save();
+  if (dataset.labels.join('\n') !== asked.join('\n'))
+    throw new Failure(
+      'label-unknown',
+      `The data’s labels do not match the study’s labels (${asked.join(', ')}). Check the label column.`,
+    );
+  const { examples: parts } = dataset;
+  const all = [...parts.train, ...parts.validation, ...parts.test];
+  const examples = job.validates ? { train: [], validation: [], test: all } : parts;
+  // A virtual hospital trains on the rows assigned to it, and leaves evaluation to the simulation run.
+  const own = job.data.rows?.map((row) => expectDefined(examples.train[row], 'row')) ?? examples.train;
+  const isFollowed = job.evaluatesShared || (job.ownRows > 0 && steps === undefined);
+  const encode = (wanted: Partial<typeof parts>) => {
+    const chosen = { ...dataset, examples: { train: [], validation: [], test: [], ...wanted } };
+    return encodeRows(chosen, checkpoint.tokenizer(), checkpoint.config, recipe);
+  };
+  const encoded = await encode({
+    train: own,
+    validation: isFollowed ? examples.validation : [],
+    test: job.evaluatesShared ? examples.test : [],
+  });
+  const { texts: train, truncated } = encoded.train;
+  if (train.length === 0 && !job.validates)
+    throw new Failure('data-empty', 'The training set is empty. Check the data file and its split.');
+  const inputsSha256 = await textsSha256(train);
+  if (job.data.inputsSha256 !== undefined && job.data.inputsSha256 !== inputsSha256)
+    throw new Failure('run-invalid', 'The data file has changed since this run began. Start a new run.');
+  // A virtual hospital uses its run's engine, and the run has already checked the memory.
+  const isOwnEngine = job.lender === undefined && !job.validates;
+  const ownStage = recipe.form ? undefined : linearStageIn(terms);
+  const sizes = sizesOf(Object.values(encoded).flatMap(({ texts }) => texts));
+  const space = isOwnEngine
+    ? await expectRowSpace(sizes, ownStage?.usesAllRows ? { ...ownStage, width: checkpoint.config.hiddenSize } : null)
+    : null;
+  if (space !== null)
+    expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'), {
+      rowBytes: space.memoryBytes,
+      isStudy: true,
+    });
+  const passes = studyPasses(terms, train, checkpoint.config.layers);
+  expectLabelMemory(definition, [examples.validation, examples.test], null);
+  const computer = { ...job, engine: job.engine ?? 'auto', arithmetic: job.arithmetic ?? 'float32' } as const;
+  const hours =
+    isOwnEngine && !recipe.split && !linearForm(recipe)
+      ? await longRunMessage(definition, train, passes, computer)
+      : null;
+  const validation = encoded.validation.texts;
+  const place = hospitals.indexOf(job.hospital ?? '');
+  const stage = linearStageIn(terms) ?? recipe.split?.linear;
+  // Virtual hospitals share one validation set. Release 0.2.0 also divided that of a real hospital, and its running studies must keep
+  // their rows, or the hospital would stop contributing exact sums (linear-participant.ts). The linear extractor uses no validation rows.
+  const isDealt = stage !== undefined && (job.data.rows !== null || stage.revision === undefined);
+  return {
+    train,
+    heldOut: isDealt
+      ? (await encode({ validation: validationShare(examples.validation, place, hospitals.length) })).validation.texts
+      : validation,
+    toAnswer: await textsToAnswer(dataset, examples.test, model, recipe, job.evaluatesShared ? usualAnswers : 0),
+    jsonFields: counts?.jsonFields ?? [],
+    validation,
+    test: encoded.test.texts,
+    leaked: job.evaluatesShared && !job.validates ? (await leakageOf(dataset)).inTest() : noLeakedRows,
+    labels: dataset.labels,
+    evaluator: evaluatorOf(dataset),
+    rowCounts: rowCounts(examples, asked.length),
+    inputsSha256,
+    masking: dataset.masking,
+    notes: [
+      ...describeLabelCounts(suppressed(summariseLabels(dataset.labels, all))),
+      ...[...dataset.notes, ...promptNotes(train, recipe), ...formNotes(train, recipe)].map(({ message }) => message),
+      ...(space?.notes ?? []).map(({ message }) => message),
+      ...(truncated === 0
+        ? []
+        : [
+            `${truncatedTextsMessage(truncated, train.length, recipe.maxTokens)} This limit is set by the study’s terms.`,
+          ]),
+      ...(hours === null ? [] : [hours]),
+      ...(recipe.from !== undefined && recipe.privacy !== undefined ? [earlierAdapterPrivacyWarning] : []),
+      ...(kept?.change == null ? [] : [kept.change]),
+    ],
+  };
+}
+
+export const adapterShapes = ({ definition }: Pick<HospitalModel, 'definition'>): ExpectedShapes =>
+  new Map(definition.layout.entries.map(({ name, shape }) => [name, shape]));

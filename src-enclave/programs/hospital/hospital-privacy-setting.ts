@@ -1,0 +1,61 @@
+// Stores the differential privacy setting that a hospital chose itself (`join --epsilon`) in its folder, so that a later start cannot train
+// without it.
+
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { writeFileAtomically } from '../../common/base/atomic-file.ts';
+import { Failure, orFail } from '../../common/base/failure.ts';
+import { readTextIfThere } from '../../common/base/read-if-exists.ts';
+import { hasNoiseKey } from '../../security/privacy/noise-key.ts';
+import { reportedLoss, wantedPrivacySchema, type WantedPrivacy } from '../../common/schemas/dp/dp-plan.ts';
+import type { HospitalFolder } from './hospital-folder.ts';
+
+const fileName = 'own-privacy.json';
+
+type PrivacySettings = {
+  /** The setting given for this start of the command. */
+  readonly given: WantedPrivacy | undefined;
+  readonly ofTerms: WantedPrivacy | undefined;
+};
+
+const refusal = (message: string): Failure => new Failure('option-invalid', message);
+
+/**
+ * Returns the hospital's own privacy setting, or null if it has none. If none is given now, the stored one applies.
+ * @throws Failure option-invalid if the setting changes after training has begun.
+ */
+export async function ownPrivacyIn(
+  folder: Pick<HospitalFolder, 'path' | 'earlierEvents'>,
+  { given, ofTerms }: PrivacySettings,
+): Promise<WantedPrivacy | null> {
+  const file = join(folder.path, fileName);
+  const text = await readTextIfThere(file);
+  const kept =
+    text === null
+      ? undefined
+      : orFail('run-invalid', `${fileName} in this folder is damaged. Restore it from a backup.`, () =>
+          wantedPrivacySchema.nullable().parse(JSON.parse(text)),
+        );
+  if (kept !== undefined && (given === undefined || isDeepStrictEqual(given, kept))) return kept;
+  // Earlier versions stored the DP noise key but not ε. If a withdrawal has deleted the key, an earlier model update that reported no
+  // training loss still shows that differential privacy was used.
+  const hasHiddenLoss = async (): Promise<boolean> =>
+    (await folder.earlierEvents()).some(
+      ({ event }) => event.kind === 'contributed' && reportedLoss(event.loss) === null,
+    );
+  const hadNoise = kept === undefined && (hasNoiseKey(folder.path) || (await hasHiddenLoss()));
+  if (hadNoise && given === undefined && ofTerms === undefined)
+    throw refusal(
+      'This hospital started the study with its own differential privacy setting. Pass the same --epsilon again.',
+    );
+  const hasBegun = async (): Promise<boolean> =>
+    (await folder.earlierEvents()).some(({ event }) => event.kind === 'step');
+  if (given !== undefined && !hadNoise && (await hasBegun())) {
+    const before = (kept ?? ofTerms)?.epsilon;
+    throw refusal(
+      `This hospital started the study ${before === undefined ? 'without differential privacy' : `with ε = ${before}`}, and a new ε would not apply to the updates that were already sent. Remove --epsilon to continue as before.`,
+    );
+  }
+  await writeFileAtomically(file, `${JSON.stringify(given ?? null)}\n`, 0o600);
+  return given ?? null;
+}

@@ -1,0 +1,122 @@
+// Derives how a hospital trains in a study from the terms. It uses differential privacy if the terms or the hospital itself ask for it.
+
+import { isDeepStrictEqual } from 'node:util';
+import { Failure } from '../../common/base/failure.ts';
+import { noiseKeyIn } from '../../security/privacy/noise-key.ts';
+import { planNoise } from '../../security/privacy/plan-noise.ts';
+import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
+import type { PrivacySpend, WantedPrivacy } from '../../common/schemas/dp/dp-plan.ts';
+import type { InvitationBody, StudyTerms } from '../../common/schemas/study/study.ts';
+import { expectDpCompatible, isByPerson, strictest } from '../../workflows/runs/plan/plan-dp-sgd.ts';
+import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
+import { textsByPerson } from '../../ml/training/dp/dp-sgd.ts';
+import { scheduleOf } from '../../ml/training/dp/dp-recipe.ts';
+import type { HospitalModel } from './hospital-model.ts';
+import { privacySpent } from '../../federation/local/site-noise.ts';
+import type { LinearHost } from '../../federation/local/linear-sums.ts';
+import type { HospitalEvent, LinearProgress } from '../../common/schemas/study/hospital-events.ts';
+import type { HospitalFolder } from './hospital-folder.ts';
+import type { Site } from '../../federation/local/trainer.ts';
+import { linearStageIn } from '../../common/wire/linear-sums.ts';
+import { swapWarning } from './swap-warning.ts';
+
+type Training = {
+  readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>;
+  readonly job: Pick<HospitalJob, 'privacy'>;
+  readonly model: Pick<HospitalModel, 'train' | 'definition'>;
+  /** This hospital's state folder for the study, which holds its DP noise key. */
+  readonly folder: string;
+};
+
+/**
+ * Returns the stricter of the terms' and the hospital's own differential privacy settings, or null if neither has any.
+ * @throws Failure option-invalid if this study cannot honour the hospital's own setting.
+ */
+export function effectivePrivacy(
+  { recipe, steps, aggregation }: StudyTerms,
+  { privacy }: Pick<HospitalJob, 'privacy'>,
+): WantedPrivacy | null {
+  const wanted = strictest(recipe.privacy, privacy);
+  if (recipe.split !== undefined && !isDeepStrictEqual(wanted, recipe.privacy ?? null))
+    throw new Failure(
+      'option-invalid',
+      'In split training, the server applies differential privacy as set in the terms, so a hospital cannot choose a stricter ε. Ask the study office for different terms, or remove --epsilon.',
+    );
+  if (steps !== undefined && !isDeepStrictEqual(wanted, recipe.privacy ?? null))
+    throw new Failure(
+      'option-invalid',
+      'In synchronous training, all hospitals share one differential privacy setting. This study’s terms have a weaker setting than you requested, or none. Ask the study office for a study with this --epsilon, or remove --epsilon.',
+    );
+  if (wanted !== null && aggregation !== 'fedavg' && aggregation.adjustsLosses === true && privacy !== undefined)
+    throw new Failure(
+      'option-invalid',
+      'In this study, hospitals report how many rows have each label, and differential privacy does not cover these counts. Ask the study office for a study without --aggregate adjusted, or remove --epsilon.',
+    );
+  return wanted;
+}
+
+/**
+ * Returns the privacy cost that this hospital plans for the study, with no step taken yet. Returns null if its rows are used without
+ * differential privacy, as a validator's always are.
+ */
+export function plannedLearning(training: Training): PrivacySpend | null {
+  const { terms, hospital, validates } = training.invitation;
+  const { split, privacy, dpSgd } = terms.recipe;
+  if (validates) return null;
+  // In a split study, the server adds the DP noise.
+  const ofServer = split &&
+    privacy &&
+    dpSgd && { ...planNoise(dpSgd, privacy.epsilon, privacy.delta), party: hospital, sharesPeople: false };
+  const noise = split === undefined ? hospitalSite(training).noise : ofServer;
+  return noise ? privacySpent(noise, 0) : null;
+}
+
+/** Describes this hospital for the local trainer. @throws Failure option-invalid. */
+export function hospitalSite({ invitation: { terms, hospital }, job, model, folder }: Training): Site {
+  const { recipe, hospitals, mayAddHospitals, minimumHospitals, rounds, aggregation, unattested } = terms;
+  const { train: texts, definition } = model;
+  const wanted = effectivePrivacy(terms, job);
+  if (wanted !== null) expectDpCompatible(definition);
+  const schedule = scheduleOf(recipe, textsByPerson(texts).length, rounds);
+  const noise = wanted && {
+    ...planNoise(schedule, wanted.epsilon, wanted.delta),
+    clipNorm: schedule.clipNorm,
+    fixedLabel: schedule.fixedLabel,
+    key: () => noiseKeyIn(folder),
+    party: hospital,
+    sharesPeople: isByPerson(texts),
+  };
+  const numbers = { ...recipe, batch: batchInStudy(terms, texts.length) };
+  const federation = {
+    hospitals,
+    mayAddHospitals,
+    minimumHospitals,
+    rounds,
+    aggregation,
+    ...(unattested && { unattested }),
+    ...(terms.flower && { flower: terms.flower, isSimulated: terms.isSimulated }),
+  };
+  return { ...federation, name: hospital, texts, classes: recipe.labels.length, numbers, noise };
+}
+
+/** Returns what this hospital needs for the linear stage, or undefined if the terms have none. */
+export function linearHostOf(
+  { heldOut }: Pick<HospitalModel, 'heldOut'>,
+  terms: StudyTerms,
+  folder: Pick<HospitalFolder, 'linear' | 'linearKey'>,
+  onProgress?: (event: LinearProgress) => void,
+): LinearHost<Extract<HospitalEvent, { kind: 'status' | 'warning' }>> | undefined {
+  const stage = linearStageIn(terms);
+  return (
+    stage && {
+      terms: stage,
+      form: terms.recipe.form,
+      validation: heldOut,
+      journal: folder.linear,
+      keyJournal: folder.linearKey,
+      status: (message) => [{ kind: 'status', message }],
+      onSwapped: (swapped) => [swapWarning(terms.recipe.labels, swapped, 'training')],
+      onProgress,
+    }
+  );
+}

@@ -1,0 +1,59 @@
+// Writes a hospital's current status to the file that `cloister status` reads.
+
+import { join } from 'node:path';
+import { writeFileAtomically } from '../../common/base/atomic-file.ts';
+import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import { statusFileName, statusFileText } from '../../common/ipc/status-file.ts';
+import { noProgress, withEvent } from '../../common/schemas/study/study-progress.ts';
+import { describeStanding, type StudyPlace } from './hospital-status.ts';
+
+/** The minimum interval between updates caused by training steps. */
+const stepsEveryMs = 5000;
+
+/** Events that do not advance the rounds, and therefore do not clear the last status message, such as a notice from the study office. */
+const backgroundEventKinds = new Set<HospitalEvent['kind']>(['verified', 'evaluation', 'warning', 'refused']);
+
+/** Writes the final status of a hospital that has left the study. */
+export async function writeLeft(folder: string, hospital: string): Promise<void> {
+  const status = { role: 'hospital', sentence: `${hospital} has left the study.`, isFinished: true } as const;
+  // A status that cannot be written is not an error.
+  await writeFileAtomically(join(folder, statusFileName), statusFileText(process.pid, new Date(), status)).catch(
+    () => undefined,
+  );
+}
+
+export class HospitalStatusFile {
+  readonly #path: string;
+  readonly #place: StudyPlace;
+  #progress = noProgress(Date.now());
+  #lastMessage: string | null = null;
+  #lastMs = 0;
+  #written: Promise<void> = Promise.resolve();
+
+  constructor(folder: string, place: StudyPlace) {
+    this.#path = join(folder, statusFileName);
+    this.#place = place;
+  }
+
+  /** Resolves once all updates so far have been written. */
+  get written(): Promise<void> {
+    return this.#written;
+  }
+
+  apply(event: HospitalEvent, atMs: number): void {
+    this.#progress = withEvent(this.#progress, { event, atMs }, true);
+    if (event.kind === 'status') this.#lastMessage = event.message;
+    else if (!backgroundEventKinds.has(event.kind)) this.#lastMessage = null;
+    if (event.kind === 'step' && Date.now() - this.#lastMs < stepsEveryMs) return;
+    this.#lastMs = Date.now();
+    const text = statusFileText(process.pid, new Date(), {
+      role: 'hospital',
+      sentence: this.#lastMessage ?? describeStanding(this.#progress, this.#place),
+      isFinished: this.#progress.phase === 'finished',
+    });
+    this.#written = this.#written
+      .then(async () => await writeFileAtomically(this.#path, text))
+      // A failed write is ignored, because anything that must not be lost is written elsewhere.
+      .catch(() => undefined);
+  }
+}

@@ -1,0 +1,250 @@
+// Measures what a hospital gained from joining a study. After the study, a local-only model is trained on this computer from the hospital's
+// own rows, and both models are evaluated on the same test set. The local-only model is then discarded.
+
+import { mkdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Failure } from '../../common/base/failure.ts';
+import { openJournal, type Journal } from '../../common/base/journal.ts';
+import { createExecutor, resolveComputing } from '../../ml/engine/choose-engine.ts';
+import { flatParameters, splitParameters } from '../../ml/engine/parameter-layout.ts';
+import { weightSource } from '../../ml/model/weights/weight-source.ts';
+import { withoutDetails } from '../../common/schemas/results/case-figures.ts';
+import { asTrained, type Decision } from '../../common/schemas/results/decision.ts';
+import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
+import { linearForm, isReadWhole } from '../../common/options/reading.ts';
+import { trainingNumberSchema } from '../../common/schemas/results/run-events.ts';
+import type { InvitationBody } from '../../common/schemas/study/study.ts';
+import { defaultHyperparameters, withTuningRate } from '../../common/options/default-hyperparameters.ts';
+import { evaluationBatch } from '../../workflows/runs/evaluation/evaluated-rows.ts';
+import { openAdapter } from '../../workflows/runs/open-adapter.ts';
+import { trainerOptions } from '../../ml/recipe/schedule.ts';
+import { judgeModel, type Judgement } from '../../ml/training/evaluation/evaluation.ts';
+import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
+import { revisionFor } from '../../common/wire/linear-sums.ts';
+import { FrozenModel, hasLinearHead } from '../../ml/training/head-first/frozen-model.ts';
+import { learnHeadFirst, type Tune } from '../../ml/training/head-first/head-first.ts';
+import { ModelSession } from '../../ml/training/model-session.ts';
+import { trainingRecipe, warmupFraction, withPasses } from '../../ml/training/scale-to-dataset.ts';
+import { besideShared } from '../../ml/training/evaluation/paired.ts';
+import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
+import { areLong } from '../../ml/training/batching/windows.ts';
+import { classOf } from '../../ml/model/objectives/objective.ts';
+import type { HospitalModel } from './hospital-model.ts';
+import { journalledRound } from './round-training.ts';
+import { answersOf, ownDecision, type Judge } from './shared-result.ts';
+import { adapterFolderIn, whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
+import { fitAtSite } from '../../ml/training/fields/fit-at-site.ts';
+
+/**
+ * Returns the trainer options for local-only training on `rows` rows, with the duration and learning rates of the terms. A study in rounds
+ * (trained by the hospitals or by the server) gives the same total number of epochs. A synchronous study gives its recipe, fitted to the
+ * number of rows.
+ * @param usual If given, the default recipe of `cloister train` is used instead.
+ */
+export function localOnlyOptions(
+  { terms, hospital }: Pick<InvitationBody, 'terms' | 'hospital'>,
+  rows: number,
+  usual: {
+    readonly isLong: boolean;
+    readonly maxPasses?: number | undefined;
+    readonly hasRandomHead?: boolean | undefined;
+  } | null = null,
+): TrainerOptions {
+  const { recipe, rounds, steps, hospitals } = terms;
+  const { task, learningRate, headLearningRate } = recipe;
+  const rates = { learningRate, headLearningRate };
+  const plain = defaultHyperparameters(recipe);
+  const defaults = usual?.hasRandomHead ? plain : withTuningRate(plain, { ...recipe, model: terms.model.name });
+  const numbers = usual
+    ? withPasses(
+        trainingRecipe(defaults, { ...usual, rows, task, open: trainingNumberSchema.options }),
+        task,
+        rows,
+        usual.maxPasses,
+      )
+    : steps === undefined
+      ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
+      : trainingRecipe({ ...rates, batch: recipe.batch, epochs: steps.passes }, { rows, task, open: steps.fitted });
+  const total = numbers.epochs * Trainer.stepsPerEpoch(rows, numbers.batch);
+  const warmup = steps === undefined && !usual ? 0 : warmupFraction;
+  return trainerOptions({ warmup, ...recipe, ...numbers }, total, hospitals.indexOf(hospital));
+}
+
+/**
+ * Trains the local-only model and evaluates it on the test set. It trains as `cloister train` would if the terms read whole texts and the
+ * model has a linear head, and otherwise with the hyperparameters in the terms.
+ */
+async function* trainAndEvaluateLocalOnly(
+  invitation: Pick<InvitationBody, 'terms' | 'hospital'>,
+  model: HospitalModel,
+  journal: Journal,
+  signal: AbortSignal,
+): AsyncGenerator<HospitalEvent, Judgement, void> {
+  const { definition, train, validation, test, inputsSha256 } = model;
+  const [{ layout }, form, { judgeLinear }] = [definition, linearForm(invitation.terms.recipe), model.evaluator];
+  if (form && judgeLinear) return await judgeLinear(await fitAtSite(form, train, { signal }), test, { signal });
+  const isHeadFirst = isReadWhole(invitation.terms.recipe) && hasLinearHead(definition);
+  const tune: Tune<HospitalEvent> = async function* (
+    texts,
+    start,
+    labelOffsets,
+    { maxPasses, passagesBy, hasRandomHead } = {},
+  ) {
+    const options = {
+      ...localOnlyOptions(
+        invitation,
+        texts.length,
+        isHeadFirst ? { isLong: areLong(texts), maxPasses, hasRandomHead } : null,
+      ),
+      ...(labelOffsets && { roundRules: { labelOffsets } }),
+      passagesBy,
+    };
+    const runRound = journalledRound<HospitalEvent>(
+      { layout, texts, inputsSha256, journal, withSession: (work) => work(model.session()) },
+      {
+        step: (_round, { step, steps }) => ({ kind: 'alone-step', step, steps }),
+        after: async function* () {
+          yield* [];
+        },
+      },
+    );
+    const trained = yield* runRound(
+      { round: 1, adapter: splitParameters(layout, start), options, spent: null },
+      signal,
+    );
+    return trained?.parameters ?? start;
+  };
+  const initial = await model.initial();
+  if (!isHeadFirst) {
+    const values = yield* tune(train, initial, null);
+    const judge: Judge = (parameters, texts, decision) =>
+      judgeModel(model.session(), texts, model.evaluator, parameters, evaluationBatch, signal, undefined, decision);
+    const judged = await judge(values, test, await ownDecision(model, judge, values));
+    return { ...judged, metrics: { ...judged.metrics, ...(await answersOf(model, values, null, signal)) } };
+  }
+  const frozen = new FrozenModel(model.session(), initial);
+  await frozen.read([...train, ...validation, ...test], { signal });
+  const { steps } = invitation.terms;
+  const rows = { evaluator: model.evaluator, train, validation };
+  const learned = yield* learnHeadFirst({
+    ...rows,
+    frozen,
+    tune,
+    revision: steps?.linear ? steps.linear.revision : revisionFor(model.evaluator.labels),
+    countsWords: true,
+    isTuningAsked: false,
+    canExtend: true,
+    signal,
+  });
+  return model.evaluator.judge(await learned.logits(test), test, learned.decision);
+}
+
+type Surroundings = { readonly emit: (event: HospitalEvent, atMs: number) => void; readonly signal: AbortSignal };
+
+export const localOnlyFolder = (folder: string): string => join(folder, 'alone');
+
+/** Trains and evaluates the local-only model. Training resumes from its last step if its folder still exists. */
+export async function evaluateLocalOnly(
+  { invitation, folder, model }: Opened,
+  { emit, signal }: Surroundings,
+): Promise<Judgement> {
+  const own = localOnlyFolder(folder.path);
+  await mkdir(own, { recursive: true, mode: 0o700 });
+  const running = trainAndEvaluateLocalOnly(invitation, model, await openJournal(own, 'training'), signal);
+  let next = await running.next();
+  for (; next.done !== true; next = await running.next()) emit(next.value, Date.now());
+  return next.value;
+}
+
+/**
+ * Evaluates a saved adapter on the test set.
+ * @param decided Turns the adapter's saved thresholds into the ones to use.
+ */
+export async function evaluateSavedAdapter(
+  { storeRoot, weights, threads, engine, arithmetic = 'float32' }: HospitalJob,
+  { adapter, model, test }: { readonly adapter: string; readonly model: string; readonly test: HospitalModel },
+  signal: AbortSignal,
+  decided: (saved: Decision | null) => Decision | null,
+): Promise<Judgement> {
+  const { checkpoint, definition, parameters, decision } = await openAdapter({ adapter, model, weights, storeRoot });
+  try {
+    const computing = await resolveComputing({ storeRoot, engine: engine ?? 'auto', arithmetic });
+    const executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
+    try {
+      const session = new ModelSession(definition, executor);
+      const values = flatParameters(definition.layout, parameters);
+      const written = await answersOf({ ...test, session: () => session }, values, null, signal);
+      const judged = await judgeModel(
+        session,
+        test.test,
+        test.evaluator,
+        values,
+        evaluationBatch,
+        signal,
+        undefined,
+        decided(decision),
+      );
+      return { ...judged, metrics: { ...judged.metrics, ...written } };
+    } finally {
+      await executor.dispose();
+    }
+  } finally {
+    checkpoint.close();
+  }
+}
+
+/**
+ * Runs the comparison, resuming from the last step if it was stopped.
+ * @throws Failure, or the signal's reason if it is stopped.
+ */
+export async function compareWithLocalOnly(
+  asked: HospitalJob,
+  { emit, signal, ...keepers }: Surroundings & ParentServices,
+): Promise<void> {
+  await whileOpen(asked, keepers, {
+    expect: async ({ terms, validates }, folder) => {
+      if (validates)
+        throw new Failure(
+          'option-invalid',
+          'This hospital only validates the model, so it has no local-only model to compare.',
+        );
+      if (terms.recipe.split?.keepsModel === true)
+        throw new Failure(
+          'option-invalid',
+          'The model of this study stays on the server, so it cannot be compared with a local-only model.',
+        );
+      const isOver = (await folder.earlierEvents()).some(({ event }) => event.kind === 'finished');
+      if (!isOver)
+        throw new Failure('option-invalid', 'The study has not ended yet. Compare the models after it ends.');
+    },
+    work: async (opened) => {
+      const { invitation, folder, model, job } = opened;
+      const { terms } = invitation;
+      const { test, labels } = model;
+      if (test.length === 0)
+        throw new Failure('data-empty', 'This hospital has no test set, so the models cannot be compared.');
+      const adapter = adapterFolderIn(folder.path, terms.isSimulated);
+      const alone = await evaluateLocalOnly(opened, { emit, signal });
+      // Release the first engine, because two at once would need twice the memory.
+      await model.releaseEngine();
+      const together = await evaluateSavedAdapter(
+        job,
+        { adapter, model: terms.model.name, test: model },
+        signal,
+        asTrained,
+      );
+      const beside = besideShared(alone.said, { ...together, labels, truth: test.map(classOf) });
+      const compared: HospitalEvent = {
+        kind: 'compared',
+        together: withoutDetails(together.metrics),
+        alone: { ...withoutDetails(alone.metrics), ...beside },
+        ...(terms.recipe.privacy === undefined ? {} : { hiding: terms.recipe.privacy }),
+      };
+      const atMs = Date.now();
+      await folder.append(compared, atMs);
+      await rm(localOnlyFolder(folder.path), { recursive: true, force: true });
+      emit(compared, atMs);
+    },
+  });
+}

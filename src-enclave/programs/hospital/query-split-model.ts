@@ -1,0 +1,146 @@
+// Lets a hospital query the model that the server of a split study keeps. The front layers process the question locally, the server's
+// enclave continues from their hidden states, and the response is assembled here. No dataset is read.
+
+import { expectDefined } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { readInvitation } from '../../security/channel/invitation.ts';
+import { expectPrimitives } from '../../security/channel/self-test.ts';
+import type { Transport } from '../../security/channel/transport.ts';
+import type { ServerAnswer } from '../../common/schemas/study/hospital-events.ts';
+import type { AskingJob } from '../../common/schemas/study/hospital-job.ts';
+import { encodeSplitMessage } from '../../common/wire/split-messages.ts';
+import type { StudyRecipe } from '../../common/schemas/study/study.ts';
+import { askedText } from '../../workflows/runs/predict/encode-prompt.ts';
+import { streamAnswer } from '../../ml/training/generation/answers.ts';
+import type { AnsweringModel } from '../../ml/training/model-session.ts';
+import { frontModel, type Ask } from '../../ml/training/activations/split-answers.ts';
+import { markedUp } from '../../common/schemas/tasks/spans/offsets.ts';
+import { foundSpans } from '../../ml/tasks/spans/index.ts';
+import { hasOffsets, hasPair, writes, hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { softmax } from '../../ml/tasks/single-label/decision.ts';
+import { encodeExamples } from '../../ml/tasks/index.ts';
+import { sigmoid } from '../../ml/model/objectives/label-set.ts';
+import { gateWithoutRows } from './disclosure-gate.ts';
+import type { HospitalSurroundings } from './hospital-enclave.ts';
+import { HospitalFolder } from './hospital-folder.ts';
+import { hospitalLink, toHospitalEvent } from './hospital-link.ts';
+import { openStudyModel, type StudyModel } from './hospital-model.ts';
+import { HospitalConnection } from './hospital-connection.ts';
+import { readSplitMessage } from './split-part.ts';
+
+/**
+ * @throws Failure option-invalid, server-failed, or any other failure that needs the user's attention; the signal's reason if it is
+ * stopped.
+ */
+export async function askServer(
+  job: AskingJob,
+  { connect, emit, log, signal }: Pick<HospitalSurroundings, 'connect' | 'emit' | 'log' | 'signal'>,
+  tell: (answer: ServerAnswer) => void,
+): Promise<void> {
+  expectPrimitives();
+  const checked = readInvitation(Buffer.from(job.invitation, 'utf8'), job.officeKey);
+  const { invitation } = checked;
+  const { terms } = invitation;
+  const { recipe } = terms;
+  const split = keptSplit(recipe);
+  const folder = await HospitalFolder.open(job.folder, checked, new Date());
+  try {
+    const model = await openStudyModel(terms, { ...job, weights: 'stored' });
+    try {
+      const initial = await model.initial();
+      /**
+       * The number of response characters already passed to the caller. After a lost connection the server sends the response from the
+       * start, and these characters are skipped.
+       */
+      let told = 0;
+      const connection = new HospitalConnection<never, void>({
+        ...hospitalLink(invitation, job, folder, { connect }),
+        gate: gateWithoutRows(invitation, log),
+        takePart: async function* (transport, ended) {
+          yield* [];
+          const ask = asking(transport, tell);
+          const front = frontModel(model.session(), model.executor(), split.cut, initial, ask, split.linear?.words);
+          let written = 0;
+          for await (const answer of answersOf(model, front, recipe, job, ended)) {
+            const from = Math.max(0, told - written);
+            written += answer.kind === 'wrote' ? answer.text.length : 0;
+            if (answer.kind !== 'wrote') tell(answer);
+            else if (written > told) tell({ kind: 'wrote', text: answer.text.slice(from) });
+            told = Math.max(told, written);
+          }
+        },
+      });
+      for await (const event of connection.run(signal))
+        if (event.kind === 'verified' || event.kind === 'offline' || event.kind === 'refused')
+          emit(toHospitalEvent(event), Date.now());
+    } finally {
+      await model.close();
+    }
+  } finally {
+    await folder.close();
+  }
+}
+
+function keptSplit({ split }: StudyRecipe): NonNullable<StudyRecipe['split']> {
+  if (split?.keepsModel === true) return split;
+  throw new Failure(
+    'option-invalid',
+    'The server of this study does not host a model, because the hospitals receive the adapter. Use your copy of the adapter with cloister generate or cloister evaluate.',
+  );
+}
+
+function asking(transport: Transport, tell: (answer: ServerAnswer) => void): Ask {
+  return async (question, tensors, signal) => {
+    await transport.send(encodeSplitMessage(question, tensors), 'activations');
+    for (;;) {
+      const answer = readSplitMessage(await transport.receive(signal));
+      const { message } = answer;
+      if (message.kind === 'failed') throw new Failure('server-failed', message.reason);
+      if (message.kind === 'busy') tell(message);
+      if (message.kind === 'predicted' || message.kind === 'next') return answer;
+    }
+  };
+}
+
+async function* answersOf(
+  { checkpoint }: StudyModel,
+  front: AnsweringModel,
+  recipe: StudyRecipe,
+  { question, pair, maxNewTokens, temperature, topP, seed }: AskingJob,
+  signal: AbortSignal,
+): AsyncGenerator<ServerAnswer, void, void> {
+  const { task, labels } = recipe;
+  const tokenizer = checkpoint.tokenizer();
+  // No parameters are needed here, because the server has the trained ones.
+  const parameters = new Float32Array();
+  if (writes(task)) {
+    const writer = { session: front, tokenizer, parameters };
+    const sampling = { temperature, topP };
+    for await (const text of streamAnswer(
+      writer,
+      askedText(question, checkpoint, recipe),
+      { maxNewTokens, sampling, seed },
+      signal,
+    ))
+      yield { kind: 'wrote', text };
+    return;
+  }
+  const isPair = hasPair(task);
+  if (isPair !== (pair !== null))
+    throw new Failure(
+      'option-invalid',
+      isPair
+        ? 'This model compares two texts. Pass the second text with --pair.'
+        : 'This model takes only one text. Remove --pair.',
+    );
+  const example = { row: 0, first: question, second: pair, label: 0, answer: null };
+  const { texts, truncated } = encodeExamples([example], tokenizer, checkpoint.config, recipe);
+  if (truncated > 0) yield { kind: 'cut', tokens: recipe.maxTokens };
+  const { logits } = await front.predict([expectDefined(texts[0], 'text')], 1, parameters, signal);
+  if (hasOffsets(task)) {
+    yield { kind: 'wrote', text: markedUp(question, foundSpans({ checkpoint, labels }, { text: question }, logits)) };
+    return;
+  }
+  const shares = hasLabelSets(task) ? logits.map(sigmoid) : softmax(logits);
+  yield { kind: 'classified', classes: labels.map((label, index) => ({ label, share: shares[index] ?? 0 })) };
+}

@@ -1,0 +1,180 @@
+// Runs a hospital's part in a split study over one connection. It computes any hidden states that it is missing, sends those that the
+// server lacks, and receives the adapters that the server trains on them.
+
+import { sumOf } from '../../common/base/sums.ts';
+import { Failure } from '../../common/base/failure.ts';
+import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import type { Transport } from '../../security/channel/transport.ts';
+import { adapterHash } from '../../federation/shared/adapter-hash.ts';
+import type { ParticipantEvent } from '../../federation/participants/participant.ts';
+import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from '../../federation/shared/tensor-checks.ts';
+import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import {
+  noStatesKey,
+  decodeSplitMessage,
+  encodeSplitMessage,
+  type SplitMessage,
+} from '../../common/wire/split-messages.ts';
+import { FrameError } from '../../common/wire/tensor-frame.ts';
+import type { CutFolder } from './cut-folder.ts';
+import { adapterIn } from '../../ml/training/linear/published-model.ts';
+
+export type SplitEvent = Extract<HospitalEvent, { kind: 'status' | 'states' | 'server-step' | 'evaluation' }>;
+
+type SplitPartOptions = {
+  readonly hospital: string;
+  readonly transport: Transport;
+  readonly termsHash: string;
+  readonly expectedShapes: ExpectedShapes;
+  readonly rounds: number;
+  /** True if the server keeps the model and sends no adapter. */
+  readonly keepsModel: boolean;
+  readonly examples: number;
+  readonly key: Uint8Array;
+  readonly prepare: () => AsyncGenerator<SplitEvent, Pick<CutFolder, 'parts' | 'sizes' | 'read' | 'forget'>, void>;
+};
+
+const tell = (event: SplitEvent): ParticipantEvent<SplitEvent> => ({ kind: 'training', round: 1, event });
+
+/**
+ * Returns the final adapter, or null if the server keeps it.
+ * @throws Failure message-invalid, adapter-mismatch, transport-closed; the signal's reason if it is aborted.
+ */
+export async function* takeSplitPart(
+  options: SplitPartOptions,
+  signal?: AbortSignal,
+): AsyncGenerator<ParticipantEvent<SplitEvent>, NamedTensors | null, void> {
+  const { hospital, transport, termsHash, rounds, examples, prepare } = options;
+  const preparing = prepare();
+  let prepared = await preparing.next();
+  for (; prepared.done !== true; prepared = await preparing.next()) yield tell(prepared.value);
+  const folder = prepared.value;
+  const parts = await folder.parts();
+  const key = Buffer.from(options.key).toString('base64');
+  await transport.send(encodeSplitMessage({ kind: 'offer', planHash: termsHash, key, parts: [...parts] }));
+  let begun = 0;
+  for (;;) {
+    const { message, tensors } = readSplitMessage(await transport.receive(signal));
+    switch (message.kind) {
+      case 'want': {
+        const sizes = await folder.sizes();
+        const totalBytes = sumOf(sizes);
+        let done = parts.length - message.parts.length;
+        let doneBytes = totalBytes - sumOf(message.parts.map((index) => sizes[index] ?? 0));
+        const sending = (): ParticipantEvent<SplitEvent> =>
+          tell({ kind: 'states', doing: 'send', done, parts: parts.length, doneBytes, totalBytes });
+        yield sending();
+        for (const index of message.parts) {
+          const part = await folder.read(index);
+          await transport.send(part, 'activations');
+          done++;
+          doneBytes += part.length;
+          yield sending();
+        }
+        break;
+      }
+      case 'step': {
+        const { kind: _, ...numbers } = message;
+        if (message.round > begun) yield { kind: 'announced', round: message.round, rounds, quorum: 1, deadline: null };
+        begun = message.round;
+        yield { kind: 'training', round: message.round, event: { kind: 'server-step', ...numbers } };
+        break;
+      }
+      case 'result': {
+        const adapter = options.keepsModel ? null : checked(message, tensors, options.expectedShapes);
+        const { round, loss, hospitals, evaluation } = message;
+        if (hospitals.includes(hospital)) yield { kind: 'contributed', round, examples, loss };
+        const counted = hospitals.length;
+        yield { kind: 'round-completed', round, hospitals: counted, loss, adapter, adapterHash: message.adapterHash };
+        if (evaluation !== null) {
+          const measured = { kind: 'evaluation', round, isShared: true, split: 'validation', ...evaluation } as const;
+          yield { kind: 'training', round, event: measured };
+        }
+        if (round === message.rounds) {
+          await folder.forget();
+          return adapter;
+        }
+        break;
+      }
+      case 'failed':
+        throw new Failure('server-failed', `The server reported an error. ${message.reason}`);
+      default:
+        throw invalid(`unexpected message type ${message.kind}`);
+    }
+  }
+}
+
+/**
+ * Makes the server stop training on this hospital's hidden states and delete them, while the hospital stays enrolled. Hidden states are
+ * uploaded in parts, and this replaces the list of parts with a single one that does not exist; the server requests that part once it has
+ * deleted the others. Servers of every release behave this way, and then wait as if the hospital had not sent anything yet. Yields the last
+ * round that learned from the states. @throws Failure transport-closed, message-invalid.
+ */
+export async function* takeBack(
+  transport: Transport,
+  termsHash: string,
+  signal?: AbortSignal,
+): AsyncGenerator<ParticipantEvent<never>, void, void> {
+  const nothing = encodeSplitMessage({ kind: 'offer', planHash: termsHash, key: noStatesKey, parts: ['0'.repeat(64)] });
+  // The offer is sent twice to detect the end of the server's messages. The last round's result, if there is one, arrives between the
+  // server's two replies.
+  await transport.send(nothing);
+  await transport.send(nothing);
+  let last: Extract<SplitMessage, { kind: 'result' }> | null = null;
+  for (let answers = 0; answers < 2;) {
+    const { message } = readSplitMessage(await transport.receive(signal));
+    if (message.kind === 'want') answers++;
+    if (message.kind === 'result') last = message;
+  }
+  if (last !== null) {
+    const { round, hospitals, loss, adapterHash: hash } = last;
+    yield { kind: 'round-completed', round, hospitals: hospitals.length, loss, adapter: null, adapterHash: hash };
+  }
+  yield { kind: 'notice', message: 'The server has deleted this hospital’s hidden states.' };
+}
+
+/**
+ * Leaves a split study, and waits until the server has permanently deleted this hospital's hidden states.
+ * @throws Failure transport-closed, message-invalid.
+ */
+export async function* leaveSplit(
+  transport: Transport,
+  signal?: AbortSignal,
+): AsyncGenerator<ParticipantEvent<never>, void, void> {
+  await transport.send(encodeSplitMessage({ kind: 'withdraw' }));
+  yield { kind: 'waiting', message: 'Waiting for the server to delete this hospital’s hidden states.' };
+  // Skip the step and result messages that are still in flight.
+  while (readSplitMessage(await transport.receive(signal)).message.kind !== 'withdrawn');
+}
+
+/** @throws Failure message-invalid. */
+export function readSplitMessage(bytes: Uint8Array): ReturnType<typeof decodeSplitMessage> {
+  try {
+    return decodeSplitMessage(bytes);
+  } catch (error) {
+    if (error instanceof FrameError) throw invalid(error.message, { cause: error });
+    throw error;
+  }
+}
+
+function checked(
+  message: Extract<SplitMessage, { kind: 'result' }>,
+  tensors: NamedTensors | null,
+  expectedShapes: ExpectedShapes,
+): NamedTensors {
+  if (tensors === null || !hasShapes(adapterIn(tensors), expectedShapes) || !hasOnlyFiniteValues(tensors))
+    throw new Failure(
+      'adapter-mismatch',
+      'The server sent an adapter whose tensors do not match the approved terms. Check that this computer and the server run the same version of Cloister.',
+    );
+  if (adapterHash(tensors) !== message.adapterHash) throw invalid('the adapter does not match its hash');
+  return tensors;
+}
+
+function invalid(what: string, options?: ErrorOptions): Failure {
+  return new Failure(
+    'message-invalid',
+    `The server sent an invalid message: ${what}. Check that this computer and the server run the same version of Cloister.`,
+    options,
+  );
+}

@@ -1,0 +1,151 @@
+// The entry point of the process that creates or serves a study for the app, using the code of `cloister study` and `cloister serve`. It is
+// not a hospital's enclave: it opens neither records nor the vault, and as a server it listens on the network. It exits when its parent
+// does.
+
+import { rm } from 'node:fs/promises';
+import { createServer } from 'node:net';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { asFailure, Failure } from '../../common/base/failure.ts';
+import { openParentPort } from '../../common/base/enclave-port.ts';
+import { guardRows } from '../../security/confinement/row-guard.ts';
+import { usualThreads } from '../../common/options/run-options.ts';
+import {
+  officeFolders,
+  officeWorkSchema,
+  type OfficeReply,
+  type OfficeWork,
+} from '../../common/schemas/study/office-work.ts';
+import { flagsOfForm, labelsOfForm, problemsOfForm, type StudyDraft } from '../../common/schemas/study/study-form.ts';
+import { defaultCut, openNamedModel } from '../../workflows/runs/run-model.ts';
+import { openServerLayers } from '../../workflows/runs/split/server-layers-training.ts';
+import { defaultTsmFolder } from '../../federation/server/evidence/provider.ts';
+import {
+  expectUsable,
+  impliedPolicy,
+  readOfficeFolder,
+  writeFilesToSend,
+} from '../../federation/server/office-folder.ts';
+import { listeningAddress, serveStudy, type Serving } from '../../federation/server/serve-study.ts';
+import { logLevels } from '../../federation/server/server-log.ts';
+import { readStudyFiles } from '../../federation/server/study-files.ts';
+import { createStudy } from '../../workflows/studies/create-study.ts';
+import { issuePadBook, moveServerPads } from '../../workflows/studies/office-pads.ts';
+import { planStudy } from '../cli/study-choices.ts';
+import { differencesFrom } from '../../workflows/studies/like-run.ts';
+
+type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
+
+guardRows();
+
+const invitedDays = 14;
+const cores = availableParallelism();
+
+async function canListen(server: string): Promise<boolean> {
+  const { host, port } = listeningAddress(server, true);
+  return await new Promise((resolve) => {
+    const probe = createServer().once('error', () => resolve(false));
+    probe.listen(port, host, () => probe.close(() => resolve(true)));
+  });
+}
+
+async function defaultCutOf(storeRoot: string, model: string): Promise<number> {
+  const checkpoint = await openNamedModel(storeRoot, model);
+  checkpoint.close();
+  return defaultCut(checkpoint.config.layers);
+}
+
+async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promise<StudyDraft> {
+  const [problem] = problemsOfForm(form);
+  if (problem !== undefined) return { problem };
+  const server = form.server.trim();
+  // Check the port now, because the address is written into the invitations.
+  if (form.serving === 'here' && !(await canListen(server)))
+    return { problem: { field: 'server', code: 'portTaken', what: '' } };
+  const labels = labelsOfForm(form);
+  // A field that the form leaves empty must not be inherited from the simulation on which the study is based.
+  const shown = ['maxTokens', 'epsilon', 'secureAggregation', 'meanings', 'channel', 'cut', 'spf'];
+  const isSplit = form.method.kind === 'split';
+  const cleared = Object.fromEntries(
+    [...shown, ...(isSplit ? [] : ['states', 'noise'])].map((name) => [name, undefined]),
+  );
+  const split = isSplit && { cut: String(await defaultCutOf(storeRoot, form.model)) };
+  const { choices, like } = await planStudy(
+    { ...(form.like !== null && { ...cleared, like: join(runsRoot, form.like) }), ...split, ...flagsOfForm(form) },
+    { cores, storeRoot },
+    labels.map(({ name }) => name),
+    form.extracted,
+  );
+  const policy = impliedPolicy(choices) ?? form.policy ?? '';
+  expectUsable(choices, server, policy);
+  const meanings = labels.flatMap(({ name, meaning }) => (meaning === '' ? [] : [[name, meaning] as const]));
+  const terms = await createStudy(folder, {
+    ...choices,
+    ...(meanings.length > 0 && { meanings: Object.fromEntries(meanings) }),
+  });
+  if (folder !== null)
+    await writeFilesToSend(readOfficeFolder(folder), { server, policy, days: invitedDays }).catch(
+      async (error: unknown) => {
+        await rm(folder, { recursive: true, force: true });
+        throw error;
+      },
+    );
+  return { terms, ...(like && { differences: differencesFrom(like, terms) }) };
+}
+
+async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
+  const { server, policy } = readOfficeFolder(folder);
+  if (server === null || policy === null) throw new Failure('study-invalid', 'This study has no server yet.');
+  const address = listeningAddress(server, true);
+  if (!(await canListen(server)))
+    throw new Failure('server-unreachable', `Port ${address.port} is in use. Close the program that is using it.`);
+  return await serveStudy({
+    files: readStudyFiles(folder),
+    policyBytes: Buffer.from(policy),
+    state: join(folder, officeFolders.server),
+    evidence: 'simulated',
+    provider: { tsmFolder: defaultTsmFolder, collateralFiles: [], nsmHelper: null },
+    address,
+    metricsAddress: null,
+    tls: null,
+    pads: join(folder, officeFolders.pads),
+    log: (event) => {
+      if (logLevels[event] === 'error') process.stderr.write(`${event}\n`);
+    },
+    openServerLayers: async (terms, state) =>
+      await openServerLayers(terms, { storeRoot, threads: usualThreads(cores), folder: state }),
+  });
+}
+
+const port = openParentPort();
+if (port === null) process.exit(2);
+const tell = (done: OfficeReply): void => port.send(done);
+let serving: Promise<Serving> | null = null;
+
+async function stop(): Promise<void> {
+  await serving?.then(async ({ close }) => await close()).catch(() => {});
+  process.exit(0);
+}
+
+async function work(asked: OfficeWork): Promise<void> {
+  if (asked.kind === 'stop') return await stop();
+  if (asked.kind === 'make') return tell({ kind: 'made', draft: await make(asked) });
+  if (asked.kind !== 'serve') {
+    await (asked.kind === 'make-pad' ? issuePadBook(asked) : moveServerPads(asked)).catch((error: unknown) => {
+      throw asFailure(error, 'saving the pad book', 'try again');
+    });
+    return tell({ kind: 'saved' });
+  }
+  await (serving = serve(asked));
+  tell({ kind: 'listening' });
+}
+
+// Ctrl-C in a terminal reaches the whole process group. Ignore it, because the parent decides when to stop.
+process.on('SIGINT', () => {});
+port.onClose(() => void stop());
+port.onMessage((message) => {
+  work(officeWorkSchema.parse(message)).catch((error: unknown) => {
+    if (!(error instanceof Failure)) throw error;
+    tell({ kind: 'failed', failure: { code: error.code, detail: error.message } });
+  });
+});

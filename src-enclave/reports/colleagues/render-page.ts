@@ -1,0 +1,170 @@
+// Renders a one-page summary for colleagues and the ethics board: what was trained on whose data, how good it is, what left the hospital,
+// any withdrawals, and what is not proven. It includes the facts of a model card (Mitchell et al. 2019, arXiv 1810.03993).
+
+import { accuracyOf, findingOf } from '../../common/schemas/results/run-finding.ts';
+import { rareFinding } from '../../common/schemas/results/case-figures.ts';
+import { intervalOf } from '../../common/schemas/results/confidence-intervals.ts';
+import { findingLines } from '../../common/i18n/finding-words.ts';
+import { labelConfusionsOf, sayCalibration, sayLabelConfusion } from '../../common/i18n/mistake-words.ts';
+import { resultNumbers } from '../../common/i18n/result-numbers.ts';
+import { inWords } from '../../common/i18n/sentence.ts';
+import { html, type Html } from '../html-escape.ts';
+import { renderPage } from '../page.ts';
+import { figuresTable, byLabelTable } from '../sections/cases.ts';
+import { dataTable, definitions, numberColumn, textColumn, type Cell } from '../tables.ts';
+import { labelTable } from '../../common/i18n/label-words.ts';
+import type { PageFacts } from './page-facts.ts';
+import { de } from '../words/page-de.ts';
+import { en } from '../words/page-en.ts';
+import type { PageWords } from './page-words.ts';
+
+/** The maximum number of kinds of misclassification to list. */
+const maxConfusions = 3;
+
+/** Compact styles, so that the page fits on one A4 sheet. */
+const pageCss = `
+.sheet { max-width: 860px; gap: 12px; }
+.sheet section h2 { margin-bottom: 4px; }
+.sheet section p + p, .sheet section ul + p { margin-top: 4px; }
+.sheet .points { list-style: disc; padding-left: 18px; }
+.sheet table.data :is(th, td) { height: auto; padding-block: 2px; }
+.sheet .lead { font-size: 1.125rem; font-weight: 580; line-height: 1.4; }
+.sheet .pair { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 12px; }
+.sheet .columns dl { columns: 1; }
+.sheet .columns dl > div { grid-template-columns: minmax(0, 1fr) minmax(0, 3fr); padding: 3px 0; }
+@media screen and (max-width: 640px) { .sheet .pair { grid-template-columns: minmax(0, 1fr); } }
+@media print { html { font-size: 11.5px; } .sheet { max-width: none; gap: 8px; padding: 8px 0 0; } section.card { padding: 8px 12px; } }
+`;
+
+const paragraphs = (sentences: readonly string[]): Html => html`${sentences.map((one) => html`<p>${one}</p>`)}`;
+
+const points = (sentences: readonly string[]): Html =>
+  sentences.length === 1
+    ? paragraphs(sentences)
+    : html`<ul class="points">
+        ${sentences.map((one) => html`<li>${one}</li>`)}
+      </ul>`;
+
+function section(heading: string, content: Html): Html {
+  return html`<section class="card">
+    <h2>${heading}</h2>
+    ${content}
+  </section>`;
+}
+
+function pooledSection({ pooled }: PageFacts): Html | null {
+  if (!pooled?.table) return null;
+  const { title, headline, doubt, table, notes } = pooled;
+  const columns = table.head.map((head, at) => (at === 0 ? textColumn(head) : numberColumn(head)));
+  return section(
+    title,
+    html`<p class="lead">${headline} ${doubt?.text ?? ''}</p>
+      ${dataTable(title, columns, table.rows)}
+      <p>${notes.join(' ')}</p>`,
+  );
+}
+
+function performanceSection(facts: PageFacts, words: PageWords): Html {
+  const { language, metrics, localOnly, worseOff, hiding } = facts;
+  const isStudy = facts.kind === 'study';
+  const finding = findingOf({ [isStudy ? 'test' : 'federated']: metrics, localOnly, hiding });
+  const [sentence = words.noResult, ...details] = findingLines(finding, language, isStudy ? 'own' : 'each');
+  const { rightOf, interval } = resultNumbers(language);
+  const groups = (metrics?.groups ?? []).map(({ group, examples, right }) => {
+    const measured = { share: right / examples, examples };
+    return [group, rightOf(measured), interval(intervalOf(measured))];
+  });
+  const byLabel = labelTable(metrics, language);
+  const [group, right, range] = words.groupColumns;
+  return section(
+    words.heads[isStudy ? 'local' : 'good'],
+    html`${facts.pooled ? paragraphs([sentence]) : html`<p class="lead">${sentence}</p>`} ${paragraphs(details)}
+    ${facts.pooled || metrics === null || rareFinding(metrics) === null ? null : figuresTable(metrics, language)}
+    ${byLabel && html`${byLabelTable(byLabel)}${paragraphs(byLabel.help === null ? [] : [byLabel.help])}`}
+    ${worseOff.length === 0 ? null : html`<p>${words.worseOff(worseOff)}</p>`}
+    ${
+      groups.length === 0
+        ? html`<p>${words.noGroups}</p>`
+        : dataTable(words.groups, [textColumn(group), numberColumn(right), numberColumn(range)], groups)
+    }`,
+  );
+}
+
+function mistakes({ kind, language, confusion, metrics }: PageFacts, words: PageWords): Html | null {
+  if (confusion === null || accuracyOf(metrics) === null) return null;
+  const mixes = labelConfusionsOf(confusion).slice(0, maxConfusions);
+  const calibration = metrics === null ? null : sayCalibration(metrics, language);
+  return section(
+    words.heads[kind === 'study' ? 'localWrong' : 'wrong'],
+    html`${
+      mixes.length === 0
+        ? html`<p>${words.noMistakes}</p>`
+        : points(mixes.map((mix) => sayLabelConfusion(mix, language)))
+    }${calibration === null ? null : html`<p>${calibration}</p>`}`,
+  );
+}
+
+function whatLeft(facts: PageFacts, words: PageWords): Html {
+  const disclosures = facts.left?.disclosures.map((said) => inWords(said, facts.language)) ?? [];
+  const asSentences = disclosures.map((said) => `${said.charAt(0).toUpperCase()}${said.slice(1)}.`);
+  return section(
+    words.heads.left,
+    html`<p>${words.left(facts)}</p>
+      ${facts.left && points(asSentences)}`,
+  );
+}
+
+function modelCard(facts: PageFacts, words: PageWords): Html {
+  const { terms } = words;
+  const code = (hash: string | null): Cell | null => (hash === null ? null : html`<code>${hash}</code>`);
+  const rows: readonly (readonly [string, Cell | null])[] = [
+    [terms.use, words.use(facts)],
+    [terms.notFor, words.notFor],
+    [terms.model, html`${facts.model.name} ${code(facts.model.sha256)}`],
+    [terms.adapter, words.adapter(facts)],
+    [terms.data, code(facts.data.sha256)],
+    [terms.length, facts.maxTokens === null ? null : words.length(facts.maxTokens)],
+    [terms.repeat, words.repeat(facts)],
+    [terms.version, `Cloister ${facts.version}`],
+  ];
+  const known = rows.flatMap(([term, value]) => (value === null ? [] : [[term, value] as const]));
+  return section(words.heads.card, html`<div class="columns">${definitions(known)}</div>`);
+}
+
+/** Renders a self-contained page without scripts, in the language given in the facts. */
+export function renderColleaguesPage(facts: PageFacts): string {
+  const words = { en, de }[facts.language];
+  const { heads } = words;
+  const stages = facts.stages.length === 0 ? [] : [facts.stages.join(' ')];
+  const left = whatLeft(facts, words);
+  const takenOut = section(heads.takenOut, points(words.takenOut(facts)));
+  const main = html`<div class="title">
+      <p class="crumbs">${words.kicker}</p>
+      <h1><bdi>${facts.title}</bdi></h1>
+      <p class="facts">${words.made(facts)}</p>
+    </div>
+    ${
+      facts.isSimulated
+        ? html`<div class="banner">
+            <p><b>${words.simulated(facts)}</b></p>
+          </div>`
+        : null
+    }
+    ${pooledSection(facts)} ${performanceSection(facts, words)}
+    <div class="pair">
+      ${section(heads.learned, paragraphs([...words.learned(facts), ...stages]))}
+      ${section(heads.data, paragraphs(words.data(facts)))}
+    </div>
+    ${mistakes(facts, words)}
+    ${facts.left === null ? html`<div class="pair">${left} ${takenOut}</div>` : html`${left} ${takenOut}`}
+    ${section(heads.notProved, points(words.notProved(facts)))} ${modelCard(facts, words)}`;
+  return renderPage({
+    title: `${facts.isSimulated ? 'SIMULATED – ' : ''}${facts.title} – Cloister`,
+    language: facts.language,
+    css: pageCss,
+    mainClass: 'sheet',
+    header: html``,
+    main,
+    footer: html``,
+  });
+}

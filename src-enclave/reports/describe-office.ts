@@ -1,0 +1,153 @@
+// Formats a study's status for the study office as lines of text: hospitals, rounds, contributions, and refusals with their reasons.
+
+import type { OfficeHospital, OfficeRound, OfficeView } from '../common/schemas/study/office.ts';
+import { reportedLoss } from '../common/schemas/dp/dp-plan.ts';
+import { plural } from './format.ts';
+import { localTime } from './local-time.ts';
+import type { StudyTerms } from '../common/schemas/study/study.ts';
+import { countLines } from './describe-counts.ts';
+import { pendingCount } from '../common/schemas/study/counts.ts';
+import { latenessPhrase } from '../common/schemas/study/lateness.ts';
+import { inWords } from '../common/i18n/sentence.ts';
+import { sayAbandoned } from '../common/i18n/stage-words.ts';
+
+const states: Readonly<Record<OfficeHospital['state'], string>> = {
+  invited: 'invited, has not joined yet',
+  excused: 'excused, so the study does not wait for it until it reconnects',
+  left: 'has left the study',
+  away: 'not connected',
+  connected: 'connected',
+};
+
+function describeHospital({
+  hospital,
+  state,
+  isAwaited,
+  late,
+  lastHeard,
+  progress,
+  validates,
+}: OfficeHospital): string {
+  return [
+    `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but required for the minimum' : states[state]}`,
+    ...(validates ? ['validation only'] : []),
+    ...(late ? [inWords(latenessPhrase(late))] : []),
+    ...(isAwaited
+      ? [validates ? 'the study is waiting for this hospital' : 'the round is waiting for this hospital']
+      : []),
+    ...(progress === null ? [] : [`round ${progress.round}, step ${progress.step} of ${progress.steps}`]),
+    ...(lastHeard === null ? [] : [`last seen ${localTime(lastHeard)}`]),
+  ].join(', ');
+}
+
+function describeRound({ round, hospitals, examples, loss, completedAt, contributions }: OfficeRound): string {
+  const shares = contributions.map((one) => `${one.hospital} ${one.examples}`).join(', ');
+  const counted = examples === 0 ? '' : `${plural(examples, 'example', 'examples')} at `;
+  const who = `${counted}${plural(hospitals, 'hospital', 'hospitals')}`;
+  return `  Round ${round}, completed ${localTime(completedAt)}: ${who}${shares === '' ? '' : ` (${shares})`}${reportedLoss(loss) === null ? '' : `, mean loss ${loss.toPrecision(4)}`}`;
+}
+
+/** Waits shorter than this are normal and are not reported. */
+const longWaitMs = 60_000;
+/** After this long without news, the status is repeated to show that the study is still running. */
+const quietMs = 600_000;
+
+const isLong = ({ waitingSince, hospitals }: OfficeView, nowMs: number): boolean =>
+  hospitals.some(({ isAwaited }) => isAwaited) && nowMs - Date.parse(waitingSince) >= longWaitMs;
+
+const lateLines = ({ hospitals }: OfficeView): readonly string[] =>
+  hospitals.flatMap(({ hospital, late }) => (late ? `${hospital}: ${inWords(latenessPhrase(late))}.` : []));
+
+/** Reports the notable changes between successive views of a study, rather than every step. */
+export class StudyNews {
+  #last: OfficeView | null = null;
+  #reportedWait = '';
+  #reportedAtMs = 0;
+
+  since(view: OfficeView, nowMs: number, terms?: StudyTerms): readonly string[] {
+    const [before, now] = [this.#last, view].map((one) =>
+      one?.counts?.find(({ training, state }) => training === 'held' && state !== 'open'),
+    );
+    const decision =
+      now && terms && before === undefined
+        ? [
+            ...countLines(now, terms),
+            'To start training, run cloister office resume. To cancel the study, run cloister office end.',
+          ]
+        : [];
+    const abandoned = this.#last?.record?.abandoned ? undefined : view.record?.abandoned;
+    const news = [...(abandoned ? [sayAbandoned(abandoned, 'en')] : []), ...this.#newsOf(view, nowMs), ...decision];
+    if (news.length > 0) this.#reportedAtMs = nowMs;
+    if (nowMs - this.#reportedAtMs < quietMs) return news;
+    this.#reportedAtMs = nowMs;
+    return [view.sentence];
+  }
+
+  #newsOf(view: OfficeView, nowMs: number): readonly string[] {
+    const last = this.#last;
+    this.#last = view;
+    const [before, now] = [last, view].map((one) => pendingCount(one?.counts)?.awaited.join(', '));
+    const isNews =
+      last === null ||
+      (now !== undefined && before !== now) ||
+      last.state !== view.state ||
+      JSON.stringify(last.shortage) !== JSON.stringify(view.shortage) ||
+      (last.trouble === null) !== (view.trouble === null);
+    const isLongWait = isLong(view, nowMs) && this.#reportedWait !== view.waitingSince;
+    if (isLongWait || isNews) this.#reportedWait = view.waitingSince;
+    if (last === null) return [view.sentence, ...lateLines(view)];
+    const known = new Map(last.hospitals.map(({ hospital, state }) => [hospital, state]));
+    const knownLate = new Set(lateLines(last));
+    const [newest] = last.refusals;
+    const seen = view.refusals.findIndex((refusal) => JSON.stringify(refusal) === JSON.stringify(newest));
+    return [
+      ...view.hospitals
+        .filter(({ hospital, state }) => known.get(hospital) !== state)
+        .map(({ hospital, state }) => `${hospital}: ${states[state]}.`),
+      ...lateLines(view).filter((line) => !knownLate.has(line)),
+      ...view.refusals
+        .slice(0, seen === -1 ? undefined : seen)
+        .toReversed()
+        .map(({ hospital, reason }) => `Refused ${hospital ?? 'an unknown sender'}: ${reason}`),
+      ...view.completed.slice(last.completed.length).map((round) => `${describeRound(round).trim()}.`),
+      ...(isNews || isLongWait ? [view.sentence] : []),
+    ];
+  }
+}
+
+export function describeView(view: OfficeView): readonly string[] {
+  const { sentence, hospitals, completed, refusals, policy } = view;
+  return [
+    sentence,
+    'Hospitals',
+    ...hospitals.map(describeHospital),
+    ...(completed.length === 0 ? [] : ['Rounds', ...completed.map(describeRound)]),
+    ...(refusals.length === 0
+      ? []
+      : [
+          'Refused',
+          ...refusals
+            .slice(0, 20)
+            .map(({ at, hospital, reason }) => `  ${localTime(at)}, ${hospital ?? 'an unknown sender'}: ${reason}`),
+        ]),
+    ...(policy === null ? [] : [`Policy    version ${policy.version}, valid until ${localTime(policy.validUntil)}`]),
+  ];
+}
+
+/**
+ * Describes a study after its results were fetched.
+ * @param saved The folders that were just written.
+ */
+export function describeStudy(view: OfficeView, saved: readonly string[]): readonly string[] {
+  const { completed, state } = view;
+  const last = completed.at(-1);
+  if (last === undefined && state === 'finished') return [view.sentence];
+  if (last === undefined) return [`No round is complete yet. ${view.sentence}`];
+  return [
+    ...completed.map((round) => describeRound(round).trim()),
+    ...(saved.length === 0
+      ? [last.hasAdapter ? 'All adapters have already been saved.' : 'The server keeps the model.']
+      : []),
+    state === 'finished' ? `The study has ended. Its final model is from round ${last.round}.` : view.sentence,
+  ];
+}

@@ -1,0 +1,63 @@
+// Gathers the facts for the report of a run on this computer.
+
+import { productVersion } from '../../common/base/assets.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { adapterSentence, optionClauses } from '../../common/options/recorded.ts';
+import { areEpochsOpen, plannedRecipe, type RunPlan } from '../../common/schemas/results/run-events.ts';
+import type { RunRecord } from '../../common/schemas/results/run-record.ts';
+import { clauses } from '../../common/i18n/sentence.ts';
+import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
+import { besideEpsilon, resultOfRun, type ResultModel } from '../../common/schemas/results/result-model.ts';
+
+function trainingOf(plan: RunPlan, result: ResultModel): Training {
+  const { federation, training, adapter } = plan;
+  const recipe = plannedRecipe(plan);
+  return {
+    ...result,
+    aggregation: federation?.aggregation ?? 'fedavg',
+    adapter: adapterSentence(recipe),
+    isLora: adapter.kind === 'lora',
+    settings: clauses(optionClauses('adapter', recipe), optionClauses('training', recipe)),
+    epochs: areEpochsOpen(plan)
+      ? null
+      : training.epochs * (federation?.together === 'steps' || federation?.split ? federation.rounds : 1),
+    from: adapter.from ?? null,
+  };
+}
+
+/** @throws Failure run-nothing-to-export if the run has no test result. */
+export function factsOfRun({ summary, plan, environment }: RunRecord, dataset: PaperDataset | null): PaperFacts {
+  const whole = plan && resultOfRun(plan, summary);
+  const result = whole?.privacy ? besideEpsilon(whole) : whole;
+  if (plan === null || !result?.test)
+    throw new Failure(
+      'run-nothing-to-export',
+      'This run has no test result yet. Write the report when it has finished.',
+    );
+  const { data } = plan;
+  const { test: model, localOnly, rows, privacy } = result;
+  const { centralised, seconds } = summary;
+  const { machine, threads } = environment ?? {};
+  const others: Evaluation['others'] = [
+    ...simplerModelsOf(model),
+    ...(localOnly === null ? [] : [{ name: 'meanAlone', figures: localOnly } as const]),
+    ...(centralised === null ? [] : [{ name: 'centralised', figures: centralised } as const]),
+  ];
+  return {
+    title: summary.name ?? dataset?.toLabel?.description ?? dataset?.card.title ?? data.name,
+    affiliation: '',
+    notice: summary.kind === 'simulate' ? 'simulation' : summary.trial === null ? null : 'trial',
+    task: data.task,
+    labels: data.labels,
+    baseModel: plan.model,
+    reading: data,
+    training: { ...trainingOf(plan, result), epochsRun: summary.epochsRun },
+    local: rows && { ...rows, dataset },
+    study: null,
+    evaluations: [{ kind: 'test', hospitals: [], model, others: privacy ? [] : others }],
+    ...(typeof machine === 'string' &&
+      typeof threads === 'number' &&
+      seconds !== null && { compute: { machine, threads, seconds } }),
+    version: productVersion(),
+  };
+}

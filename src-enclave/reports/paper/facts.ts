@@ -1,0 +1,123 @@
+// Defines the facts from which a report for a journal is written. They do not depend on the report's language, and they hold only what this
+// computer already knows about a run or a study.
+
+import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
+import type { ToLabel } from '../../common/schemas/datasets/labelling.ts';
+import type { Approval, Consent } from '../../common/schemas/datasets/records.ts';
+import type { Reading } from '../../common/options/reading.ts';
+import type { Contender, CountView, Feasibility, Figures } from '../../common/schemas/study/counts.ts';
+import { writes, type Task } from '../../common/schemas/tasks/index.ts';
+import type { Aggregation } from '../../common/wire/aggregation-rule.ts';
+import type { Argument } from '../../common/i18n/sentence.ts';
+import { otherLinearStage } from '../../common/i18n/kept-words.ts';
+import type { ResultModel } from '../../common/schemas/results/result-model.ts';
+
+export type ModelName = Contender | 'centralised' | 'meanAlone';
+
+/** The results of one or more models on the same rows. */
+export type Evaluation = {
+  /** `test` and `own` were computed on this computer. `results` and `validation` come from the counts that hospitals sent. */
+  readonly kind: 'test' | 'own' | 'results' | 'validation';
+  readonly hospitals: readonly string[];
+  readonly model: Figures;
+  readonly others: readonly { readonly name: ModelName; readonly figures: Figures }[];
+  /** The labels or fields whose results the small-count rule has removed, or `all` if only the number of rows is left. */
+  readonly suppressed?: 'all' | readonly string[];
+};
+
+/** The registered dataset behind this computer's rows. */
+export type PaperDataset = {
+  readonly card: DatasetCard;
+  /** The version that was imported. It is `card` itself unless the rows were labelled in Cloister. */
+  readonly imported: DatasetCard;
+  readonly toLabel: Pick<ToLabel, 'question' | 'description'> | null;
+  /** Cohen's κ between two annotators, and the number of rows that both labelled. Null if no second annotator took part. */
+  readonly agreement: { readonly kappa: number; readonly rows: number } | null;
+};
+
+/** The rows on this computer. `train` is null if ε is stated, because the exact size of the training set is not covered by it. */
+export type LocalRows = {
+  readonly train: number | null;
+  /** Null if the validation set is not recorded separately. */
+  readonly validation: number | null;
+  readonly test: number;
+  readonly dataset: PaperDataset | null;
+};
+
+/** What happened, with the settings that the methods state. */
+export type Training = ResultModel & {
+  readonly aggregation: Aggregation;
+  readonly adapter: Argument;
+  readonly isLora: boolean;
+  /** The hyperparameters in words. */
+  readonly settings: Argument;
+  /** The planned epochs. Null if they were chosen after the linear stage. */
+  readonly epochs: number | null;
+  /** The epochs that followed the linear stage. A hospital knows them for its own rows, and a study office does not know them. */
+  readonly epochsRun?: number | undefined;
+  /** The earlier adapter that training started from. */
+  readonly from: string | null;
+};
+
+export type StudyFacts = {
+  readonly purpose: string;
+  readonly termsHash: string;
+  /** True if the server can recover the texts from what it receives. */
+  readonly sendsTexts: boolean;
+  readonly meanings: readonly { readonly label: string; readonly meaning: string }[];
+  /** The number of invited hospitals. It is null at a hospital, which knows only the names in the terms. */
+  readonly invited: number | null;
+  /** The hospitals that joined in order to train. `Training` says which of them contributed. */
+  readonly trainers: readonly string[];
+  readonly validators: readonly string[];
+  /** Which results the terms let hospitals send. */
+  readonly results: 'pooled' | 'by-hospital' | null;
+  readonly groupsScores: boolean;
+  readonly feasibility: (Feasibility & { readonly hospitals: number }) | null;
+  readonly counts: readonly CountView[];
+  /** True if the small-count rule has removed a hospital's results from `counts`. */
+  readonly hasSuppressedHospitals?: boolean;
+  /** The name of the adapter that was validated, if the study trained nothing. */
+  readonly given: string | null;
+};
+
+/** An ethics approval and a legal basis under which this hospital's rows were used. */
+export type PaperApproval = Pick<Consent, 'hospital' | 'lawfulBasis'> & Pick<Approval, 'committee' | 'number'>;
+
+export type PaperFacts = {
+  readonly title: string;
+  readonly affiliation: string;
+  readonly notice: 'simulatedStudy' | 'unattested' | 'simulation' | 'trial' | null;
+  readonly task: Task;
+  readonly labels: readonly string[];
+  readonly baseModel: { readonly name: string; readonly sha256: string };
+  readonly reading: Reading;
+  /** Null if nothing was trained. */
+  readonly training: Training | null;
+  /** Null at a study office. */
+  readonly local: LocalRows | null;
+  /** Null for a run. */
+  readonly study: StudyFacts | null;
+  readonly evaluations: readonly Evaluation[];
+  /** Absent if this computer's records were not read, and `locked` if they could not be. */
+  readonly approvals?: readonly PaperApproval[] | 'locked';
+  /** The computer and the working time of a run. */
+  readonly compute?: { readonly machine: string; readonly threads: number; readonly seconds: number };
+  readonly version: string;
+};
+
+export const isGenerative = ({ task, reading }: PaperFacts): boolean => writes(task) || reading.extractor !== undefined;
+
+/** True if responses were generated for the evaluation, rather than only the perplexity being measured. */
+export const hasGeneratedText = ({ reading, evaluations }: PaperFacts): boolean =>
+  evaluations.some(({ model }) => reading.extractor !== undefined || model.rougeL !== undefined);
+
+/** Returns the results of the linear stage and of the baseline in the form of a model's, as far as they were recorded. */
+export function simplerModelsOf(model: Figures): Evaluation['others'] {
+  return (['linear', 'baseline'] as const).flatMap((name) => {
+    const compared = name === 'linear' ? otherLinearStage(model) : model.baseline;
+    if (compared === undefined) return [];
+    const { paired: _paired, ...figures } = compared;
+    return { name, figures: { ...figures, examples: model.examples } };
+  });
+}

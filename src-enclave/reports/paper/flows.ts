@@ -1,0 +1,143 @@
+// Accounts for the hospitals, patients and documents at each stage of a run or a study. A count that is not known is named as such.
+
+import { sumBy, sumOf } from '../../common/base/sums.ts';
+import { hasPatientIds, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
+import { minShownCount } from '../../common/schemas/study/count-terms.ts';
+import { rowsOf } from '../../data/registry/card-facts.ts';
+import type { Evaluation, LocalRows, PaperFacts, StudyFacts } from './facts.ts';
+import type { Flow, FlowBox } from './flow-diagram.ts';
+import type { Wording } from './wording.ts';
+
+function positivesOf(evaluations: readonly Evaluation[], { say, count }: Wording): string[] {
+  const findings = evaluations.flatMap(({ model }) => model.finding ?? []);
+  const label = findings[0]?.label;
+  if (label === undefined || findings.length < evaluations.length) return [];
+  const cases = sumBy(findings, (finding) => (finding.label === label ? finding.cases : finding.others));
+  return [say.flow.positives(label, count(cases))];
+}
+
+function stagesOf({ dataset, train, validation, test }: LocalRows, { say: { flow }, count }: Wording): Flow['stages'] {
+  const documents = (rows: number): string => flow.documents(count(rows));
+  if (train === null) return [{ box: [flow.analysed, flow.documents(flow.withheld)], excluded: null }];
+  const used = train + (validation ?? 0) + test;
+  const analysed = validation === null && train > 0 ? flow.withoutValidation : flow.analysed;
+  if (dataset === null) return [{ box: [analysed, documents(used), flow.patients(flow.unknown)], excluded: null }];
+  const { card, imported } = dataset;
+  const patients = ({ statistics, split }: DatasetCard): string =>
+    flow.patients(
+      statistics.people === null
+        ? hasPatientIds(split)
+          ? flow.suppressed
+          : flow.noPatientId
+        : count(statistics.people),
+    );
+  const removed = (reasons: readonly (readonly [string, number])[]): FlowBox | null => {
+    const given = reasons.filter(([, rows]) => rows > 0);
+    const total = sumBy(given, ([, rows]) => rows);
+    return total === 0 ? null : [flow.excluded(count(total)), ...given.map(([why, rows]) => `${why}: ${count(rows)}`)];
+  };
+  const leftOut = { unreadable: imported.source.rowErrors, ...imported.leftOut };
+  const reasons = ['unreadable', 'withoutText', 'withoutLabel', 'outsideWindow', 'identifiers', 'duplicates'] as const;
+  const skipped = card.labelled?.skipped ?? 0;
+  // A version with reviewed forms lacks only the rows of withdrawn people, so its flow is that of the imported version.
+  const kept = card.reviewed === undefined ? card : imported;
+  // A hospital's agreement records no validation set, so its rows cannot be told from those of people who withdrew.
+  const unused = removed([[validation === null ? flow.reasons.heldOut : flow.reasons.withdrawn, rowsOf(kept) - used]]);
+  const last = (heading: string) => ({ box: [heading, documents(rowsOf(kept)), patients(kept)], excluded: unused });
+  return [
+    {
+      box: [flow.source, documents(rowsOf(imported) + sumOf(Object.values(leftOut)))],
+      excluded: removed(reasons.map((reason) => [flow.reasons[reason], leftOut[reason]])),
+    },
+    ...(card.labelled === undefined
+      ? [last(flow.imported)]
+      : [
+          {
+            box: [flow.imported, documents(rowsOf(imported)), patients(imported)],
+            excluded: removed([
+              [flow.reasons.unlabelled, card.labelled.without - skipped],
+              [flow.reasons.skipped, skipped],
+            ]),
+          },
+          last(flow.labelled),
+        ]),
+  ];
+}
+
+/** Returns the flow of the documents on this computer. */
+export function localFlow(local: LocalRows, { evaluations }: PaperFacts, wording: Wording): Flow {
+  const { say, count } = wording;
+  const { flow } = say;
+  const { train, validation, test } = local;
+  const own = evaluations.filter(({ kind }) => kind === 'test' || kind === 'own');
+  const set = (heading: string, rows: number | null): string[] => [
+    heading,
+    flow.documents(rows === null ? flow.withheld : count(rows)),
+  ];
+  const { folds, examples = test } = own[0]?.model ?? {};
+  const positives = positivesOf(own, wording);
+  return {
+    stages: stagesOf(local, wording),
+    sets:
+      folds === undefined
+        ? [
+            ...(train === 0 ? [] : [set(flow.training, train)]),
+            ...(validation === null || validation === 0 ? [] : [set(flow.validation, validation)]),
+            [...set(flow.test, test), ...(examples === test ? positives : [flow.evaluated(count(examples))])],
+          ]
+        : [[...set(flow.folds(folds), examples), ...positives]],
+  };
+}
+
+/** Returns the flow of a study's hospitals, with the totals that the terms disclose. */
+export function studyFlow(study: StudyFacts, { evaluations, training }: PaperFacts, wording: Wording): Flow {
+  const { say, count } = wording;
+  const { flow } = say;
+  const { invited, trainers, validators, feasibility } = study;
+  const shown = (value: number | null | undefined): string =>
+    value === undefined ? flow.undisclosed : value === null ? `< ${minShownCount}` : count(value);
+  const hospitals = (number: number): string => flow.hospitals(count(number));
+  const tested = (heading: string, kind: Evaluation['kind'], all: number, planned?: number | null): FlowBox => {
+    const own = evaluations.filter((one) => one.kind === kind);
+    if (own.length === 0) return [heading, hospitals(all), flow.documents(shown(planned))];
+    const reporting = sumBy(own, (one) => one.hospitals.length);
+    return [
+      heading,
+      reporting < all ? flow.hospitals(flow.someOf(count(reporting), count(all))) : hospitals(reporting),
+      flow.documents(count(sumBy(own, ({ model }) => model.examples))),
+      flow.patients(flow.undisclosed),
+      ...positivesOf(own, wording),
+    ];
+  };
+  const joined = trainers.length + validators.length;
+  const absent = (invited ?? joined) - joined;
+  const contributed = training && training.participation !== 'unknown' ? training.hospitals : null;
+  const idle = trainers.length - (contributed ?? trainers.length);
+  const excluded: FlowBox | null = idle > 0 ? [flow.notTrained, hospitals(idle)] : null;
+  // The counts before training describe the training data only if the same hospitals then contributed.
+  const counted = contributed === null || contributed === feasibility?.hospitals ? feasibility : null;
+  const development: FlowBox[] = [
+    [
+      flow.development,
+      hospitals(contributed ?? feasibility?.hospitals ?? trainers.length),
+      flow.documents(shown(counted?.training.rows)),
+      flow.trainingPatients(shown(counted?.people)),
+    ],
+    tested(flow.tests, 'results', trainers.length, feasibility?.test.rows),
+  ];
+  return {
+    stages:
+      invited === null
+        ? [{ box: [flow.named, hospitals(joined)], excluded }]
+        : [
+            { box: [flow.invited, hospitals(invited)], excluded: absent > 0 ? [flow.absent, hospitals(absent)] : null },
+            { box: [flow.joined, hospitals(joined)], excluded },
+          ],
+    sets: [
+      ...(study.given === null ? development : []),
+      ...(study.given !== null || validators.length > 0
+        ? [tested(flow.external, 'validation', validators.length)]
+        : []),
+    ],
+  };
+}

@@ -1,0 +1,250 @@
+// Writes the results section: the flow of documents, each evaluation's tables and plots, and the results by hospital. Every table accounts
+// for all rows, and whatever is withheld or unknown is named as such.
+
+import { sumBy, sumOf } from '../../common/base/sums.ts';
+import { minRowsPerCalibrationBin } from '../../federation/counts/score-histogram.ts';
+import { intervalOf } from '../../common/schemas/results/confidence-intervals.ts';
+import { calibrationBinCount, maxCurvePoints } from '../../common/schemas/results/exact-curves.ts';
+import { suppressSmall } from '../../common/schemas/results/small-counts.ts';
+import { minShownCount } from '../../common/schemas/study/count-terms.ts';
+import type { Figures } from '../../common/schemas/study/counts.ts';
+import { writes } from '../../common/schemas/tasks/index.ts';
+import { drawCurves } from './curve-plots.ts';
+import { curvesOf, type Curves } from './curves.ts';
+import { nameOf, paragraph, type Block, type Exhibits, type Table } from './exhibits.ts';
+import type { Evaluation, ModelName, PaperFacts, StudyFacts } from './facts.ts';
+import { drawFlow } from './flow-diagram.ts';
+import { localFlow, studyFlow } from './flows.ts';
+import { drawForest, type ForestRow } from './forest-plot.ts';
+import { estimateOf, mainMeasures, measureNames, measureText } from './measures.ts';
+import { paragraphOf, type Wording } from './wording.ts';
+import { formWords, fieldTable } from '../../common/i18n/form-words.ts';
+import { sayKept } from '../../common/i18n/kept-words.ts';
+import { sayAurocError } from '../../common/i18n/count-words.ts';
+import { sayPublishedLeakage } from '../../common/i18n/leakage-words.ts';
+
+export type Writing = { readonly facts: PaperFacts; readonly wording: Wording; readonly exhibits: Exhibits };
+
+function feasibilityTable({ feasibility }: StudyFacts, { facts, wording, exhibits }: Writing): Table[] {
+  if (feasibility === null) return [];
+  const { say, count } = wording;
+  const { training, test, isRounded } = feasibility;
+  const shown = (value: number | null = null): string => (value === null ? `< ${minShownCount}` : count(value));
+  const rows = [
+    ...facts.labels.map((label, at) => [label, shown(training.byLabel[at]), shown(test.byLabel[at])]),
+    [say.columns.all, shown(training.rows), shown(test.rows)],
+  ];
+  const head = [say.columns.label, say.flow.development, say.flow.tests];
+  return [exhibits.table(say.captions.counts, head, rows, isRounded ? say.notes.rounded(minShownCount) : '')];
+}
+
+export function flowBlocks(writing: Writing): Block[] {
+  const { facts, wording, exhibits } = writing;
+  const { study, local } = facts;
+  const { captions, results } = wording.say;
+  const ofStudy = study && exhibits.figure('flow', captions.studyFlow, drawFlow(studyFlow(study, facts, wording)));
+  const ofLocal =
+    local &&
+    exhibits.figure('flow', study ? captions.ownFlow : captions.flow, drawFlow(localFlow(local, facts, wording)));
+  const shown = [ofStudy ?? [], study ? feasibilityTable(study, writing) : [], ofLocal ?? []].flat();
+  return [paragraph(results.flow(wording.list(shown.map(nameOf)))), ...shown];
+}
+
+function performanceTable({ kind, model, others, hospitals }: Evaluation, where: string, writing: Writing): Table {
+  const { facts, wording, exhibits } = writing;
+  const { say } = wording;
+  const columns = [{ name: 'model' as const, figures: model }, ...others];
+  const rows = measureNames
+    .filter((measure) => columns.some(({ figures }) => estimateOf(measure, figures) !== null))
+    .map((measure) => [
+      say.measures[measure],
+      ...columns.map(({ figures }) => measureText(measure, figures, wording) ?? '–'),
+    ]);
+  const heading = (name: ModelName): string =>
+    name === 'baseline' && facts.reading.form
+      ? formWords[wording.language].linearHead
+      : name === 'baseline' && writes(facts.task)
+        ? say.models.untrained
+        : say.models[name];
+  const isSent = kind === 'results' || kind === 'validation';
+  const note = paragraphOf(
+    ...sayKept(facts.training?.fineTuning, wording.language),
+    !writes(facts.task) && say.notes.intervals,
+    model.finding && say.notes.binary(model.finding.label),
+    rows.some((row) => row.includes('–')) && say.notes.missing,
+    sayAurocError(model, wording.language),
+    isSent &&
+      hospitals.length === 1 &&
+      facts.study?.groupsScores &&
+      facts.labels.length > 0 &&
+      say.notes.rareLabels(minShownCount),
+  );
+  const head = [say.columns.measure, ...columns.map(({ name }) => heading(name))];
+  return exhibits.table(say.captions.performance(where), head, rows, note);
+}
+
+function labelTable(figures: Figures, suppressed: readonly string[], where: string, writing: Writing): Table[] {
+  const { facts, wording, exhibits } = writing;
+  const { say, count, percent } = wording;
+  const [{ byLabel = [], finding }, byField] = [figures, fieldTable(figures, wording.language)];
+  const tableOf = (head: string[], rows: string[][], note: string | false): Table[] => {
+    const hidden = suppressed.map((label) => [label, ...head.slice(1).map(() => '*')]);
+    const notes = paragraphOf(note, hidden.length > 0 && say.notes.smallLabels(minShownCount));
+    return [exhibits.table(say.captions.labels(where), head, [...rows, ...hidden], notes)];
+  };
+  if (byField !== null) return tableOf(byField.heads, byField.rows, byField.help);
+  if (finding !== undefined || byLabel.length + suppressed.length === 0) return [];
+  const { measures } = say;
+  const rows = byLabel.map(({ label, cases, found, falseAlarms, f1 }) => [
+    label,
+    ...[cases, found, falseAlarms].map((value) => count(value)),
+    percent(f1),
+  ]);
+  const head = [say.columns.label, measures.positives, measures.found, measures.falseAlarms, measures.f1];
+  const missing = facts.labels.length - rows.length - suppressed.length;
+  return tableOf(head, rows, missing > 0 && say.notes.labelsLeft(missing));
+}
+
+/** Leaves out calibration bins until neither a bin nor the rest of the rows is small. */
+function withoutSmallBins(curves: Curves, examples: number): Curves {
+  const sizes = curves.calibration.map(({ rows }) => rows);
+  const shown = suppressSmall([...sizes, examples - sumOf(sizes)]);
+  return { ...curves, calibration: curves.calibration.filter((_, at) => shown[at] !== null) };
+}
+
+function calibrationTable({ examples }: Figures, curves: Curves, where: string, writing: Writing): Table[] {
+  if (curves.source === 'sampled') return [];
+  const { say, count, percent, share } = writing.wording;
+  const { columns } = say;
+  const edge = (bin: number): number => bin / calibrationBinCount;
+  const smallest = curves.source === 'binned' ? minRowsPerCalibrationBin : minShownCount;
+  const withheld = examples - sumBy(curves.calibration, ({ rows }) => rows);
+  const rows = [
+    ...curves.calibration.map(({ bin, rows: size, predicted, observed }) => [
+      `${count(100 * edge(bin))}–${percent(edge(bin + 1), 0)}`,
+      count(size),
+      percent(predicted),
+      share(observed, intervalOf({ share: observed, examples: size })),
+    ]),
+    ...(withheld > 0 ? [[columns.otherBins, count(withheld), '–', '–']] : []),
+    [columns.all, count(examples), '', ''],
+  ];
+  const note = paragraphOf(
+    withheld > 0 ? say.notes.withheldBins(count(withheld), smallest) : say.notes.emptyBins,
+    curves.source === 'binned' && writing.facts.study?.groupsScores && say.captions.grouped,
+  );
+  const head = [columns.bin, say.measures.documents, columns.predicted, columns.observed];
+  return [writing.exhibits.table(say.captions.calibration(where), head, rows, note)];
+}
+
+function evaluationBlocks(evaluation: Evaluation, writing: Writing): Block[] {
+  const { facts, wording, exhibits } = writing;
+  const { say, count, list } = wording;
+  const { kind, hospitals, model, suppressed = [] } = evaluation;
+  const from = hospitals.length === 1 ? list(hospitals) : say.results.hospitals(count(hospitals.length));
+  const evaluated = say.results.evaluated[kind](count(model.examples), from);
+  if (suppressed === 'all') return [paragraph(paragraphOf(evaluated, say.notes.smallTotal(minShownCount)))];
+  const where = model.folds === undefined ? say.where[kind](from) : say.where.folds(model.folds);
+  const tables = [performanceTable(evaluation, where, writing), ...labelTable(model, suppressed, where, writing)];
+  const summary = mainMeasures(model).map((name) => `${say.measures[name]}: ${measureText(name, model, wording)}`);
+  const exact = curvesOf(model);
+  const curves = exact && withoutSmallBins(exact, model.examples);
+  const { finding } = model;
+  const lead = paragraphOf(
+    evaluated,
+    finding && say.results.found(count(finding.found), count(finding.cases), finding.label, count(finding.falseAlarms)),
+    `${summary.join('; ')} (${tables.map(nameOf).join(', ')}).`,
+    ...sayPublishedLeakage(model, wording.language),
+  );
+  if (curves === null || finding === undefined)
+    return [
+      paragraph(paragraphOf(lead, facts.labels.length === 2 && finding ? say.results.noCurves : say.results.notBinary)),
+      ...tables,
+    ];
+  const shown = sumBy(curves.calibration, ({ rows }) => rows);
+  const caption = paragraphOf(
+    say.captions.curves(where, finding.label),
+    curves.source === 'thinned' && say.captions.thinned(count(maxCurvePoints)),
+    curves.source === 'binned' && say.captions.binned,
+    curves.source === 'binned' && facts.study?.groupsScores && say.captions.grouped,
+    curves.source === 'sampled' ? say.captions.sampled : say.captions.bins(count(shown), count(model.examples)),
+  );
+  const figure = exhibits.figure('curves', caption, drawCurves(evaluation, finding, curves, wording));
+  const calibration = calibrationTable(model, curves, where, writing);
+  const plots = say.results.plots(list([figure, ...calibration].map(nameOf)));
+  return [paragraph(paragraphOf(lead, plots)), ...tables, figure, ...calibration];
+}
+
+export function performanceBlocks(writing: Writing): Block[] {
+  const { study, evaluations } = writing.facts;
+  const { results } = writing.wording.say;
+  const isMissing = (kind: Evaluation['kind'], hospitals: readonly string[]): boolean =>
+    hospitals.length > 0 && !evaluations.some((one) => one.kind === kind);
+  const missing =
+    study &&
+    (study.results === null
+      ? results.notAllowed
+      : paragraphOf(
+          isMissing('results', study.trainers) && results.noResults,
+          isMissing('validation', study.validators) && results.noValidation,
+        ));
+  return [...(missing ? [paragraph(missing)] : []), ...evaluations.flatMap((one) => evaluationBlocks(one, writing))];
+}
+
+export function hospitalBlocks({ facts: { study }, wording, exhibits }: Writing): Block[] {
+  const { say, count } = wording;
+  if (study === null) return [paragraph(say.results.oneSite)];
+  const named = study.counts.filter(({ topic }) => topic !== 'feasibility');
+  const rows = named.flatMap(({ topic, pooled, byHospital }): ForestRow[] => [
+    ...byHospital.map(({ hospital, pooled: own }) => ({
+      name: topic === 'validation' ? say.columns.external(hospital) : hospital,
+      isPooled: false,
+      figures: own.model,
+    })),
+    ...(pooled
+      ? [
+          {
+            name: say.columns.pooled[topic === 'validation' ? topic : 'results'],
+            isPooled: true,
+            figures: pooled.model,
+          },
+        ]
+      : []),
+  ]);
+  const why =
+    study.invited === null
+      ? say.results.officeOnly
+      : study.results === 'by-hospital'
+        ? say.results.nobodyNamed
+        : say.results.pooledOnly;
+  const [first] = rows;
+  const suppression = study.hasSuppressedHospitals === true && say.notes.smallHospitals(minShownCount);
+  if (first === undefined || rows.length < 2 || rows.every(({ isPooled }) => isPooled))
+    return [paragraph(suppression || (rows.length === 1 && first?.isPooled === false ? say.results.oneSite : why))];
+  const unnamed = sumBy(
+    named,
+    ({ hospitals, byHospital }) => hospitals.filter((name) => !byHospital.some((one) => one.hospital === name)).length,
+  );
+  const measures = measureNames.filter((name) => rows.some(({ figures }) => mainMeasures(figures).includes(name)));
+  const columns = ['documents' as const, ...(first.figures.finding ? ['positives' as const] : []), ...measures];
+  const cells = rows.map(({ name, figures }) => [
+    name,
+    ...columns.map((one) => measureText(one, figures, wording) ?? '–'),
+  ]);
+  const note = paragraphOf(
+    unnamed > 0 && say.notes.unnamed(count(unnamed)),
+    suppression,
+    cells.some((row) => row.includes('–')) && say.notes.missing,
+  );
+  const head = [say.columns.hospital, ...columns.map((one) => say.measures[one])];
+  const table = exhibits.table(say.captions.hospitals, head, cells, note);
+  const plotted = measures.filter((name) => rows.some(({ figures }) => estimateOf(name, figures)?.range));
+  if (plotted.length === 0)
+    return [paragraph(paragraphOf(say.results.byHospital(nameOf(table)), say.results.noIntervals)), table];
+  const figure = exhibits.figure(
+    'forest-plot',
+    paragraphOf(say.captions.forest, note),
+    drawForest(rows, plotted, wording),
+  );
+  return [paragraph(say.results.byHospital(wording.list([table, figure].map(nameOf)))), table, figure];
+}

@@ -1,0 +1,39 @@
+// Derives the stages of a finished run from its events, which are its record. Runs of earlier releases have the same events.
+
+import { linearForm } from '../common/options/reading.ts';
+import { plannedLinear } from '../common/schemas/results/result-model.ts';
+import type { RunPlan } from '../common/schemas/results/run-events.ts';
+import { participationIn, recordOfRounds, type Participation } from '../common/schemas/results/stage-record.ts';
+import { hospitalName } from '../common/i18n/hospital-names.ts';
+
+export function participationOfSite(plan: RunPlan, steps: number, isSampled: boolean): Participation {
+  // The number of steps can follow from the number of rows, which differential privacy does not cover.
+  const sums = plan.privacy || plan.training.folds ? null : steps;
+  const linear = { stage: 'linear', sums: null, hospitals: 0 } as const;
+  const stages = [
+    ...(plannedLinear(plan) || linearForm(plan.data) ? [linear] : []),
+    ...(steps > 0 ? [{ stage: 'steps', sums, hospitals: 0 } as const] : []),
+  ];
+  return { round: 0, hospitals: 0, stages, ...(isSampled && { isSampled }) };
+}
+
+export function participationOfSimulation(
+  { split, linear, together, rounds: planned, hospitals: all }: NonNullable<RunPlan['federation']>,
+  rounds: Parameters<typeof recordOfRounds>[0],
+  isAbandoned: boolean,
+): Participation {
+  const hasOwnRound = (split ?? together) !== undefined && (planned > 1 || linear?.isFinal === true);
+  const place = isAbandoned || (split?.linear ?? linear) === undefined ? null : hasOwnRound ? 'own-round' : 'first';
+  const whole = participationIn(recordOfRounds(rounds, place, split !== undefined), rounds.at(-1)?.round ?? 0);
+  // Virtual hospitals are named only if one of them missed a round.
+  const isOfAll = rounds.every(({ hospitals }) => hospitals.length === all.length);
+  const stages = whole.stages.map(({ contributors = [], ...stage }) =>
+    isOfAll
+      ? stage
+      : {
+          ...stage,
+          contributors: contributors.map((one) => ({ ...one, hospital: hospitalName(one.hospital, String) })),
+        },
+  );
+  return { ...whole, stages, ...(isAbandoned && { abandoned: { hospitals: [] } }) };
+}

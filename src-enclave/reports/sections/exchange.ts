@@ -1,0 +1,143 @@
+// Renders the bytes exchanged between the hospitals and the coordinator in each round, and each round's duration. With many rounds, the
+// charts group consecutive ones to stay readable, while the tables list every round.
+
+import { stackedBars, type StackedRow } from '../charts/bars.ts';
+import { areaSwatch, seriesStyle, restStyle } from '../charts/series-style.ts';
+import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
+import { html, type Html } from '../html-escape.ts';
+import { bytesOf, sentIn, type RunView } from '../run-view.ts';
+import { card, dataTable, legend, numberColumn, tableUnder, textColumn } from '../tables.ts';
+
+const maxRows = 14;
+
+type Span = { readonly first: number; readonly last: number };
+
+/** Groups consecutive rounds into at most `maxSpans` spans of equal length. The last one may be shorter. */
+export function spansOfRounds(rounds: readonly number[], maxSpans: number): readonly Span[] {
+  const size = Math.ceil(rounds.length / maxSpans);
+  const spans: Span[] = [];
+  for (let start = 0; start < rounds.length; start += size) {
+    const group = rounds.slice(start, start + size);
+    const [first] = group;
+    const last = group.at(-1);
+    if (first !== undefined && last !== undefined) spans.push({ first, last });
+  }
+  return spans;
+}
+
+const isIn = (span: Span, round: number): boolean => round >= span.first && round <= span.last;
+
+function hospitalItems(view: RunView): { readonly swatch: Html; readonly name: string }[] {
+  return view.hospitals.map((hospital, index) => ({ swatch: areaSwatch(seriesStyle(index)), name: hospital.id }));
+}
+
+/** Renders the bytes per round and hospital, in both directions. Returns null if nothing was exchanged. */
+export function bytesCard(view: RunView): Html | null {
+  if (view.exchanged.length === 0) return null;
+  const { numbers } = view;
+  const { exchange: say, learning, hospitals } = view.say;
+  const rounds = [...new Set(view.exchanged.map((one) => one.round))];
+  const rows: StackedRow[] = spansOfRounds(rounds, maxRows).map((span) => {
+    const parts = view.hospitals.map((hospital, index) => ({
+      style: seriesStyle(index),
+      value: view.exchanged
+        .filter((one) => one.hospital === hospital.id && isIn(span, one.round))
+        .reduce((sum, one) => sum + one.bytesUp + one.bytesDown, 0),
+    }));
+    const total = parts.reduce((sum, part) => sum + part.value, 0);
+    return { name: say.round(span.first, span.last), parts, note: numbers.bytes(total) };
+  });
+  const totals = rows.map((row) => row.parts.reduce((sum, part) => sum + part.value, 0));
+  const { up, down } = bytesOf(view.exchanged);
+  const chart = stackedBars({
+    id: 'bytes-chart',
+    title: say.perRound,
+    description: `${say.wentBoth(up, down)} ${rows.map((row) => `${row.name}: ${row.note}.`).join(' ')}`,
+    rows,
+    max: Math.max(...totals),
+    formatTick: numbers.bytes,
+  });
+  if (chart === null) return null;
+  const table = dataTable(
+    say.perHospital,
+    [textColumn(learning.columns.round), textColumn(hospitals.hospital), ...[say.sent, say.received].map(numberColumn)],
+    view.exchanged.map((one) => [
+      numbers.count(one.round),
+      one.hospital,
+      numbers.count(one.bytesUp),
+      numbers.count(one.bytesDown),
+    ]),
+  );
+  const what = sentIn(view);
+  // The warning that texts can be recovered is shown for hidden states, and for gradients without differential privacy.
+  const isHidden = what === 'adapters' || (what === 'gradients' && view.plan.privacy !== undefined);
+  const readable = isHidden ? [] : [say.readable[what]];
+  return card({
+    id: 'bytes',
+    heading: say.bytes,
+    help: [say.help[what](up, down), ...readable].join(' '),
+    content: html`${legend(hospitalItems(view))}${chart}${tableUnder(view, table)}`,
+  });
+}
+
+/**
+ * Renders each round's duration, split into the hospitals' training and the rest (aggregation, testing). Returns null if no round has
+ * finished.
+ */
+export function timelineCard(view: RunView): Html | null {
+  if (view.rounds.length === 0) return null;
+  const { numbers } = view;
+  const { exchange: say, learning, hospitals } = view.say;
+  const written = (seconds: number): string => numbers.preciseDuration(seconds * 1000);
+  const isServers = sentIn(view) === 'states';
+  const rest = { swatch: areaSwatch(restStyle), name: isServers ? say.server : say.rest };
+  const trained = (hospital: string, span: Span): number =>
+    view.steps
+      .filter(
+        (step) =>
+          step.setting === 'federated' && step.hospital === hospital && step.round !== null && isIn(span, step.round),
+      )
+      .reduce((sum, step) => sum + step.seconds, 0);
+  const spans = spansOfRounds(
+    view.rounds.map((round) => round.round),
+    maxRows,
+  );
+  const rows: StackedRow[] = spans.map((span) => {
+    const seconds = view.rounds
+      .filter((round) => isIn(span, round.round))
+      .reduce((sum, round) => sum + round.seconds, 0);
+    const parts = view.hospitals.map((hospital, index) => ({
+      style: seriesStyle(index),
+      value: trained(hospital.id, span),
+    }));
+    const busy = parts.reduce((sum, part) => sum + part.value, 0);
+    const others = { style: restStyle, value: Math.max(0, seconds - busy) };
+    return { name: say.round(span.first, span.last), parts: [...parts, others], note: written(seconds) };
+  });
+  const longest = Math.max(...rows.map((row) => row.parts.reduce((sum, part) => sum + part.value, 0)));
+  const chart = stackedBars({
+    id: 'timeline-chart',
+    title: say.timeOf,
+    description: rows.map((row) => `${row.name}: ${row.note}.`).join(' '),
+    rows,
+    max: longest,
+    formatTick: written,
+  });
+  if (chart === null) return null;
+  const table = dataTable(
+    hospitals.rounds,
+    [textColumn(learning.columns.round), ...[hospitals.title, say.loss, say.time].map(numberColumn)],
+    view.rounds.map((round) => [
+      numbers.count(round.round),
+      numbers.count(round.hospitals),
+      numbers.number(reportedLoss(round.loss) ?? Number.NaN, 3),
+      written(round.seconds),
+    ]),
+  );
+  return card({
+    id: 'timeline',
+    heading: say.timeline,
+    help: isServers ? say.timelineHelpServer : say.timelineHelp,
+    content: html`${legend([...(isServers ? [] : hospitalItems(view)), rest])}${chart}${tableUnder(view, table)}`,
+  });
+}

@@ -1,0 +1,156 @@
+// Renders the top of the report: what was run, whether it was simulated, the gain from federated training, and the key figures.
+
+import { adapterName } from '../adapter-name.ts';
+import { largeFigures, sayScore } from '../../common/i18n/case-words.ts';
+import { intervalOf } from '../../common/schemas/results/confidence-intervals.ts';
+import { resultNumbers } from '../../common/i18n/finding-words.ts';
+import { findMain } from '../findings.ts';
+import { formatMoment } from '../format.ts';
+import { html, type Html } from '../html-escape.ts';
+import { macroF1OfOccurring } from '../../ml/training/evaluation/confusion.ts';
+import { bytesOf, mainTest, measureIn, scoreOf, sentIn, type RunView } from '../run-view.ts';
+import { writes, specOf } from '../../common/schemas/tasks/index.ts';
+import { formWords } from '../../common/i18n/form-words.ts';
+import { linearForm } from '../../common/options/reading.ts';
+
+const hatchMark = html`<svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
+  <rect class="mark-ground" x="1.4" y="1.4" width="13.2" height="13.2" rx="2" />
+  <path class="mark-lines" d="M2 7.5 7.5 2M2.3 12.7 12.7 2.3M5.5 14 14 5.5M10.5 14l3.5-3.5" />
+</svg>`;
+
+/** Renders the title, a summary of the run and, for a simulation, its tag. */
+export function titleBlock(view: RunView): Html {
+  const { plan, say, language } = view;
+  const { title } = say;
+  const isSimulated = plan.command === 'simulate';
+  const tags = [
+    isSimulated ? html`<span class="tag tag-simulated">${hatchMark}${title.simulatedMark}</span>` : null,
+    view.result === null ? html`<span class="tag tag-caution">${title.notFinished}</span>` : null,
+  ];
+  const federation = plan.federation;
+  const facts = [
+    linearForm(plan.data)
+      ? formWords[language].extractor
+      : title.adapterOn(adapterName(plan.adapter, view.language), plan.model.name),
+    federation === null ? null : title.federation(federation.hospitals.length, federation.rounds),
+    title.seed(plan.seed),
+    title.started(formatMoment(view.startedAt, language)),
+  ].filter((fact) => fact !== null);
+  return html`<div class="title">
+    <p class="crumbs">
+      ${isSimulated ? title.simulation : title.training} › ${specOf(plan.data.task).words[view.language].name}
+    </p>
+    <h1><bdi>${plan.data.name}</bdi> ${tags}</h1>
+    <p class="facts">${facts.join(' · ')}</p>
+  </div>`;
+}
+
+export function simulatedBanner({ plan, say }: RunView): Html | null {
+  if (plan.command !== 'simulate') return null;
+  return html`<div class="banner">
+    <span class="hatch">${hatchMark}</span>
+    <p><b>${say.title.banner}</b> ${say.title.bannerText}</p>
+  </div>`;
+}
+
+export function headline(view: RunView): Html {
+  const finding = findMain(view);
+  return html`<section class="card headline headline-${finding.verdict}" aria-labelledby="headline">
+    <div class="figure">
+      <p class="figure-value">${finding.figure}</p>
+      <p class="figure-label">${finding.figureLabel}</p>
+    </div>
+    <div class="finding">
+      <h2 id="headline">${finding.sentence}</h2>
+      ${[finding.detail, ...(finding.more ?? [])].map((line) => html`<p>${line}</p>`)}
+    </div>
+  </section>`;
+}
+
+type KeyFigure = { readonly name: string; readonly value: string; readonly note: string };
+
+function scoreFigures(view: RunView): readonly KeyFigure[] {
+  const main = mainTest(view);
+  if (main === null) return [];
+  const { metrics } = main;
+  const { numbers, language } = view;
+  const say = view.say.figures;
+  const figures: KeyFigure[] = [];
+  const rows = say.testRows(metrics.examples);
+  const large = largeFigures(metrics, language);
+  if (large !== null)
+    return large.map(({ label, figure, unit, detail }) => ({
+      name: label,
+      value: unit === undefined ? figure : `${figure} ${unit}`,
+      note: detail,
+    }));
+  if (writes(view.plan.data.task)) {
+    if (metrics.perplexity !== undefined)
+      figures.push({ name: say.perplexity, value: numbers.perplexity(metrics.perplexity), note: rows });
+  } else if (metrics.accuracy !== undefined)
+    figures.push({
+      name: view.hospitals.length > 0 ? say.accuracyTogether : say.accuracy,
+      value: numbers.percent(metrics.accuracy),
+      note: `${resultNumbers(language).interval(intervalOf({ share: metrics.accuracy, examples: metrics.examples }))} · ${rows}`,
+    });
+  // Recompute macro-F1, because older versions stored one that counted 0 for labels without any row.
+  const f1 = main.confusion === null ? metrics.macroF1 : macroF1OfOccurring(main.confusion.counts);
+  if (f1 !== undefined) figures.push({ name: say.macroF1, value: numbers.percent(f1), note: say.macroF1Note });
+  return figures;
+}
+
+function pooledFigure(view: RunView): KeyFigure | null {
+  const main = mainTest(view);
+  const centralised = view.result?.centralised;
+  if (main === null || centralised === undefined) return null;
+  const pooled = scoreOf(view, centralised);
+  const together = scoreOf(view, main.metrics);
+  if (pooled === null || together === null) return null;
+  const { numbers } = view;
+  const say = view.say.figures;
+  const isGeneration = writes(view.plan.data.task);
+  const measure = measureIn(view);
+  return {
+    name: say.pooled,
+    value: isGeneration
+      ? numbers.perplexity(pooled)
+      : measure === 'accuracy'
+        ? numbers.percent(pooled)
+        : sayScore(measure, pooled, view.language),
+    note: isGeneration ? say.together(numbers.perplexity(together)) : say.besideTogether(pooled - together),
+  };
+}
+
+export function keyFigures(view: RunView): Html | null {
+  const { numbers } = view;
+  const say = view.say.figures;
+  const figures: KeyFigure[] = [...scoreFigures(view)];
+  const pooled = pooledFigure(view);
+  if (pooled !== null) figures.push(pooled);
+  const main = mainTest(view);
+  if (pooled === null && main !== null)
+    figures.push({ name: say.loss, value: numbers.number(main.metrics.loss, 3), note: say.lossNote });
+  if (view.contributions.length > 0) {
+    const what = sentIn(view);
+    const gradients = view.steps.filter(({ setting }) => setting === 'federated').length;
+    const sent = what === 'gradients' ? gradients : view.contributions.length;
+    figures.push({ name: say.sent, value: numbers.bytes(bytesOf(view.exchanged).up), note: say.sentAs[what](sent) });
+  }
+  if (view.result !== null)
+    figures.push({
+      name: say.time,
+      value: numbers.preciseDuration(view.result.seconds * 1000),
+      note: say.memory(view.result.peakMemoryBytes),
+    });
+  if (figures.length === 0) return null;
+  return html`<dl class="card figures" aria-label="${say.label}">
+    ${figures.map(
+      (figure) =>
+        html`<div>
+          <dt>${figure.name}</dt>
+          <dd class="value">${figure.value}</dd>
+          <dd class="note">${figure.note}</dd>
+        </div>`,
+    )}
+  </dl>`;
+}

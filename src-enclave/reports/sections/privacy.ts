@@ -1,0 +1,38 @@
+// Renders the differential privacy guarantee: how much the model can reveal about individual people, and to whom.
+
+import { costSentence, plannedNoise } from '../../common/schemas/dp/noise-costs.ts';
+import { inWords, sentence } from '../../common/i18n/sentence.ts';
+import { describePrivacy } from '../describe-privacy.ts';
+import { html, type Html } from '../html-escape.ts';
+import type { RunView } from '../run-view.ts';
+import { card, dataTable, numberColumn, tableUnder, textColumn } from '../tables.ts';
+
+/** Returns null for a run without differential privacy. */
+export function privacyCard(view: RunView): Html | null {
+  const { plan, say, numbers } = view;
+  const { privacy } = plan;
+  const noise = plannedNoise(plan);
+  if (privacy === undefined || noise === null) return null;
+  const { title, help, byParty, where, columns, allRows } = say.people;
+  const table = dataTable(
+    byParty,
+    [textColumn(where), ...columns.map(numberColumn)],
+    Object.entries(privacy.parties).map(([party, { people, steps, sampleRate, noiseMultiplier }]) => [
+      party === 'train' || plan.federation?.split ? allRows : party,
+      numbers.count(people),
+      numbers.count(steps),
+      numbers.percent(sampleRate),
+      numbers.significant(noiseMultiplier),
+    ]),
+  );
+  const labels = plan.adapter.describedLabels;
+  return card({
+    id: 'people',
+    heading: title,
+    help,
+    content: html`<p>${describePrivacy(privacy, plan.adapter.from, say)}</p>
+      <p>${inWords(costSentence(...noise), view.language)}</p>
+      ${labels ? html`<p>${inWords(sentence('noise.described', { labels }), view.language)}</p>` : null}
+      ${tableUnder(view, table)}`,
+  });
+}

@@ -1,0 +1,194 @@
+// Renders what determined the results: the approved plan, warnings, the machine and software versions. This is enough to repeat the run.
+
+import { areEpochsOpen, integerBits, plannedRecipe } from '../../common/schemas/results/run-events.ts';
+import { noteInWords } from '../../common/i18n/note-words.ts';
+import { isReadWhole } from '../../common/options/reading.ts';
+import { adapterName } from '../adapter-name.ts';
+import { html, type Html } from '../html-escape.ts';
+import { combinedBy, type RunView } from '../run-view.ts';
+import { card, definitions, type Cell } from '../tables.ts';
+import { optionRows } from '../../common/options/recorded.ts';
+import { inWords } from '../../common/i18n/sentence.ts';
+import { specOf, writes } from '../../common/schemas/tasks/index.ts';
+import { typeSentence, formWords } from '../../common/i18n/form-words.ts';
+import { sayStages, stageWords } from '../../common/i18n/stage-words.ts';
+
+type Rows = readonly (readonly [string, Cell])[];
+
+const group = (heading: string, rows: Rows): Html =>
+  html`<div class="group">
+    <h3>${heading}</h3>
+    ${definitions(rows)}
+  </div>`;
+
+const hash = (value: string, { numbers }: RunView): Html => html`<code title="${value}">${numbers.hash(value)}</code>`;
+
+function present(rows: readonly (readonly [string, Cell | null])[]): Rows {
+  return rows.flatMap(([term, value]) => (value === null ? [] : [[term, value] as const]));
+}
+
+function modelGroup(view: RunView): Html {
+  const { plan, numbers } = view;
+  const { plan: say } = view.say;
+  return group(say.model, [
+    [say.name, plan.model.name],
+    [say.family, plan.model.modelType],
+    [say.weights, plan.model.weights],
+    [say.arithmetic, plan.arithmetic ? say.integers(integerBits[plan.arithmetic]) : 'float32'],
+    [say.parameters, numbers.count(plan.model.parameters)],
+    ['SHA-256', hash(plan.model.sha256, view)],
+  ]);
+}
+
+function dataGroup(view: RunView): Html {
+  const { data } = view.plan;
+  const { numbers } = view;
+  const { plan: say } = view.say;
+  return group(
+    say.data,
+    present([
+      [say.name, data.name],
+      [say.task, specOf(data.task).words[view.language].name],
+      [
+        say.columns,
+        Object.entries(data.fields)
+          .map(([role, column]) => `${role}: ${column}`)
+          .join(', '),
+      ],
+      [say.trainRows, numbers.count(data.train)],
+      [say.validationRows, numbers.count(data.validation)],
+      [say.testRows, numbers.count(data.test)],
+      [say.labels, data.labels.length === 0 || data.form ? null : data.labels.join(', ')],
+      [say.longest, isReadWhole(data) ? say.whole : say.tokens(data.maxTokens, data.truncated)],
+      ['SHA-256', hash(data.sha256, view)],
+    ]),
+  );
+}
+
+function optionsOf({ language }: RunView, ...of: Parameters<typeof optionRows>): Rows {
+  return optionRows(...of).map(([name, value]) => [
+    inWords(name, language),
+    inWords(value ?? { code: 'values.yes' }, language),
+  ]);
+}
+
+function adapterGroup(view: RunView): Html {
+  const { plan, numbers, say: words } = view;
+  const { adapter } = plan;
+  const { plan: say } = words;
+  const share =
+    plan.model.parameters > 0 ? ` (${numbers.percent(adapter.trainableParameters / plan.model.parameters)})` : '';
+  return group(
+    say.adapter,
+    present([
+      [say.kind, adapterName(adapter, view.language)],
+      ...optionsOf(view, 'adapter', plannedRecipe(plan)),
+      [say.trained, `${numbers.count(adapter.trainableParameters)}${share}`],
+    ]),
+  );
+}
+
+function epochsRow({ plan, epochsRun, numbers, say: { plan: say } }: RunView): Rows[number] {
+  if (epochsRun !== undefined) return [say.epochsRun, numbers.significant(epochsRun)];
+  if (areEpochsOpen(plan)) return [say.epochs, say.epochsOpen];
+  const { training, federation } = plan;
+  return [
+    federation === null ? say.epochs : say.epochsPerRound,
+    `${numbers.significant(training.epochs)}${training.isLengthOpen === true ? say.openLength : ''}`,
+  ];
+}
+
+function trainingGroup(view: RunView): Html {
+  const { plan, numbers } = view;
+  const { plan: say } = view.say;
+  const { training, federation } = plan;
+  return group(
+    say.training,
+    present([
+      [say.hospitals, federation === null ? null : numbers.count(federation.hospitals.length)],
+      [say.rounds, federation === null ? null : numbers.count(federation.rounds)],
+      [say.partition, federation?.partition ?? null],
+      [say.aggregation, combinedBy(view)],
+      [say.split, federation?.split === undefined ? null : say.splitValue(federation.split)],
+      epochsRow(view),
+      [say.frozen, training.cut === undefined ? null : say.frozenValue(training.cut)],
+      ...optionsOf(view, 'training', {
+        ...plannedRecipe(plan),
+        // DP-SGD samples people instead of using a fixed batch size, and the privacy card shows those numbers.
+        ...(plan.privacy && { batch: null }),
+        // A generative model has no separate head.
+        ...(writes(plan.data.task) && { headLearningRate: null }),
+      }),
+      [say.norm, say.atMost(numbers.significant(training.maxGradientNorm))],
+      [say.shielded, plan.shielding === undefined ? null : say.masks[plan.shielding]],
+    ]),
+  );
+}
+
+export function stagesCard({ outcome, language }: RunView): Html | null {
+  const lines = sayStages(outcome, language).map((line) => html`<p>${line}</p>`);
+  if (lines.length === 0) return null;
+  return card({ id: 'stages', heading: stageWords[language].title, help: null, content: html`${lines}` });
+}
+
+export function planCard(view: RunView): Html {
+  const { form } = view.plan.data;
+  // The linear extractor uses neither the language model nor the training settings.
+  const fields = form?.fields.map((field) => [field.name, inWords(typeSentence(field), view.language)] as const);
+  const columns = fields
+    ? [dataGroup(view), group(formWords[view.language].fields, fields)]
+    : [[modelGroup(view), adapterGroup(view)], dataGroup(view), trainingGroup(view)];
+  return card({
+    id: 'plan',
+    heading: view.say.plan.title,
+    help: view.say.plan.help,
+    content: html`<div class="groups">${columns.map((column) => html`<div>${column}</div>`)}</div>`,
+  });
+}
+
+/** Renders the machine, versions, time and memory. Returns null if the run has not finished. */
+export function machineCard({ result, numbers, say: { machine: say }, isResumed }: RunView): Html | null {
+  if (result === null) return null;
+  const { environment, seconds, peakMemoryBytes } = result;
+  const rows: Rows = [
+    [say.computer, environment.machine],
+    [say.cores, say.coresValue(environment.cores, environment.threads)],
+    [say.platform, environment.platform],
+    ['Cloister', environment.cloister],
+    [say.engine, environment.engine],
+    ['Node', environment.node],
+    [say.time, numbers.preciseDuration(seconds * 1000)],
+    [say.memory, numbers.bytes(peakMemoryBytes)],
+    [say.resumed, isResumed ? say.yes : say.no],
+  ];
+  return card({
+    id: 'machine',
+    heading: say.title,
+    help: null,
+    content: html`<div class="columns">${definitions(rows)}</div>`,
+  });
+}
+
+const cautionMark = html`<svg width="18" height="18" viewBox="0 0 16 16" aria-hidden="true">
+  <path class="caution-shape" d="M8 1.2 15.2 14H.8z" />
+  <path class="caution-sign" d="M8 6v3.6M8 11.8v.2" />
+</svg>`;
+
+/**
+ * Renders the run's warnings. They are stored as English sentences, and the page's language supplies its own text for the codes that it
+ * knows.
+ */
+export function warningNotes({ warnings: all, plan, language, say: { page } }: RunView): Html | null {
+  // A report is shared with others and states ε. This warning gives a rare label's exact number of patients, so it is shown only on screen.
+  const warnings = all.filter(({ code }) => code !== 'positives-few');
+  if (warnings.length === 0) return null;
+  const items = warnings.map(({ code, message, note }) => {
+    const own = note && language !== 'en' ? noteInWords(note, language) : page.warned(code, plan.data);
+    return html`<li>
+      ${cautionMark}<span><b>${page.note}</b> ${own ?? html`<span lang="en">${message}</span>`}</span>
+    </li>`;
+  });
+  return html`<ul class="warnings" aria-label="${page.warnings}">
+    ${items}
+  </ul>`;
+}

@@ -1,0 +1,175 @@
+// Creates and reads invitation files. The study office signs them, and the hospital verifies the signature before it trusts their content.
+// Each invitation's secret is derived from the study's secret, so the server needs no list of issued invitations.
+
+import { createHmac, createPublicKey, hkdfSync, randomBytes, sign, verify, type KeyObject } from 'node:crypto';
+import { canonicalJson, sha256OfJson } from '../../common/base/digest.ts';
+import { Failure, orFail } from '../../common/base/failure.ts';
+import { isSecure } from '../../common/wire/aggregation-rule.ts';
+import {
+  invitationFileSchema,
+  termsSchema,
+  type HospitalClaim,
+  type InvitationBody,
+  type StudyTerms,
+} from '../../common/schemas/study/study.ts';
+import { devicePublicBytes, ed25519PublicKey } from './device-evidence.ts';
+import { membershipOf } from './membership.ts';
+import { parseJsonBytes } from '../../common/base/json.ts';
+import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
+
+const maxFileBytes = 2_000_000;
+
+/**
+ * Parses the study's secret from its file.
+ * @throws Failure study-invalid.
+ */
+export function parseStudySecret(bytes: Uint8Array): Uint8Array {
+  const secret = Buffer.from(Buffer.from(bytes).toString('utf8').trim(), 'hex');
+  if (secret.length === 32) return secret;
+  throw new Failure('study-invalid', 'The file study-secret is damaged. Restore it from a backup.');
+}
+
+/** Returns the hash of the terms (64 hexadecimal digits), which is what a hospital approves. */
+export function termsHash(terms: StudyTerms): string {
+  return sha256OfJson(terms);
+}
+
+/** The fields of an invitation from which its secret is derived: the study, the invitee, the validity period, a nonce and the role. */
+type EnrolmentFields = Pick<HospitalClaim, 'study' | 'hospital' | 'issuedAt' | 'expiresAt' | 'nonce' | 'validates'>;
+
+/** Derives an invitation's 32-byte enrolment secret, which the server can recompute from the study's secret. */
+export function enrolmentSecretOf(
+  studySecret: Uint8Array,
+  { study, hospital, issuedAt, expiresAt, nonce, validates }: EnrolmentFields,
+): Uint8Array {
+  return createHmac('sha256', studySecret)
+    .update('cloister/1 enrolment')
+    .update(canonicalJson({ study, hospital, issuedAt, expiresAt, nonce, ...(validates && { validates }) }))
+    .digest();
+}
+
+/** Derives the secret that the study office shares with its server. Both hold the study's secret. */
+export function officeSecretOf(studySecret: Uint8Array, study: string): Uint8Array {
+  return createHmac('sha256', studySecret).update('cloister/1 office').update(study).digest();
+}
+
+export function transferKeyOf(enrolmentSecret: Uint8Array): Uint8Array {
+  return new Uint8Array(hkdfSync('sha256', enrolmentSecret, new Uint8Array(), 'cloister/1 transfer names', 32));
+}
+
+/**
+ * Derives a secret that all hospitals in a study share. It is derived from the study office's private key, which the server does not have.
+ */
+function peersSecretOf(office: KeyObject, study: string): string {
+  const key = office.export({ format: 'der', type: 'pkcs8' });
+  return Buffer.from(hkdfSync('sha256', key, new Uint8Array(), `cloister/1 hospitals ${study}`, 32)).toString('base64');
+}
+
+type NewInvitation = Omit<
+  InvitationBody,
+  'schema' | 'issuedAt' | 'nonce' | 'enrolmentSecret' | 'peersSecret' | 'membership'
+>;
+
+export function makeInvitation(
+  given: NewInvitation,
+  studySecret: Uint8Array,
+  office: KeyObject,
+  now: Date = new Date(),
+): string {
+  const issuedAt = now.toISOString();
+  const nonce = randomBytes(16).toString('base64');
+  const { terms, hospital, expiresAt } = given;
+  const isValidator =
+    given.validates ?? (terms.counts?.given !== undefined || terms.counts?.validators?.includes(hospital));
+  const role = isValidator ? { validates: true as const } : {};
+  const seat = { study: terms.id, hospital, issuedAt, expiresAt, nonce, ...role };
+  const enrolmentSecret = Buffer.from(enrolmentSecretOf(studySecret, seat)).toString('base64');
+  const invitation: InvitationBody = {
+    schema: 1,
+    ...given,
+    ...role,
+    ...(terms.counts && { peersSecret: peersSecretOf(office, terms.id) }),
+    issuedAt,
+    nonce,
+    enrolmentSecret,
+    ...(isSecure(terms.aggregation) && !terms.steps && { peersSecret: peersSecretOf(office, terms.id) }),
+    ...((terms.ownKeys ??
+      terms.unattested ??
+      terms.flower?.officeKey ??
+      terms.linear ??
+      (terms.steps && (isSecure(terms.aggregation) || terms.steps.linear))) && {
+      membership: membershipOf(office, hospital),
+    }),
+  };
+  const value = sign(null, Buffer.from(canonicalJson(invitation)), office).toString('base64');
+  const key = Buffer.from(devicePublicBytes(createPublicKey(office))).toString('base64');
+  return `${JSON.stringify({ invitation, signature: { key, value } }, null, 2)}\n`;
+}
+
+export type CheckedInvitation = {
+  readonly invitation: InvitationBody;
+  /** The study office's public key (64 hexadecimal digits), to be confirmed with the office out of band. */
+  readonly officeKey: string;
+  readonly termsHash: string;
+};
+
+/**
+ * Parses an invitation and verifies its signature.
+ * @param officeKey The key that must have signed it. If null, the key in the file is used, and the user compares its confirmation code.
+ * @throws Failure invitation-invalid.
+ */
+export function readInvitation(bytes: Uint8Array, officeKey: string | null = null): CheckedInvitation {
+  const refused = (what: string, error?: unknown): Failure =>
+    new Failure('invitation-invalid', `${what} Ask the study office to send the invitation again.`, {
+      cause: error,
+    });
+  // Recognise a safetensors file, which starts with the length of its header followed by JSON.
+  if (Buffer.from(bytes.subarray(8, 100_000)).includes('{"cloister":'))
+    throw new Failure(
+      'invitation-invalid',
+      'This file is for the server’s operator. Ask the study office for this hospital’s invitation, whose name ends in .cloister-study.',
+    );
+  if (bytes.length > maxFileBytes) throw refused('This file is too large to be a study invitation.');
+  let json: unknown;
+  try {
+    json = parseJsonBytes(bytes);
+  } catch (error) {
+    throw refused('This file is not a study invitation, or it is incomplete.', error);
+  }
+  const parsed = invitationFileSchema.safeParse(json);
+  if (parsed.error?.issues.every(({ code }) => code === 'unrecognized_keys'))
+    throw new Failure(
+      'invitation-invalid',
+      'This invitation contains terms that this version of Cloister does not support. Update Cloister and open the invitation again.',
+      { cause: parsed.error },
+    );
+  if (!parsed.success)
+    throw refused('This file is not a valid study invitation for this version of Cloister.', parsed.error);
+  const { invitation, signature } = parsed.data;
+  const key = Buffer.from(signature.key, 'base64');
+  const isSigned = verify(
+    null,
+    Buffer.from(canonicalJson(invitation)),
+    ed25519PublicKey(key),
+    Buffer.from(signature.value, 'base64'),
+  );
+  if (!isSigned)
+    throw refused(`This invitation was not signed by ${invitation.terms.office}, or was changed after signing.`);
+  if (officeKey !== null && officeKey.toLowerCase() !== key.toString('hex'))
+    throw refused('This invitation was not signed with the study office key that you specified.');
+  if (!everyoneIn(invitation.terms).includes(invitation.hospital) && invitation.terms.mayAddHospitals !== true)
+    throw refused('This invitation is for a hospital that is not part of the study.');
+  return { invitation, officeKey: key.toString('hex'), termsHash: termsHash(invitation.terms) };
+}
+
+/**
+ * Parses the study terms that the office wrote.
+ * @throws Failure study-invalid.
+ */
+export function readTerms(bytes: Uint8Array): StudyTerms {
+  return orFail(
+    'study-invalid',
+    'This file is not a valid study file for this version of Cloister. Create the file with cloister study.',
+    () => termsSchema.parse(parseJsonBytes(bytes)),
+  );
+}

@@ -1,0 +1,35 @@
+// Stores the secret key of a run's DP-SGD noise for as long as the run can be resumed.
+
+import { existsSync } from 'node:fs';
+import { readFile, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeFileAtomically } from '../../common/base/atomic-file.ts';
+import { Failure, hasCode } from '../../common/base/failure.ts';
+import { newNoiseKey } from './noise.ts';
+
+export const noiseKeyFile = 'noise-key';
+
+export const hasNoiseKey = (folder: string): boolean => existsSync(join(folder, noiseKeyFile));
+
+/** Returns the key in this folder, and creates one if there is none. @throws Failure run-invalid if the file is damaged. */
+export async function noiseKeyIn(folder: string): Promise<Uint8Array> {
+  const path = join(folder, noiseKeyFile);
+  try {
+    const key = await readFile(path);
+    if (key.length === 32) return key;
+  } catch (error) {
+    if (!hasCode(error, 'ENOENT')) throw error;
+    const key = newNoiseKey();
+    await writeFileAtomically(path, key, 0o600);
+    return key;
+  }
+  throw new Failure(
+    'run-invalid',
+    `The differential privacy noise key in ${folder} is damaged, so this run cannot resume. Start a new run.`,
+  );
+}
+
+/** Deletes the key. Call this when training has ended, because anyone with the key could regenerate the noise and subtract it. */
+export async function forgetNoiseKey(folder: string): Promise<void> {
+  await rm(join(folder, noiseKeyFile), { force: true });
+}

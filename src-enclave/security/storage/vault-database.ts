@@ -1,0 +1,141 @@
+// The vault's SQLite database. It is encrypted page by page, including its write-ahead log (SQLite3MultipleCiphers, through libsql), and a
+// write is on disk before the call returns. The cipher is not authenticated, so a modified page reads as damage or garbage. Data that must
+// be tamper-evident is kept in sealed files and the audit log.
+
+import { copyFileSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type Database from 'libsql';
+import { z } from 'zod';
+import { Failure } from '../../common/base/failure.ts';
+import { databaseGuard } from './database-failure.ts';
+import { migrations, type Migration } from './migrations.ts';
+
+type Value = string | number | bigint | Uint8Array | null;
+
+export type VaultDatabase = {
+  all<Row>(sql: string, parameters: readonly Value[], row: z.ZodType<Row>): Row[];
+  /** Returns the first row, or null if there is none. */
+  one<Row>(sql: string, parameters: readonly Value[], row: z.ZodType<Row>): Row | null;
+  run(sql: string, parameters?: readonly Value[]): number;
+  /** Runs `work` atomically. A nested call joins the outer transaction. */
+  transaction<Result>(work: () => Result): Result;
+  /**
+   * Copies the database to a new file under the same key, blocking writes in the meantime.
+   * @throws Failure run-busy.
+   */
+  copyTo(path: string): void;
+  close(): void;
+};
+
+/** Loads libsql on first use, so that the enclave can start and report the problem if the library is missing. */
+function loadSqlite(): typeof Database {
+  const require = createRequire(import.meta.url);
+  return require('libsql');
+}
+
+/**
+ * Opens or creates the database and applies pending migrations, each in its own transaction.
+ * @throws Failure state-newer (the database is left unchanged), run-invalid, disk-full, no-permission, library-missing.
+ */
+export function openVaultDatabase(
+  path: string,
+  key: Uint8Array,
+  steps: readonly Migration[] = migrations,
+): VaultDatabase {
+  const guarded = databaseGuard(words);
+  // The library's types do not declare the two encryption options.
+  const options = { timeout: 5000, encryptionCipher: 'aes256cbc', encryptionKey: Buffer.from(key).toString('base64') };
+  const database = guarded(() => new (loadSqlite())(path, options));
+  try {
+    guarded(() => migrate(database, steps));
+  } catch (error) {
+    database.close();
+    throw error;
+  }
+  let depth = 0;
+  return {
+    all: (sql, parameters, row) => guarded(() => z.array(row).parse(database.prepare(sql).all([...parameters]))),
+    one: (sql, parameters, row) =>
+      guarded(() => {
+        const found: unknown = database.prepare(sql).get([...parameters]);
+        return found === undefined ? null : row.parse(found);
+      }),
+    run: (sql, parameters = []) => guarded(() => database.prepare(sql).run([...parameters]).changes),
+    transaction: (work) =>
+      guarded(() => {
+        if (depth > 0) return work();
+        depth++;
+        database.exec('begin immediate');
+        try {
+          const result = work();
+          database.exec('commit');
+          return result;
+        } catch (error) {
+          // A full disk may have ended the transaction already.
+          if (database.inTransaction) database.exec('rollback');
+          throw error;
+        } finally {
+          depth--;
+        }
+      }),
+    copyTo: (to) =>
+      guarded(() => {
+        for (let attempt = 0; attempt < 20; attempt++) {
+          // Move the write-ahead log into the main file. A run may write again before the lock is taken, in which case this is retried.
+          database.pragma('wal_checkpoint(TRUNCATE)');
+          database.exec('begin immediate');
+          try {
+            if ((statSync(`${path}-wal`, { throwIfNoEntry: false })?.size ?? 0) > 0) continue;
+            copyFileSync(path, to);
+            return;
+          } finally {
+            database.exec('rollback');
+          }
+        }
+        throw new Failure('run-busy', 'A run is writing to the stored data. Try again in a moment.');
+      }),
+    close: () => {
+      try {
+        database.pragma('wal_checkpoint(TRUNCATE)');
+      } finally {
+        database.close();
+      }
+    },
+  };
+}
+
+const versionRow = z.object({ user_version: z.number() });
+
+function migrate(database: Database.Database, steps: readonly Migration[]): void {
+  const newest = steps.at(-1)?.version ?? 0;
+  const found = versionRow.parse(database.prepare('pragma user_version').get([])).user_version;
+  if (found > newest)
+    throw new Failure(
+      'state-newer',
+      'The stored data was written by a newer version of Cloister. Use that version, or restore a backup from before the update.',
+    );
+  database.pragma('journal_mode = WAL');
+  database.pragma('synchronous = FULL');
+  database.pragma('temp_store = MEMORY');
+  database.pragma('foreign_keys = ON');
+  // Deleted rows, such as a withdrawn patient's record IDs, are overwritten instead of staying in free pages.
+  database.pragma('secure_delete = ON');
+  for (const { version, sql } of steps) {
+    if (version <= found) continue;
+    database.exec('begin immediate');
+    try {
+      database.exec(`${sql} pragma user_version = ${version}; commit;`);
+    } catch (error) {
+      if (database.inTransaction) database.exec('rollback');
+      throw error;
+    }
+  }
+}
+
+const words = {
+  full: 'The disk that holds the data folder is full. Free some space and try again.',
+  locked: 'The data folder is not writable. Change its permissions, or choose another folder.',
+  damaged: 'The stored data is damaged. Restore it from a backup.',
+  doing: 'writing the stored data',
+  again: 'try again',
+};

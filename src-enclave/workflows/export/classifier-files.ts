@@ -1,0 +1,45 @@
+// Exports and describes the parts of a classifier that lie outside its network: windows, word counts, calibration and thresholds.
+
+import { classesOf, isTokenHead } from '../../ml/model/model-definition.ts';
+import { readingForInference } from '../runs/plan/choose-reading.ts';
+import { jsonFile, type ExportFile, type Trained } from './export-parts.ts';
+
+/** Returns the label names. If there are none, they are named `LABEL_0`, `LABEL_1` and so on, as in transformers. */
+export function labelsOf({ sidecar, published, definition }: Trained): readonly string[] {
+  return (
+    sidecar?.labels ??
+    published?.labels ??
+    Array.from({ length: classesOf(definition.head) }, (_, row) => `LABEL_${row}`)
+  );
+}
+
+export const isMultiLabel = ({ definition: { head } }: Trained): boolean =>
+  head.kind === 'classification' && head.isMultiLabel === true;
+
+/** Returns cloister.json and, if there is a decision rule, decision.json. See docs/adapter-format.md. */
+export function classifierFiles(trained: Trained): readonly ExportFile[] {
+  const { sidecar, decision } = trained;
+  return [
+    jsonFile('cloister.json', { ...sidecar, ...readingForInference(trained), labels: labelsOf(trained) }),
+    ...(decision === null ? [] : [jsonFile('decision.json', decision)]),
+  ];
+}
+
+export function stepsOutsideNetwork(trained: Trained): readonly string[] {
+  const { definition, decision } = trained;
+  const { window, maxTokens } = readingForInference(trained);
+  return [
+    window === undefined
+      ? `texts are truncated to ${maxTokens} tokens`
+      : `texts longer than ${window} tokens are split into windows`,
+    ...(isTokenHead(definition.head)
+      ? [
+          'each word is tokenised separately and tagged at its first token, and an I tag may only follow a tag of the same label',
+        ]
+      : []),
+    ...(definition.words === null ? [] : ['the logits of the word features are added']),
+    ...(decision === null ? [] : ['probabilities are calibrated']),
+    ...(decision?.labels ? ['each label has its own threshold'] : []),
+    ...(decision?.finding ? [`the decision threshold is ${decision.finding.threshold.toPrecision(3)}`] : []),
+  ];
+}

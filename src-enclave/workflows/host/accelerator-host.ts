@@ -1,0 +1,98 @@
+// Starts accelerator processes on this computer. They are untrusted helpers that receive only addresses and a thread count. They are
+// children of the host process, outside the enclave, and the enclave only connects to them.
+
+import { fileURLToPath } from 'node:url';
+import { expectDefined } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { parseHostPort } from '../../common/base/host-port.ts';
+import { ownModule } from '../../common/base/source-program.ts';
+import { relayAccelerator } from './accelerator-relay.ts';
+import type { Fork } from './enclave-process.ts';
+import { localSocket } from './local-socket.ts';
+import { nodeFork } from './node-fork.ts';
+import { scrubbedEnvironment } from './scrubbed-environment.ts';
+
+export type Accelerators = {
+  /** One local socket for each process, accessible to this user only. */
+  readonly addresses: readonly string[];
+  readonly stop: () => Promise<void>;
+};
+
+type AcceleratorProgram = { readonly fork: Fork; readonly modulePath: string };
+
+const sourceProgram: AcceleratorProgram = {
+  fork: nodeFork,
+  modulePath: fileURLToPath(ownModule(import.meta.url, '../../programs/support/accelerator-process.ts', 'accelerator')),
+};
+
+/**
+ * Starts one accelerator process and waits until it is listening.
+ * @throws Failure accelerator-failed.
+ */
+async function startOne(args: readonly string[], { fork, modulePath }: AcceleratorProgram): Promise<Accelerators> {
+  const { path, remove } = localSocket();
+  const child = fork({
+    modulePath,
+    args: [path, ...args],
+    environment: scrubbedEnvironment(process.env),
+    name: 'Cloister accelerator',
+    onOutput: () => {},
+  });
+  const ended = new Promise<void>((resolve) => child.onExit(() => resolve()));
+  const stop = async (): Promise<void> => {
+    child.kill();
+    await ended;
+    remove();
+  };
+  const word = await Promise.race([new Promise<unknown>((resolve) => child.onMessage(resolve)), ended]);
+  if (word === 'listening') return { addresses: [path], stop };
+  await stop();
+  throw new Failure(
+    'accelerator-failed',
+    `The accelerator process did not start${typeof word === 'string' ? `: ${word}` : ''}. Train without shielding, or try again.`,
+  );
+}
+
+/** Combines accelerators that are starting. If one of them fails, the others are stopped and the error is thrown. */
+async function combineAccelerators(starting: readonly Promise<Accelerators>[]): Promise<Accelerators> {
+  const started = (await Promise.allSettled(starting)).flatMap((one) => (one.status === 'fulfilled' ? one.value : []));
+  const stop = async (): Promise<void> => void (await Promise.all(started.map(async (one) => await one.stop())));
+  if (started.length < starting.length) await stop();
+  return { addresses: (await Promise.all(starting)).flatMap(({ addresses }) => addresses), stop };
+}
+
+/**
+ * Starts `count` accelerator processes.
+ * @throws Failure accelerator-failed if one does not start.
+ */
+export async function startAccelerators(
+  count: number,
+  threads: number,
+  program = sourceProgram,
+): Promise<Accelerators> {
+  return await combineAccelerators(
+    Array.from({ length: count }, async () => await startOne([String(threads)], program)),
+  );
+}
+
+/**
+ * Starts a relay process to the accelerator at `host:port` and returns its local socket. It serves a process that is about to give up
+ * network access, and exits with that process.
+ */
+export async function startAcceleratorRelay(address: string): Promise<string> {
+  return expectDefined((await startOne(['1', address], sourceProgram)).addresses[0], 'address');
+}
+
+/** Returns the same accelerators, with each remote one replaced by a local socket that this process relays. */
+export async function relayRemoteAccelerators({ addresses, stop }: Accelerators): Promise<Accelerators> {
+  const near = await combineAccelerators(
+    addresses.map(async (address) => {
+      const remote = parseHostPort(address);
+      if (remote === null) return { addresses: [address], stop: async () => {} };
+      const { path, remove } = localSocket();
+      const server = await relayAccelerator(path, remote);
+      return { addresses: [path], stop: async () => void server.close(remove) };
+    }),
+  );
+  return { addresses: near.addresses, stop: async () => void (await Promise.all([near.stop(), stop()])) };
+}

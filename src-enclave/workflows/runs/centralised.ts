@@ -1,0 +1,135 @@
+// Centralised training, with all rows at one site. The same recipe serves `train`, each fold of its cross-validation, and the local-only
+// and centralised baselines of a simulation.
+
+import { withStartRate } from '../../common/options/default-hyperparameters.ts';
+import type { RunEvent } from '../../common/schemas/results/run-events.ts';
+import { bytesOfStates } from '../../ml/training/activations/cut-parts.ts';
+import type { EncodedText } from '../../ml/training/batching/encode.ts';
+import { learnAsBefore } from '../../ml/training/head-first/earlier/learn.ts';
+import { learnHeadFirst, type Learned, type Tune } from '../../ml/training/head-first/head-first.ts';
+import { withPasses, type TrainingNumbers } from '../../ml/training/scale-to-dataset.ts';
+import { Trainer } from '../../ml/training/trainer.ts';
+import { reportLinearModel } from './linear-result.ts';
+import { expectDefined } from '../../common/base/expect.ts';
+import type { RunContext } from './run-context.ts';
+import { trainerOptions } from '../../ml/recipe/schedule.ts';
+import { plannedRecipe } from '../../common/schemas/results/run-events.ts';
+import type { TimedStep } from '../../ml/training/resumable-training.ts';
+import type { Form } from '../../common/schemas/tasks/fields/form.ts';
+import { fitAtSite, rowsForExtractor } from '../../ml/training/fields/fit-at-site.ts';
+import type { Trained } from './evaluation/run-evaluator.ts';
+
+/** The number of windows that the frozen model processes between two progress events. */
+const windowsPerChunk = 128;
+
+/** Runs the texts that are not yet cached through the frozen model, and reports progress. Does nothing if the run has no frozen model. */
+export async function* readOnce(
+  context: RunContext,
+  texts: readonly EncodedText[],
+): AsyncGenerator<RunEvent, void, void> {
+  const { frozen, definition } = context.prepared;
+  if (frozen === null) return;
+  const bytesOf = (some: readonly EncodedText[]): number => bytesOfStates(some, definition.config.hiddenSize, 'fp32');
+  const missing = texts.filter((text) => !frozen.isRead(text));
+  const totalBytes = bytesOf(missing);
+  let [piece, windows, doneBytes]: [EncodedText[], number, number] = [[], 0, 0];
+  if (totalBytes > 0) yield* context.progress({ kind: 'states', hospital: null, doneBytes, totalBytes });
+  for (const [place, text] of missing.entries()) {
+    piece.push(text);
+    windows += text.windows?.length ?? 1;
+    if (windows < windowsPerChunk && place + 1 < missing.length) continue;
+    await frozen.read(piece, context);
+    doneBytes += bytesOf(piece);
+    [piece, windows] = [[], 0];
+    yield* context.progress({ kind: 'states', hospital: null, doneBytes, totalBytes });
+    await context.pausePoint();
+  }
+}
+
+type Training = {
+  /** The name under which this training's progress is journalled. */
+  readonly name: string;
+  readonly stream: number;
+  readonly numbers: (texts: readonly EncodedText[]) => TrainingNumbers;
+  /** Returns the event for a step, or null if the step should not be reported. */
+  readonly toEvent: (step: TimedStep) => RunEvent | null;
+};
+
+/** Returns a function that fine-tunes for all epochs, without validation, restarts or early stopping. */
+export function plainTuning(context: RunContext, { name, stream, numbers, toEvent }: Training): Tune<RunEvent> {
+  return async function* (texts, initial, labelOffsets, { maxPasses, passagesBy, hasRandomHead } = {}) {
+    const { plan } = context.prepared;
+    const given = withStartRate(numbers(texts), context.options, hasRandomHead);
+    const own = withPasses(given, plan.data.task, texts.length, maxPasses);
+    const steps = own.epochs * Trainer.stepsPerEpoch(texts.length, own.batch);
+    const options = trainerOptions({ ...plannedRecipe(plan), ...own }, steps, stream);
+    const rules = labelOffsets && { roundRules: { labelOffsets } };
+    const trainer = yield* context.train(
+      { name, isRound: false },
+      texts,
+      { ...options, ...rules, passagesBy },
+      { initial },
+      toEvent,
+    );
+    return trainer.parameters;
+  };
+}
+
+/** Fits the linear extractor, which leaves the adapter as it is. The fit is deterministic, so a resumed run repeats it. */
+export async function* trainExtractor(
+  context: RunContext,
+  form: Form,
+  train: readonly EncodedText[],
+): AsyncGenerator<RunEvent, Trained, void> {
+  const { length } = rowsForExtractor(form, train);
+  yield* context.emit({ kind: 'status', message: `Fitting the linear extractor on ${length} texts.` });
+  const message = `The linear extractor uses a sample of ${length} of the ${train.length} texts, because more would not fit into memory.`;
+  if (length < train.length) yield* context.emit({ kind: 'warning', code: 'linear-sample', message });
+  return { parameters: context.prepared.initial, words: await fitAtSite(form, train, context), decision: null };
+}
+
+type CentralisedTraining = {
+  readonly train: readonly EncodedText[];
+  readonly validation: readonly EncodedText[];
+  readonly tune: Tune<RunEvent>;
+  /** True if the user chose how long to fine-tune the adapter. */
+  readonly isTuningAsked: boolean;
+  /** True for the run's main model, whose linear stage is reported with its validation metrics. */
+  readonly isOwn?: boolean;
+};
+
+/**
+ * Fits the linear model and then fine-tunes the adapter if that is needed. The texts must already have gone through the run's frozen model.
+ */
+export async function* trainCentralised(
+  context: RunContext,
+  { tune, isOwn = false, ...toLearn }: CentralisedTraining,
+): AsyncGenerator<RunEvent, Learned, void> {
+  const { prepared, state, signal, onHeartbeat } = context;
+  const { plan, evaluator, frozen, definition } = prepared;
+  const { validation, isTuningAsked } = toLearn;
+  const isHeadAll = definition.parameters.length === definition.headParameterNames.size;
+  const onLinear = async function* (model: Learned, isFinal: boolean): AsyncGenerator<RunEvent, void, void> {
+    // A resumed run has reported it already.
+    if (!isOwn || state.progress !== null || validation.length === 0) return;
+    const { evaluation } = await context.judge(model, 'validation', Infinity, model.decision);
+    const place = { setting: 'train', hospital: null, round: null, split: 'validation' } as const;
+    yield* context.emit({ kind: 'evaluation', ...place, ...evaluation });
+    if (!isFinal) yield* reportLinearModel(context, model, evaluation.metrics, 'validation');
+  };
+  return yield* learnHeadFirst(
+    {
+      ...toLearn,
+      frozen: expectDefined(frozen ?? undefined, 'frozen model'),
+      evaluator,
+      revision: plan.training.headFirst?.revision,
+      countsWords: plan.training.headFirst?.words === true,
+      canExtend: plan.training.headFirst?.canExtend === true && !isTuningAsked,
+      tune: isHeadAll && !isTuningAsked ? null : tune,
+      onLinear,
+      signal,
+      onHeartbeat,
+    },
+    context.options.linearStage ? undefined : learnAsBefore,
+  );
+}

@@ -1,0 +1,114 @@
+// Chooses the engine and arithmetic for a model. int8 does not suit every model, because a few outliers in a row can leave almost no
+// quantisation levels for the other values (Dettmers et al. 2022, LLM.int8(), section 3). A model is therefore tested before int8 is
+// chosen, by running sample texts in both float32 and int8.
+
+import { bufferBytes } from '../../../common/base/memory.ts';
+import { toleratesInt8, fasterIntegers, hasVectorisedInt16 } from '../../../ml/engine/choose-arithmetic.ts';
+import { resolveComputing, type Computing, type ComputingChoice } from '../../../ml/engine/choose-engine.ts';
+import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
+import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
+import { isEncoder } from '../../../ml/model/config.ts';
+import { ModelDefinition } from '../../../ml/model/model-definition.ts';
+import { groupingOfFormat, weightBytes } from '../../../ml/model/weights/weight-bytes.ts';
+import { weightSource } from '../../../ml/model/weights/weight-source.ts';
+import { integersSchema, type Arithmetic, type Integers } from '../../../common/schemas/results/run-events.ts';
+import { maxStepBytes, programBytes } from '../../../ml/training/batching/step-memory.ts';
+import { ModelSession } from '../../../ml/training/model-session.ts';
+import { initialParameters } from '../run-model.ts';
+import { encodeExamples } from '../../../ml/tasks/index.ts';
+import { embeddedModels } from '../../../ml/model/built-in.ts';
+
+const texts = [
+  'The patient was admitted with chest pain and shortness of breath.',
+  'Is this medicine safe during pregnancy?',
+  'Fever and a dry cough for three days, no known contacts.',
+  'Nach der Operation heilte die Wunde ohne Komplikationen ab.',
+  'Le traitement a été interrompu en raison de nausées.',
+  'El dolor de cabeza empeora por la mañana.',
+  'Blood sugar is well controlled; continue metformin 500 mg twice daily.',
+  'What causes kidney stones, and how can they be prevented?',
+];
+/** The number of random directions onto which the model's representation of a text is projected. */
+const directions = 64;
+
+/** Returns the int8 quantisation error of the model's outputs, relative to their spread across texts (see docs/engines.md for examples). */
+export async function quantisationError(checkpoint: Checkpoint, threads: number): Promise<number> {
+  const { config, weights } = checkpoint;
+  const pooling = isEncoder(config) ? 'mean' : 'last';
+  const head = { kind: 'classification', pooling, classes: directions, module: 'classifier', dropout: 0 } as const;
+  const definition = new ModelDefinition(config, { kind: 'head' }, head);
+  const parameters = initialParameters(definition, 0, checkpoint);
+  const examples = texts.map((first, row) => ({ row, first, second: null, label: 0, answer: null }));
+  const given = { task: 'classification', maxTokens: Math.min(32, config.maxPositions) } as const;
+  const encoded = encodeExamples(examples, checkpoint.tokenizer(), config, given).texts;
+  const seen: Float32Array[] = [];
+  for (const arithmetic of ['float32', 'int8'] as const) {
+    const executor = new OnnxExecutor(weightSource(weights), { threads, arithmetic, memory: 'low' });
+    try {
+      seen.push((await new ModelSession(definition, executor).predict(encoded, texts.length, parameters)).logits);
+    } finally {
+      await executor.dispose();
+    }
+  }
+  const [exact = new Float32Array(), rounded = new Float32Array()] = seen;
+  let [moved, apart] = [0, 0];
+  for (let direction = 0; direction < directions; direction++) {
+    const places = texts.map((_, text) => text * directions + direction);
+    const mean = places.reduce((sum, place) => sum + (exact[place] ?? 0), 0) / places.length;
+    for (const place of places) {
+      const value = exact[place] ?? 0;
+      moved += ((rounded[place] ?? Number.NaN) - value) ** 2;
+      apart += (value - mean) ** 2;
+    }
+  }
+  return Math.sqrt(moved / apart);
+}
+
+/**
+ * Chooses the CPU arithmetic: the best integer arithmetic on this computer that suits the model, or else float32.
+ * @throws Failure engine-failed.
+ */
+export async function chooseArithmetic(
+  checkpoint: Checkpoint,
+  { storeRoot, threads }: { readonly storeRoot: string; readonly threads: number },
+  among: readonly Integers[] = integersSchema.options,
+  memory = bufferBytes(),
+): Promise<Arithmetic> {
+  const suits = async (integers: Integers): Promise<boolean> => {
+    if (integers === 'int16') return true;
+    if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
+    // The int8 check needs the model to fit into memory in float32.
+    if (weightBytes(checkpoint.weights, 'float32') > memory) return false;
+    return await toleratesInt8(
+      storeRoot,
+      checkpoint.sha256(),
+      async () => await quantisationError(checkpoint, threads),
+    );
+  };
+  // A model that leaves no room for a step in float32 takes int16, which needs less memory, even where that is slower.
+  const [inFloat32, inInt16] = [weightBytes(checkpoint.weights, 'float32'), weightBytes(checkpoint.weights, 'int16')];
+  const isTooLarge = inFloat32 + Math.min(maxStepBytes, memory / 4) + programBytes > memory;
+  if (isTooLarge && inFloat32 > 1.5 * inInt16 && among.includes('int16')) return 'int16';
+  const faster = among.length === 0 ? [] : (await fasterIntegers(storeRoot)).filter((one) => among.includes(one));
+  // Only int16 generates text fast, and multiplies group-quantised weights without converting them to float32 or quantising them again.
+  const isGrouped = [...checkpoint.weights.tensors.values()].some(({ format }) => groupingOfFormat(format) !== null);
+  if (faster.includes('int16') && (isGrouped || !isEncoder(checkpoint.config))) return 'int16';
+  // ONNX Runtime expands formats such as Q4_K to float32, which takes up to six times the memory.
+  const isExpanded = inFloat32 > 3 * inInt16;
+  if (isExpanded && hasVectorisedInt16 && among.includes('int16')) return 'int16';
+  for (const integers of faster) if (await suits(integers)) return integers;
+  return 'float32';
+}
+
+/**
+ * Returns the requested engine and arithmetic, or those that suit this computer and model.
+ * @throws Failure engine-failed, option-invalid.
+ */
+export async function computingFor(
+  checkpoint: Checkpoint,
+  choice: ComputingChoice & { readonly threads: number },
+): Promise<Computing> {
+  // If the user asks for ONNX Runtime, int16 is excluded because it would run on a different executor.
+  const among = choice.engine === 'onnx' ? (['int8'] as const) : integersSchema.options;
+  return await resolveComputing(choice, async () => await chooseArithmetic(checkpoint, choice, among));
+}

@@ -1,0 +1,50 @@
+// Opens the engine of a run. An engine with accelerators (shielded-engine.ts) is injected rather than imported, because this module is also
+// loaded by processes that must not be able to open connections or start other processes.
+
+import { createExecutor, type Computing } from '../../../ml/engine/choose-engine.ts';
+import type { Executor } from '../../../ml/engine/executor.ts';
+import { arenaBudget } from '../../../ml/engine/wasm/plan/fitting-plan.ts';
+import { Failure } from '../../../common/base/failure.ts';
+import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
+import { isEncoder } from '../../../ml/model/config.ts';
+import { weightSource } from '../../../ml/model/weights/weight-source.ts';
+import type { MaskMode } from '../../../common/schemas/results/run-events.ts';
+import { layerWeights } from '../../../ml/training/batching/step-memory.ts';
+
+type RunEngine = { readonly executor: Executor; readonly dispose: () => Promise<void> };
+/** The settings of an engine. `shielding` comes from the plan, so a resumed run keeps its original mode. */
+type EngineChoice = {
+  /** The number of virtual hospitals, if the run is a simulation. */
+  readonly hospitals?: number;
+  readonly threads: number;
+  readonly shielding: MaskMode | null;
+  /** The addresses of the accelerators. If the list is empty, accelerators are started on this computer. */
+  readonly accelerator: readonly string[];
+  readonly computing: Computing;
+  /** The run's name in the audit log. */
+  readonly run?: string;
+};
+export type OpenEngine = (checkpoint: Checkpoint, choice: EngineChoice) => Promise<RunEngine>;
+
+const minStepBytes = 4e8;
+
+/**
+ * Returns the memory for a step in a simulation, whose hospitals and server need some 700 MB of their own. A generative model gets as much
+ * as its layers take in float32, and recomputes what does not fit.
+ */
+function simulationStepBytes({ config }: Checkpoint): number | undefined {
+  if (isEncoder(config)) return undefined;
+  return Math.min(arenaBudget(), Math.max(minStepBytes, 4 * layerWeights(config)));
+}
+
+/** Opens an engine in this process, without accelerators. @throws Failure option-invalid for a shielded run. */
+export const openPlainEngine: OpenEngine = async (checkpoint, { hospitals, threads, shielding, computing }) => {
+  if (shielding !== null)
+    throw new Failure(
+      'option-invalid',
+      'This process cannot use an accelerator for shielded training. Start or resume the run on the command line, with cloister train or cloister simulate.',
+    );
+  const stepBytes = hospitals === undefined ? undefined : simulationStepBytes(checkpoint);
+  const executor = createExecutor(computing, weightSource(checkpoint.weights), threads, stepBytes);
+  return { executor, dispose: async () => await executor.dispose() };
+};

@@ -1,0 +1,137 @@
+// Cross-validation for `train --folds`. Every row is predicted by a model that did not see it and was trained like the run's main model,
+// and likewise by the word-count baseline. This tests on all positives of a rare label, of which a 10% test set would hold only a handful.
+
+import { expectDefined } from '../../../common/base/expect.ts';
+import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
+import type { TrainOptions } from '../../../common/options/run-options.ts';
+import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
+import { baselineLogits, besideWords, fitOwnBaseline } from '../../../ml/training/evaluation/baseline.ts';
+import { thresholdOf } from '../../../ml/tasks/multi-label/decision.ts';
+import type { EncodedText } from '../../../ml/training/batching/encode.ts';
+import type { Evaluation } from '../../../ml/training/evaluation/evaluation.ts';
+import { foldsOf } from '../../../ml/training/evaluation/folds.ts';
+import { rowsIn } from '../../../ml/training/batching/window-steps.ts';
+import { trainCentralised, plainTuning } from '../centralised.ts';
+import type { PreparedRun } from '../prepare-run.ts';
+import type { RunContext } from '../run-context.ts';
+import { fewCasesWarnings } from '../plan/run-warnings.ts';
+import type { Decision } from '../../../common/schemas/results/decision.ts';
+import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
+import { keptFacts, type FineTuning } from '../../../common/schemas/results/kept-model.ts';
+import { linearComparison } from './linear-comparison.ts';
+import { leakageMetrics } from './leakage-result.ts';
+
+const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
+
+/** Returns a label's threshold as log-odds: the margin that its calibrated logit needs over the others, or over 0 in a multi-label task. */
+function thresholdLogOdds(decision: Decision | null, label: number): number {
+  const { finding = null } = decision ?? {};
+  return logOdds(label === finding?.label ? finding.threshold : thresholdOf(decision, label));
+}
+
+/**
+ * Returns calibrated logits, shifted by the thresholds so that they give the same labels without a decision rule. The logits of all folds
+ * can then be pooled.
+ */
+function comparable(
+  { plan, evaluator }: PreparedRun,
+  logits: readonly ArrayLike<number>[],
+  texts: readonly EncodedText[],
+  decision: Decision | null,
+): Float32Array {
+  const logitOf = hasLabelSets(plan.data.task) ? logOdds : (share: number) => Math.log(Math.max(share, 1e-300));
+  const { probabilities } = evaluator.judge(logits, texts, decision);
+  return Float32Array.from(
+    probabilities.flatMap((row) =>
+      Array.from(row, (share, label) => logitOf(share) - thresholdLogOdds(decision, label)),
+    ),
+  );
+}
+
+function assignFolds({ texts, plan }: PreparedRun) {
+  const all = [...texts.train, ...texts.validation, ...texts.test];
+  return { all, folds: foldsOf(all, expectDefined(plan.training.folds, 'folds'), plan.seed) };
+}
+
+function splitIntoFolds(prepared: PreparedRun) {
+  const { all, folds } = assignFolds(prepared);
+  return [...new Set(folds)]
+    .toSorted((a, b) => a - b)
+    .map((fold) => ({
+      train: all.filter((_, place) => folds[place] !== fold),
+      test: all.filter((_, place) => folds[place] === fold),
+    }));
+}
+
+/** `foldsIfFew` is the number of folds to use if `folds` is not set and the test set has too few positives. */
+export type FoldedOptions = TrainOptions & { readonly foldsIfFew?: number };
+
+/** Switches cross-validation on if `foldsIfFew` is set, the run has a linear stage, and the test set has too few positives. */
+export function withFoldsIfFew(prepared: PreparedRun, { foldsIfFew: folds }: FoldedOptions): PreparedRun {
+  const { plan, registered } = prepared;
+  if (registered !== null && isActivelySampled(registered.card)) return prepared;
+  if (folds === undefined || plan.training.headFirst === undefined || fewCasesWarnings(prepared).length === 0)
+    return prepared;
+  return { ...prepared, plan: { ...plan, training: { ...plan.training, folds } } };
+}
+
+/** Runs the remaining folds and journals each one. All texts must already have gone through the run's frozen model. */
+export async function* crossValidate(
+  context: RunContext,
+  options: TrainOptions,
+  isTuningAsked: boolean,
+): AsyncGenerator<RunEvent, void, void> {
+  const { prepared, state, signal, onHeartbeat } = context;
+  const { evaluator } = prepared;
+  const folds = splitIntoFolds(prepared);
+  for (const [fold, { train, test }] of folds.entries()) {
+    if (fold < state.folds.length) continue;
+    yield {
+      kind: 'status',
+      message: `Cross-validation: fold ${fold + 1} of ${folds.length}.`,
+      fold: { done: fold, of: folds.length },
+    };
+    const toEvent = (): null => (onHeartbeat?.(), null);
+    const tune = plainTuning(context, { name: `fold ${fold}`, stream: 0, numbers: () => options, toEvent });
+    const learned = yield* trainCentralised(context, { train, validation: [], tune, isTuningAsked });
+    const baseline = learned.baseline ?? (await fitOwnBaseline({ train, evaluator }, { signal, onHeartbeat }));
+    const linear = learned.linear ?? (learned.isTuned ? undefined : learned);
+    state.folds.push({
+      linear: linear && comparable(prepared, await linear.logits(test), test, linear.decision),
+      model: comparable(prepared, await learned.logits(test), test, learned.decision),
+      words: comparable(prepared, baselineLogits(baseline, test), test, baseline.decision),
+    });
+    state.progress = null;
+    await context.journal();
+    await context.pausePoint();
+  }
+}
+
+/** Returns the metrics of all folds pooled, at the threshold of the run's main model, so that they change when that threshold is moved. */
+export function crossValidated({ prepared, state }: RunContext, fineTuning: FineTuning | undefined): Evaluation {
+  const [{ labels, evaluator }, { decision }] = [prepared, state];
+  const folds = splitIntoFolds(prepared);
+  const test: readonly EncodedText[] = folds.flatMap((fold) => fold.test);
+  const { finding = null } = decision ?? {};
+  const rowsOf = (whose: 'model' | 'words' | 'linear'): readonly Float32Array[] =>
+    state.folds.flatMap((fold) => (fold[whose] ? rowsIn(fold[whose], labels.length) : []));
+  const logits = rowsOf('model').map((row) => row.map((logit, label) => logit + thresholdLogOdds(decision, label)));
+  const each = decision?.labels?.map((_, label) => ({ scale: 1, shift: 0, threshold: thresholdOf(decision, label) }));
+  const asPooled = decision && {
+    ...decision,
+    labels: each,
+    curve: undefined,
+    scale: 1,
+    finding: finding && { ...finding, shift: 0 },
+  };
+  const judgement = evaluator.judge(logits, test, asPooled);
+  const metrics = besideWords(judgement, evaluator.judge(rowsOf('words'), test, null), { test, evaluator });
+  // Folds that an earlier release journalled have no logits of the linear stage.
+  const linear = rowsOf('linear');
+  const compared =
+    linear.length === test.length
+      ? linearComparison(judgement, evaluator.judge(linear, test, null), fineTuning, { test, evaluator })
+      : keptFacts(fineTuning);
+  const leaked = leakageMetrics(prepared.leakage.inFolds(assignFolds(prepared).folds), judgement, test);
+  return { metrics: { ...metrics, ...compared, ...leaked, folds: folds.length }, confusion: judgement.confusion };
+}

@@ -1,0 +1,191 @@
+// Implements `cloister evaluate`, which measures a saved adapter or a published model on a file, a dataset or a sample.
+
+import { expectPlausible } from '../../../data/rows/plausibility.ts';
+import { basename, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { workerPool } from '../../../common/base/parallel/worker-pool.ts';
+import { Failure } from '../../../common/base/failure.ts';
+import { createExecutor } from '../../../ml/engine/choose-engine.ts';
+import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
+import { weightSource } from '../../../ml/model/weights/weight-source.ts';
+import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
+import type { EvaluateOptions } from '../../../common/options/run-options.ts';
+import { samples } from '../../../common/schemas/datasets/samples.ts';
+import { judgeModel } from '../../../ml/training/evaluation/evaluation.ts';
+import { ModelSession } from '../../../ml/training/model-session.ts';
+import { environment } from '../folder/environment.ts';
+import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
+import { chooseReading, readingForInference, withSystem } from '../plan/choose-reading.ts';
+import { assumedOrder, expectLikeliestOrder, inPublishedOrder } from './label-order.ts';
+import { MemoryWatch } from '../compute/memory-watch.ts';
+import { computingFor } from '../compute/model-computing.ts';
+import { openInferenceModel } from '../open-adapter.ts';
+import { encodeRows } from '../encode-rows.ts';
+import { readLineage } from '../provenance/read-lineage.ts';
+import { isOfFormerLetters } from '../provenance/trainings.ts';
+import { openChosenData, type DataControls } from '../run-data.ts';
+import { scoreGeneration, textsToAnswer } from './score-generation.ts';
+import { truncatedTextsMessage } from '../plan/run-warnings.ts';
+import { writes } from '../../../common/schemas/tasks/index.ts';
+import { isTokenHead, classesOf } from '../../../ml/model/model-definition.ts';
+import { evaluatorOf } from '../../../ml/tasks/index.ts';
+import { leakageOf, noLeakedRows } from '../../../data/rows/leakage/dataset-leakage.ts';
+import { leakageMetrics } from './leakage-result.ts';
+import { openWithRunSplit } from './run-split.ts';
+
+type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
+
+/**
+ * Returns the task to evaluate. If the user chose no data, an adapter with the task and labels of the sample letters is evaluated on those.
+ */
+function taskOf({ data, dataset, task, given }: EvaluateOptions, trained: Trained | null): EvaluateOptions['task'] {
+  const { letters } = samples;
+  const isOpen = data === null && dataset === null && !given.includes('task') && !given.includes('sample');
+  return isOpen && trained?.task === letters.task && isDeepStrictEqual(trained.labels, letters.labels)
+    ? letters.task
+    : task;
+}
+
+/** Runs the evaluation. The last event is `result`, whose `test` holds the metrics of the chosen rows. */
+export async function* evaluate(
+  named: EvaluateOptions,
+  signal: AbortSignal,
+  datasets: OpenDatasets | null = null,
+  onReading?: DataControls['onReading'],
+): AsyncGenerator<RunEvent, void, void> {
+  const startedMs = performance.now();
+  workerPool.threads = named.threads;
+  const { checkpoint, definition, parameters, sidecar, decision, published } = await openInferenceModel(named);
+  const options = { ...named, task: taskOf(named, sidecar) };
+  if (sidecar && sidecar.task !== options.task) {
+    throw new Failure(
+      'adapter-mismatch',
+      `The adapter was trained for the task ${sidecar.task}, not ${options.task}. Pass --task ${sidecar.task} and the columns that this task needs.`,
+    );
+  }
+  const labels = sidecar && sidecar.labels.length > 0 ? sidecar.labels : undefined;
+  const isSample = options.data === null && options.dataset === null;
+  const controls = { signal, onReading };
+  const open = (choices: EvaluateOptions) =>
+    openChosenData(
+      {
+        ...choices,
+        ...(isSample &&
+          options.adapter !== null &&
+          isOfFormerLetters(readLineage(options.adapter)) && { isOfFormerLetters: true }),
+        form: sidecar?.form,
+        splitsByHash: sidecar?.splitsByHash,
+        maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style,
+      },
+      'evaluate',
+      datasets,
+      { labels, isForEvaluation: true },
+      controls,
+    );
+  const { dataset: chosen, registered, isRunSplit, warnings } = await openWithRunSplit(options, open);
+  if (registered === null) expectPlausible(chosen, options.confirmReading);
+  const dataset = published === null ? chosen : inPublishedOrder(chosen, published, options.labels !== null);
+  const classes = classesOf(definition.head);
+  if (!isTokenHead(definition.head) && !dataset.form && classes !== dataset.labels.length) {
+    throw new Failure(
+      'adapter-mismatch',
+      `The adapter predicts ${classes} classes, but the data has ${dataset.labels.length}. Pass the task, columns and --labels that the adapter was trained with.`,
+    );
+  }
+  // These notes say which of the file's labels were matched to the adapter's or left out, which changes the metrics.
+  for (const { message, ...note } of dataset.notes)
+    if (['labels-punctuation', 'labels-others'].includes(note.code))
+      yield { kind: 'warning', code: 'data-note', message, note };
+  const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
+  if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };
+  const isOpen = writes(dataset.task) && (sidecar === null || options.maxTokens !== null);
+  const reading = withSystem(
+    isOpen
+      ? chooseReading({ ...options, readsWhole: true, thinking: sidecar?.thinking }, definition)
+      : readingForInference({ sidecar, published, definition }, options.maxTokens),
+    dataset.task,
+    options.system ?? sidecar?.system,
+  );
+  if (options.show !== null && !writes(dataset.task))
+    throw new Failure(
+      'option-invalid',
+      '--show needs a generative model. To see the predicted label of each row, use cloister predict.',
+    );
+  const { maxTokens } = reading;
+  const { train, validation, test } = dataset.examples;
+  const examples =
+    options.part === 'all' ? [...train, ...validation, ...test] : options.part === 'test' ? test : validation;
+  const wanted = { ...dataset, examples: { train: [], validation: [], test: examples } };
+  const encoded = await encodeRows(wanted, checkpoint.tokenizer(), checkpoint.config, reading, controls);
+  const { texts, truncated } = encoded.test;
+  for (const warning of warnings) yield { kind: 'warning', ...warning };
+  const leakage = isRunSplit ? await leakageOf(chosen, signal) : null;
+  const leaked = (options.part === 'validation' ? leakage?.inValidation() : leakage?.inTest()) ?? noLeakedRows;
+  if (truncated > 0) {
+    yield {
+      kind: 'warning',
+      code: 'text-truncated',
+      message: truncatedTextsMessage(truncated, texts.length, maxTokens),
+    };
+  }
+  const executor = createExecutor(
+    await computingFor(checkpoint, options),
+    weightSource(checkpoint.weights),
+    options.threads,
+  );
+  const memory = new MemoryWatch();
+  let hasResult = false;
+  try {
+    const answerer = options.adapter ?? checkpoint.path;
+    const evaluated = basename(resolve(answerer)).replaceAll(/[^A-Za-z0-9._-]+/g, '-');
+    await registered?.begin({
+      run: `evaluation-of-${evaluated.slice(0, 100)}`,
+      folder: resolve(answerer),
+      isResumed: false,
+    });
+    const flat = flatParameters(definition.layout, parameters);
+    const session = new ModelSession(definition, executor);
+    const evaluation = await judgeModel(
+      session,
+      texts,
+      evaluatorOf(dataset),
+      flat,
+      options.batch,
+      signal,
+      undefined,
+      decision,
+    );
+    if (isAssumed && evaluation.confusion !== null) expectLikeliestOrder(evaluation.confusion);
+    const { confusion } = evaluation;
+    const toAnswer = (count: number) => textsToAnswer(dataset, examples, { checkpoint, definition }, reading, count);
+    const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat };
+    const written = await scoreGeneration(writer, await toAnswer(options.answers), null, { signal });
+    const isPublic = options.data === null && registered === null;
+    const shown =
+      options.show === null
+        ? null
+        : await (
+            await import('./generated-examples.ts')
+          ).shownAnswers(writer, await toAnswer(options.show), isPublic, signal);
+    const metrics = { ...evaluation.metrics, ...written, ...leakageMetrics(leaked, evaluation, texts) };
+    const split = options.part === 'validation' ? 'validation' : 'test';
+    hasResult = true;
+    yield { kind: 'evaluation', setting: 'train', hospital: null, round: null, split, metrics, confusion };
+    yield {
+      kind: 'result',
+      command: 'evaluate',
+      task: dataset.task,
+      test: metrics,
+      ...(shown && { shown }),
+      seconds: (performance.now() - startedMs) / 1000,
+      out: null,
+      peakMemoryBytes: memory.peakBytes(),
+      environment: environment(executor.name, options.threads),
+    };
+  } finally {
+    memory.end();
+    await executor.dispose();
+    checkpoint.close();
+    await registered?.end(hasResult ? 'done' : signal.aborted ? 'cancelled' : 'failed');
+  }
+}

@@ -1,0 +1,30 @@
+// Pairs generated responses with the expected ones, for a user who asked to read them. They are shown to that user and never stored.
+
+import { defaultMasked } from '../../../data/identifiers/default-redaction.ts';
+import type { ShownAnswer } from '../../../common/schemas/results/generation-metrics.ts';
+import type { EncodedText } from '../../../ml/training/batching/encode.ts';
+import { unsupportedIn } from '../../../ml/training/evaluation/unsupported.ts';
+import { regenerateResponses, type Writer } from '../../../ml/training/generation/answers.ts';
+
+/** Removes the special tokens that a chat template puts around turns, such as <|im_start|>, <start_of_turn> and [INST]. */
+function withoutSpecial(input: string, { tokenizer }: Writer): string {
+  const spellings = tokenizer.specialIds.map((id) => tokenizer.decode([id], { keepSpecial: true }));
+  return spellings
+    .reduce((text, spelling) => (spelling === '' ? text : text.replaceAll(spelling, '\n')), input)
+    .replaceAll(/\n\s*\n/gu, '\n')
+    .trim();
+}
+
+/** Generates the responses and redacts identifiers in all texts. @param isPublic True for public data, which is not redacted. */
+export async function shownAnswers(
+  writer: Writer,
+  texts: readonly EncodedText[],
+  isPublic: boolean,
+  signal: AbortSignal,
+): Promise<readonly ShownAnswer[]> {
+  const shown = isPublic ? (text: string) => text : defaultMasked;
+  return (await regenerateResponses(writer, texts, { signal })).map((row) => {
+    const [input, written] = [shown(withoutSpecial(row.input, writer)), shown(row.written)];
+    return { input, wanted: shown(row.wanted), written, unsupported: unsupportedIn(written, input) };
+  });
+}

@@ -1,0 +1,301 @@
+// Manages a run's folder: plan.json, options.json, metrics.jsonl, the journal, the adapter and report.html. Events are appended to
+// metrics.jsonl as they happen. When a run resumes, that file is truncated to the length recorded in the journal.
+
+import { existsSync } from 'node:fs';
+import { mkdir, open, readdir, readFile, stat, truncate, type FileHandle } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
+import { canonicalJson } from '../../../common/base/digest.ts';
+import { expectDefined } from '../../../common/base/expect.ts';
+import { asFailure, Failure, hasCode } from '../../../common/base/failure.ts';
+import { isLockFile, takeFolder, type FolderLock } from '../../../common/base/folder-lock.ts';
+import { openJournal, type Journal } from '../../../common/base/journal.ts';
+import { planSchema, type RunEvent, type RunPlan } from '../../../common/schemas/results/run-events.ts';
+import { formerLettersFile, samples } from '../../../common/schemas/datasets/samples.ts';
+import { renderReport } from '../../../reports/render-report.ts';
+import { readEvents } from '../../../reports/read-events.ts';
+import { decodeRunState, encodeRunState, initialRunState, type RunState } from './run-state.ts';
+
+const writing = (path: string): string => `writing the run folder ${path}`;
+
+async function asRunFailure<T>(path: string, work: Promise<T>): Promise<T> {
+  try {
+    return await work;
+  } catch (error) {
+    if (hasCode(error, 'EEXIST', 'ENOTDIR'))
+      throw new Failure(
+        'option-invalid',
+        `The run folder ${path} cannot be created, because it or one of its parents is a file. Choose another folder with --out.`,
+        { cause: error },
+      );
+    throw asFailure(error, writing(path));
+  }
+}
+
+/** The entries that the app adds to the folder of a run that it started. */
+export const appFiles = { run: 'app-run.json', source: 'source' } as const;
+const ofApp: ReadonlySet<string> = new Set(Object.values(appFiles));
+
+async function takeRun<T>(path: string, work: (lock: FolderLock) => Promise<T>): Promise<T> {
+  const lock = await asRunFailure(
+    path,
+    takeFolder(
+      path,
+      `Another process is using the run in ${path}. Wait for that process to finish or stop it, then try again.`,
+    ),
+  );
+  try {
+    return await work(lock);
+  } catch (error) {
+    lock.release();
+    throw error;
+  }
+}
+
+/** `isRemasked` is true if a newer version of the identifier check has redacted different words in the same file. */
+type ResumedRun = { readonly folder: RunFolder; readonly state: RunState; readonly isRemasked: boolean };
+
+export class RunFolder {
+  readonly path: string;
+  readonly #lock: FolderLock;
+  readonly #metrics: FileHandle;
+  readonly #journal: Journal;
+  #eventsBytes: number;
+
+  private constructor(path: string, lock: FolderLock, metrics: FileHandle, journal: Journal, eventsBytes: number) {
+    this.path = path;
+    this.#lock = lock;
+    this.#metrics = metrics;
+    this.#journal = journal;
+    this.#eventsBytes = eventsBytes;
+  }
+
+  /**
+   * Creates a new run folder, including its parents, and locks it against other programs until it is closed.
+   * @throws Failure run-exists if the folder is not empty; data-folder-in-use, no-permission, disk-full.
+   */
+  static async create(path: string, plan: RunPlan, options: unknown): Promise<RunFolder> {
+    const make = async (lock: FolderLock): Promise<RunFolder> => {
+      const names = (await readdir(path)).filter((name) => !ofApp.has(name) && !isLockFile(name));
+      if (names.length > 0) {
+        const other = names.includes('options.json') ? `, or resume the existing run with --resume ${path}` : '';
+        throw new Failure('run-exists', `The folder ${path} is not empty. Choose another folder with --out${other}.`);
+      }
+      await writeFileAtomically(join(path, 'options.json'), `${JSON.stringify(options, null, 2)}\n`);
+      await writeFileAtomically(join(path, 'plan.json'), `${JSON.stringify(plan, null, 2)}\n`);
+      return await RunFolder.#open(path, lock, 0);
+    };
+    // Only the owner may read the folder, because adapters can reveal information about the training texts.
+    await asRunFailure(path, mkdir(path, { recursive: true, mode: 0o700 }));
+    return await takeRun(path, async (lock) => await asRunFailure(path, make(lock)));
+  }
+
+  static async #open(path: string, lock: FolderLock, eventsBytes: number): Promise<RunFolder> {
+    const metrics = await open(join(path, 'metrics.jsonl'), 'a');
+    return new RunFolder(path, lock, metrics, await openJournal(path, 'state'), eventsBytes);
+  }
+
+  /**
+   * Opens the folder of an earlier run at its last journalled state; `inputsSha256` is as in PreparedRun.
+   * @throws Failure run-invalid, data-folder-in-use, no-permission, disk-full.
+   */
+  static async resume(path: string, plan: RunPlan, inputsSha256: string): Promise<ResumedRun> {
+    return await takeRun(path, async (lock) => await RunFolder.#resume(path, lock, plan, inputsSha256));
+  }
+
+  static async #resume(path: string, lock: FolderLock, plan: RunPlan, inputsSha256: string): Promise<ResumedRun> {
+    const saved = await expectSamePlan(path, plan);
+    const entry = await (await openJournal(path, 'state')).read();
+    const state = entry ? decodeRunState(entry.bytes) : initialRunState(inputsSha256);
+    const isRemasked = state.inputsSha256 !== inputsSha256;
+    if (isRemasked && !hasOtherRedactionVersion(saved, plan)) throw changed(path, 'the split or the tokenizer');
+    const file = join(path, 'metrics.jsonl');
+    const size = existsSync(file) ? (await stat(file)).size : 0;
+    if (size < state.eventsBytes)
+      throw new Failure(
+        'run-invalid',
+        `metrics.jsonl in ${path} is shorter than recorded in the run's journal. Start a new run with a different --out.`,
+      );
+    if (size > 0) await asRunFailure(path, truncate(file, state.eventsBytes));
+    return { folder: await RunFolder.#open(path, lock, state.eventsBytes), state, isRemasked };
+  }
+
+  /**
+   * Appends events to a finished run, regenerates its report and returns the new events.
+   * @throws Failure run-invalid if the run has not finished; data-folder-in-use, no-permission, disk-full.
+   */
+  static async amend(
+    path: string,
+    more: (events: readonly RunEvent[]) => Promise<readonly RunEvent[]>,
+  ): Promise<readonly RunEvent[]> {
+    const { folder, state } = await takeRun(path, async (lock) => {
+      const entry = await (await openJournal(path, 'state')).read();
+      const ended = entry && decodeRunState(entry.bytes);
+      if (ended?.isFinished !== true)
+        throw new Failure('run-invalid', `The run in ${path} has not finished. Finish it with --resume first.`);
+      await asRunFailure(path, truncate(join(path, 'metrics.jsonl'), ended.eventsBytes));
+      return { folder: await RunFolder.#open(path, lock, ended.eventsBytes), state: ended };
+    });
+    try {
+      const events = await more(await folder.events());
+      for (const event of events) await folder.append(event);
+      await folder.journal(state);
+      await folder.writeReport();
+      return events;
+    } finally {
+      await folder.close();
+    }
+  }
+
+  async append(event: RunEvent): Promise<void> {
+    const line = Buffer.from(`${JSON.stringify(event)}\n`);
+    await asRunFailure(this.path, this.#metrics.appendFile(line));
+    this.#eventsBytes += line.length;
+  }
+
+  async journal(state: RunState): Promise<void> {
+    state.eventsBytes = this.#eventsBytes;
+    await asRunFailure(
+      this.path,
+      this.#metrics.sync().then(async () => await this.#journal.write([encodeRunState(state)])),
+    );
+  }
+
+  async events(): Promise<readonly RunEvent[]> {
+    return await readEvents(join(this.path, 'metrics.jsonl'));
+  }
+
+  async writeReport(): Promise<void> {
+    await asRunFailure(
+      this.path,
+      writeFileAtomically(join(this.path, 'report.html'), renderReport(await this.events())),
+    );
+  }
+
+  async close(): Promise<void> {
+    await this.#metrics.close();
+    this.#lock.release();
+  }
+}
+
+function changed(path: string, what: string): Failure {
+  return new Failure(
+    'run-invalid',
+    `The run in ${path} cannot be resumed, because ${what} has changed since the run started. Undo the change, or start a new run with a different --out.`,
+  );
+}
+
+/** Returns true if the version of the identifier check has changed. A file is redacted again at every start, by the current version. */
+const hasOtherRedactionVersion = (saved: RunPlan, { data }: RunPlan): boolean =>
+  data.masking !== undefined && !('dataset' in data.fields) && data.masking.version !== saved.data.masking?.version;
+
+/**
+ * Returns a canonical form of a plan for comparison. A plan of an earlier release that does not record its classification head is treated
+ * like one that started with a new head.
+ */
+function comparable({ adapter: { classifier, ...all }, ...plan }: RunPlan): string {
+  // Plans of earlier releases lack these fields. options.json already ensures that they do not change.
+  const { rslora: _rslora, biases: _biases, projection: _projection, ...adapter } = all;
+  const { masking: _masking, ...data } = plan.data;
+  return canonicalJson({ ...plan, data, adapter: classifier === 'published' ? { ...adapter, classifier } : adapter });
+}
+
+/** @throws Failure run-invalid. */
+export async function readRunPlan(path: string): Promise<RunPlan> {
+  const file = join(path, 'plan.json');
+  try {
+    return planSchema.parse(JSON.parse(await readFile(file, 'utf8')));
+  } catch (error) {
+    throw new Failure('run-invalid', `plan.json in ${path} is damaged. Start a new run with a different --out.`, {
+      cause: asFailure(error, `reading ${file}`),
+    });
+  }
+}
+
+/** Checks the plan against plan.json and returns the saved plan. Writes plan.json first if the run was stopped before it could. */
+async function expectSamePlan(path: string, plan: RunPlan): Promise<RunPlan> {
+  const file = join(path, 'plan.json');
+  if (!existsSync(file)) await asRunFailure(path, writeFileAtomically(file, `${JSON.stringify(plan, null, 2)}\n`));
+  const saved = await readRunPlan(path);
+  if (saved.model.sha256 !== plan.model.sha256) throw changed(path, 'the model');
+  if (saved.data.sha256 !== plan.data.sha256 || saved.data.name !== plan.data.name)
+    throw changed(path, `the data file ${saved.data.name}`);
+  const { truncated } = (hasOtherRedactionVersion(saved, plan) ? saved : plan).data;
+  if (comparable(saved) !== comparable({ ...plan, data: { ...plan.data, truncated } }))
+    throw changed(path, 'the split, the tokenizer or the Cloister version');
+  return saved;
+}
+
+const optionsSchema = z.record(z.string(), z.unknown());
+
+/**
+ * Returns the options with which an earlier run of `command` was started.
+ * @throws Failure run-missing, run-invalid, or option-invalid if a different command created the run.
+ */
+export async function readRunOptions(
+  path: string,
+  command: RunPlan['command'],
+): Promise<Readonly<Record<string, unknown>>> {
+  const file = join(path, 'options.json');
+  if (!existsSync(file))
+    throw new Failure(
+      'run-missing',
+      `There is no run to resume in ${path}. Specify a run folder, or remove --resume to start a new run.`,
+    );
+  let options: z.infer<typeof optionsSchema>;
+  try {
+    options = optionsSchema.parse(JSON.parse(await readFile(file, 'utf8')));
+  } catch (error) {
+    throw new Failure('run-invalid', `options.json in ${path} is damaged. Start a new run with a different --out.`, {
+      cause: asFailure(error, `reading ${file}`),
+    });
+  }
+  // Only a simulation has hospitals.
+  const made = 'hospitals' in options ? 'simulate' : 'train';
+  if (made !== command)
+    throw new Failure(
+      'option-invalid',
+      `The run in ${path} was created by cloister ${made}. Resume it with cloister ${made} --resume ${path}.`,
+    );
+  // These defaults describe earlier releases, whose runs did not record these options. They used float32, no restarts and a new classifier,
+  // and split the data by row rather than by person. Their simulations trained in rounds with plain FedAvg.
+  const unsaid = {
+    restarts: null,
+    readsMean: false,
+    pooling: null,
+    frozenLayers: null,
+    readsWhole: false,
+    headFirst: false,
+    linearStage: false,
+    keepsPeople: false,
+    maskStyle: 'padded',
+    meanings: null,
+    arithmetic: 'float32',
+    ...(made === 'simulate' && { secureAggregation: false, channel: 'keystream', shielded: false }),
+    ...(made === 'simulate' ? { together: 'rounds', aggregate: 'fedavg' } : { newHead: true }),
+  };
+  // Only the plan names a sample's file. A run that stopped before saving its plan has not trained yet.
+  const isOfSample = (options['data'] ?? options['dataset'] ?? null) === null && existsSync(join(path, 'plan.json'));
+  const isOfFormerLetters = isOfSample && (await readRunPlan(path)).data.name === formerLettersFile;
+  return { ...unsaid, ...options, ...formerSampleOptions(options), ...(isOfFormerLetters && { isOfFormerLetters }) };
+}
+
+/** An old run that names no data at all used the former sample. Returns the options that resume it as a run on that sample's file. */
+function formerSampleOptions(options: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+  if ('sample' in options || (options['data'] ?? options['dataset'] ?? null) !== null) return {};
+  // Simulations on that sample never had their epochs extended, so the number of epochs stays fixed.
+  const numbers = options['open'];
+  const fixed =
+    'hospitals' in options && Array.isArray(numbers) ? { open: numbers.filter((one) => one !== 'epochs') } : {};
+  return { isOfFormerSample: true, ...samples.pairs.columns, ...fixed };
+}
+
+/** Returns the path of the newest run in a folder of runs. @throws Failure run-missing. */
+export async function newestRun(runs: string): Promise<string> {
+  const names = existsSync(runs) ? await readdir(runs) : [];
+  const candidates = names.filter((name) => existsSync(join(runs, name, 'options.json'))).sort();
+  if (candidates.length === 0)
+    throw new Failure('run-missing', `There is no run to resume in ${runs}. Remove --resume to start a new run.`);
+  return join(runs, expectDefined(candidates.at(-1), 'run'));
+}

@@ -1,0 +1,211 @@
+// The state of a run, which is journalled as a single object. A run that resumes from it produces bit-identical results.
+
+import { z } from 'zod';
+import { expectDefined } from '../../../common/base/expect.ts';
+import { Failure } from '../../../common/base/failure.ts';
+import type { NamedTensor, NamedTensors } from '../../../common/base/named-tensors.ts';
+import {
+  coordinatorStateSchema,
+  type CoordinatorSnapshot,
+} from '../../../federation/coordinators/coordinator-snapshot.ts';
+import { decisionSchema, type Decision } from '../../../common/schemas/results/decision.ts';
+import { epochScoreSchema, metricsSchema } from '../../../common/schemas/results/metrics.ts';
+import { decodeTensorFrame, encodeTensorFrame, largestResultBytes } from '../../../common/wire/tensor-frame.ts';
+import { initialSelection, type SelectionState } from '../../../ml/training/checkpoint-selection.ts';
+import { initialWatch, type WatchState } from '../../../ml/training/collapse-detection.ts';
+import type { TrainerSnapshot } from '../../../ml/training/trainer.ts';
+
+/** A training in progress. `party` identifies it, for example `federated 2 hospital-3`. */
+export type Progress = { readonly party: string; readonly snapshot: TrainerSnapshot };
+
+const resultsSchema = z.object({
+  federated: metricsSchema.nullable(),
+  localOnly: z.array(metricsSchema),
+  centralised: metricsSchema.nullable(),
+});
+type RunResults = z.infer<typeof resultsSchema>;
+
+export type RunState = {
+  eventsBytes: number;
+  /** The fingerprint of the training inputs, as in PreparedRun. It prevents a run from resuming with a different split. */
+  readonly inputsSha256: string;
+  seconds: number;
+  peakMemoryBytes: number;
+  /** The run's elapsed seconds when the current round began. Null before the first round. */
+  roundSince: number | null;
+  results: RunResults;
+  /** The decision rule (calibration and threshold) with which the run's model is tested and saved. */
+  decision: Decision | null;
+  /** The shared adapter after `round` rounds. Null until the shared adapter has been evaluated for the first time. */
+  shared: { readonly round: number; readonly adapter: NamedTensors } | null;
+  /** The coordinator's snapshot. Null until its first round has produced any state, or if the coordinator runs in another process. */
+  coordinator: CoordinatorSnapshot | null;
+  /** The round that has been aggregated but whose shared adapter has not been evaluated yet. Null if there is none. */
+  unfollowedRound: number | null;
+  progress: Progress | null;
+  /** The validation results across the epochs of `train`. `best` holds the best parameters so far, or null before the first validation. */
+  earlyStopping: SelectionState;
+  best: Float32Array | null;
+  /** The state of the collapse check in `train`: the number of restarts, and the sum of losses at the last check. */
+  watch: WatchState;
+  /** For each completed cross-validation fold, the logits [rows, classes] of the model, the word-count baseline and the linear stage. */
+  folds: { readonly model: Float32Array; readonly words: Float32Array; readonly linear?: Float32Array | undefined }[];
+  /** True once the result has been written and nothing is left to do. */
+  isFinished: boolean;
+};
+
+export function initialRunState(inputsSha256: string): RunState {
+  return {
+    eventsBytes: 0,
+    inputsSha256,
+    seconds: 0,
+    peakMemoryBytes: 0,
+    roundSince: null,
+    results: { federated: null, localOnly: [], centralised: null },
+    decision: null,
+    shared: null,
+    coordinator: null,
+    unfollowedRound: null,
+    progress: null,
+    earlyStopping: initialSelection,
+    best: null,
+    watch: initialWatch,
+    folds: [],
+    isFinished: false,
+  };
+}
+
+const headerSchema = z.object({
+  eventsBytes: z.int().nonnegative(),
+  inputsSha256: z.string(),
+  seconds: z.number(),
+  peakMemoryBytes: z.number().default(0),
+  roundSince: z.number().nullable().default(null),
+  isFinished: z.boolean(),
+  watch: z
+    .object({
+      restarts: z.int().nonnegative(),
+      lossSum: z.number(),
+      firstNorm: z.number().default(0),
+      normSum: z.number().default(0),
+    })
+    .default(initialWatch),
+  earlyStopping: z.object({
+    kept: epochScoreSchema.nullable().default(null),
+    evaluationsSinceBest: z.int(),
+    shouldStop: z.boolean(),
+  }),
+  results: resultsSchema,
+  decision: decisionSchema.nullable().default(null),
+  /** Absent in journals of earlier releases, where it is derived from the coordinator's state. */
+  sharedRound: z.int().nonnegative().nullable().optional(),
+  coordinator: coordinatorStateSchema.nullable(),
+  unfollowedRound: z.int().nullable().default(null),
+  progress: z.object({ party: z.string(), step: z.int(), lossSum: z.number() }).nullable(),
+});
+
+const flat = (values: Float32Array): NamedTensor => ({ shape: [values.length], values });
+
+/** Serialises a state. The returned bytes share no memory with it. */
+export function encodeRunState(state: RunState): Uint8Array {
+  const { shared, coordinator, progress } = state;
+  const tensors = new Map<string, NamedTensor>();
+  const put = (prefix: string, named: NamedTensors): void => {
+    for (const [name, tensor] of named) tensors.set(`${prefix}/${name}`, tensor);
+  };
+  // The coordinator's adapter is the same as the shared one, so it is stored only once.
+  if (shared) put('adapter', shared.adapter);
+  if (coordinator) {
+    for (const [participant, contribution] of coordinator.contributions)
+      put(`contribution/${participant}`, contribution);
+    put('memory', coordinator.memory ?? new Map());
+  }
+  if (progress) {
+    const { parameters, firstMoment, secondMoment } = progress.snapshot;
+    put(
+      'trainer',
+      new Map([
+        ['parameters', flat(parameters)],
+        ['firstMoment', flat(firstMoment)],
+        ['secondMoment', flat(secondMoment)],
+      ]),
+    );
+  }
+  if (state.best) put('best', new Map([['parameters', flat(state.best)]]));
+  for (const [fold, { model, words, linear }] of state.folds.entries()) {
+    tensors.set(`fold model/${fold}`, flat(model)).set(`fold words/${fold}`, flat(words));
+    if (linear) tensors.set(`fold linear/${fold}`, flat(linear));
+  }
+  const header: z.infer<typeof headerSchema> = {
+    eventsBytes: state.eventsBytes,
+    inputsSha256: state.inputsSha256,
+    seconds: state.seconds,
+    peakMemoryBytes: state.peakMemoryBytes,
+    roundSince: state.roundSince,
+    isFinished: state.isFinished,
+    earlyStopping: state.earlyStopping,
+    watch: state.watch,
+    results: state.results,
+    decision: state.decision,
+    sharedRound: shared?.round ?? null,
+    coordinator: coordinator?.state ?? null,
+    unfollowedRound: state.unfollowedRound,
+    progress: progress
+      ? { party: progress.party, step: progress.snapshot.step, lossSum: progress.snapshot.lossSum }
+      : null,
+  };
+  return encodeTensorFrame(header, tensors, false, largestResultBytes);
+}
+
+/** @throws Failure run-invalid if the bytes are not a state that this version can read. */
+export function decodeRunState(bytes: Uint8Array): RunState {
+  try {
+    const { message, tensors } = decodeTensorFrame(bytes, largestResultBytes);
+    const header = headerSchema.parse(message);
+    const take = (prefix: string): NamedTensors =>
+      new Map(
+        [...(tensors ?? [])].flatMap(([name, tensor]) =>
+          name.startsWith(`${prefix}/`) ? [[name.slice(prefix.length + 1), tensor] as const] : [],
+        ),
+      );
+    const trainer = take('trainer');
+    const array = (name: string): Float32Array => expectDefined(trainer.get(name), name).values;
+    const { sharedRound, ...kept } = header;
+    const adapter = take('adapter');
+    const round = sharedRound === undefined ? (header.coordinator?.round ?? 1) - 1 : sharedRound;
+    return {
+      ...kept,
+      shared: round === null || adapter.size === 0 ? null : { round, adapter },
+      folds: Array.from({ length: take('fold model').size }, (_, fold) => ({
+        model: expectDefined(tensors?.get(`fold model/${fold}`), 'logits').values,
+        words: expectDefined(tensors?.get(`fold words/${fold}`), 'logits').values,
+        linear: tensors?.get(`fold linear/${fold}`)?.values,
+      })),
+      best: take('best').get('parameters')?.values ?? null,
+      coordinator: header.coordinator && {
+        state: header.coordinator,
+        adapter,
+        memory: take('memory'),
+        contributions: new Map(
+          header.coordinator.receipts.map(({ participant }) => [participant, take(`contribution/${participant}`)]),
+        ),
+      },
+      progress: header.progress && {
+        party: header.progress.party,
+        snapshot: {
+          step: header.progress.step,
+          lossSum: header.progress.lossSum,
+          parameters: array('parameters'),
+          firstMoment: array('firstMoment'),
+          secondMoment: array('secondMoment'),
+        },
+      },
+    };
+  } catch (error) {
+    throw new Failure(
+      'run-invalid',
+      'This version of Cloister cannot read the run’s saved state. Start the run again in a new folder.',
+      { cause: error },
+    );
+  }
+}

@@ -1,0 +1,125 @@
+// Opens the model of a run that is not currently running, from its journal. It has the adapter of the last completed round, or the final
+// adapter of a centralised run. No training data is read, and the run's folder is not modified.
+
+import { computingFor } from '../compute/model-computing.ts';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Failure } from '../../../common/base/failure.ts';
+import { openJournal } from '../../../common/base/journal.ts';
+import { createExecutor } from '../../../ml/engine/choose-engine.ts';
+import type { Executor } from '../../../ml/engine/executor.ts';
+import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
+import { loadAdapter } from '../../../ml/model/adapters/adapter-files.ts';
+import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
+import { readDecision } from '../../../ml/model/adapters/decision-file.ts';
+import { weightSource } from '../../../ml/model/weights/weight-source.ts';
+import type { Decision } from '../../../common/schemas/results/decision.ts';
+import { maskingOfEarlierRun } from '../../../common/schemas/datasets/masking.ts';
+import { planSchema, type RunPlan } from '../../../common/schemas/results/run-events.ts';
+import type { SimulateOptions, TrainOptions } from '../../../common/options/run-options.ts';
+import { unpackModel } from '../../../ml/training/linear/published-model.ts';
+import { ModelSession } from '../../../ml/training/model-session.ts';
+import { chosenOptions } from '../plan/chosen-options.ts';
+import type { AdapterOrigin } from './run-adapter.ts';
+import { defineModel, initialParameters, openNamedModel, startPrefix } from '../run-model.ts';
+import { decodeRunState } from './run-state.ts';
+import { sparseOf } from '../../../ml/recipe/recipe.ts';
+import { wordColumns } from '../../../ml/model/adapters/word-file.ts';
+
+export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {
+  readonly checkpoint: Checkpoint;
+  readonly options: SimulateOptions | TrainOptions;
+  /** The parameters before any training, from which round 1 started. */
+  readonly initial: Float32Array;
+  readonly parameters: Float32Array;
+  /** The decision rule that was saved with the run's adapter or published with the shared model. Null if there is none yet. */
+  readonly decision: Decision | null;
+  /** The number of completed rounds. It is 0 for a centralised run. */
+  readonly round: number;
+  dispose(): Promise<void>;
+};
+
+async function readPlan(folder: string): Promise<RunPlan> {
+  try {
+    return planSchema.parse(JSON.parse(await readFile(join(folder, 'plan.json'), 'utf8')));
+  } catch (error) {
+    throw new Failure('run-invalid', 'This run’s plan.json is missing or damaged. Start the run again.', {
+      cause: error,
+    });
+  }
+}
+
+function nothingToExport(given: SimulateOptions | TrainOptions): Failure {
+  return new Failure(
+    'run-nothing-to-export',
+    'hospitals' in given
+      ? 'This run has no adapter yet. Wait until at least one round is complete.'
+      : 'This run has no adapter yet. Wait until the run has finished.',
+  );
+}
+
+/**
+ * @param given Options that would resume the run in `folder`.
+ * @throws Failure run-nothing-to-export if the run has no adapter yet; run-invalid, model-missing, adapter-mismatch.
+ */
+export async function openStoredRun(folder: string, given: SimulateOptions | TrainOptions): Promise<StoredRun> {
+  if (given.resume.kind !== 'folder') throw nothingToExport(given);
+  const entry = await (await openJournal(folder, 'state')).read();
+  const state = entry === null ? null : decodeRunState(entry.bytes);
+  const round = state?.shared?.round ?? 0;
+  if (state === null || (round === 0 && !state.isFinished)) throw nothingToExport(given);
+  const saved = await readPlan(folder);
+  const { options } = await chosenOptions(given);
+  const masking = saved.data.masking ?? maskingOfEarlierRun(options);
+  const plan = masking === null ? saved : { ...saved, data: { ...saved.data, masking } };
+  const checkpoint = await openNamedModel(options.storeRoot, options.model, options.weights);
+  let executor: Executor | null = null;
+  const dispose = async (): Promise<void> => {
+    await executor?.dispose();
+    checkpoint.close();
+  };
+  try {
+    if (checkpoint.sha256() !== plan.model.sha256)
+      throw new Failure(
+        'adapter-mismatch',
+        `The model ${plan.model.name} differs from the base model that this run was trained on. Restore the original model.`,
+      );
+    const { task, labels } = plan.data;
+    const base = { ...sparseOf(options), split: plan.federation?.split, keptLayers: plan.training.cut };
+    const shared = state.shared && unpackModel(state.shared.adapter, wordColumns(plan.data));
+    const { definition, parameters: adapter } =
+      shared === null
+        ? loadAdapter(join(folder, 'adapter'), checkpoint.config, checkpoint.weights)
+        : {
+            definition: defineModel(checkpoint, options, { task, classes: labels.length, ...base }).withWords(
+              shared.words,
+            ),
+            parameters: shared.adapter,
+          };
+    executor = createExecutor(
+      await computingFor(checkpoint, options),
+      weightSource(checkpoint.weights),
+      options.threads,
+    );
+    const session = new ModelSession(definition, executor);
+    const initial = initialParameters(definition, plan.seed, checkpoint);
+    await startPrefix(session, checkpoint.tokenizer(), initial);
+    const parameters = flatParameters(definition.layout, adapter);
+    return {
+      plan,
+      definition,
+      session,
+      baseModel: options.model,
+      checkpoint,
+      options,
+      initial,
+      parameters,
+      decision: readDecision(join(folder, 'adapter'), labels.length) ?? shared?.decision ?? null,
+      round,
+      dispose,
+    };
+  } catch (error) {
+    await dispose();
+    throw error;
+  }
+}

@@ -1,0 +1,108 @@
+// Reads `--meanings` and decides which descriptions a head starts from under differential privacy (training/dp/described-head.ts).
+// `train`, `simulate` and `study` all set the initial adapter here, so hospitals and servers need to know nothing about descriptions.
+
+import { Failure } from '../../common/base/failure.ts';
+import type { Checkpoint } from '../../ml/model/checkpoint.ts';
+import type { ModelDefinition } from '../../ml/model/model-definition.ts';
+import { acceptsDescriptions } from '../../common/schemas/dp/noise-costs.ts';
+import { samples } from '../../common/schemas/datasets/samples.ts';
+import { describableLabels, type Descriptions } from '../../common/schemas/dp/descriptions.ts';
+import { clearLabel } from '../../common/schemas/dp/fixed-label.ts';
+import type { TrainOptions } from '../../common/options/run-options.ts';
+import type { RunPlan } from '../../common/schemas/results/run-events.ts';
+import type { Recipe } from '../../ml/recipe/recipe.ts';
+import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { describeHead } from '../../ml/training/dp/described-head.ts';
+import { isLinearProbe } from '../../ml/training/head-first/frozen-model.ts';
+import { withPlainSession } from '../../federation/local/open-model.ts';
+
+/** Parses `--meanings "yes=has it; no=has not"`. @throws Failure option-invalid. */
+export function meaningsOf(text: string, labels: readonly string[]): Record<string, string> {
+  const parts = text.split(';').filter((part) => part.trim() !== '');
+  return Object.fromEntries(
+    parts.map((part) => {
+      const [label = '', ...rest] = part.split('=');
+      const meaning = rest.join('=').trim();
+      if (labels.includes(label.trim()) && meaning !== '') return [label.trim(), meaning];
+      throw new Failure(
+        'option-invalid',
+        `--meanings must be LABEL=DESCRIPTION pairs separated by semicolons, not “${part.trim()}”. The labels are ${labels.join(', ') || 'not specified'}.`,
+      );
+    }),
+  );
+}
+
+type Start = {
+  readonly checkpoint: Checkpoint;
+  readonly definition: ModelDefinition;
+  readonly recipe: Recipe;
+  /** The parameters that training starts from. They are changed in place. */
+  readonly initial: Float32Array;
+};
+
+type Described = {
+  /** The labels whose descriptions were used. */
+  readonly labels: string[];
+  /** The descriptions as a run's plan records them. */
+  readonly planned: { readonly descriptions?: Descriptions };
+  /** The recipe to train this head with. */
+  readonly recipe: Recipe;
+};
+
+/**
+ * Sets the initial head. Returns null if this model and task can use none of the descriptions.
+ * @param isEarlier True for a run that release 0.2.0 began.
+ */
+export async function startFromDescriptions(
+  meanings: Descriptions,
+  { checkpoint, definition, recipe, initial }: Start,
+  isEarlier = false,
+): Promise<Described | null> {
+  const { task, labels, dpSgd } = recipe;
+  if (!acceptsDescriptions({ task, adapter: definition.adapterConfig.kind }) || !isLinearProbe(definition)) return null;
+  const usable = describableLabels(task, labels);
+  const used = Object.entries(meanings).filter(([label]) => usable.includes(label));
+  if (used.length === 0) return null;
+  const byIndex = new Map(used.map(([label, description]) => [labels.indexOf(label), description]));
+  const isOneOfTwo = !hasLabelSets(task) && labels.length === 2 && used.length === 1;
+  const schedule = dpSgd && isOneOfTwo && !isEarlier ? { ...dpSgd, fixedLabel: byIndex.has(0) ? 1 : 0 } : null;
+  const kind = isEarlier ? 'earlier' : schedule ? 'oneLabel' : 'allLabels';
+  await withPlainSession(checkpoint, definition, (session) =>
+    describeHead(session, checkpoint.tokenizer(), byIndex, initial, kind),
+  );
+  clearLabel(initial, schedule?.fixedLabel);
+  return {
+    labels: labels.filter((_, index) => byIndex.has(index)),
+    planned: isEarlier ? {} : { descriptions: Object.fromEntries(used) },
+    recipe: schedule ? { ...recipe, dpSgd: schedule } : recipe,
+  };
+}
+
+type Chosen = Pick<TrainOptions, 'meanings' | 'data' | 'dataset' | 'task' | 'epsilon' | 'from'>;
+
+function sampleDescriptions({ data, dataset, task, epsilon, from }: Chosen): Descriptions {
+  const isLetters = data === null && dataset === null && task === samples.letters.task;
+  return isLetters && epsilon !== null && from === null ? samples.letters.meanings : {};
+}
+
+/**
+ * Applies the `--meanings` of a run, or else the descriptions of its sample.
+ * @param saved The plan of the run that is resumed or repeated, which keeps the head that it began with.
+ * @throws Failure option-invalid if `--meanings` cannot be used. A study also shows them in its terms, but a run has no other use for them.
+ */
+export async function startRunFromDescriptions(
+  options: Chosen,
+  saved: RunPlan | null,
+  start: Start,
+): Promise<Described | null> {
+  const recorded = saved?.privacy?.descriptions;
+  if (options.meanings === null)
+    return await startFromDescriptions(saved ? (recorded ?? {}) : sampleDescriptions(options), start);
+  const isEarlier = saved !== null && recorded === undefined;
+  const described = await startFromDescriptions(meaningsOf(options.meanings, start.recipe.labels), start, isEarlier);
+  if (described !== null) return described;
+  throw new Failure(
+    'option-invalid',
+    '--meanings initialises a new classification head. It needs --task classification or multi-label, an encoder with --adapter head (the default with --epsilon), and a description of the positive label.',
+  );
+}

@@ -1,0 +1,150 @@
+// Decides how a run or study reads its texts (token limit, windows, system prompt), from the user's options and the model's context length.
+
+import { Failure } from '../../../common/base/failure.ts';
+import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
+import { isClinicalClassifier } from '../../../common/options/built-in-models.ts';
+import { maxTextTokens, plainReading, readingOf, type Reading } from '../../../common/options/reading.ts';
+import type { Task } from '../../../common/schemas/results/run-events.ts';
+import { stepMemoryBudget, tokensWithin } from '../../../ml/training/batching/step-memory.ts';
+import { hasFields, expectSupport, specOf, supports, writes } from '../../../common/schemas/tasks/index.ts';
+import { isEncoder } from '../../../ml/model/config.ts';
+
+type Model = Pick<ModelDefinition, 'config' | 'virtualTokens'>;
+
+type Chosen = {
+  readonly task: Task;
+  /** The base model's name or path. */
+  readonly model?: string | null;
+  /** The token limit that the user chose, or null if they chose none. */
+  readonly maxTokens: number | null;
+  /** False for runs of earlier releases, which truncated every text to a single sequence. */
+  readonly readsWhole: boolean;
+  /** The memory available for one step, if training happens on another computer. */
+  readonly stepBytes?: number;
+  readonly system?: string | null | undefined;
+  readonly thinking?: boolean | undefined;
+  readonly form?: Reading['form'];
+};
+
+/**
+ * Returns the maximum tokens of a prompt with its response that the model's positions and the memory allow. This is only a limit, since
+ * each batch is as long as its rows need. It reveals nothing about any text, so a study's terms can fix it in advance.
+ */
+function maxGenerativeTokens(
+  { config, virtualTokens }: Model,
+  window: number | null,
+  stepBytes = stepMemoryBudget(config),
+): number {
+  return Math.min(
+    config.maxPositions - virtualTokens,
+    tokensWithin(config, stepBytes, window !== null),
+    window ?? Infinity,
+  );
+}
+
+/**
+ * @throws Failure data-invalid if the default limit would truncate most rows of a generative task, which teaches the model to invent
+ * responses.
+ */
+export function expectMostlyUntruncated(
+  { task, maxTokens }: Chosen,
+  reading: Reading,
+  cut: number,
+  rows: number,
+): void {
+  if (!writes(task) || maxTokens !== null || 2 * cut <= rows) return;
+  throw new Failure(
+    'data-invalid',
+    `Most rows are longer than ${reading.maxTokens.toLocaleString('en')} tokens, the limit for a prompt and its response with this model on this computer. Training on truncated rows teaches a model to make up responses. Shorten the texts, or set a limit with --max-tokens.`,
+  );
+}
+
+/** The default size of a generative extractor's windows, if the model allows it. Attention makes longer ones slow. */
+const maxFormTokens = 4096;
+
+/** The clinical encoder reads a long text in passages of one or two sentences, so that a finding is not averaged with its neighbours. */
+const sentenceWindow = 64;
+
+export const windowFor = (model: string, task: Task) =>
+  isClinicalClassifier(model, task) ? sentenceWindow : specOf(task).window;
+
+/** @throws Failure option-invalid if the token limit exceeds the model's context length. */
+export function chooseReading(
+  { task, model: name, maxTokens, readsWhole, stepBytes, system, thinking, form }: Chosen,
+  model: Model,
+): Reading {
+  const window = windowFor(name ?? '', task);
+  const reading: Reading =
+    hasFields(task) && !isEncoder(model.config)
+      ? {
+          maxTokens: maxTokens ?? Math.min(maxFormTokens, maxGenerativeTokens(model, null, stepBytes)),
+          whole: true,
+          extractor: 'generative',
+        }
+      : !readsWhole
+        ? { maxTokens: maxTokens ?? plainReading.maxTokens }
+        : window === null || writes(task)
+          ? { maxTokens: maxTokens ?? maxGenerativeTokens(model, window, stepBytes), whole: true }
+          : forLabels(window, maxTokens, model);
+  expectRoom(model, reading);
+  if (thinking === true && !supports(task, 'system-prompt'))
+    throw new Failure('option-invalid', `The task ${task} does not support --thinking. Remove that option.`);
+  return withSystem({ ...reading, ...(thinking === true && { thinking }), ...(form && { form }) }, task, system);
+}
+
+/**
+ * Returns the text encoding settings with this system prompt added, if one is given. @throws Failure option-invalid if the task has no
+ * system prompt.
+ */
+export function withSystem(reading: Reading, task: Task, system: string | null | undefined): Reading {
+  if (system === null || system === undefined) return reading;
+  expectSupport(task, 'system-prompt');
+  return { ...reading, system };
+}
+
+/**
+ * Returns a classifier's text encoding settings. If the user's token limit fits the model's context, each text is one sequence; otherwise
+ * texts are read in windows.
+ */
+function forLabels(window: number, maxTokens: number | null, { config, virtualTokens }: Model): Reading {
+  const room = config.maxPositions - virtualTokens;
+  if (maxTokens === null) return { maxTokens: maxTextTokens, whole: true, window: Math.min(window, room) };
+  return maxTokens <= room ? { maxTokens } : { maxTokens, window: Math.min(window, room) };
+}
+
+/**
+ * Returns the text encoding settings for inference, which are those that the saved model was trained with. A published classifier reads
+ * whole texts, in windows of up to 512 tokens.
+ */
+export function readingForInference(
+  {
+    sidecar,
+    published,
+    definition,
+  }: { readonly sidecar: Reading | null; readonly published: object | null; readonly definition: Model },
+  maxTokens: number | null = null,
+): Reading {
+  const room = definition.config.maxPositions - definition.virtualTokens;
+  const unsaid =
+    published === null ? { maxTokens: Math.min(plainReading.maxTokens, room) } : forLabels(512, null, definition);
+  const { whole, ...trained } = readingOf(sidecar ?? unsaid);
+  const isCut = maxTokens !== null && trained.window !== undefined;
+  const reading = { ...trained, maxTokens: maxTokens ?? trained.maxTokens, ...(whole && !isCut && { whole }) };
+  expectRoom(definition, reading);
+  return reading;
+}
+
+/** @throws Failure option-invalid if one sequence with these token limits would exceed the model's context length. */
+export function expectRoom({ config, virtualTokens }: Model, { maxTokens, window }: Reading): void {
+  const room = config.maxPositions - virtualTokens;
+  if (room < 8)
+    throw new Failure(
+      'option-invalid',
+      `--virtual-tokens must be at most ${config.maxPositions - 8} for this model, to leave room for the text.`,
+    );
+  if ((window ?? maxTokens) > room)
+    throw new Failure(
+      'option-invalid',
+      `--max-tokens must be at most ${room} for this model${virtualTokens > 0 ? ` with ${virtualTokens} virtual tokens` : ''}.`,
+    );
+}

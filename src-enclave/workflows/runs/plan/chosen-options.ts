@@ -1,0 +1,116 @@
+// Determines the effective options of a run. A new run gets a folder and a name, and a resumed run gets the options that it began with.
+
+import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { Failure } from '../../../common/base/failure.ts';
+import type { SimulateOptions, TrainOptions } from '../../../common/options/run-options.ts';
+import { splitBeside } from '../run-data.ts';
+import { newestRun, readRunOptions, readRunPlan } from '../folder/run-folder.ts';
+import { flagOf } from '../../../common/options/option.ts';
+import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
+import { clinicalModel, generalModel } from '../../../common/options/built-in-models.ts';
+
+export const runsFolder = 'runs';
+
+/** Options that control where and how a run executes, not what it computes. They may differ when a run is resumed. */
+const free: ReadonlySet<string> = new Set(['resume', 'out', 'storeRoot', 'given', 'budget', 'faults']);
+
+/**
+ * Options that keep their saved value on resuming unless the user gives a new one. Files may have moved, so their content is compared when
+ * the folder is opened, not their path. Every accelerator gives bit-identical results.
+ */
+const movable: ReadonlySet<string> = new Set(['data', 'labelTable', 'dataset', 'split', 'accelerator']);
+
+type Options = SimulateOptions | TrainOptions;
+
+/**
+ * Returns the options with the run's folder and name added. With --resume, the saved options apply wherever the user gave none.
+ * @throws Failure option-invalid if the user changed an option that affects the results.
+ */
+export async function chosenOptions<T extends Options>(options: T): Promise<{ options: T; resumed: string | null }> {
+  const command = 'hospitals' in options ? 'simulate' : 'train';
+  if (options.resume.kind === 'no') {
+    const drawn = options.epsilon === null ? options : { ...options, splitsByHash: true, hashesTexts: true };
+    return { options: withPlace(drawn, command), resumed: null };
+  }
+  const path = await earlierFolder(options.resume);
+  const saved = await readRunOptions(path, command);
+  const current: Readonly<Record<string, unknown>> = options;
+  for (const name of options.given) {
+    if (name === 'arithmetic' && current[name] === 'auto') continue;
+    // Released scripts may pass any --sample, because the resumed run's own data takes precedence.
+    if (name === 'sample') continue;
+    // A run that started from a folded adapter saved the clinical encoder, even if --model named the general one.
+    if (name === 'model' && options.model === generalModel && saved[name] === clinicalModel) continue;
+    if (
+      !free.has(name) &&
+      !movable.has(name) &&
+      name in saved &&
+      !isDeepStrictEqual(saved[name], JSON.parse(JSON.stringify(current[name] ?? null)))
+    ) {
+      throw new Failure(
+        'option-invalid',
+        `${flagOf(name)} differs from the value saved for the run in ${path}. Remove the option to resume that run, or start a new run.`,
+      );
+    }
+  }
+  const kept = Object.fromEntries(
+    Object.entries(saved).filter(([name]) => !free.has(name) && !(movable.has(name) && options.given.includes(name))),
+  );
+  if (saved['isOfFormerSample'] === true && options.data !== null && !options.given.includes('split'))
+    kept['split'] = { kind: 'file', path: splitBeside(options.data) };
+  if (options.resume.kind !== 'again') return { options: { run: newRunId(path), ...options, ...kept }, resumed: path };
+  const { run: _run, again: _again, ...same } = kept;
+  // When a run is repeated after a withdrawal, `--from` names the retrained version of its starting adapter and overrides the saved path.
+  const parent = options.from === null ? {} : { from: options.from };
+  return {
+    options: withPlace({ ...options, ...same, ...parent, ...(!options.words && { words: false }) }, command),
+    resumed: null,
+  };
+}
+
+async function earlierFolder(resume: Exclude<Options['resume'], { kind: 'no' }>): Promise<string> {
+  return resume.kind === 'latest' ? await newestRun(runsFolder) : resume.path;
+}
+
+/** Returns the plan of the run that is resumed or repeated. It is null for a new run, and for one that stopped before saving its plan. */
+export async function earlierPlan({ resume, words }: Options): Promise<RunPlan | null> {
+  if (resume.kind === 'no') return null;
+  const path = await earlierFolder(resume);
+  const plan = existsSync(join(path, 'plan.json')) ? await readRunPlan(path) : null;
+  return plan && resume.kind === 'again' && !words ? withoutWordModels(plan) : plan;
+}
+
+/** Returns true if the run fits word models that it could do without. The linear extractor consists of nothing else. */
+export const hasWordModels = ({ data, training, federation }: RunPlan): boolean =>
+  data.form === undefined &&
+  (federation === null ? training.headFirst : (federation.split ?? federation).linear)?.words === true;
+
+function withoutWordModels(plan: RunPlan): RunPlan {
+  if (!hasWordModels(plan)) return plan;
+  const copy = structuredClone(plan);
+  for (const stage of [copy.training.headFirst, copy.federation?.linear, copy.federation?.split?.linear])
+    if (stage) stage.words = false;
+  return copy;
+}
+
+function withPlace<T extends Options>(options: T, command: string): T {
+  const out = options.out ?? join(runsFolder, `${timestamp(new Date())}-${command}`);
+  return { ...options, out, run: options.run ?? newRunId(out) };
+}
+
+/**
+ * Returns the run's name for records and the audit log. It is the folder's name, with a random suffix unless that name is a timestamp,
+ * because a name that the user chose may be reused.
+ */
+function newRunId(path: string): string {
+  const name = basename(resolve(path));
+  const plain = name.replaceAll(/[^A-Za-z0-9._-]+/g, '-').slice(0, 100);
+  return /^\d{4}-\d{2}-\d{2}\D\d/.test(name) ? plain : `run-${plain}-${randomBytes(4).toString('hex')}`;
+}
+
+function timestamp(now: Date): string {
+  return now.toISOString().slice(0, 19).replaceAll(':', '-');
+}

@@ -1,0 +1,48 @@
+// Checks the list of labels in a run with differential privacy. The list is stored in the adapter without noise, so if it is derived from
+// the rows, it reveals that somebody in the data has each label.
+
+import { Failure } from '../../../common/base/failure.ts';
+import { readSplit } from '../../../data/rows/split.ts';
+import type { TaskDataset } from '../../../data/rows/task-data.ts';
+import type { TrainOptions } from '../../../common/options/run-options.ts';
+import { noteOf, type DataNote } from '../../../common/i18n/note-words.ts';
+
+/** The minimum number of people per label. A rarer label could identify them. */
+const minPeople = 5;
+
+type Chosen = Pick<TrainOptions, 'splitsByHash' | 'labels' | 'split' | 'data' | 'dataset'>;
+
+async function areNamed({ labels, split, data, dataset }: Chosen): Promise<boolean> {
+  // The built-in samples are synthetic, so their labels need no protection.
+  if (labels !== null || (data ?? dataset) === null) return true;
+  const file = split?.kind === 'file' ? await readSplit(split.path) : null;
+  return file?.kind === 'fixed' && file.labels !== null;
+}
+
+/**
+ * Returns a note if a DP-SGD run derives its labels from the rows, and null otherwise.
+ * @throws Failure option-invalid if too few people have one of those labels, or if a form was inferred from the rows.
+ */
+export async function unprotectedLabelsNote(
+  options: Chosen,
+  { labels, examples, form, declaredForm }: TaskDataset,
+): Promise<DataNote | null> {
+  if (options.splitsByHash && form) {
+    if (declaredForm !== undefined) return null;
+    throw new Failure(
+      'option-invalid',
+      `Differential privacy does not cover the model’s form, so a form that is inferred from the rows could reveal their values. ${options.dataset === null ? 'Define the form with --schema' : 'Import the table again with a schema'}.`,
+    );
+  }
+  if (!options.splitsByHash || labels.length === 0 || (await areNamed(options))) return null;
+  const people = labels.map(() => new Set<string | number>());
+  for (const { label, annotations, person, row } of Object.values(examples).flat())
+    for (const own of annotations ?? [{ label }]) people[own.label ?? -1]?.add(person ?? row);
+  const rare = people.filter(({ size }) => size < minPeople).length;
+  if (rare > 0)
+    throw new Failure(
+      'option-invalid',
+      `Fewer than ${minPeople} patients have ${rare === 1 ? 'one' : rare} of the labels. Differential privacy does not cover the model’s list of labels, so the list would reveal that such patients are in the data. List all possible labels with --labels, or remove those rows.`,
+    );
+  return noteOf('labels-outside-noise', {}, 'List all possible labels with --labels.');
+}

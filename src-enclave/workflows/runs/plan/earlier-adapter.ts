@@ -1,0 +1,83 @@
+// Implements `--from`, which starts training from the values of an earlier adapter instead of freshly initialised ones.
+
+import { basename, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { Failure } from '../../../common/base/failure.ts';
+import { adapterHash } from '../../../federation/shared/adapter-hash.ts';
+import { loadAdapter, readSidecar } from '../../../ml/model/adapters/adapter-files.ts';
+import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
+import type { AdapterConfig, ModelDefinition } from '../../../ml/model/model-definition.ts';
+import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
+import { baseModelOf, openAdapter } from '../open-adapter.ts';
+
+/**
+ * Returns the options that the adapter was trained with, as command-line flags.
+ * @param defaultModel The model for an adapter that Cloister did not save, unless one is chosen.
+ * @throws Failure adapter-invalid, adapter-mismatch, and the failures of opening its model.
+ */
+export async function flagsOfAdapter(
+  from: string,
+  chosen: string | null,
+  storeRoot: string,
+  defaultModel: string | null = null,
+): Promise<Readonly<Record<string, string | boolean>>> {
+  const model = chosen ?? (readSidecar(adapterFolder(from)) === null ? defaultModel : null);
+  const { checkpoint, definition } = await openAdapter({ adapter: from, model, weights: 'stored', storeRoot });
+  checkpoint.close();
+  const baseModel = await baseModelOf(adapterFolder(from), model, storeRoot);
+  const made = definition.adapterConfig;
+  if (made.kind === 'ia3')
+    throw new Failure('adapter-mismatch', 'Cloister can run IA3 adapters but cannot train them. Remove --from.');
+  if (made.kind === 'head') return { model: baseModel, adapter: made.kind };
+  if (made.kind !== 'lora') return { model: baseModel, adapter: made.kind, virtualTokens: String(made.virtualTokens) };
+  return {
+    model: baseModel,
+    adapter: made.kind,
+    rank: String(made.rank),
+    alpha: String(made.alpha),
+    targets: made.targets === 'all-linear' ? 'all' : [made.targets].flat().join(','),
+    ...(made.isRankStabilized && { rslora: true }),
+    ...(made.trainsLengths && { dora: true }),
+    ...(made.trainsBiases && { biases: true }),
+  };
+}
+
+/** Returns the settings that must match, because they change the effect of the same tensors. */
+const scaleOf = (adapter: AdapterConfig): unknown =>
+  adapter.kind === 'lora' ? [adapter.alpha, adapter.isRankStabilized, adapter.alphaPattern] : adapter.kind;
+
+/**
+ * Copies the earlier adapter's values into `initial`. Its head is copied only if the labels are the same, and layers that it lacks keep
+ * their fresh values. Returns its name and the start of its hash, by which plans and terms refer to it.
+ * @throws Failure adapter-invalid, adapter-mismatch.
+ */
+export function beginFrom(
+  from: string,
+  checkpoint: Checkpoint,
+  { definition, labels }: { readonly definition: ModelDefinition; readonly labels: readonly string[] },
+  initial: Float32Array,
+): string {
+  const earlier = loadAdapter(adapterFolder(from), checkpoint.config, checkpoint.weights);
+  const mismatch = (what: string): Failure =>
+    new Failure('adapter-mismatch', `Training cannot start from ${from}: ${what}.`);
+  if (earlier.sidecar !== null && earlier.sidecar.baseModelSha256 !== checkpoint.sha256())
+    throw mismatch(`the adapter was trained on different weights from those of ${checkpoint.name}. Remove --model`);
+  if (earlier.changed.size > 0 || earlier.definition.sparseRows !== null)
+    throw mismatch(
+      'the adapter modifies the weights of its base model. Export it as a merged model, and train on that model',
+    );
+  const other =
+    'Remove --adapter, --rank, --alpha, --targets, --frozen-layers and --cut, so that they are read from the adapter';
+  if (!isDeepStrictEqual(scaleOf(earlier.definition.adapterConfig), scaleOf(definition.adapterConfig)))
+    throw mismatch(`the adapter has a different type or scaling. ${other}`);
+  const { head } = earlier.definition;
+  const hasSameHead = isDeepStrictEqual(earlier.sidecar?.labels, labels);
+  for (const [name, { shape, values }] of earlier.parameters) {
+    if (head.kind === 'classification' && name.includes(`${head.module}.`) && !hasSameHead) continue;
+    const entry = definition.layout.entries.find((one) => one.name === name);
+    if (entry === undefined || !isDeepStrictEqual(entry.shape, shape))
+      throw mismatch(`the tensor ${name} does not match the new adapter. ${other}`);
+    initial.set(values, entry.offset);
+  }
+  return `${basename(resolve(from)).slice(0, 100)} (${adapterHash(earlier.parameters).slice(0, 12)})`;
+}

@@ -1,0 +1,44 @@
+// Checks before training starts whether the arrays that grow with the number of labels fit into memory.
+
+import { Failure } from '../../../common/base/failure.ts';
+import { bufferBytes } from '../../../common/base/memory.ts';
+import { isForManyLabels } from '../../../common/wire/linear-sums.ts';
+import type { Recipe } from '../../../ml/recipe/recipe.ts';
+import { formatBytes, formatCount } from '../../../reports/format.ts';
+import { maxFittedWeights } from '../../../ml/training/linear/many-labels/sizes.ts';
+
+type Model = {
+  readonly head: { readonly kind: string; readonly classes?: number };
+  readonly config: { readonly hiddenSize: number };
+};
+
+/** An evaluation holds a logit, its copy and its probability as doubles. */
+const bytesPerScore = 3 * Float64Array.BYTES_PER_ELEMENT;
+/** L-BFGS holds twelve floats of history and five doubles for each weight. */
+const bytesPerWeight = 12 * Float32Array.BYTES_PER_ELEMENT + 5 * Float64Array.BYTES_PER_ELEMENT;
+
+/**
+ * @param stage The linear stage if this computer runs its optimiser, which a hospital leaves to the server.
+ * @throws Failure option-invalid.
+ */
+export function expectLabelMemory(
+  { head, config }: Model,
+  heldOut: readonly (readonly unknown[])[],
+  stage: Recipe['headFirst'],
+  memory = bufferBytes(),
+): void {
+  if (head.kind !== 'classification' || head.classes === undefined) return;
+  const rows = Math.max(0, ...heldOut.map(({ length }) => length));
+  const ofScores = bytesPerScore * rows * head.classes;
+  const shape = { outputs: head.classes, width: config.hiddenSize, words: stage?.words === true };
+  const ofFit = stage && isForManyLabels(stage) ? bytesPerWeight * maxFittedWeights(shape) : 0;
+  if (Math.max(ofScores, ofFit) <= memory) return;
+  const [work, advice] =
+    ofScores > ofFit
+      ? [`Evaluating ${formatCount(rows)} rows`, 'smaller validation and test sets (--split)']
+      : ['The linear stage', 'a smaller model'];
+  throw new Failure(
+    'option-invalid',
+    `${work} with ${formatCount(head.classes)} labels needs at least ${formatBytes(Math.max(ofScores, ofFit))} of memory, but only ${formatBytes(memory)} can be used here. Choose ${advice}, or fewer labels.`,
+  );
+}

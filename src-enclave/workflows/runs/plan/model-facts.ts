@@ -1,0 +1,101 @@
+// Defines the model that options or a recipe describe, and collects the facts about it that `resolveRecipe` needs.
+
+import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
+import { isEncoder } from '../../../ml/model/config.ts';
+import type { HeadConfig, ModelDefinition } from '../../../ml/model/model-definition.ts';
+import { generalModel, isClinicalClassifier } from '../../../common/options/built-in-models.ts';
+import { supports } from '../../../common/schemas/tasks/index.ts';
+import type { ModelFacts, RecipeOptions } from '../../../ml/recipe/facts.ts';
+import { askedFrozenLayers, statedSettings, type Recipe } from '../../../ml/recipe/recipe.ts';
+import { hasLinearHead } from '../../../ml/training/head-first/frozen-model.ts';
+import { planHeadSteps } from '../../../ml/training/head-first/head-plan.ts';
+import { defineModel, expectCut, initialParameters, openNamedModel } from '../run-model.ts';
+import { Failure } from '../../../common/base/failure.ts';
+import { createExecutor, type Computing } from '../../../ml/engine/choose-engine.ts';
+import { weightSource } from '../../../ml/model/weights/weight-source.ts';
+import { withSession } from '../../../federation/local/open-model.ts';
+import type { HeadSteps } from '../../../common/schemas/results/run-events.ts';
+
+type Shape = ReturnType<typeof statedSettings> | Recipe;
+type Layout = Pick<Recipe, 'frozenLayers' | 'split'> & { readonly labels: readonly string[] };
+
+/** @param published The classifier to continue from. @throws Failure option-invalid. */
+export function defineRecipeModel(
+  checkpoint: Checkpoint,
+  recipe: Shape & Layout,
+  published?: HeadConfig,
+): ModelDefinition {
+  const { task, labels, sparse, split, frozenLayers } = recipe;
+  expectCut(split?.cut ?? frozenLayers, checkpoint.config.layers);
+  const base = { task, classes: labels.length, sparse, split, keptLayers: frozenLayers, published };
+  return defineModel(checkpoint, recipe, base);
+}
+
+/** @throws Failure option-invalid if the options leave no layer to train. */
+export function expectAskedLayers(options: Omit<RecipeOptions, 'classes' | 'reading'>, layers: number): void {
+  if ((options.frozenLayers ?? 0) >= layers)
+    throw new Failure(
+      'option-invalid',
+      `--frozen-layers must be at most ${layers - 1} for this model, so that at least one layer is trained.`,
+    );
+  expectCut(options.federation?.split?.cut ?? askedFrozenLayers(options) ?? 0, layers);
+}
+
+/** Defines the model as the options state it, before the recipe is resolved. @throws Failure option-invalid. */
+export function defineAskedModel(
+  checkpoint: Checkpoint,
+  options: Omit<RecipeOptions, 'reading'>,
+  published?: HeadConfig,
+): ModelDefinition {
+  const frozenLayers = askedFrozenLayers(options) ?? 0;
+  const layout = { labels: options.classes, frozenLayers, split: options.federation?.split ?? undefined };
+  return defineRecipeModel(checkpoint, { ...statedSettings(options), ...layout }, published);
+}
+
+/**
+ * Measures the settings for head-only steps. The learning rate is rounded to a power of two, and the built-in model lies close to a
+ * rounding boundary. It is therefore always measured in float32 on the stored weights, so that a run's arithmetic cannot change the recipe.
+ */
+async function measureHeadSteps(
+  { storeRoot, model, task, seed }: RecipeOptions,
+  asked: ModelDefinition,
+  engine: Computing['engine'],
+): Promise<HeadSteps> {
+  // The clinical encoder was distilled to the general one's vectors, but its measurement falls on the other side of that boundary.
+  const stored = await openNamedModel(storeRoot, isClinicalClassifier(model, task) ? generalModel : model);
+  try {
+    const initial = initialParameters(asked, seed, stored);
+    const computing = { engine: engine === 'tfjs' ? engine : 'onnx', arithmetic: 'float32' } as const;
+    const executor = createExecutor(computing, weightSource(stored.weights), 1);
+    return await withSession(asked, executor, (session) => planHeadSteps(session, initial));
+  } finally {
+    stored.close();
+  }
+}
+
+/** @param asked The result of `defineAskedModel`. @param engine The engine that works on this computer. */
+export async function modelFactsOf(
+  checkpoint: Checkpoint,
+  options: RecipeOptions,
+  asked: ModelDefinition,
+  engine: Computing['engine'] = 'onnx',
+): Promise<ModelFacts> {
+  const { task, epsilon, federation } = options;
+  const { config, head } = asked;
+  // The head-only recipe of DP-SGD was tuned on encoders, so a decoder keeps its adapter.
+  const mayTakeHeadSteps =
+    epsilon === null ? federation !== null && federation.together !== 'rounds' && options.headFirst : isEncoder(config);
+  const isMeasured = mayTakeHeadSteps && supports(task, 'head-first') && hasLinearHead(asked);
+  return {
+    layers: config.layers,
+    hiddenSize: config.hiddenSize,
+    hasLinearHead: hasLinearHead(asked),
+    headTensors: [...asked.headParameterNames],
+    hasPublishedHead: head.kind === 'classification' && head.isPublished === true,
+    headSteps: isMeasured ? await measureHeadSteps(options, asked, engine) : null,
+    adapterBytes: (frozenLayers) => {
+      const recipe = { ...statedSettings(options), labels: options.classes, frozenLayers };
+      return defineRecipeModel(checkpoint, recipe).layout.length * Float32Array.BYTES_PER_ELEMENT;
+    },
+  };
+}

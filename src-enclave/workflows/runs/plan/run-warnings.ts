@@ -1,0 +1,171 @@
+// Builds the warnings that are shown before a run starts or early in it. None of them stops the run.
+
+import type { Metrics, RunPlan } from '../../../common/schemas/results/run-events.ts';
+import { plannedNoise, sizeSentence } from '../../../common/schemas/dp/noise-costs.ts';
+import { inWords } from '../../../common/i18n/sentence.ts';
+import { findingOf, type Finding } from '../../../common/schemas/results/run-finding.ts';
+import { type CodedNote, noteOf } from '../../../common/i18n/note-words.ts';
+import { minCasesForVerdict } from '../../../common/schemas/results/case-figures.ts';
+import { sayCases } from '../../../common/i18n/case-words.ts';
+import { findingLabel, rareBelow } from '../../../common/schemas/results/decision.ts';
+import { learningAdvice } from '../../../common/i18n/finding-words.ts';
+import { formatCount, formatPercent, formatPerplexity, plural } from '../../../reports/format.ts';
+import { windowCount } from '../../../ml/training/batching/windows.ts';
+import { Trainer } from '../../../ml/training/trainer.ts';
+import { countLabels } from '../../../ml/training/collapse-detection.ts';
+import { stepsOf, trainingHospitals } from './planned-steps.ts';
+import { expectedWork, shapeOfPlan } from './expected-work.ts';
+import { longRunMessage } from './resource-check.ts';
+import type { Computer } from '../compute/measure-pace.ts';
+import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
+import type { PreparedRun } from '../prepare-run.ts';
+import { linearForm } from '../../../common/options/reading.ts';
+
+export type RunWarning = { readonly code: string; readonly message: string; readonly note?: CodedNote };
+
+/** With fewer steps, a hospital's adapter has barely moved from its initial values. */
+const fewSteps = 30;
+
+export const earlierAdapterPrivacyWarning =
+  'Epsilon covers this training only. The new adapter may also reveal what the earlier adapter learned about individual patients.';
+
+/** Returns the warning that some texts were truncated. @param all The total number of texts. */
+export function truncatedTextsMessage(truncated: number, all: number, maxTokens: number): string {
+  const [are, were] = truncated === 1 ? ['is', 'was'] : ['are', 'were'];
+  return `${formatCount(truncated)} of ${formatCount(all)} texts ${are} longer than ${formatCount(maxTokens)} tokens and ${were} truncated.`;
+}
+
+/** Returns the warning that a single input text was truncated at inference. */
+export function truncatedQuestionMessage(maxTokens: number): string {
+  return `The text was truncated to its first ${formatCount(maxTokens)} tokens, as in this model's training. The result ignores the rest.`;
+}
+
+function stepsOfEach(plan: RunPlan): string {
+  const { training, federation } = plan;
+  const steps = (trainingHospitals(plan) ?? []).map(({ examples }) =>
+    Math.round((federation?.rounds ?? 1) * training.epochs * Trainer.stepsPerEpoch(examples, training.batchSize)),
+  );
+  const [least, most] = [Math.min(...steps), Math.max(...steps)];
+  return least === most
+    ? `Each hospital takes ${plural(most, 'step', 'steps')}`
+    : `Hospitals take ${formatCount(least)} to ${plural(most, 'step', 'steps')} each`;
+}
+
+/**
+ * Checks whether the test set has too few positives of a rare binary label to draw conclusions. If so, it returns their number in the test
+ * set and in all rows, and otherwise null.
+ */
+export function fewCasesIn(
+  { train, validation, test }: PreparedRun['texts'],
+  labels: readonly string[],
+): { readonly count: number; readonly all: number; readonly label: string } | null {
+  if (labels.length !== 2 || train[0]?.target.kind !== 'class') return null;
+  const rows = [...train, ...validation, ...test];
+  const counts = countLabels(rows, 2);
+  const place = findingLabel(labels, counts);
+  const [all = 0, count = 0, label = ''] = [counts[place], countLabels(test, 2)[place], labels[place]];
+  return count >= minCasesForVerdict || all >= rareBelow * rows.length ? null : { count, all, label };
+}
+
+export function fewCasesWarnings({
+  texts,
+  labels,
+  plan,
+  registered = null,
+}: Pick<PreparedRun, 'texts' | 'labels' | 'plan'> & Partial<Pick<PreparedRun, 'registered'>>): readonly RunWarning[] {
+  const args = plan.training.folds === undefined ? fewCasesIn(texts, labels) : null;
+  if (args === null) return [];
+  // Cross-validation is not suggested if active learning chose the training rows, because they are not a random sample.
+  const hasFolds = registered === null || !isActivelySampled(registered.card);
+  const note = { code: hasFolds ? 'cases-few' : 'cases-few-labelled', args };
+  const how = `Use cloister train --folds 5${plan.privacy === undefined ? '' : ', without --epsilon'}.`;
+  return [{ code: 'cases-few', message: noteOf(note.code, args, hasFolds ? how : '').message, note }];
+}
+
+export async function longRunWarnings(
+  { plan, definition, texts, computing }: Pick<PreparedRun, 'plan' | 'definition' | 'texts' | 'computing'>,
+  options: Computer & { readonly local?: boolean },
+): Promise<readonly RunWarning[]> {
+  if (linearForm(plan.data)) return [];
+  const windows = windowCount(texts.train) / texts.train.length;
+  const work = Object.values(expectedWork({ ...shapeOfPlan(plan, options.local ?? false), windows }));
+  const passes = work.reduce((sum, { most }) => sum + most, 0) / plan.data.train;
+  const message = await longRunMessage(definition, texts.train, passes, { ...options, ...computing });
+  return message === null ? [] : [{ code: 'long-run', message }];
+}
+
+export function warningsOf({
+  plan,
+  registered,
+  dataNotes,
+}: Pick<PreparedRun, 'plan' | 'registered' | 'dataNotes'>): readonly RunWarning[] {
+  const { truncated, train, validation, test, maxTokens } = plan.data;
+  const warnings: RunWarning[] = dataNotes.map(({ message, code, args }) => ({
+    code: 'data-note',
+    message,
+    note: { code, args },
+  }));
+  if (plan.adapter.from !== undefined && plan.privacy !== undefined)
+    warnings.push({ code: 'earlier-adapter', message: earlierAdapterPrivacyWarning });
+  if (truncated > 0)
+    warnings.push({
+      code: 'text-truncated',
+      message: `${truncatedTextsMessage(truncated, train + validation + test, maxTokens)} Increase --max-tokens to keep more of each text.`,
+    });
+  // This advice is omitted under differential privacy, where more or smaller steps cost privacy.
+  if (
+    plan.privacy === undefined &&
+    !linearForm(plan.data) &&
+    trainingHospitals(plan) !== null &&
+    Math.round(stepsOf(plan)) < fewSteps
+  )
+    warnings.push({
+      code: 'steps-few',
+      message: `${stepsOfEach(plan)} across all rounds, which may be too few to learn the task. More rounds or smaller batches help. Use --rounds or --batch.`,
+    });
+  const noise = plannedNoise(plan);
+  const tooFew = noise && sizeSentence(...noise);
+  if (tooFew) warnings.push({ code: 'people-few', message: inWords(tooFew) });
+  if (plan.privacy !== undefined && plan.data.labels.length > 0 && !plan.data.form)
+    warnings.push({
+      code: 'not-calibrated',
+      message:
+        'With --epsilon, the model predicts the most likely label and its probabilities are not calibrated. A threshold fitted on the validation set would not be covered by differential privacy.',
+    });
+  if (registered?.permission.endsSoon === true) {
+    const day = new Date(registered.permission.untilMs - 1).toLocaleDateString('en-GB', { dateStyle: 'medium' });
+    warnings.push({
+      code: 'permission-ends',
+      message: `The permission to use ${registered.name} ends on ${day}. Runs that use the dataset will stop then.`,
+    });
+  }
+  return warnings;
+}
+
+/** Returns a warning if the first evaluation after training began is no better than guessing, and null otherwise. */
+export function earlyWarning(heldOut: Metrics): RunWarning | null {
+  const found = findingOf({ test: heldOut });
+  const measured = whatItShows(found);
+  if (measured === null) return null;
+  return {
+    code: 'learns-nothing-yet',
+    message: `The model shows no clear sign of learning yet: ${measured}. It may still improve. ${learningAdvice('en', found)}`,
+  };
+}
+
+/** Describes the poor result. Returns null if the model has learned something, or if it is too early to tell. */
+function whatItShows(found: Finding): string | null {
+  if (found.kind === 'unlearned')
+    return `its perplexity on held-out data is ${formatPerplexity(found.perplexity)}, compared with ${formatPerplexity(found.untrained)} before training`;
+  if (found.kind !== 'guessing' || found.ranked !== null) return null;
+  const { measured, commonest, cases, labelled } = found;
+  if (labelled !== undefined) return `its micro-F1 on held-out data is ${formatPercent(measured.share)}`;
+  if (cases !== undefined) return `on held-out data, ${sayCases(cases, 'en')}`;
+  return `its accuracy on ${formatCount(measured.examples)} held-out rows is ${formatPercent(measured.share)}, compared with ${formatPercent(commonest)} for always predicting the most common label`;
+}
+
+export const remaskedWarning: RunWarning = {
+  code: 'masked-anew',
+  message:
+    'De-identification has been updated since this run started, and now redacts some words differently. The run resumes with the same rows and redaction style, but its results may differ slightly.',
+};

@@ -1,0 +1,194 @@
+// Streams the rows of a file of new texts in bounded memory. Before any prediction is made, a first pass checks that the whole file is
+// readable and measures its size and content.
+
+import { createHash } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { Failure } from '../../../common/base/failure.ts';
+import { matchLabels } from '../../../data/rows/match-labels.ts';
+import { PlausibilityCheck } from '../../../data/rows/plausibility.ts';
+import { readRecords } from '../../../data/readers/read-records.ts';
+import { placeOf } from '../../../data/readers/redcap-rows.ts';
+import type { ReadControls } from '../../../data/readers/source-types.ts';
+import { ColumnFinder } from '../../../data/rows/task-rows.ts';
+import { labelOf, LabelSpelling } from '../../../common/schemas/datasets/label-spelling.ts';
+import type { DataNote } from '../../../common/i18n/note-words.ts';
+import type { PredictionRequest } from '../../../common/schemas/results/predictions.ts';
+import type { HiddenRows } from '../../../common/schemas/datasets/source-kinds.ts';
+import type { ModelFacts } from '../../../common/schemas/results/tried-models.ts';
+import { hasOffsets, specOf, hasLabelSets } from '../../../common/schemas/tasks/index.ts';
+import type { Case } from '../../../ml/tasks/task-kind.ts';
+import { multiLabel } from '../../../common/schemas/tasks/multi-label/index.ts';
+import { classInCell } from '../../../common/schemas/tasks/multi-label/label-lists.ts';
+import { readLabelSets } from '../../../data/rows/label-sets.ts';
+
+export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
+  readonly path: string;
+  readonly reading: { readonly hiddenRows?: HiddenRows | null };
+  /** True to record where each row comes from, for merging a patient's letters. */
+  readonly hasOrigins?: boolean;
+};
+
+export const nameOf = ({ path }: NewSource): string => basename(path);
+
+/** A letter's file in a folder, and the cells that give its REDCap event and instance. */
+type Origin = { readonly file: string | undefined; readonly place: ReadonlyMap<string, string> };
+
+export type NewRow = Case & {
+  /** The row number, counted from 1 below the header. Unreadable rows are counted too. */
+  readonly row: number;
+  readonly id: string | null;
+  /** The true label as it is written in the file. Null if no label column was named. */
+  readonly truth: string | null;
+  readonly origin?: Origin;
+};
+
+export const charactersOf = ({ text, pair }: Case): number => text.length + (pair?.length ?? 0);
+
+/**
+ * @param notes Receives the notes about true labels that were matched to the model's.
+ * @throws Failure option-invalid if a column is missing, label-unknown, and as `readRecords` does.
+ */
+export function newRows(
+  source: NewSource,
+  model: Pick<ModelFacts, 'task' | 'labels'>,
+  controls: ReadControls,
+  notes: DataNote[] = [],
+): AsyncIterable<NewRow> {
+  const rows = fileRows(source, model, controls);
+  const hasCodes = hasLabelSets(model.task) && source.columns.label !== null;
+  return hasCodes ? withModelCodes(rows, nameOf(source), model.labels, notes) : rows;
+}
+
+/** Writes E119 as the model's E11.9. A row with such a code would otherwise count as a negative for it. */
+async function* withModelCodes(
+  rows: AsyncIterable<NewRow>,
+  source: string,
+  expected: readonly string[],
+  notes: DataNote[],
+): AsyncGenerator<NewRow, void, void> {
+  const spelling = new LabelSpelling(expected);
+  const seen = new Map<string, { rows: number; readonly name: string }>();
+  const rename = (label: string): string => {
+    const code = seen.get(label) ?? { rows: 0, name: spelling.similarTo([label])[0]?.match ?? label };
+    code.rows++;
+    seen.set(label, code);
+    return code.name;
+  };
+  for await (const row of rows) yield row.truth ? { ...row, truth: multiLabel.target.renamed(row.truth, rename) } : row;
+  const rowsWith = (label: string): number => seen.get(label)?.rows ?? 0;
+  const found = [...seen.keys()];
+  notes.push(...matchLabels({ source, found, expected, labelOf: undefined, dropsOthers: true, rowsWith }).notes);
+}
+
+async function* fileRows(
+  { path, reading, columns, hasOrigins = false }: NewSource,
+  { task, labels }: Pick<ModelFacts, 'task' | 'labels'>,
+  controls: ReadControls,
+): AsyncGenerator<NewRow, void, void> {
+  const named = Object.values(columns).filter((name) => name !== null);
+  const finder = new ColumnFinder(basename(path), named);
+  const { encoding, sheet, hiddenRows } = reading;
+  const options = {
+    encoding: encoding ?? undefined,
+    sheet: sheet ?? undefined,
+    hiddenRows: hiddenRows ?? undefined,
+    named,
+    isVerbatim: hasOffsets(task),
+    isToAnswer: true,
+    codes: columns.label === null || hasOffsets(task) ? [] : [columns.label],
+  };
+  const { text, pair, id, label } = columns;
+  const records =
+    label !== null && hasLabelSets(task)
+      ? readLabelSets(path, options, controls, { name: label, columns: [label], names: labels, known: labels }, [])
+      : readRecords(path, options, controls);
+  const isFolder = hasOrigins && statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+  for await (const { fields, row } of records) {
+    const cell = (name: string | null): string | null =>
+      name === null ? null : (fields.get(finder.find(name, fields)) ?? '');
+    const read = { row: row + 1, id: cell(id), text: cell(text) ?? '', pair: cell(pair), truth: cell(label) };
+    if (finder.hasSearchedLong) await finder.end();
+    const file = isFolder ? fields.get('file') : undefined;
+    yield hasOrigins ? { ...read, origin: { file, place: placeOf(fields) } } : read;
+  }
+  await finder.end();
+}
+
+/**
+ * Returns the index of the label in a cell, ignoring case. Returns -1 if the model does not know the label, and null if the cell is empty.
+ */
+export function labelIn(cell: string, labels: readonly string[]): number | null {
+  const label = labels.includes(labelOf(cell)) ? labelOf(cell) : classInCell(cell);
+  if (label === '') return null;
+  return labels.indexOf(labels.includes(label) ? label : new LabelSpelling(labels).of(label));
+}
+
+/** Decides whether a column holds true labels, which is the case if most of its non-empty cells name a label that the model knows. */
+export class LabelVotes {
+  readonly #model: ModelFacts;
+  #lead = 0;
+
+  constructor(model: ModelFacts) {
+    this.#model = model;
+  }
+
+  add(cell: string): void {
+    const { target } = specOf(this.#model.task);
+    for (const name of target.labelsIn(target.read(cell))) {
+      const label = labelIn(name, this.#model.labels);
+      // A multi-label model may know only some of a hospital's codes, so unknown labels do not count against the column.
+      if (label !== null) this.#lead += label !== -1 ? 1 : hasLabelSets(this.#model.task) ? 0 : -1;
+    }
+  }
+
+  get areKnown(): boolean {
+    return this.#lead > 0;
+  }
+}
+
+export type Survey = {
+  readonly rows: number;
+  readonly characters: number;
+  /** The hash of the cells in the columns that are used. */
+  readonly sha256: string;
+  readonly notes: readonly DataNote[];
+  readonly firstWithoutId: number | null;
+  /** The origin of each row that has one, by its number. */
+  readonly origins: ReadonlyMap<number, Origin>;
+};
+
+/** Reads the whole file once to count and hash its rows. @throws Failure data-empty, label-unknown, and as `newRows` does. */
+export async function surveyRows(source: NewSource, model: ModelFacts, controls: ReadControls): Promise<Survey> {
+  const hash = createHash('sha256');
+  const votes = new LabelVotes(model);
+  const check = new PlausibilityCheck(model.task);
+  const notes: DataNote[] = [];
+  const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
+  let [rows, characters, hasText] = [0, 0, false];
+  let firstWithoutId: number | null = null;
+  const origins = new Map<number, Origin>();
+  for await (const { origin, ...row } of newRows(source, model, { ...controls, onFinish }, notes)) {
+    if (origin && (origin.file !== undefined || origin.place.size > 0)) origins.set(row.row, origin);
+    hash.update(JSON.stringify(row));
+    votes.add(row.truth ?? '');
+    if (row.text.trim() !== '') check.add({ first: row.text, second: row.pair, outcome: '' });
+    if (!row.id?.trim()) firstWithoutId ??= row.row;
+    rows += 1;
+    characters += charactersOf(row);
+    hasText ||= row.text.trim() !== '';
+  }
+  const { text, label } = source.columns;
+  if (!hasText)
+    throw new Failure(
+      'data-empty',
+      `The column "${text}" is empty in every row of ${nameOf(source)}. Choose another text column.`,
+    );
+  if (label !== null && !votes.areKnown)
+    throw new Failure(
+      'label-unknown',
+      `The column "${label}" does not contain this adapter’s labels (${model.labels.slice(0, 10).join(', ') || 'the adapter has no labels'}). Choose another column for the true labels, or none.`,
+    );
+  notes.push(...(await check.notes()));
+  return { rows, characters, sha256: hash.digest('hex'), notes, firstWithoutId, origins };
+}

@@ -1,0 +1,94 @@
+// Runs a trained model on new texts. Files and typed input both use this code. Texts and passages are patient data, so they are returned to
+// the caller and sent nowhere else.
+
+import { setImmediate as turn } from 'node:timers/promises';
+import { expectDefined } from '../../../common/base/expect.ts';
+import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
+import type { Masked } from '../../../data/identifiers/redact-text.ts';
+import { defaultBatchSize } from '../../../common/options/default-hyperparameters.ts';
+import { writes } from '../../../common/schemas/tasks/index.ts';
+import { planEvaluation } from '../../../ml/training/batching/batches.ts';
+import { generationBatchSize } from '../../../ml/training/generation/answers.ts';
+import { encodeExamples, kindOf } from '../../../ml/tasks/index.ts';
+import type { Answer, Case, ReadCase } from '../../../ml/tasks/task-kind.ts';
+import type { Predictor } from './predictor.ts';
+import { unlikenessOf } from './text-profile.ts';
+
+type Read = ReadCase & { readonly kind: 'read' };
+type Unanswered = { readonly kind: 'empty' } | { readonly kind: 'too-long' };
+
+export type Prediction = Unanswered | (Answer & { readonly read: ReadCase });
+
+function readCase(model: Predictor, given: Case, mask: (text: string) => Masked): Read | Unanswered {
+  const { checkpoint } = model;
+  if (given.text.trim() === '' || given.pair?.trim() === '') return { kind: 'empty' };
+  const { text, edits } = mask(given.text);
+  const pair = given.pair === null ? null : mask(given.pair).text;
+  const example = { row: 0, first: text, second: pair, label: null, answer: null };
+  try {
+    const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, model);
+    // A generative model would invent a response if it saw only part of the question.
+    const isInParts = writes(model.task) && texts[0]?.windows !== undefined;
+    if ((truncated > 0 && model.whole === true) || isInParts) return { kind: 'too-long' };
+    const encoded = expectDefined(texts[0], 'text');
+    const unlikeTraining = unlikenessOf(model.profile, encoded);
+    return { kind: 'read', text, pair, edits, encoded, isTruncated: truncated > 0, unlikeTraining };
+  } catch (error) {
+    if (error instanceof Failure && error.code === 'data-invalid') return { kind: 'too-long' };
+    throw error;
+  }
+}
+
+/**
+ * Redacts and encodes the cases. It yields to the event loop after each, so that the engine can be given the next batch of earlier cases.
+ */
+export async function readCases(model: Predictor, cases: readonly Case[]): Promise<readonly (Read | Unanswered)[]> {
+  const { masking } = model;
+  // The redaction module is imported lazily, because its lists of names and terms are slow to load.
+  const masks = masking === null ? null : await import('../../../data/identifiers/default-redaction.ts');
+  const mask = (text: string): Masked => (masking && masks?.editedAs(masking, text)) ?? { text, edits: [] };
+  const all: (Read | Unanswered)[] = [];
+  for (const given of cases) {
+    all.push(readCase(model, given, mask));
+    await turn();
+  }
+  return all;
+}
+
+/**
+ * The number of long texts that are predicted together. Their windows are batched separately, so only the last few batches are not full.
+ */
+const longTextsPerBatch = 128;
+
+function batchesOf(read: readonly Read[], size: number): readonly (readonly Read[])[] {
+  const lengths = read.map(({ encoded }) => encoded.ids.length);
+  return planEvaluation(lengths, size).map((indices) => indices.map((index) => expectDefined(read[index], 'case')));
+}
+
+/** Returns one prediction per case, in order. The same list of cases gives bit-identical results. @throws Failure cancelled. */
+export async function answerCases(
+  model: Predictor,
+  all: readonly (Read | Unanswered)[],
+  signal?: AbortSignal,
+): Promise<readonly Prediction[]> {
+  const read = all.filter((one) => one.kind === 'read');
+  const short = read.filter(({ encoded }) => encoded.windows === undefined);
+  const long = read.filter(({ encoded }) => encoded.windows !== undefined);
+  const answers = new Map<ReadCase, Answer | undefined>();
+  const together = writes(model.task) || model.extractor ? generationBatchSize : defaultBatchSize(model.task);
+  for (const batch of [...batchesOf(short, together), ...batchesOf(long, longTextsPerBatch)]) {
+    throwIfCancelled(signal);
+    const answered = await kindOf(model.task).predict(model, batch, signal);
+    for (const [row, one] of batch.entries()) answers.set(one, answered[row]);
+  }
+  return all.map((one) => (one.kind === 'read' ? { ...expectDefined(answers.get(one), 'answer'), read: one } : one));
+}
+
+/** Redacts, encodes and predicts the cases, with the same guarantees and failures as `answerCases`. */
+export async function predictTexts(
+  model: Predictor,
+  cases: readonly Case[],
+  signal?: AbortSignal,
+): Promise<readonly Prediction[]> {
+  return await answerCases(model, await readCases(model, cases), signal);
+}

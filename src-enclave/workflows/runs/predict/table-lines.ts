@@ -1,0 +1,120 @@
+// Defines the columns and lines of the table of predictions. Every input row gets a line, even if it has no prediction. In entity
+// recognition, each span gets a line.
+
+import type { PredictedColumns } from '../../../common/schemas/results/predictions.ts';
+import type { ResultLanguage } from '../../../common/i18n/result-numbers.ts';
+import type { ModelFacts } from '../../../common/schemas/results/tried-models.ts';
+import { hasOffsets, hasLabelSets } from '../../../common/schemas/tasks/index.ts';
+import { spanCells } from './span-lines.ts';
+import type { NewRow } from './new-rows.ts';
+import type { Prediction } from './predict-texts.ts';
+import type { Cell } from './table-formats.ts';
+import { labelsCell, trueLabels } from './label-lines.ts';
+import { wordsOf } from '../../../common/i18n/sentence.ts';
+import { fieldCells, filledValues, formHeads } from '../fields/form-lines.ts';
+import { letterLine, type PatientOptions } from '../fields/patient-table.ts';
+
+const words = wordsOf('table');
+
+type Column = readonly [head: string, cell: (row: NewRow, prediction: Prediction) => Cell];
+
+type Table = {
+  readonly heads: readonly string[];
+  readonly linesOf: (row: NewRow, prediction: Prediction) => readonly (readonly Cell[])[];
+};
+
+const valuesOf = (said: Prediction) => (said.kind === 'fields' ? filledValues(said.fields, said.read) : []);
+
+function noteOn(said: Prediction, language: ResultLanguage): string {
+  const say = words[language];
+  if (!('read' in said)) return say[said.kind];
+  const { isTruncated, unlikeTraining } = said.read;
+  const isEmpty = said.kind === 'spans' && said.spans.length === 0;
+  const first = isTruncated ? [say.truncated] : isEmpty ? [say.noSpan] : [];
+  return [...first, ...(unlikeTraining ? [say.unlike[unlikeTraining]] : [])].join(' / ');
+}
+
+function predictionTable(model: ModelFacts, given: PredictedColumns, language: ResultLanguage): Table {
+  const columns = tableColumns(model, given, language);
+  const cellsOf = (some: readonly Column[], row: NewRow, said: Prediction) => some.map(([, cell]) => cell(row, said));
+  const headsOf = (some: readonly Column[]) => some.map(([head]) => head);
+  const [first, last] = [columns.slice(0, given.id === null ? 1 : 2), columns.slice(-1)];
+  const { form } = model;
+  if (form !== undefined)
+    return {
+      heads: [...headsOf(first), ...formHeads(form, language).flat(), ...headsOf(last)],
+      linesOf: (row, said) => {
+        const values = valuesOf(said);
+        const own = form.fields.flatMap((_, at) => fieldCells(values[at], language));
+        return [[...cellsOf(first, row, said), ...own, ...cellsOf(last, row, said)]];
+      },
+    };
+  if (!hasOffsets(model.task))
+    return { heads: headsOf(columns), linesOf: (row, said) => [cellsOf(columns, row, said)] };
+  const say = words[language];
+  const own = [...Object.values(say.span), ...(given.label === null ? [] : [say.truth])];
+  return {
+    heads: [...headsOf(first), ...own, ...headsOf(last)],
+    linesOf: (row, said) => {
+      const [spans, [note]] = [spanCells(row, said), cellsOf(last, row, said)];
+      const line = (cells: readonly Cell[], remark: Cell) => [
+        ...cellsOf(first, row, said),
+        ...own.map((_, at) => cells[at] ?? ''),
+        remark,
+      ];
+      return spans.length === 0 ? [line([], note || say.noSpan)] : spans.map((cells) => line(cells, note ?? ''));
+    },
+  };
+}
+
+export type TableOptions = {
+  readonly columns: PredictedColumns;
+  readonly language: ResultLanguage;
+  /** True to say what a test run's predictions may be used for. This is on every line, so that it survives filtering. */
+  readonly isTestRun?: boolean;
+  /** Set to merge the forms of each patient's texts into one row. */
+  readonly patients?: PatientOptions | null;
+};
+
+export function tableFor(model: ModelFacts, { columns, language, isTestRun = false, patients }: TableOptions): Table {
+  if (patients) return { heads: [], linesOf: (row, said) => [letterLine(row, valuesOf(said))] };
+  const say = words[language];
+  const { heads, linesOf } = predictionTable(model, columns, language);
+  if (!isTestRun) return { heads, linesOf };
+  return {
+    heads: [...heads, say.use],
+    linesOf: (row, said) => linesOf(row, said).map((cells) => [...cells, say.testRun]),
+  };
+}
+
+function tableColumns(
+  { task, labels }: ModelFacts,
+  { id, label }: PredictedColumns,
+  language: ResultLanguage,
+): readonly Column[] {
+  const say = words[language];
+  const given: Column[1] = (_, said) =>
+    said.kind === 'label'
+      ? (labels[said.label] ?? '')
+      : said.kind === 'labels'
+        ? labelsCell(said.labels.map((one) => labels[one]))
+        : '';
+  const probabilities = labels.map((name, index): Column => [
+    `p(${name})`,
+    (_, said) => ('probabilities' in said ? Number(said.probabilities[index]?.toFixed(6)) : ''),
+  ]);
+  const passage: Column = [
+    say.passage,
+    (_, said) => (said.kind === 'label' ? said.passage.text.replaceAll(/\s+/g, ' ') : ''),
+  ];
+  const answers: readonly Column[] =
+    labels.length === 0
+      ? [[say.answer, (_, prediction) => (prediction.kind === 'written' ? prediction.answer : '')]]
+      : [[say.label, given], ...probabilities, ...(hasLabelSets(task) ? [] : [passage])];
+  const ids: readonly Column[] = id === null ? [] : [[say.id, (row) => row.id ?? '']];
+  const truths: readonly Column[] =
+    label === null
+      ? []
+      : [[say.truth, (row) => (hasLabelSets(task) ? labelsCell(trueLabels(row)) : (row.truth ?? ''))]];
+  return [[say.row, ({ row }) => row], ...ids, ...answers, ...truths, [say.note, (_, said) => noteOn(said, language)]];
+}

@@ -1,0 +1,398 @@
+// Turns the user's options into everything that a run needs: the model, the tokenised data, the adapter, the engine, and the plan that
+// describes them. Anything that cannot work is refused here, before a run folder is created.
+
+import { workerPool } from '../../common/base/parallel/worker-pool.ts';
+import { createHash } from 'node:crypto';
+import { expectDefined } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { createRandom } from '../../common/base/random.ts';
+import { partitionByHash } from '../../data/rows/by-hash.ts';
+import { summariseLabels, suppressed } from '../../data/rows/label-summary.ts';
+import { expectPlausible } from '../../data/rows/plausibility.ts';
+import { withMaskedSpansNoted } from '../../data/rows/redacted-spans.ts';
+import type { TaskDataset } from '../../data/rows/task-data.ts';
+import { partitionDirichlet, partitionIid, labelsOfRow, rarestLabels } from '../../data/rows/partition.ts';
+import type { Computing } from '../../ml/engine/choose-engine.ts';
+import { computingFor } from './compute/model-computing.ts';
+import type { Executor } from '../../ml/engine/executor.ts';
+import type { Checkpoint } from '../../ml/model/checkpoint.ts';
+import { isPromptMethod, type ModelDefinition } from '../../ml/model/model-definition.ts';
+import { poolingNote, withPooling } from './choose-pooling.ts';
+import type { DataNote } from '../../common/i18n/note-words.ts';
+import type { RunPlan } from '../../common/schemas/results/run-events.ts';
+import type { SimulateOptions, TrainOptions } from '../../common/options/run-options.ts';
+import { fingerprintTexts, type EncodedText } from '../../ml/training/batching/encode.ts';
+import { openSession } from '../../ml/training/activations/activation-cache.ts';
+import type { ModelSession } from '../../ml/training/model-session.ts';
+import { isActivelySampled } from '../../common/schemas/datasets/dataset.ts';
+import type { OpenDataset, OpenDatasets } from '../../data/registry/dataset-access.ts';
+import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
+import { supports } from '../../common/schemas/tasks/index.ts';
+import type { Evaluator } from '../../ml/training/evaluation/evaluation.ts';
+import { expectRowSpace, sizesOf } from './plan/row-space.ts';
+import { promptNotes, reasoningLeftOut } from '../../ml/tasks/generation/reasoning.ts';
+import { evaluatorOf } from '../../ml/tasks/index.ts';
+import { chooseReading, expectMostlyUntruncated } from './plan/choose-reading.ts';
+import { unprotectedLabelsNote } from './plan/dp-labels.ts';
+import { encodeRows } from './encode-rows.ts';
+import { startRunFromDescriptions } from './label-descriptions.ts';
+import { dataFields, openChosenData, type DataControls } from './run-data.ts';
+import { openPlainEngine, type OpenEngine } from './compute/run-engine.ts';
+import { initialParameters, openNamedModel, splitOf, startPrefix } from './run-model.ts';
+import { textsToAnswer } from './evaluation/score-generation.ts';
+import { beginFrom } from './plan/earlier-adapter.ts';
+import { expectMemory } from './plan/resource-check.ts';
+import type { TextTokenizer } from '../../ml/model/tokenizer/text-tokenizer.ts';
+import { startingClassifier } from './plan/starting-classifier.ts';
+import { planOptions } from '../../common/options/recorded.ts';
+import type { Recipe } from '../../ml/recipe/recipe.ts';
+import { dataFactsOf, type FederationOptions } from '../../ml/recipe/facts.ts';
+import { resolveRecipe } from '../../ml/recipe/resolve.ts';
+import { plannedFederation, plannedTraining, recipeOfRun } from '../../ml/recipe/stored.ts';
+import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } from './plan/model-facts.ts';
+import { earlierPlan } from './plan/chosen-options.ts';
+import { planPrivacy } from './plan/plan-dp-sgd.ts';
+import type { ModelConfig } from '../../ml/model/config.ts';
+import type { Proposal } from '../../ml/training/federated/recommend-mode.ts';
+import { formNotes } from './fields/form-notes.ts';
+import { expectLabelMemory } from './plan/label-memory.ts';
+import { DatasetLeakage } from '../../data/rows/leakage/dataset-leakage.ts';
+import { splitSha256 } from '../../data/rows/split.ts';
+
+export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
+
+export type PreparedRun = {
+  readonly plan: RunPlan;
+  readonly recipe: Recipe;
+  /** Explains the choice between synchronous training and training in rounds, if the user left it open. */
+  readonly proposal: Proposal | null;
+  readonly definition: ModelDefinition;
+  readonly session: ModelSession;
+  readonly executor: Executor;
+  readonly computing: Computing;
+  readonly baseModel: string;
+  readonly texts: Parts<readonly EncodedText[]>;
+  readonly labels: readonly string[];
+  readonly evaluator: Evaluator;
+  /** The training texts of each hospital, by hospital id. Null for centralised training. */
+  readonly hospitals: ReadonlyMap<string, readonly EncodedText[]> | null;
+  /** The same assignment as `hospitals`, as indices into `texts.train`. */
+  readonly hospitalRows: ReadonlyMap<string, readonly number[]> | null;
+  readonly initial: Float32Array;
+  /** The test rows for which a generative model will generate responses. */
+  readonly toAnswer: readonly EncodedText[];
+  readonly tokenizer: TextTokenizer;
+  /** The frozen model for the linear stage. Null if the plan has no linear stage. */
+  readonly frozen: FrozenModel | null;
+  /** A fingerprint of all tokens and labels, their order and their assignment to hospitals. A run can resume only if it is unchanged. */
+  readonly inputsSha256: string;
+  /** The fingerprint by which `evaluate` verifies that it has reproduced the run's split. */
+  readonly splitSha256: string;
+  readonly leakage: DatasetLeakage;
+  /** The registered dataset. Null if the data is a file or a sample. */
+  readonly registered: OpenDataset | null;
+  /** Notes about anything unusual that was found while the data and the model were read. */
+  readonly dataNotes: readonly DataNote[];
+  dispose(): Promise<void>;
+};
+
+function partitionTrain(options: SimulateOptions, dataset: TaskDataset): readonly (readonly number[])[] {
+  const { partition, hospitals, seed } = options;
+  const name = partition.kind === 'dirichlet' ? `dirichlet:${partition.alpha}` : partition.kind;
+  const fixed = dataset.partitions.get(name);
+  if (fixed?.length === hospitals) return fixed;
+  const alpha = partition.kind === 'dirichlet' ? partition.alpha : null;
+  if (options.splitsByHash) return partitionByHash(dataset.examples.train, { hospitals, alpha, seed });
+  const labels = rarestLabels(dataset.examples.train);
+  const random = createRandom(seed, 'partition');
+  if (partition.kind !== 'dirichlet') return partitionIid(labels, hospitals, random);
+  return partitionDirichlet(
+    labels,
+    hospitals,
+    partition.alpha,
+    random,
+    Math.min(8, Math.max(1, Math.floor(labels.length / (4 * hospitals)))),
+  );
+}
+
+function planHospitals(parts: readonly (readonly number[])[], dataset: TaskDataset) {
+  return parts.map((rows, index) => {
+    const labels = rows.flatMap((row) => labelsOfRow(expectDefined(dataset.examples.train[row], 'row')));
+    return {
+      id: `hospital-${index + 1}`,
+      examples: rows.length,
+      labelCounts: dataset.labels.map((_, label) => labels.filter((value) => value === label).length),
+    };
+  });
+}
+
+function describeAdapter(recipe: Recipe, definition: ModelDefinition): RunPlan['adapter'] {
+  const { adapterConfig: adapter, layout } = definition;
+  const isLora = adapter.kind === 'lora';
+  return {
+    kind: recipe.adapter,
+    rank: isLora ? adapter.rank : null,
+    alpha: isLora ? adapter.alpha : null,
+    dropout: isLora ? adapter.dropout : 0,
+    targets: isLora ? (adapter.targets === 'all-linear' ? ['all-linear'] : [...adapter.targets]) : [],
+    ...planOptions('adapter', recipe),
+    virtualTokens: isPromptMethod(adapter) ? recipe.virtualTokens : null,
+    trainableParameters: layout.length,
+    ...(recipe.sparse && { sparse: recipe.sparse }),
+  };
+}
+
+async function inputsSha256(
+  texts: Parts<readonly EncodedText[]>,
+  hospitals: readonly (readonly number[])[] | null,
+  signal: AbortSignal | undefined,
+): Promise<string> {
+  const hash = createHash('sha256');
+  for (const part of [texts.train, texts.validation, texts.test]) await fingerprintTexts(hash, part, signal);
+  for (const rows of hospitals ?? []) hash.update(Int32Array.from([rows.length, ...rows]));
+  return hash.digest('hex');
+}
+
+/**
+ * Reads the model and the data, and builds the session.
+ * @param datasets Opens registered datasets. Null if none are available.
+ * @throws Failure for any problem that the user can fix. Nothing has been written in that case.
+ */
+export async function prepareRun(
+  options: SimulateOptions | TrainOptions,
+  datasets: OpenDatasets | null,
+  openEngine: OpenEngine = openPlainEngine,
+  controls: DataControls = {},
+): Promise<PreparedRun> {
+  workerPool.threads = options.threads;
+  const checkpoint = await openNamedModel(options.storeRoot, options.model, options.weights);
+  let engine: Awaited<ReturnType<OpenEngine>> | undefined;
+  const dispose = async (): Promise<void> => {
+    await engine?.dispose();
+    checkpoint.close();
+  };
+  const openExecutor = async (computing: Computing): Promise<Executor> => {
+    engine = await openEngine(checkpoint, { ...options, computing });
+    return engine.executor;
+  };
+  try {
+    return { ...(await prepareWith(checkpoint, options, datasets, openExecutor, controls)), dispose };
+  } catch (error) {
+    await dispose();
+    throw error;
+  }
+}
+
+function federationOf(options: SimulateOptions, config: ModelConfig): FederationOptions {
+  const { rounds, aggregate: aggregation, together, line } = options;
+  return { rounds, aggregation, together, line, split: splitOf(options, config) };
+}
+
+/** @throws Failure option-invalid if cross-validation was asked for and no head is fitted first. */
+function expectFolds({ headFirst }: Recipe): void {
+  if (headFirst !== null) return;
+  throw new Failure(
+    'option-invalid',
+    'Cross-validation needs labelled data, a new classification head, and the default learning rate. Remove --folds, or change those settings.',
+  );
+}
+
+/** If the texts have more characters than this in total, they are read again from their file to be tokenised. */
+const maxCharactersInMemory = 16_000_000;
+
+async function prepareWith(
+  checkpoint: Checkpoint,
+  options: SimulateOptions | TrainOptions,
+  datasets: OpenDatasets | null,
+  openExecutor: (computing: Computing) => Promise<Executor>,
+  controls: DataControls,
+): Promise<Omit<PreparedRun, 'dispose'>> {
+  const { config } = checkpoint;
+  const command = 'hospitals' in options ? 'simulate' : 'train';
+  // Invalid options are refused before any data is read.
+  const federation = 'hospitals' in options ? federationOf(options, config) : null;
+  expectAskedLayers({ ...options, federation }, config.layers);
+  const { dataset: chosen, registered } = await openChosenData(
+    options,
+    command,
+    datasets,
+    {},
+    options.hashesTexts ? controls : { ...controls, maxCharacters: maxCharactersInMemory },
+  );
+  if (options.resume.kind === 'no') {
+    const summary = summariseLabels(chosen.labels, Object.values(chosen.examples).flat());
+    controls.onReading?.('understood', registered === null ? summary : suppressed(summary));
+    if (registered === null) expectPlausible(chosen, options.confirmReading);
+  }
+  if (chosen.examples.test.length === 0)
+    throw new Failure(
+      'data-empty',
+      chosen.form && chosen.rowsDropped.withoutLabel > 0
+        ? 'No form in the test set has been filled in, so the model cannot be evaluated. Fill in or review more forms.'
+        : 'The split leaves no test rows, so the model cannot be evaluated. Use a split that has a test set, or add more data.',
+    );
+  const folds = 'folds' in options ? options.folds : null;
+  if (registered !== null && isActivelySampled(registered.card) && folds !== null)
+    throw new Failure(
+      'option-invalid',
+      `The training rows of ${registered.card.title} were selected by active learning, so cross-validation would not test on a random sample. Turn off cross-validation, or label all rows.`,
+    );
+  const ofLabels = await unprotectedLabelsNote(options, chosen);
+  const isAlone = 'newHead' in options;
+  const { dataset, published, note } = startingClassifier(
+    checkpoint,
+    await withMaskedSpansNoted(chosen),
+    !isAlone || options.newHead,
+  );
+  const stated = { ...withPooling(checkpoint, options), task: dataset.task, classes: dataset.labels, federation };
+  const asked = defineAskedModel(checkpoint, stated, published ?? undefined);
+  const tokenizer = checkpoint.tokenizer();
+  let reading = chooseReading({ ...options, form: dataset.form }, asked);
+  const leakage = new DatasetLeakage(dataset);
+  let encoded = await encodeRows(dataset, tokenizer, config, reading, controls, leakage.add);
+  // With differential privacy the rows must not choose the prompt, because the model would reveal that choice.
+  const mayReason = reading.thinking !== true && options.epsilon === null && reasoningLeftOut(encoded.train.texts) > 0;
+  if (mayReason && tokenizer.chat().reasoning.isNative) {
+    reading = { ...reading, thinking: true };
+    encoded = await encodeRows(dataset, tokenizer, config, reading, controls);
+  }
+  const { train, validation, test } = encoded;
+  expectMostlyUntruncated({ ...options, task: dataset.task }, reading, train.truncated, train.texts.length);
+  const parts = 'hospitals' in options ? partitionTrain(options, dataset) : null;
+  const hospitals = planHospitals(parts ?? [], dataset);
+  const sites = hospitals.map((hospital, index) => {
+    const rows = expectDefined(parts?.[index], 'rows');
+    return { ...hospital, rows, texts: rows.map((row) => expectDefined(train.texts[row], 'text')) };
+  });
+  const textsByHospital = parts && new Map(sites.map(({ id, texts }) => [id, texts]));
+
+  const { shielding } = options;
+  // An accelerator uses its own integer arithmetic, so a shielded run does not choose one here.
+  const computing = await computingFor(
+    checkpoint,
+    shielding === null ? options : { ...options, arithmetic: 'float32' },
+  );
+  const saved = await earlierPlan(options);
+  const data = dataFactsOf(train.texts, sites);
+  const open = { ...stated, reading };
+  const { recipe: resolved, proposal } = saved
+    ? { recipe: recipeOfRun(saved, options), proposal: null }
+    : resolveRecipe(open, await modelFactsOf(checkpoint, open, asked, computing.engine), data);
+  if (folds !== null) expectFolds(resolved);
+  const labelled = { ...resolved, labels: [...dataset.labels] };
+  const definition = defineRecipeModel(checkpoint, labelled, published ?? undefined);
+  const initial = initialParameters(definition, options.seed, checkpoint);
+  const from = options.from && beginFrom(options.from, checkpoint, { definition, labels: dataset.labels }, initial);
+  expectLabelMemory(definition, [validation.texts, test.texts], resolved.headFirst);
+  const start = { checkpoint, definition, recipe: labelled, initial };
+  const described = await startRunFromDescriptions(options, saved, start);
+  const recipe = described?.recipe ?? resolved;
+  const splitsByHash = options.splitsByHash === true;
+  const privacy = planPrivacy(recipe, definition, { train: train.texts, hospitals: textsByHospital, splitsByHash });
+  const ownNoise = isAlone ? privacy?.parties['train'] : undefined;
+  const all = [...train.texts, ...validation.texts, ...test.texts];
+  const space = await expectRowSpace(
+    sizesOf(all),
+    recipe.headFirst && { ...recipe.headFirst, width: config.hiddenSize },
+  );
+  expectMemory(checkpoint, definition, all, computing.arithmetic, { rowBytes: space.memoryBytes });
+  const toAnswer = await textsToAnswer(
+    dataset,
+    dataset.examples.test,
+    { checkpoint, definition },
+    reading,
+    options.answers,
+  );
+
+  const plan: RunPlan = {
+    schema: 1,
+    command,
+    seed: options.seed,
+    model: {
+      name: checkpoint.name,
+      sha256: checkpoint.sha256(),
+      modelType: config.modelType,
+      weights: checkpoint.weightFormat,
+      parameters: checkpoint.parameters,
+    },
+    data: {
+      name: dataset.name,
+      sha256: dataset.sha256,
+      task: dataset.task,
+      fields: dataFields({ ...options, dataset: registered?.name ?? null }),
+      labels: [...dataset.labels],
+      train: train.texts.length,
+      validation: validation.texts.length,
+      test: test.texts.length,
+      truncated: train.truncated + validation.truncated + test.truncated,
+      ...reading,
+      ...(chosen.masking && { masking: chosen.masking }),
+      ...(options.splitsByHash && { splitsByHash: true }),
+    },
+    adapter: {
+      ...describeAdapter(recipe, definition),
+      ...(from && { from }),
+      ...(described && { describedLabels: described.labels }),
+      ...(isAlone && definition.head.kind !== 'languageModel' && { classifier: published ? 'published' : 'new' }),
+    },
+    training: {
+      ...plannedTraining(recipe),
+      ...(folds !== null && { folds }),
+      // DP-SGD samples its batches at random, so the plan records their expected size.
+      ...(ownNoise && { batchSize: Math.max(1, Math.round(ownNoise.sampleRate * ownNoise.people)) }),
+    },
+    ...(computing.arithmetic === 'float32' ? {} : { arithmetic: computing.arithmetic }),
+    ...(shielding === null ? {} : { shielding }),
+    ...(privacy && { privacy: { ...privacy, ...described?.planned } }),
+    federation:
+      'hospitals' in options
+        ? {
+            hospitals,
+            ...plannedFederation(recipe),
+            partition:
+              options.partition.kind === 'dirichlet' ? `dirichlet:${options.partition.alpha}` : options.partition.kind,
+            compare: options.compare,
+          }
+        : null,
+  };
+  const texts = { train: train.texts, validation: validation.texts, test: test.texts };
+  const fingerprint = await inputsSha256(texts, parts, controls.signal);
+  // Without a linear stage, `train` computes hidden states only for its training rows and keeps them on disk, as the server does in split
+  // training.
+  const isOnDisk = command === 'train' && recipe.headFirst === null && supports(dataset.task, 'split');
+  const executor = await openExecutor(computing);
+  const session = openSession(definition, executor, isOnDisk ? 0 : recipe.frozenLayers, Object.values(texts));
+  if (from === null) await startPrefix(session, tokenizer, initial);
+  return {
+    plan,
+    recipe,
+    proposal,
+    definition,
+    session,
+    executor,
+    computing,
+    baseModel: options.model,
+    texts,
+    labels: dataset.labels,
+    evaluator: evaluatorOf(dataset),
+    hospitals: textsByHospital,
+    hospitalRows: parts && new Map(sites.map(({ id, rows }) => [id, rows])),
+    initial,
+    toAnswer,
+    tokenizer,
+    frozen: recipe.headFirst === null ? null : new FrozenModel(session, initial),
+    inputsSha256: fingerprint,
+    splitSha256: splitSha256(dataset.examples),
+    leakage,
+    registered,
+    dataNotes: [
+      ...dataset.notes,
+      note,
+      poolingNote(checkpoint),
+      ofLabels,
+      ...space.notes,
+      ...promptNotes(train.texts, reading),
+      ...formNotes(train.texts, reading),
+    ].filter((one) => one !== null),
+  };
+}

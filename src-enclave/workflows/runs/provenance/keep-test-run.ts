@@ -1,0 +1,100 @@
+// Turns a test run on a labelled dataset into an ordinary run of a study, without training it again. This is allowed only if that study could
+// train the same model today: it has permission for the same version, nobody has been withdrawn from it, and no privacy budget applies.
+
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
+import { expectDefined } from '../../../common/base/expect.ts';
+import { Failure, whileDoing } from '../../../common/base/failure.ts';
+import { importedVersionOf } from '../../../common/schemas/datasets/dataset.ts';
+import type { Permission } from '../../../common/schemas/datasets/records.ts';
+import { rowsOf } from '../../../data/registry/card-facts.ts';
+import { datasetAccess, findDataset } from '../../../data/registry/dataset-access.ts';
+import type { HospitalData } from '../../../data/registry/hospital-data.ts';
+import { leftOutOf } from '../../../data/registry/left-out.ts';
+import { permissionFor } from '../../../data/registry/permission.ts';
+import { readLineage } from './read-lineage.ts';
+
+type Permitted = { readonly study: string | null; readonly permission: Permission };
+
+/**
+ * Returns the most recently recorded study that may use a labelled version. If there is none, `study` is null and the refusal is returned.
+ * @throws Failure not-permitted if other texts have replaced the version's, so that a new permission would not be for it.
+ */
+export function permittedStudy(data: HospitalData, name: string, atMs: number): Permitted {
+  const card = findDataset(data, name);
+  const { dataset, version, title } = card;
+  const all = data.records
+    .consentsOf(dataset)
+    .map(({ study }) => ({ study, permission: permissionFor({ dataset, version, study, atMs }, data) }));
+  const permitted = all.findLast(({ permission }) => permission.kind === 'permitted');
+  if (permitted !== undefined) return permitted;
+  if (importedVersionOf(findDataset(data, dataset)) !== importedVersionOf(card))
+    throw new Failure(
+      'not-permitted',
+      `This model cannot be kept, because ${title} was imported or redacted again after the test run. Train a new model on its current version.`,
+    );
+  const missing = { kind: 'refused', reason: 'consent-missing', record: null, untilMs: null } as const;
+  return { study: null, permission: all.at(-1)?.permission ?? missing };
+}
+
+type KeptRun = { readonly folder: string; readonly dataset: string; readonly study: string };
+
+const jsonSchema = z.record(z.string(), z.unknown());
+
+async function amendJson(path: string, change: (stored: z.infer<typeof jsonSchema>) => object): Promise<void> {
+  const changed = change(jsonSchema.parse(JSON.parse(await readFile(path, 'utf8'))));
+  await writeFileAtomically(path, `${JSON.stringify(changed, null, 2)}\n`);
+}
+
+/**
+ * Assigns a finished test run to a study in the audit log, the dataset's list of uses, and the run's options, plan and provenance record. The run
+ * still counts as a test run until the caller removes the app's mark (`isMarkedAsTestRun`), so this can be repeated after a crash.
+ * @throws Failure not-permitted, disk-full, no-permission.
+ */
+export async function keepTestRun(data: HospitalData, kept: KeptRun, nowMs: () => number): Promise<void> {
+  const { folder, study } = kept;
+  const { vault, datasets, log } = data;
+  const opened = await datasetAccess(data, nowMs)({ dataset: kept.dataset, study, kind: 'train' });
+  const { card, permission } = opened;
+  const { dataset, version } = card;
+  const [own, ...parents] = readLineage(folder);
+  const run = expectDefined(own.run, 'run');
+  const rows = rowsOf(card) - rowsOf(await datasets.countRows(card, leftOutOf(vault, dataset)));
+  if (rows !== datasets.rowsUsedBy(run, dataset))
+    throw new Failure(
+      'not-permitted',
+      `This model cannot be kept, because patients were withdrawn from ${card.title} after the test run. Train a new model, which will exclude their rows.`,
+    );
+  if (own.privacy === null && (await opened.hasBudget()))
+    throw new Failure(
+      'not-permitted',
+      `This model cannot be kept, because ${card.title} has a privacy budget and the test run did not use differential privacy. Train a new model with differential privacy.`,
+    );
+  await log.append({
+    action: 'trial.kept',
+    role: 'steward',
+    outcome: 'done',
+    study,
+    object: { kind: 'run', id: run },
+    ids: { dataset, consent: permission.consent },
+    counts: { version, rows },
+    hashes: { content: card.contentSha256 },
+  });
+  vault.database.run('update dataset_use set study = ? where run = ?', [study, run]);
+  const amend = async (): Promise<void> => {
+    await amendJson(join(folder, 'options.json'), (options) => ({ ...options, study }));
+    await amendJson(join(folder, 'plan.json'), (plan) => {
+      const planned = jsonSchema.parse(plan['data']);
+      return { ...plan, data: { ...planned, fields: { ...jsonSchema.parse(planned['fields']), study } } };
+    });
+    await amendJson(join(folder, 'adapter', 'cloister.json'), (sidecar) => {
+      // An adapter from an earlier release has no provenance record. Its lineage is rebuilt from the options.
+      const provenance = jsonSchema.safeParse(sidecar['provenance']).data;
+      const lineage = [{ ...own, isTestRun: false }, ...parents];
+      return { ...sidecar, provenance: provenance && { ...provenance, lineage } };
+    });
+  };
+  await whileDoing('saving the model', amend(), 'try again');
+}

@@ -1,0 +1,119 @@
+// Reads the lineage of a stored adapter. An adapter of an earlier release has no provenance record: its lineage is then rebuilt from the
+// run or study folder around it, and whatever that does not show is marked as unknown.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { z } from 'zod';
+import { asFailure } from '../../../common/base/failure.ts';
+import { jsonOrNull } from '../../../common/base/json.ts';
+import { adapterHash } from '../../../federation/shared/adapter-hash.ts';
+import { readSidecar } from '../../../ml/model/adapters/adapter-files.ts';
+import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
+import { withoutPlaceholder } from '../../../ml/model/adapters/head-only.ts';
+import { weightsFileName } from '../../../ml/model/adapters/revealing-files.ts';
+import { floatTensors, readSafetensorsFile } from '../../../ml/model/weights/safetensors-file.ts';
+import {
+  parentHashOf,
+  unknownTraining,
+  withParents,
+  type Lineage,
+} from '../../../common/schemas/results/provenance.ts';
+import { planSchema } from '../../../common/schemas/results/run-events.ts';
+import { trialStudy } from '../../../common/schemas/results/trial.ts';
+import { linearFolder } from '../folder/run-adapter.ts';
+import { appFiles } from '../folder/run-folder.ts';
+import { runNameFile } from '../study-permit.ts';
+import { trainingOfRun } from './trainings.ts';
+import { foldedSchema, trainedTensors } from '../../../ml/model/adapters/folded-lora.ts';
+
+/** Returns null if the file is missing. An unreadable file is an error, because it may be the one that marks a test run. */
+function textIn(folder: string, name: string): string | null {
+  const path = join(folder, name);
+  try {
+    return existsSync(path) ? readFileSync(path, 'utf8') : null;
+  } catch (error) {
+    throw asFailure(error, `reading ${path}`, 'try again');
+  }
+}
+
+const jsonIn = (folder: string, name: string): unknown => jsonOrNull(textIn(folder, name) ?? '');
+
+const testRunMarkSchema = z.object({ choice: z.object({ trial: z.object({}) }) });
+
+/** Returns true if the app has marked this run as a test run, which it does in the run's folder before the run starts. */
+export const isMarkedAsTestRun = (run: string): boolean =>
+  testRunMarkSchema.safeParse(jsonIn(run, appFiles.run)).success;
+
+const text = z.string().nullish();
+const optionsSchema = z.object({ run: z.string().optional(), data: text, person: text, study: text, from: text });
+
+/** Returns the options of the run in a folder that its provenance depends on, or null if the folder holds no run. */
+export const storedRunOptions = (run: string): z.infer<typeof optionsSchema> | null =>
+  optionsSchema.safeParse(jsonIn(run, 'options.json')).data ?? null;
+
+/** Returns the folder of the run or study that made an adapter, or the adapter's own folder if it lies somewhere else. */
+export function folderAround(adapter: string): string {
+  const folder = resolve(adapter);
+  if (!['adapter', 'SIMULATED-adapter', linearFolder].includes(basename(folder))) return folder;
+  const parent = dirname(folder);
+  // A virtual hospital keeps its copy in RUN/federation/HOSPITAL.
+  const run = dirname(dirname(parent));
+  return basename(dirname(parent)) === 'federation' && existsSync(join(run, 'plan.json')) ? run : parent;
+}
+
+/** Returns the hash by which plans, terms and certificates name an adapter. @throws Failure model-corrupt. */
+export function storedAdapterHash(adapter: string): string {
+  const stored = floatTensors(readSafetensorsFile(join(adapter, weightsFileName)));
+  const folded = z.object({ folded: foldedSchema }).safeParse(jsonIn(adapter, 'cloister.json')).data?.folded;
+  const trained = folded === undefined ? stored : trainedTensors(stored, folded);
+  return adapterHash(withoutPlaceholder(trained) ?? trained);
+}
+
+/**
+ * Returns the lineage of a parent for which an earlier release stored only a path. Returns null unless the adapter at that path still has
+ * the parent's hash.
+ */
+function parentAt(path: string, from: string | undefined, visited: readonly string[]): Lineage | null {
+  const [adapter, hash] = [resolve(adapterFolder(path)), parentHashOf(from)];
+  try {
+    const isParent = hash !== null && !visited.includes(adapter) && storedAdapterHash(adapter).startsWith(hash);
+    return isParent ? lineageAt(adapter, visited) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Rebuilds the lineage from the plan and options of a run. Returns null if the folder holds no run. */
+export function lineageOfRunFolder(run: string, visited: readonly string[] = []): Lineage | null {
+  const [plan, options] = [planSchema.safeParse(jsonIn(run, 'plan.json')).data, storedRunOptions(run)];
+  if (plan === undefined || options === null) return null;
+  const training = trainingOfRun(plan, {
+    run: options.run,
+    isSample: !options.data,
+    unit: options.data ? (options.person ? 'person' : 'row') : 'unknown',
+    isTestRun: options.study === trialStudy || isMarkedAsTestRun(run),
+  });
+  return withParents(training, options.from ? parentAt(options.from, training.from, visited) : null);
+}
+
+function lineageAt(adapter: string, visited: readonly string[], fallback?: Lineage): Lineage {
+  const around = folderAround(adapter);
+  const unknown = (): Lineage => {
+    const run = textIn(around, runNameFile)?.trim();
+    return [{ ...unknownTraining, ...(run && { run }) }];
+  };
+  const [own, ...parents] =
+    readSidecar(adapter)?.provenance?.lineage ??
+    lineageOfRunFolder(around, [...visited, adapter]) ??
+    fallback ??
+    unknown();
+  return [{ ...own, isTestRun: own.isTestRun || isMarkedAsTestRun(around) }, ...parents];
+}
+
+/**
+ * @param path The folder of a run, of a hospital's study or of an adapter.
+ * @param fallback What the caller knows about the adapter, in case it has no record.
+ * @throws Failure adapter-invalid, no-permission.
+ */
+export const readLineage = (path: string, fallback?: Lineage): Lineage =>
+  lineageAt(resolve(adapterFolder(path)), [], fallback);

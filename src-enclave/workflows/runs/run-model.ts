@@ -1,0 +1,200 @@
+// Defines the model of a run: the base model, the chosen adapter and head, and their initial values. It reads no training data.
+
+import { expectDefined } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { createRandom } from '../../common/base/random.ts';
+import { sharedFloats } from '../../ml/engine/parameter-layout.ts';
+import { initialValues } from '../../ml/model/adapters/adapter.ts';
+import { layerOf } from '../../ml/model/adapters/lora.ts';
+import { selectSparseRows, type SparseConfig } from '../../ml/model/adapters/sparse.ts';
+import { openCheckpoint, withInt4Weights, withInt8Weights, type Checkpoint } from '../../ml/model/checkpoint.ts';
+import { createModelStore } from '../../ml/model/store/model-store.ts';
+import { isEncoder, type ModelConfig } from '../../ml/model/config.ts';
+import { embeddingSite } from '../../ml/model/families/forward.ts';
+import { ModelDefinition, type AdapterConfig, type HeadConfig } from '../../ml/model/model-definition.ts';
+import type { TextTokenizer } from '../../ml/model/tokenizer/text-tokenizer.ts';
+import type { Task, Split } from '../../common/schemas/results/run-events.ts';
+import type { SimulateOptions, WeightsChoice } from '../../common/options/run-options.ts';
+import type { ModelSession } from '../../ml/training/model-session.ts';
+import { choosePooling } from './choose-pooling.ts';
+import { kindOf } from '../../ml/tasks/index.ts';
+import type { SharedOptions } from '../../ml/recipe/recipe.ts';
+import { embeddedModels } from '../../ml/model/built-in.ts';
+
+/** Resolves a model name or path that the user gave to the model's location. @throws Failure model-missing. */
+export async function namedModelPath(storeRoot: string, nameOrPath: string): Promise<string> {
+  return await createModelStore(storeRoot, { embedded: embeddedModels() }).resolve(nameOrPath);
+}
+
+/** Opens a model by the name or path that the user gave. @throws Failure model-missing, model-corrupt, model-unsupported. */
+export async function openNamedModel(
+  storeRoot: string,
+  nameOrPath: string,
+  weights: WeightsChoice = 'stored',
+): Promise<Checkpoint> {
+  const checkpoint = openCheckpoint(await namedModelPath(storeRoot, nameOrPath));
+  switch (weights) {
+    case 'stored':
+      return checkpoint;
+    case 'int8':
+      return withInt8Weights(checkpoint);
+    case 'int4':
+      return withInt4Weights(checkpoint);
+  }
+}
+
+/** Translates `q`, `k`, `v`, `o` and `embeddings` into the model's own module names. Several may map to one fused linear layer. */
+function moduleNames(targets: readonly string[], config: ModelConfig): readonly string[] {
+  const modules: Readonly<Record<string, string>> = {
+    ...config.attentionModules,
+    embeddings: embeddingSite(config).path,
+  };
+  return [
+    ...new Set(targets.map((target) => (Object.hasOwn(modules, target) ? modules[target] : undefined) ?? target)),
+  ];
+}
+
+type AdapterChoices = Pick<
+  SharedOptions,
+  'adapter' | 'virtualTokens' | 'projection' | 'rank' | 'alpha' | 'dropout' | 'rslora' | 'targets'
+> & {
+  readonly dora?: boolean | undefined;
+  readonly biases?: boolean | undefined;
+  readonly readsMean?: boolean | undefined;
+  readonly pooling?: SharedOptions['pooling'] | undefined;
+  readonly from?: string | null | undefined;
+};
+
+/** What is trained besides the adapter, and how many lower layers stay frozen. */
+type BaseChoices = {
+  /** The published classifier to continue from. If it is absent, a new head is created. */
+  readonly published?: HeadConfig | undefined;
+  readonly sparse?: SparseConfig | undefined;
+  readonly split?: { readonly cut: number } | undefined;
+  readonly keptLayers?: number | undefined;
+};
+
+/** @throws Failure option-invalid if no layer would remain after the cut. */
+export function expectCut(cut: number, layers: number): void {
+  if (cut < layers) return;
+  throw new Failure(
+    'option-invalid',
+    layers === 1
+      ? 'This model has only one layer and cannot be split. Choose a larger model.'
+      : `--cut must be at most ${layers - 1}: this model has ${layers} layers, and at least one must be trained.`,
+  );
+}
+
+/** Returns where a simulation splits this model, or null if it does not. */
+export function splitOf(
+  { method, cut, states, noise }: Pick<SimulateOptions, 'method' | 'cut' | 'states' | 'noise'>,
+  { layers }: ModelConfig,
+): Split | null {
+  return method === 'split' ? { cut: cut ?? defaultCut(layers), format: states, noise } : null;
+}
+
+export const defaultCut = (layers: number): number => Math.max(1, Math.floor(layers / 2));
+
+function adapterConfig(options: AdapterChoices, config: ModelConfig, cut: number): AdapterConfig {
+  switch (options.adapter) {
+    case 'head':
+      return { kind: 'head' };
+    case 'prefix':
+      if (cut > 0 && options.projection)
+        throw new Failure(
+          'option-invalid',
+          '--projection trains the prefixes of all layers, including the frozen layers below the cut. Remove --projection.',
+        );
+      return {
+        kind: 'prefix',
+        virtualTokens: options.virtualTokens,
+        projectionSize: options.projection ? config.hiddenSize : null,
+        ...(cut > 0 && { frozenLayers: cut }),
+      };
+    case 'prompt':
+      if (cut > 0)
+        throw new Failure(
+          'option-invalid',
+          '--adapter prompt trains the input of the first layer, which is frozen in a split model. Use --adapter lora or prefix.',
+        );
+      return { kind: 'prompt', virtualTokens: options.virtualTokens };
+    case 'lora':
+      if (cut > 0 && options.targets.includes('embeddings'))
+        throw new Failure(
+          'option-invalid',
+          '--targets embeddings trains the token embeddings, which are frozen in a split model. Remove embeddings from --targets.',
+        );
+      return {
+        kind: 'lora',
+        rank: options.rank,
+        alpha: options.alpha,
+        dropout: options.dropout,
+        isRankStabilized: options.rslora,
+        targets: options.targets === 'all' ? 'all-linear' : moduleNames(options.targets, config),
+        rankPattern: {},
+        alphaPattern: {},
+        layersToTransform: cut === 0 ? null : Array.from({ length: config.layers - cut }, (_, index) => cut + index),
+        ...(options.dora ? { trainsLengths: true } : {}),
+        ...(options.biases ? { trainsBiases: true } : {}),
+      };
+  }
+}
+
+/** Defines the model to train: the base model with the chosen adapter, and a head with `classes` outputs. */
+export function defineModel(
+  checkpoint: Checkpoint,
+  choices: AdapterChoices,
+  {
+    task,
+    classes,
+    sparse,
+    split,
+    keptLayers,
+    published,
+  }: BaseChoices & { readonly task: Task; readonly classes: number },
+): ModelDefinition {
+  const { config, weights } = checkpoint;
+  const cut = split?.cut ?? keptLayers ?? 0;
+  const adapter = adapterConfig(choices, config, cut);
+  const pooling =
+    choices.pooling === 'auto' ? choosePooling(checkpoint, choices.from ?? null) : (choices.pooling ?? null);
+  const head = published ?? kindOf(task).head(checkpoint, classes, { pooling, readsMean: choices.readsMean === true });
+  const plain = new ModelDefinition(config, adapter, head);
+  if (sparse === undefined) return plain;
+  const behind = plain.linears.filter(({ path }) => (layerOf(path) ?? -1) >= cut);
+  const rows = selectSparseRows(sparse, behind, plain.keyValue.headDim, (name) => weights.read(name));
+  return new ModelDefinition(config, adapter, head, rows);
+}
+
+export function initialParameters(definition: ModelDefinition, seed: number, { weights }: Checkpoint): Float32Array {
+  const flat = sharedFloats(definition.layout.length);
+  for (const [index, parameter] of definition.parameters.entries()) {
+    const { offset } = expectDefined(definition.layout.entries[index], 'entry');
+    flat.set(
+      initialValues(parameter, createRandom(seed, 'initial', parameter.name), (name) => weights.read(name)),
+      offset,
+    );
+  }
+  return flat;
+}
+
+/** The text from which a decoder's prefix is initialised. It is repeated to fill longer prefixes. */
+const prefixText = 'Answer the medical question truthfully and completely, as a careful clinician would.';
+
+/**
+ * Initialises a decoder's prefix from real text, because with PEFT's random values the first steps would only undo the damage that they do.
+ * An encoder's prefix, which is trained with a new head, and a prefix with a projection are initialised as in PEFT.
+ */
+export async function startPrefix(
+  session: ModelSession,
+  tokenizer: TextTokenizer,
+  initial: Float32Array,
+): Promise<void> {
+  const { adapterConfig: adapter, config, virtualTokens } = session.definition;
+  if (adapter.kind !== 'prefix' || adapter.projectionSize !== null || isEncoder(config)) return;
+  const isChatMl = tokenizer.chat().before.startsWith('<|im_start|>');
+  const text = isChatMl ? `<|im_start|>system\n${prefixText}<|im_end|>\n` : prefixText;
+  const { ids } = tokenizer.encode(text, { addSpecialTokens: false });
+  const words = Array.from({ length: virtualTokens }, (_, token) => expectDefined(ids[token % ids.length], 'id'));
+  initial.set(await session.prefixOfText(words), 0);
+}

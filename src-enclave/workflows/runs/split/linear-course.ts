@@ -1,0 +1,97 @@
+// The classifier's recipe (docs/accuracy.md) behind the cut of a split model. The server holds the rows of all hospitals, so it fits the
+// linear stage as one site. Each round's adapter is combined with that stage, never with an earlier round's model, so published word
+// weights always come from the current rows (docs/decisions/0031-a-split-server-is-one-site.md).
+
+import type { NamedTensors } from '../../../common/base/named-tensors.ts';
+import { flatParameters, splitParameters } from '../../../ml/engine/parameter-layout.ts';
+import type { TrainingResult } from '../../../federation/participants/participant.ts';
+import { withoutDetails } from '../../../common/schemas/results/case-figures.ts';
+import type { SplitLinear } from '../../../common/schemas/results/run-events.ts';
+import type { Recipe } from '../../../ml/recipe/recipe.ts';
+import { linearRows } from '../../../ml/recipe/linear-rows.ts';
+import { trainerNumbers, trainerOptions } from '../../../ml/recipe/schedule.ts';
+import { splitNumbers } from '../../../ml/recipe/split.ts';
+import type { CutExamples } from '../../../federation/server/hidden-states.ts';
+import { evaluatorOf } from '../../../ml/tasks/index.ts';
+import { areLong } from '../../../ml/training/batching/windows.ts';
+import type { Evaluation } from '../../../ml/training/evaluation/evaluation.ts';
+import type { FrozenModel } from '../../../ml/training/head-first/frozen-model.ts';
+import { asLearned } from '../../../ml/training/head-first/head-first.ts';
+import { chooseModel } from '../../../ml/training/linear/choose-model.ts';
+import { fitLinearStage } from '../../../ml/training/linear/fit-linear.ts';
+import { mixOf, priorOffsets } from '../../../ml/training/linear/label-prior.ts';
+import { historyAfter, packModel, unpackModel } from '../../../ml/training/linear/published-model.ts';
+import { LinearSite, type ProgressOptions } from '../../../ml/training/linear/site.ts';
+import { passesOverLongTexts, tuningPlan } from '../../../ml/training/linear/tuning-plan.ts';
+import { Trainer, type TrainerOptions } from '../../../ml/training/trainer.ts';
+
+/** How one set of examples is trained, and what is published. */
+export type Course = {
+  readonly options: TrainerOptions;
+  /** The number of steps in all rounds. */
+  readonly steps: number;
+  /** The result of round 1, if that round is the linear stage and takes no steps. */
+  readonly linearRound: TrainingResult | null;
+  /** Returns the parameters to continue from after `step` steps, if the journal has none for these examples. */
+  readonly startFrom: (published: NamedTensors, step: number, progress: ProgressOptions) => Promise<Float32Array>;
+  readonly publish: (tuned: NamedTensors, progress: ProgressOptions) => Promise<NamedTensors>;
+  readonly evaluate: (published: NamedTensors, progress: ProgressOptions) => Promise<Evaluation>;
+};
+
+type ToFit = {
+  readonly recipe: Recipe;
+  readonly linear: SplitLinear;
+  readonly rounds: number;
+  readonly examples: CutExamples;
+};
+
+/** Fits the linear stage, and plans fine-tuning from its result. @throws Failure cancelled, engine-failed. */
+export async function linearCourse(
+  frozen: FrozenModel,
+  { recipe, linear, rounds, examples: { texts, heldOut, states } }: ToFit,
+  whileFitting: ProgressOptions,
+): Promise<Course> {
+  const { layout, config, headParameterNames } = frozen.session.definition;
+  const [{ labelSpace, encoder }, { revision }, rows] = [frozen, linear, texts.length];
+  const task = { ...evaluatorOf(recipe), ...labelSpace, headTensors: [...headParameterNames], revision };
+  const train = linearRows(texts, linear, { width: config.hiddenSize });
+  const site = new LinearSite({ ...labelSpace, train, validation: heldOut, encoder, revision });
+  const fit = fitLinearStage(task, splitParameters(layout, frozen.initial), linear.words);
+  const stage = await site.run(fit, whileFitting);
+  const packed = packModel(stage.model, stage.baseline, { fineTuning: 'not-reached' });
+  const unpack = (tensors: NamedTensors) => unpackModel(tensors, labelSpace.classes);
+
+  const { maxPasses, readsKeyPassages } = tuningPlan(stage.facts, linear);
+  // The epochs over long texts are limited by their cost. Fewer trained layers make a step cheaper, and need more steps to learn as much.
+  const saving = config.layers / (config.layers - states.cut);
+  const affordable = maxPasses && Math.min(passesOverLongTexts.max, Math.ceil(maxPasses * saving));
+  const known = { rows, rounds, isLong: areLong(texts), maxPasses: affordable };
+  const numbers = splitNumbers({ ...recipe, epochs: linear.epochs }, linear.fitted, known);
+  const learningRate = numbers.learningRate / (stage.facts.hasRandomHead ? (linear.tuningFactor ?? 1) : 1);
+  const perEpoch = Trainer.stepsPerEpoch(rows, numbers.batch);
+  // Every round of fine-tuning takes at least one step.
+  const epochs = Math.max(numbers.epochs, Math.ceil((rounds - 1) / perEpoch));
+  const steps = epochs * perEpoch;
+  return {
+    options: {
+      ...trainerOptions({ ...trainerNumbers(recipe), ...numbers, epochs, learningRate }, steps),
+      roundRules: { labelOffsets: priorOffsets(mixOf(texts, labelSpace.classes).prior, 'plain') },
+      passagesBy: readsKeyPassages && train.length === rows ? frozen : undefined,
+    },
+    steps,
+    linearRound: rounds > 1 ? { adapter: packed, examples: rows, loss: stage.facts.loss } : null,
+    startFrom: (published) => {
+      const { adapter, fineTuning } = unpack(published);
+      return Promise.resolve(flatParameters(layout, fineTuning === 'kept' ? adapter : stage.start));
+    },
+    publish: async (tuned, progress) => {
+      const { model, facts } = await site.run(chooseModel(task, stage, tuned), progress);
+      return packModel(model, stage.baseline, historyAfter(unpack(packed), facts.isTuned, task.headTensors));
+    },
+    evaluate: async (published, progress) => {
+      const { logits, decision } = asLearned(frozen, unpack(published), progress);
+      const { metrics, confusion } = task.judge(await logits(heldOut), heldOut, decision);
+      return { metrics: withoutDetails(metrics), confusion };
+    },
+  };
+}

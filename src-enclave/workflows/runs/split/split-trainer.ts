@@ -1,0 +1,161 @@
+// Trains the layers after the cut of a split model, for a study's server and for a simulation in one process. One optimiser spans all
+// rounds, as in centralised training. Only its state is journalled: the linear stage is deterministic, so it is fitted again after a
+// restart, and the result is bit-identical.
+
+import type { NamedTensors } from '../../../common/base/named-tensors.ts';
+import type { Executor } from '../../../ml/engine/executor.ts';
+import { flatParameters, splitParameters } from '../../../ml/engine/parameter-layout.ts';
+import type { TrainingResult } from '../../../federation/participants/participant.ts';
+import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
+import type { Recipe } from '../../../ml/recipe/recipe.ts';
+import { trainerNumbers, trainerOptions } from '../../../ml/recipe/schedule.ts';
+import type { CutExamples } from '../../../federation/server/hidden-states.ts';
+import type { ServerLayersStep } from '../../../federation/server/server-layers.ts';
+import { evaluatorOf } from '../../../ml/tasks/index.ts';
+import { batchInStudy } from '../../../ml/training/batching/fitting-batch.ts';
+import type { DpSgdOptions } from '../../../ml/training/dp/dp-sgd.ts';
+import { evaluateModel, type Evaluation } from '../../../ml/training/evaluation/evaluation.ts';
+import { startFromHead } from '../../../ml/training/head-first/fit-head.ts';
+import { FrozenModel } from '../../../ml/training/head-first/frozen-model.ts';
+import type { ProgressOptions } from '../../../ml/training/linear/site.ts';
+import { ModelSession } from '../../../ml/training/model-session.ts';
+import { trainResumably, type Next, type TimedStep } from '../../../ml/training/resumable-training.ts';
+import { Trainer, type TrainerSnapshot } from '../../../ml/training/trainer.ts';
+import { evaluationBatch } from '../evaluation/evaluated-rows.ts';
+import { linearCourse, type Course } from './linear-course.ts';
+
+type SplitTraining = {
+  readonly definition: ModelDefinition;
+  readonly executor: Executor;
+  readonly recipe: Recipe;
+  readonly rounds: number;
+  /** The parameters before the first round. */
+  readonly initial: Float32Array;
+  readonly examples: CutExamples;
+  /** The DP-SGD settings, whose `steps` cover all rounds. Null without differential privacy. */
+  readonly privacy: DpSgdOptions | null;
+};
+
+type SavedTraining = {
+  readonly snapshot: TrainerSnapshot;
+  /** The step after which `snapshot.lossSum` began. The default is the start of the round. */
+  readonly lossSince?: number | undefined;
+  /** True if the snapshot was trained on other examples, because hospitals or people have since joined or left. */
+  readonly isStale?: boolean;
+};
+
+type SplitJournal = {
+  readonly saved: SavedTraining | null;
+  readonly isDue: (step: number) => boolean;
+  readonly write: (snapshot: TrainerSnapshot, lossSince: number) => Promise<unknown>;
+};
+
+/** A finished step. `step` and `steps` count within the round; `before` and `ahead` are the steps of earlier and later rounds. */
+type SplitStep = ServerLayersStep & Readonly<Record<'before' | 'ahead' | 'roundPasses', number>>;
+
+/** Returns the course without a linear stage: every round takes equally many steps and publishes the bare adapter. */
+function plainCourse(session: ModelSession, training: SplitTraining): Course {
+  const { recipe, rounds, initial, privacy, examples } = training;
+  const [{ texts, heldOut }, { layout }] = [examples, session.definition];
+  const [batch, epochs] = [batchInStudy({ recipe, rounds }, texts.length), rounds * recipe.epochs];
+  const steps = privacy?.steps ?? epochs * Trainer.stepsPerEpoch(texts.length, batch);
+  // Runs and studies that began before split training had a linear stage fit only the head first.
+  const head = recipe.headFirst && !privacy ? startFromHead(new FrozenModel(session, initial), texts) : null;
+  return {
+    options: {
+      ...trainerOptions({ ...trainerNumbers(recipe), batch, epochs }, steps),
+      ...(privacy && { privacy }),
+      ...(head && { roundRules: { labelOffsets: head.labelOffsets } }),
+    },
+    linearRound: null,
+    steps,
+    startFrom: async (published, step, progress) =>
+      head && step === 0 ? await head.parameters(progress) : flatParameters(layout, published),
+    publish: (tuned) => Promise.resolve(tuned),
+    evaluate: (published, { signal }) =>
+      evaluateModel(session, heldOut, evaluatorOf(recipe), flatParameters(layout, published), evaluationBatch, signal),
+  };
+}
+
+export class SplitTrainer {
+  readonly #training: SplitTraining;
+  readonly #session: ModelSession;
+  #course: Course | null = null;
+
+  constructor(training: SplitTraining) {
+    this.#training = training;
+    this.#session = new ModelSession(training.definition, training.executor, training.examples.states);
+  }
+
+  /**
+   * Trains one round, and returns the model to publish.
+   * @param published The result of the round before, or the initial adapter.
+   * @param tell Reports a step, before it is journalled.
+   * @throws Failure cancelled, engine-failed, data-empty.
+   */
+  async *round<Event>(
+    { round, published }: { readonly round: number; readonly published: NamedTensors },
+    { saved, isDue, write }: SplitJournal,
+    tell: (step: SplitStep) => AsyncIterable<Event> | Iterable<Event>,
+    progress: ProgressOptions,
+  ): AsyncGenerator<Event, TrainingResult, void> {
+    const { definition, rounds, privacy, examples } = this.#training;
+    const course = await this.#courseFor(progress);
+    const { linearRound, steps, options } = course;
+    if (linearRound && round === 1) return linearRound;
+    const skipped = linearRound ? 1 : 0;
+    const stepsUntil = (last: number): number => Math.ceil((steps * (last - skipped)) / (rounds - skipped));
+    const [before, end] = [stepsUntil(round - 1), stepsUntil(round)];
+
+    const isResumed = saved && !saved.isStale && saved.snapshot.step >= before && saved.snapshot.step <= end;
+    const start = isResumed
+      ? saved.snapshot
+      : this.#snapshotAt(before, await course.startFrom(published, before, progress), saved);
+    // A round reports the mean loss of its own steps, so a sum that began in an earlier round is dropped.
+    const savedSince = saved?.lossSince ?? before;
+    const keepsSum = start.step > before && (savedSince >= before || start.step === end);
+    const [lossSince, lossSum] = keepsSum ? [savedSince, start.lossSum] : [start.step, 0];
+    const trainer = new Trainer(this.#session, examples.texts, options, { snapshot: { ...start, lossSum } });
+
+    const place = { steps: end - before, before, ahead: steps - end, roundPasses: options.epochs / (rounds - skipped) };
+    const afterStep = async function* (step: TimedStep): AsyncGenerator<Event, Next, void> {
+      yield* tell({ ...step, ...place, step: step.step - before });
+      return step.step === end ? 'stop' : 'continue';
+    };
+    // The loss is not protected by differential privacy, so it is neither stored nor published.
+    const save = (snapshot: TrainerSnapshot) => write({ ...snapshot, ...(privacy && { lossSum: 0 }) }, lossSince);
+    if (start.step < end) yield* trainResumably(trainer, { isDue, write: save }, afterStep, progress.signal);
+    return {
+      adapter: await course.publish(splitParameters(definition.layout, trainer.parameters), progress),
+      examples: examples.texts.length,
+      loss: privacy ? 0 : trainer.snapshot().lossSum / (end - lossSince),
+    };
+  }
+
+  /** Evaluates a round's result on the hospitals' validation rows. Returns null if they sent none, or under differential privacy. */
+  async evaluate(published: NamedTensors, progress: ProgressOptions): Promise<Evaluation | null> {
+    const { examples, privacy } = this.#training;
+    if (examples.heldOut.length === 0 || privacy) return null;
+    return await (await this.#courseFor(progress)).evaluate(published, progress);
+  }
+
+  async dispose(): Promise<void> {
+    await this.#session.dispose();
+  }
+
+  async #courseFor(progress: ProgressOptions): Promise<Course> {
+    const { recipe, initial } = this.#training;
+    const linear = recipe.split?.linear;
+    return (this.#course ??= linear
+      ? await linearCourse(new FrozenModel(this.#session, initial), { ...this.#training, linear }, progress)
+      : plainCourse(this.#session, this.#training));
+  }
+
+  #snapshotAt(step: number, parameters: Float32Array, saved: SavedTraining | null): TrainerSnapshot {
+    // If hospitals joined or left, the optimiser keeps its moment estimates. With DP-SGD they are reset, because they would carry over
+    // gradients of steps that are then repeated, which would cost privacy twice.
+    const known = step === 0 || this.#training.privacy ? undefined : saved?.snapshot;
+    const none = new Float32Array(parameters.length);
+    return { firstMoment: none, secondMoment: none, ...known, step, lossSum: 0, parameters };
+  }
+}

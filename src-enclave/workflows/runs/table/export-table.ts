@@ -1,0 +1,152 @@
+// Exports a dataset's table, for the app and for `cloister dataset export`. A human value always replaces a prediction. Texts, and values
+// that quote them, leave only once a data steward has signed the dataset.
+
+import { createWriteStream } from 'node:fs';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { Failure } from '../../../common/base/failure.ts';
+import type { LabelExport } from '../../../common/ipc/label-calls.ts';
+import { needsReview, valueColumns } from '../../../common/schemas/datasets/dataset-table.ts';
+import { isSignedOff } from '../../../common/schemas/datasets/dataset.ts';
+import { hasPair, specOf } from '../../../common/schemas/tasks/index.ts';
+import { wordsOf } from '../../../common/i18n/sentence.ts';
+import { SecondLabels } from '../../../data/registry/second-labels.ts';
+import { labelsValue, type DatasetTable, type JoinedRow } from '../../../data/registry/table/dataset-table.ts';
+import { valueCell } from '../fields/form-lines.ts';
+import { tableWriter, type Cell, type TableWriter } from '../predict/table-formats.ts';
+import { redcapLines } from './redcap-lines.ts';
+
+type Request = Omit<LabelExport, 'dataset'>;
+type Column = readonly [head: string, cell: (row: JoinedRow) => Cell];
+
+/** Excel's limit on the characters in a cell. */
+const maxCellLength = 32_767;
+
+const when = (isSo: boolean, ...columns: readonly Column[]): readonly Column[] => (isSo ? columns : []);
+
+function columnsOf(
+  table: DatasetTable,
+  values: readonly number[],
+  { language, includesText }: Request,
+): readonly Column[] {
+  const { card } = table;
+  const [say, { use, testRun }] = [wordsOf('labelTable')[language], wordsOf('table')[language]];
+  const [model, { names, annotators }, all] = [table.model(), table.summary(), valueColumns(card)];
+  const named = (labels: readonly number[] = []): string => labelsValue(labels.map((label) => names[label] ?? ''));
+  const compared = new Map(new SecondLabels(table.data.vault, card).compared().map((one) => [one.row, one]));
+  const nameOf = (at: number): string => all[at]?.name ?? (all[at]?.isText ? say.value : say.label);
+  const finals = values.map((at): Column => [
+    nameOf(at),
+    ({ human, predicted }) => valueCell((human === null ? predicted?.[at]?.value : human[at]) ?? null, language),
+  ]);
+  const predictions = values.map((at): Column => [
+    `${nameOf(at)} (${say.prediction})`,
+    ({ predicted }) => valueCell(predicted?.[at]?.value ?? null, language),
+  ]);
+  return [
+    ...when(card.recordId !== undefined, [card.recordId ?? '', ({ id }) => id ?? '']),
+    [say.row, ({ sourceRow }) => sourceRow ?? ''],
+    ...finals,
+    [say.set, ({ part }) => say[part]],
+    [say.status, ({ status }) => say[status]],
+    ...when(annotators.length > 0, [say.annotator, ({ by }) => by ?? '']),
+    ...when(
+      compared.size > 0,
+      [say.firstLabel, ({ row }) => named(compared.get(row)?.firstLabels)],
+      [say.secondLabel, ({ row }) => named(compared.get(row)?.labels)],
+      [say.secondAnnotator, ({ row }) => compared.get(row)?.by ?? ''],
+    ),
+    ...when(model !== null, ...predictions),
+    ...when(model !== null && specOf(card.task).target.kind === 'class', [
+      say.confidence,
+      ({ predicted }) => predicted?.[0]?.confidence ?? '',
+    ]),
+    ...when(model?.isTestRun === true, [use, ({ predicted }) => (predicted === null ? '' : testRun)]),
+    ...when(includesText, [say.text, ({ source }) => source.first]),
+    ...when(includesText && hasPair(card.task), [say.secondText, ({ source }) => source.second ?? '']),
+  ];
+}
+
+const tooLarge = (what: string): Failure =>
+  new Failure('option-invalid', `${what} for an Excel workbook. Export the table as CSV instead.`);
+
+function plainLines(columns: readonly Column[], { start, line, pack }: TableWriter) {
+  // A form may have a field such as "status". Its column comes first, so it keeps its name.
+  const heads = columns.map(([head], at) =>
+    columns.findIndex(([other]) => other === head) < at ? `${head} (Cloister)` : head,
+  );
+  const lineOf = (row: JoinedRow): string => {
+    const cells = columns.map(([, cell]) => cell(row));
+    if (pack !== null && cells.some((cell) => String(cell).length > maxCellLength))
+      throw tooLarge(`Row ${row.sourceRow ?? row.row + 1} has a text that is too long`);
+    return line(cells);
+  };
+  return { header: start + line(heads), lineOf };
+}
+
+/**
+ * Writes the table and its audit log entry. `rows` counts the lines, and `withheld` names the values that need a signature.
+ * @param working A private folder. The caller moves `file` out of it and deletes it, also after a failure.
+ * @throws Failure option-invalid, not-permitted, dataset-damaged. File system errors are passed on unchanged.
+ */
+export async function exportTable(table: DatasetTable, request: Request, working: string) {
+  const { format, language, includesText } = request;
+  const { dataset, version, contentSha256 } = table.card;
+  const isSigned = isSignedOff(table.data.datasets.version(dataset, version).card);
+  if (includesText && !isSigned)
+    throw new Failure('not-permitted', 'Texts can be exported once a data steward has signed the dataset.');
+  if (includesText && format === 'redcap')
+    throw new Failure('option-invalid', 'A REDCap file has no column for the texts. Export them as CSV or Excel.');
+  const all = valueColumns(table.card);
+  const values = all.flatMap(({ isText }, at) => (isSigned || !isText ? [at] : []));
+  const writer = tableWriter(format === 'xlsx' ? 'xlsx' : 'csv', language);
+  const { header, lineOf } =
+    format === 'redcap' ? redcapLines(table, values) : plainLines(columnsOf(table, values, request), writer);
+  const model = table.model();
+  let [rows, predictions, toReview] = [0, 0, 0];
+  async function* lines(): AsyncGenerator<string> {
+    yield header;
+    for await (const row of table.rows()) {
+      const line = lineOf(row);
+      if (needsReview(row.status)) toReview++;
+      if (line === '') continue;
+      if (++rows >= writer.maxLines) throw tooLarge('There are too many rows');
+      if (row.predicted !== null && (format !== 'redcap' || row.human === null)) predictions++;
+      yield line;
+    }
+  }
+  const linesFile = join(working, writer.linesFile);
+  const file = writer.pack === null ? linesFile : join(working, 'table');
+  await pipeline(lines, createWriteStream(linesFile, { mode: 0o600, flush: true }));
+  if (rows === 0)
+    throw new Failure('option-invalid', 'No row has a value that can be exported yet. Review some rows first.');
+  await writer.pack?.(linesFile, file);
+  const { log } = table.data;
+  const entry = {
+    role: 'steward',
+    outcome: 'done',
+    ids: { dataset, format },
+    hashes: { content: contentSha256 },
+  } as const;
+  const texts = includesText || values.some((at) => all[at]?.isText) ? rows : 0;
+  await log.append({
+    ...entry,
+    action: 'labels.exported',
+    object: { kind: 'dataset', id: dataset },
+    counts: { rows, texts, version },
+  });
+  if (model !== null && predictions > 0)
+    await log.append({
+      ...entry,
+      action: 'predictions.exported',
+      object: { kind: model.from, id: model.id },
+      counts: { rows: predictions, version },
+    });
+  table.expectCurrent();
+  return {
+    file,
+    rows,
+    toReview,
+    withheld: all.flatMap(({ name }, at) => (values.includes(at) ? [] : [name ?? 'value'])),
+  };
+}

@@ -1,0 +1,111 @@
+// Fills a dataset's table with a model's predictions. The test rows that have a value come first, to measure which of the model's confident
+// predictions can go without a review. The rows without a value follow, and are stored chunk by chunk, so that a stopped job resumes.
+
+import { sha256OfJson } from '../../../common/base/digest.ts';
+import { throwIfCancelled } from '../../../common/base/failure.ts';
+import type { RowValue } from '../../../data/import/build-content.ts';
+import type { PredictedValue, TableModel } from '../../../common/schemas/datasets/dataset-table.ts';
+import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
+import { intervalOf } from '../../../common/schemas/results/confidence-intervals.ts';
+import { choicesOf, isSameValue, type FieldValue } from '../../../common/schemas/tasks/fields/form.ts';
+import { specOf } from '../../../common/schemas/tasks/index.ts';
+import { putRowValues } from '../../../data/registry/row-values.ts';
+import type { DatasetTable, JoinedRow } from '../../../data/registry/table/dataset-table.ts';
+import { setTableModel } from '../../../data/registry/table/stored-predictions.ts';
+import { createPace, piecesOf, type Watching } from '../predict/predict-file.ts';
+import type { Guess, RowPredictor } from './row-predictor.ts';
+
+/** The accuracy that the lower end of the 95% confidence interval must reach. This takes 35 test rows without an error. */
+const minAccuracy = 0.9;
+
+type Guessed = Pick<JoinedRow, 'row' | 'human'> & {
+  readonly person: string | null;
+  readonly stored: string | null;
+  readonly guesses: readonly Guess[];
+};
+
+/** Each label, option and "not stated" is measured by itself, so that a common value cannot vouch for a rare one. */
+function groupOf({ form, task }: DatasetCard, at: number, value: FieldValue): string {
+  const field = form?.fields[at];
+  const isChoice = field === undefined ? specOf(task).target.kind === 'class' : choicesOf(field) !== null;
+  return JSON.stringify([at, isChoice ? value : value === null || value === '']);
+}
+
+/** Counts the rows that were predicted exactly, and finds the groups of values whose confident predictions are reliable. */
+function measure(card: DatasetCard, tested: readonly Guessed[]) {
+  const groups = new Map<string, { right: number; examples: number }>();
+  let rightRows = 0;
+  for (const { human, guesses } of tested) {
+    let isExact = true;
+    for (const [at, { value, isConfident }] of guesses.entries()) {
+      const [field, truth, group] = [card.form?.fields[at], human?.[at] ?? null, groupOf(card, at, value)];
+      const isRight = field === undefined ? truth === value : isSameValue(field, truth, value);
+      const { right = 0, examples = 0 } = groups.get(group) ?? {};
+      if (isConfident) groups.set(group, { right: right + Number(isRight), examples: examples + 1 });
+      isExact &&= isRight;
+    }
+    rightRows += Number(isExact);
+  }
+  const reliable = [...groups].filter(
+    ([, { right, examples }]) => intervalOf({ share: right / examples, examples }).low >= minAccuracy,
+  );
+  return { right: rightRows, reliable: new Set(reliable.map(([group]) => group).toSorted()) };
+}
+
+async function* casesOf(table: DatasetTable, isWanted: (row: JoinedRow) => boolean) {
+  for await (const one of table.rows())
+    if (isWanted(one)) yield { ...one, text: one.source.first, pair: one.source.second };
+}
+
+/**
+ * @param predictor A model that was not trained on the table's test set.
+ * @throws Failure cancelled, not-permitted, dataset-damaged, disk-full.
+ */
+export async function predictTable(
+  table: DatasetTable,
+  predictor: RowPredictor,
+  origin: Pick<TableModel, 'id' | 'from' | 'isTestRun'>,
+  { signal, onProgress }: Watching,
+): Promise<void> {
+  const [{ card }, { vault }] = [table, table.data];
+  const isTested = ({ part, human }: JoinedRow): boolean => part === 'test' && human !== null;
+  const isOpen = ({ human, predicted }: JoinedRow): boolean => human === null && predicted === null;
+  const count = async (isWanted: (row: JoinedRow) => boolean): Promise<number> => {
+    let rows = 0;
+    for await (const row of table.rows()) rows += Number(isWanted(row));
+    return rows;
+  };
+  const of = await count((row) => row.human === null || isTested(row));
+  async function* guessed(isWanted: (row: JoinedRow) => boolean, before: number): AsyncGenerator<readonly Guessed[]> {
+    const secondsLeft = createPace({ rows: of, characters: 0 });
+    let done = before;
+    onProgress({ done, of, secondsLeft: null });
+    for await (const piece of piecesOf(casesOf(table, isWanted), predictor.chunkRows)) {
+      throwIfCancelled(signal);
+      const all = await predictor.predict(piece, signal);
+      table.expectCurrent();
+      yield piece.flatMap(({ row, human, source: { person, stored = null } }, at) =>
+        all[at] ? [{ row, human, person, stored, guesses: all[at] }] : [],
+      );
+      done += piece.length;
+      onProgress({ done, of, secondsLeft: secondsLeft(done) });
+    }
+  }
+  const tested: Guessed[] = [];
+  for await (const piece of guessed(isTested, 0)) tested.push(...piece);
+  const { right, reliable } = measure(card, tested);
+  const toStore = ({ row, person, stored, guesses }: Guessed): RowValue => {
+    const values = guesses.map(({ value, confidence = null, isConfident }, at): PredictedValue => ({
+      value,
+      confidence,
+      isReliable: isConfident && reliable.has(groupOf(card, at, value)),
+    }));
+    return [row, JSON.stringify(values), person, stored];
+  };
+  table.expectCurrent();
+  const model = { ...origin, tested: tested.length, right, hasReliable: reliable.size > 0 };
+  setTableModel(vault, card.dataset, model, sha256OfJson([origin.id, predictor.identity, [...reliable]]));
+  putRowValues(vault, 'row_prediction', card, tested.map(toStore));
+  for await (const piece of guessed(isOpen, Math.max(0, of - (await count(isOpen)))))
+    putRowValues(vault, 'row_prediction', card, piece.map(toStore));
+}

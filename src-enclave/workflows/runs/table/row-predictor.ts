@@ -1,0 +1,89 @@
+// Turns a trained model's predictions into the values of a dataset's table, for every task.
+
+import { assertNever } from '../../../common/base/expect.ts';
+import { cellOf } from '../../../data/forms/in-form.ts';
+import { findColumn } from '../../../data/readers/column-names.ts';
+import {
+  reviewBelow,
+  type Extracted,
+  type Field,
+  type FieldValue,
+  type Form,
+} from '../../../common/schemas/tasks/fields/form.ts';
+import { entryOf, typedValue } from '../../../common/schemas/tasks/fields/typed-value.ts';
+import { labelsValue, spansValue } from '../../../data/registry/table/dataset-table.ts';
+import type { Answer, Case } from '../../../ml/tasks/task-kind.ts';
+import { chunkRowsOf, identityOf } from '../predict/predict-file.ts';
+import { predictTexts } from '../predict/predict-texts.ts';
+import type { Predictor } from '../predict/predictor.ts';
+
+/** `isConfident` is the model's own claim, which counts only once it has been checked on the test set. */
+export type Guess = { readonly value: FieldValue; readonly isConfident: boolean; readonly confidence?: number };
+
+export type RowPredictor = {
+  /** Anything that changes whenever the predictions would. */
+  readonly identity: unknown;
+  readonly chunkRows: number;
+  /** Returns the values of each row, or null if the model cannot read it. */
+  readonly predict: (rows: readonly Case[], signal: AbortSignal) => Promise<readonly (readonly Guess[] | null)[]>;
+};
+
+/** A study's form may have other fields, units or options than the dataset's. */
+function guessFor(field: Field, fields: readonly Field[], extracted: readonly Extracted[], text: string): Guess {
+  const at = fields.findIndex(({ name }) => findColumn([field.name], name) !== undefined);
+  const [own, found] = [fields[at], extracted[at]];
+  if (own === undefined || found === undefined) return { value: null, isConfident: false };
+  const entry =
+    own.type === field.type && field.type !== 'number' ? entryOf(found.value) : cellOf(own, field, found.value);
+  const value = typedValue(field, entry, text);
+  return { value: value ?? null, isConfident: value !== undefined && found.review === null };
+}
+
+function guessesIn(answer: Answer, text: string, model: Predictor, form: Form | undefined): readonly Guess[] {
+  const nameOf = (label: number): string => model.labels[label] ?? '';
+  switch (answer.kind) {
+    case 'label': {
+      const confidence = Number(answer.probabilities[answer.label]?.toFixed(6));
+      return [
+        { value: nameOf(answer.label), isConfident: confidence >= reviewBelow, ...(model.decision && { confidence }) },
+      ];
+    }
+    case 'labels': {
+      const isConfident = answer.probabilities.every(
+        (share, label) => (answer.labels.includes(label) ? share : 1 - share) >= reviewBelow,
+      );
+      return [{ value: labelsValue(answer.labels.map(nameOf)), isConfident }];
+    }
+    case 'spans':
+      return [
+        {
+          value: spansValue(text, answer.spans),
+          isConfident: answer.spans.every(({ probability }) => probability >= reviewBelow),
+        },
+      ];
+    case 'fields':
+      return (form?.fields ?? []).map((field) => guessFor(field, model.form?.fields ?? [], answer.fields, text));
+    case 'written':
+      return [{ value: answer.answer, isConfident: false }];
+    default:
+      return assertNever(answer);
+  }
+}
+
+/** @param form The dataset's form. */
+export function rowPredictor(model: Predictor, form: Form | undefined): RowPredictor {
+  return {
+    identity: identityOf(model),
+    chunkRows: chunkRowsOf(model),
+    predict: async (rows, signal) => {
+      // Stored rows are already redacted.
+      const predictions = await predictTexts({ ...model, masking: null }, rows, signal);
+      return predictions.map((one) => {
+        if (!('read' in one)) return null;
+        const { text, isTruncated, unlikeTraining } = one.read;
+        const guesses = guessesIn(one, text, model, form);
+        return isTruncated || unlikeTraining ? guesses.map((guess) => ({ ...guess, isConfident: false })) : guesses;
+      });
+    },
+  };
+}

@@ -1,0 +1,195 @@
+// Implements `cloister train`, in which one hospital trains an adapter on its own data.
+
+import { join } from 'node:path';
+import { Failure } from '../../common/base/failure.ts';
+import { withStartRate } from '../../common/options/default-hyperparameters.ts';
+import type { RunEvent } from '../../common/schemas/results/run-events.ts';
+import type { TrainOptions } from '../../common/options/run-options.ts';
+import type { OpenDatasets } from '../../data/registry/dataset-access.ts';
+import { HiddenStates } from '../../federation/server/hidden-states.ts';
+import { earlierWordsWarning } from '../../ml/model/adapters/word-file.ts';
+import { cutLimits } from '../../ml/training/activations/cut-parts.ts';
+import type { EncodedText } from '../../ml/training/batching/encode.ts';
+import type { Learned, Tune } from '../../ml/training/head-first/head-first.ts';
+import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
+import { ModelSession } from '../../ml/training/model-session.ts';
+import { withPasses } from '../../ml/training/scale-to-dataset.ts';
+import { Diverged, Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
+import { rateAfterRestarts } from '../../ml/training/collapse-detection.ts';
+import { chosenOptions } from './plan/chosen-options.ts';
+import { computeStates } from './split/compute-states.ts';
+import { hiddenStatesFolder } from '../../security/storage/sent-states.ts';
+import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './evaluation/cross-validation.ts';
+import { trainerOptions, isTuningChosen, trainerNumbers } from '../../ml/recipe/schedule.ts';
+import { trainCentralised, trainExtractor, readOnce } from './centralised.ts';
+import { plannedNoise } from './plan/plan-dp-sgd.ts';
+import { prepareRun } from './prepare-run.ts';
+import type { DataControls } from './run-data.ts';
+import type { OpenEngine } from './compute/run-engine.ts';
+import { RunContext, type RunHandles } from './run-context.ts';
+import { type Trained, fineTuningOf } from './evaluation/run-evaluator.ts';
+import { restartTraining, watchTraining } from './watch-training.ts';
+import { supports } from '../../common/schemas/tasks/index.ts';
+import { dpSgdOptions, privacySpent } from '../../federation/local/site-noise.ts';
+import { withResolved } from '../../ml/recipe/stored.ts';
+import { askedFrozenLayers, type Recipe } from '../../ml/recipe/recipe.ts';
+import { linearForm } from '../../common/options/reading.ts';
+import { keptModelOf } from '../../common/schemas/results/kept-model.ts';
+
+const name = 'train';
+
+type Rows = Pick<TrainerOptions, 'passagesBy'> & {
+  readonly texts: readonly EncodedText[];
+  readonly session: ModelSession;
+};
+
+/** Runs the whole training. If it collapses or diverges, it restarts with lower learning rates, up to the recipe's limit on restarts. */
+async function* trainToEnd(
+  context: RunContext,
+  recipe: Recipe,
+  patience: number,
+  { texts, session, passagesBy }: Rows,
+  { start, labelOffsets }: { readonly start: Float32Array; readonly labelOffsets: Float32Array | null },
+): AsyncGenerator<RunEvent, Trainer, void> {
+  const { state, prepared } = context;
+  const { plan } = prepared;
+  const maxRestarts = recipe.restarts ?? 0;
+  const steps = recipe.epochs * Trainer.stepsPerEpoch(texts.length, recipe.batch);
+  const noise = plannedNoise(plan, name, context.folder.path);
+  const asked = {
+    ...trainerOptions(trainerNumbers(recipe), noise?.steps ?? steps),
+    ...(noise && { privacy: await dpSgdOptions(noise, noise.steps) }),
+    ...(labelOffsets && { roundRules: { labelOffsets } }),
+    passagesBy,
+  };
+  for (;;) {
+    const { restarts } = state.watch;
+    const gentler = {
+      ...asked,
+      learningRate: rateAfterRestarts(asked.learningRate, restarts),
+      headLearningRate: rateAfterRestarts(asked.headLearningRate, restarts),
+    };
+    try {
+      const trainer = yield* context.train(
+        {
+          name: restarts === 0 ? name : `${name} ${restarts}`,
+          isRound: false,
+          privacySpentAfter: noise ? (taken) => privacySpent(noise, taken) : undefined,
+          session,
+        },
+        texts,
+        gentler,
+        { initial: start },
+        (step) => ({ kind: 'step', setting: 'train', hospital: null, round: null, ...step }),
+        watchTraining(context, { batch: recipe.batch, patience }),
+      );
+      if (state.watch.restarts === restarts) return trainer;
+    } catch (error) {
+      if (!(error instanceof Diverged) || error.step === 1 || restarts >= maxRestarts) throw error;
+      yield* restartTraining(context, `Training diverged at step ${error.step}: the loss was not a finite number.`);
+      await context.journal();
+    }
+  }
+}
+
+/**
+ * Returns the fine-tuning function of `train`. With `--frozen-layers` or `--cut`, the hidden states of the frozen layers are cached on
+ * disk, encrypted, unless they are already held in memory.
+ */
+function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEvent> {
+  return async function* (texts, start, labelOffsets, { maxPasses, passagesBy, hasRandomHead } = {}) {
+    const { definition, executor, session, plan, recipe: planned } = context.prepared;
+    const recipe = withPasses(withStartRate(planned, options, hasRandomHead), plan.data.task, texts.length, maxPasses);
+    if (recipe.epochs > planned.epochs && context.state.progress === null) {
+      const message = `The linear model leaves room for improvement, so fine-tuning will run for ${recipe.epochs} epochs.`;
+      yield* context.emit({ kind: 'status', message });
+    }
+    const cache = new HiddenStates(join(context.folder.path, hiddenStatesFolder), cutLimits(definition, plan.data));
+    try {
+      let rows: Rows = { texts, session, passagesBy };
+      const cut = askedFrozenLayers(options) ?? 0;
+      if (cut > 0 && session.states === null && supports(plan.data.task, 'split')) {
+        const split = { cut, format: 'fp32', noise: 0 } as const;
+        const computed = yield* computeStates(context, cache, split, options.batch, new Map([[name, texts]]));
+        const above = new ModelSession(definition, executor, computed.states);
+        rows = {
+          texts: computed.texts,
+          session: above,
+          passagesBy: passagesBy && new FrozenModel(above, passagesBy.initial),
+        };
+      }
+      const trainer = yield* trainToEnd(context, recipe, options.patience, rows, { start, labelOffsets });
+      return context.state.best ?? trainer.parameters;
+    } finally {
+      await cache.remove(name);
+    }
+  };
+}
+
+function whatIsKept({ prepared }: RunContext, learned: Learned): string {
+  const names = { 'fine-tuned': 'fine-tuned adapter', 'linear-stage': 'linear model', head: 'trained head' };
+  const outcome = fineTuningOf(prepared, learned);
+  const model = names[outcome === undefined ? 'linear-stage' : keptModelOf(outcome)];
+  return `The final model is the ${model}${learned.words === null ? '' : ' with word features'}.`;
+}
+
+async function* learn(
+  context: RunContext,
+  options: TrainOptions,
+): AsyncGenerator<RunEvent, Trained & Pick<Learned, 'isTuned'>, void> {
+  const { plan, texts, initial } = context.prepared;
+  const form = linearForm(plan.data);
+  if (form !== undefined) return { ...(yield* trainExtractor(context, form, texts.train)), isTuned: false };
+  const tune = watchedTuning(context, options);
+  if (plan.training.headFirst === undefined)
+    return { parameters: yield* tune(texts.train, initial, null), isTuned: true };
+  const isTuningAsked = isTuningChosen(options) || options.patience > 0;
+  yield* readOnce(context, [...texts.train, ...texts.validation, ...texts.test]);
+  if (plan.training.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
+  const learned = yield* trainCentralised(context, { ...texts, tune, isTuningAsked, isOwn: true });
+  yield* context.emit({ kind: 'status', message: whatIsKept(context, learned) });
+  for (const message of earlierWordsWarning(learned.words)) yield* context.emit({ kind: 'status', message });
+  return learned;
+}
+
+/** Trains, evaluates on the validation set after each epoch and on the test set at the end, and writes a run folder. */
+export async function* train(
+  given: FoldedOptions,
+  signal: AbortSignal,
+  datasets: OpenDatasets | null = null,
+  openEngine?: OpenEngine,
+  onReading?: DataControls['onReading'],
+  { pausePoint = async () => undefined, onHeartbeat }: Partial<Omit<RunHandles, 'signal'>> = {},
+): AsyncGenerator<RunEvent, void, void> {
+  const { options: asked, resumed } = await chosenOptions(given);
+  const prepared = withFoldsIfFew(await prepareRun(asked, datasets, openEngine, { signal, onReading }), asked);
+  const options = withResolved(asked, prepared.recipe);
+  if (options.patience > 0 && prepared.texts.validation.length === 0) {
+    await prepared.dispose();
+    throw new Failure(
+      'option-invalid',
+      '--patience needs a validation set. Use a split that has one, such as --split 80/10/10.',
+    );
+  }
+  const context = await RunContext.open(prepared, options, resumed, { signal, pausePoint, onHeartbeat });
+  try {
+    yield* context.start();
+    const finished = await context.finishedResult();
+    if (finished) return yield finished;
+    const trained = yield* learn(context, options);
+    const { evaluation: tested } = await context.test(trained);
+    const evaluation = context.state.folds.length > 0 ? crossValidated(context, tested.metrics.fineTuning) : tested;
+    yield* context.emit({
+      kind: 'evaluation',
+      setting: 'train',
+      hospital: null,
+      round: null,
+      split: 'test',
+      ...evaluation,
+    });
+    const checkpoint = trained.isTuned ? context.state.earlyStopping.kept : null;
+    yield* context.finish(trained, { test: evaluation.metrics, ...(checkpoint && { checkpoint }) });
+  } finally {
+    await context.close();
+  }
+}

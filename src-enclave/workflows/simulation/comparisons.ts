@@ -1,0 +1,133 @@
+// Trains the baselines that a simulated federation is compared with: a local-only model for each hospital, and a centralised model on all
+// rows. Both train as `cloister train` would on their rows. If the plan has no `headFirst`, they use the federation's hyperparameters
+// instead.
+
+import { expectDefined } from '../../common/base/expect.ts';
+import type { RunEvent, Setting } from '../../common/schemas/results/run-events.ts';
+import type { SimulateOptions } from '../../common/options/run-options.ts';
+import { defaultHyperparameters, withTuningRate } from '../../common/options/default-hyperparameters.ts';
+import { remarks } from '../../common/i18n/en/findings.ts';
+import { localOnlyTestRows } from '../runs/evaluation/evaluated-rows.ts';
+import { trainingHospitals } from '../runs/plan/planned-steps.ts';
+import { trainCentralised, trainExtractor, plainTuning, readOnce } from '../runs/centralised.ts';
+import type { RunContext } from '../runs/run-context.ts';
+import type { EvaluatedRows } from '../runs/evaluation/run-evaluator.ts';
+import type { EncodedText } from '../../ml/training/batching/encode.ts';
+import { evenlySpread } from '../../ml/training/evaluation/evaluation.ts';
+import { besideShared } from '../../ml/training/evaluation/paired.ts';
+import { trainingRecipe, type TrainingNumbers } from '../../ml/training/scale-to-dataset.ts';
+import { Trainer } from '../../ml/training/trainer.ts';
+import { areLong } from '../../ml/training/batching/windows.ts';
+import { evaluationEvent } from './measured.ts';
+import { isTuningChosen } from '../../ml/recipe/schedule.ts';
+import type { TimedStep } from '../../ml/training/resumable-training.ts';
+import { linearForm } from '../../common/options/reading.ts';
+
+type Party = {
+  readonly setting: Setting;
+  readonly hospital: string | null;
+  readonly stream: number;
+  readonly train: readonly EncodedText[];
+  readonly validation: readonly EncodedText[];
+  /** The maximum number of test rows to evaluate this baseline model on. */
+  readonly limit: number;
+  /** The number of initial steps that are not reported, because the events of round 1 already contain them. */
+  readonly alreadyReportedSteps: number;
+};
+
+async function* trainAndTest(
+  context: RunContext,
+  options: SimulateOptions,
+  { setting, hospital, stream, limit, alreadyReportedSteps, ...rows }: Party,
+): AsyncGenerator<RunEvent, EvaluatedRows, void> {
+  const { plan, initial, texts } = context.prepared;
+  const form = linearForm(plan.data);
+  if (form !== undefined) return await context.testOther(yield* trainExtractor(context, form, rows.train), limit);
+  const name = hospital === null ? setting : `${setting} ${hospital}`;
+  const toEvent = (step: TimedStep): RunEvent | null =>
+    step.step <= alreadyReportedSteps ? null : { kind: 'step', setting, hospital, round: null, ...step };
+  const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
+  if (plan.training.headFirst === undefined) {
+    const tune = plainTuning(context, { name, stream, numbers: () => ofFederation, toEvent });
+    return await context.testOther({ parameters: yield* tune(rows.train, initial, null) }, limit);
+  }
+  // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
+  const arePassesOpen = options.together === 'steps' || (options.dpSgd ?? plan.federation?.split?.linear) !== undefined;
+  const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
+  const usual = withTuningRate(defaultHyperparameters(options), options);
+  const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
+  const numbers = (own: readonly EncodedText[]): TrainingNumbers =>
+    trainingRecipe(given, { rows: own.length, task: plan.data.task, open, isLong: areLong(own) });
+  const tune = plainTuning(context, { name, stream, numbers, toEvent });
+  yield* readOnce(context, [...rows.train, ...rows.validation, ...evenlySpread(texts.test, limit)]);
+  const learned = yield* trainCentralised(context, {
+    ...rows,
+    tune,
+    isTuningAsked: isTuningChosen({ ...options, open }),
+  });
+  return await context.testOther(learned, limit);
+}
+
+/** Both comparisons train without differential privacy. If the dataset has a privacy budget, they are skipped with a warning. */
+export async function* mayCompare(
+  context: RunContext,
+  { local, compare }: Pick<SimulateOptions, 'local' | 'compare'>,
+): AsyncGenerator<RunEvent, boolean, void> {
+  if (!(local || compare) || (await context.prepared.registered?.hasBudget()) !== true) return true;
+  const code = 'comparisons-skipped';
+  yield* context.emit({ kind: 'warning', code, message: remarks[code] });
+  return false;
+}
+
+/** Trains and tests the remaining local-only models. @param shared The federated model's predictions on the same test rows. */
+export async function* localOnlyBaselines(
+  context: RunContext,
+  options: SimulateOptions,
+  shared: Parameters<typeof besideShared>[1],
+): AsyncGenerator<RunEvent, void, void> {
+  const { prepared, state } = context;
+  const { plan } = prepared;
+  // A local-only model repeats the steps of round 1, unless the run uses differential privacy or a linear stage.
+  const isRepeated = trainingHospitals(plan) !== null && !plan.privacy && !plan.training.headFirst;
+  for (const [stream, [hospital, train]] of [...expectDefined(prepared.hospitals, 'hospitals')].entries()) {
+    if (stream < state.results.localOnly.length) continue;
+    const alreadyReportedSteps = isRepeated ? options.epochs * Trainer.stepsPerEpoch(train.length, options.batch) : 0;
+    const party = {
+      setting: 'localOnly',
+      hospital,
+      stream,
+      train,
+      validation: [],
+      limit: localOnlyTestRows,
+      alreadyReportedSteps,
+    } as const;
+    const { evaluation, said } = yield* trainAndTest(context, options, party);
+    const metrics = { ...evaluation.metrics, ...besideShared(said, shared) };
+    yield* context.emit(evaluationEvent('localOnly', hospital, null, 'test', { ...evaluation, metrics }));
+    state.results.localOnly.push(metrics);
+    state.progress = null;
+    await context.journal();
+    await context.pausePoint();
+  }
+}
+
+export async function* centralisedBaseline(
+  context: RunContext,
+  options: SimulateOptions,
+): AsyncGenerator<RunEvent, void, void> {
+  const { prepared, state } = context;
+  if (state.results.centralised) return;
+  const { train, validation } = prepared.texts;
+  const party = {
+    setting: 'centralised',
+    hospital: null,
+    stream: 0,
+    limit: Infinity,
+    alreadyReportedSteps: 0,
+  } as const;
+  const { evaluation } = yield* trainAndTest(context, options, { ...party, train, validation });
+  yield* context.emit(evaluationEvent('centralised', null, null, 'test', evaluation));
+  state.results.centralised = evaluation.metrics;
+  state.progress = null;
+  await context.journal();
+}

@@ -1,0 +1,84 @@
+// Averages the metrics of the hospitals' local-only models into one row of the results table.
+
+import { meanOf } from '../../common/base/sums.ts';
+import { expectDefined } from '../../common/base/expect.ts';
+import { caseFigures } from '../../common/schemas/results/case-figures.ts';
+import type { Metrics } from '../../common/schemas/results/run-events.ts';
+
+function meanFinding(all: readonly Metrics[]): Pick<Metrics, 'finding'> {
+  const first = all[0]?.finding;
+  const each = all.flatMap(({ finding }) => (finding !== undefined && finding.label === first?.label ? [finding] : []));
+  if (first === undefined || each.length < all.length) return {};
+  const of = (name: 'found' | 'falseAlarms' | 'f1'): number => meanOf(each.map((one) => one[name]));
+  return {
+    finding: { ...caseFigures({ ...first, found: of('found'), falseAlarms: of('falseAlarms') }), f1: of('f1') },
+  };
+}
+
+/** Averages the paired comparisons. The mean of the interval bounds is a conservative (too wide) interval for the mean. */
+function meanPaired(all: readonly Metrics[]): Pick<NonNullable<Metrics['besideShared']>, 'paired'> {
+  const each = all.flatMap(({ besideShared }) => besideShared?.paired ?? []);
+  const [first] = each;
+  if (first === undefined || each.length < all.length) return {};
+  const of = (name: 'score' | 'difference' | 'low' | 'high'): number => meanOf(each.map((one) => one[name]));
+  return { paired: { ...first, score: of('score'), difference: of('difference'), low: of('low'), high: of('high') } };
+}
+
+function meanForm(all: readonly Metrics[]): Pick<Metrics, 'form'> {
+  const each = all.flatMap(({ form }) => form ?? []);
+  const [first] = each;
+  if (first === undefined) return {};
+  const of = (name: 'right' | 'toReview' | 'wrongUnmarked'): number => meanOf(each.map((one) => one[name]));
+  const fields = first.fields.map((field, at) => {
+    const own = (name: 'right' | 'missed' | 'invented'): number =>
+      meanOf(each.map((one) => one.fields[at]?.[name] ?? 0));
+    return { ...field, right: own('right'), missed: own('missed'), invented: own('invented') };
+  });
+  return {
+    form: { ...first, right: of('right'), toReview: of('toReview'), wrongUnmarked: of('wrongUnmarked'), fields },
+  };
+}
+
+export function meanMetrics(all: readonly Metrics[]): Metrics {
+  const first = expectDefined(all[0], 'metrics');
+  const names = [
+    'accuracy',
+    'commonest',
+    'macroF1',
+    'microF1',
+    'microPrecision',
+    'microRecall',
+    'overlapF1',
+    'matthews',
+    'auroc',
+    'expectedCalibrationError',
+    'brier',
+    'perplexity',
+    'exactMatch',
+    'rouge1',
+    'rouge2',
+    'rougeL',
+    'unread',
+  ] as const;
+  const means = names.flatMap((name) => {
+    const values = all.map((metrics) => metrics[name]).filter((value) => typeof value === 'number');
+    return values.length === all.length ? [[name, meanOf(values)]] : [];
+  });
+  const pairs = all.flatMap((metrics) => metrics.besideShared ?? []);
+  return {
+    examples: first.examples,
+    loss: meanOf(all.map((metrics) => metrics.loss)),
+    ...Object.fromEntries(means),
+    ...meanFinding(all),
+    ...meanForm(all),
+    ...(pairs.length === all.length
+      ? {
+          besideShared: {
+            onlyThis: meanOf(pairs.map(({ onlyThis }) => onlyThis)),
+            onlyShared: meanOf(pairs.map(({ onlyShared }) => onlyShared)),
+            ...meanPaired(all),
+          },
+        }
+      : {}),
+  };
+}

@@ -1,0 +1,32 @@
+// Defines where the server and the hospitals of a simulated study run: in child processes, or in this process over in-memory pipes.
+
+import type { DataKeeper, HospitalProcess, Turns } from '../host/hospital-host.ts';
+import type { RemoteEngine } from '../../ml/engine/remote/engine-lender.ts';
+import type { LoggedDisclosure } from '../../common/schemas/study/disclosures.ts';
+import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
+import type { SimulatedStudy } from './simulated-study.ts';
+
+/** The server URL in a simulation's invitations. Nothing listens there, because a simulation uses no network. */
+export const simulatedServer = 'ws://localhost';
+
+export type VirtualHospital = {
+  readonly job: HospitalJob;
+  readonly turns: Turns;
+  readonly data?: DataKeeper;
+  readonly compute: RemoteEngine['answer'];
+  readonly onDisclosed: (disclosures: readonly LoggedDisclosure[]) => void;
+  readonly onEvent: (event: HospitalEvent) => void;
+  readonly onBytes: (up: number, down: number) => void;
+};
+
+export type RunningHospital = Pick<HospitalProcess, 'ended' | 'stop'>;
+
+export type Placement = {
+  readonly startServer: (study: SimulatedStudy) => Promise<void>;
+  readonly startHospital: (name: string, hospital: VirtualHospital) => RunningHospital;
+  /** Returns true if a hospital that ended with this error was killed, and should be started again. */
+  readonly wasKilled?: (error: unknown) => boolean;
+  /** Stops the server. It is called after all hospitals have ended, even if the server did not start. */
+  readonly close: () => Promise<void>;
+};

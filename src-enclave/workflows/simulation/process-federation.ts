@@ -1,0 +1,369 @@
+// Runs a simulated federation with the server and the hospitals of a real study, wherever they are placed, using simulated evidence. Their
+// events are emitted in a fixed order, by round and then by hospital, regardless of timing. An interrupted run therefore reports the same
+// events as an uninterrupted one.
+
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expectDefined } from '../../common/base/expect.ts';
+import { hasCode, throwIfCancelled } from '../../common/base/failure.ts';
+import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import type { EngineLender } from '../../ml/engine/remote/engine-lender.ts';
+import type { DataKeeper } from '../host/hospital-host.ts';
+import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import type { Exchanged, RunEvent } from '../../common/schemas/results/run-events.ts';
+import { decodeTensorFrame } from '../../common/wire/tensor-frame.ts';
+import { formatBytes } from '../../reports/format.ts';
+import { evaluationEvent } from './measured.ts';
+import { ObservedProtections } from './observed-protections.ts';
+import type { OrderedTurns } from './ordered-turns.ts';
+import { simulatedServer, type Placement, type RunningHospital } from './placement.ts';
+import type { SimulatedStudy } from './simulated-study.ts';
+
+type Of<Kind extends HospitalEvent['kind']> = Extract<HospitalEvent, { kind: Kind }>;
+
+/** A round's result as a hospital received it, with the bytes that each hospital exchanged after its contribution was reported. */
+type CompletedRound = {
+  readonly kind: 'round-completed';
+  readonly event: Of<'published'>;
+  readonly adapter: NamedTensors;
+  readonly exchange: readonly Exchanged[];
+};
+type SimulationEvent = RunEvent | CompletedRound;
+
+/** The maximum number of consecutive restarts of a process that dies without making progress. */
+const maxFailedStarts = 5;
+
+type RoundEvents = {
+  steps: Of<'step'>[];
+  own: Of<'evaluation'> | null;
+  contributed: Of<'contributed'> | null;
+  published: Of<'published'> | null;
+};
+
+/** The steps, evaluations, contributions and rounds that were already reported before the simulation was resumed. */
+export type AlreadyReported = {
+  readonly steps: ReadonlyMap<string, number>;
+  readonly evaluations: ReadonlySet<string>;
+  readonly contributions: ReadonlySet<string>;
+  readonly rounds: number;
+};
+export const placeOf = (round: number, hospital: string): string => `${round} ${hospital}`;
+
+export type FaultHooks = {
+  readonly onEvent: (federation: ProcessFederation, hospital: string, event: HospitalEvent) => void;
+};
+
+type ProcessFederationOptions = {
+  readonly study: SimulatedStudy;
+  readonly placement: Placement;
+  readonly signal: AbortSignal;
+  readonly turns: OrderedTurns;
+  readonly hooks: FaultHooks | null;
+  /** Grants the hospitals access to their rows if the data is a registered dataset. Null otherwise. */
+  readonly data: DataKeeper | null;
+  /** Runs the model on behalf of hospitals whose job has `isEngineLent` set. */
+  readonly engine: EngineLender;
+};
+
+export class ProcessFederation {
+  readonly study: SimulatedStudy;
+  readonly protections = new ObservedProtections();
+  readonly #placement: Placement;
+  readonly #signal: AbortSignal;
+  readonly #turns: OrderedTurns;
+  readonly #hooks: FaultHooks | null;
+  readonly #data: DataKeeper | null;
+  readonly #engine: EngineLender;
+  readonly #roundEvents = new Map<string, RoundEvents>();
+  /** The latest round whose result each hospital has. In split training, the server does not wait for a hospital that was away. */
+  readonly #newest = new Map<string, number>();
+  /** The bytes that each hospital has exchanged since they were last reported. */
+  readonly #bytes = new Map<string, Exchanged>();
+  readonly #running = new Map<string, RunningHospital>();
+  readonly #notes: RunEvent[] = [];
+  readonly #begunAgain = new Set<string>();
+  readonly #finished = new Set<string>();
+  #restarting: Promise<void> = Promise.resolve();
+  #keepers: readonly Promise<void>[] = [];
+  #fault: unknown = null;
+  #wake: (() => void) | null = null;
+  #isOver = false;
+
+  constructor({ study, placement, signal, turns, hooks, data, engine }: ProcessFederationOptions) {
+    this.study = study;
+    this.#placement = placement;
+    this.#signal = signal;
+    this.#turns = turns;
+    this.#hooks = hooks;
+    this.#data = data;
+    this.#engine = engine;
+  }
+
+  /** Runs to the end of the last round, skipping events that were already reported. @throws Failure, or the signal's reason. */
+  async *run(already: AlreadyReported): AsyncGenerator<SimulationEvent, void, void> {
+    const { hospitals, rounds } = this.study.terms;
+    const onAbort = (): void => this.#wake?.();
+    this.#signal.addEventListener('abort', onAbort, { once: true });
+    try {
+      await this.#placement.startServer(this.study);
+      this.#keepers = hospitals.map((name) => this.#keepRunning(name).catch((error: unknown) => this.#fail(error)));
+      for (let round = already.rounds + 1; round <= rounds; round++) {
+        if (this.study.terms.steps !== undefined) yield* this.#ofSteps(round, already);
+        for (const hospital of hospitals) yield* this.#ofHospital(round, hospital, already);
+        yield* this.#ofRound(round);
+      }
+      while (this.#finished.size < hospitals.length) await this.#waitForEvent();
+      yield* this.#takeNotes();
+    } finally {
+      this.#signal.removeEventListener('abort', onAbort);
+      await this.#end();
+    }
+  }
+
+  note(message: string, code?: string): void {
+    this.#notes.push(code === undefined ? { kind: 'status', message } : { kind: 'warning', code, message });
+    this.#wake?.();
+  }
+
+  /** Kills the server and restarts it on the same socket. */
+  restartServer(): void {
+    this.#restarting = this.#restarting
+      .then(async () => {
+        if (!this.#isOver) await this.#placement.startServer(this.study);
+      })
+      .catch((error: unknown) => this.#fail(error));
+  }
+
+  async *#ofHospital(
+    round: number,
+    hospital: string,
+    already: AlreadyReported,
+  ): AsyncGenerator<SimulationEvent, void, void> {
+    const place = placeOf(round, hospital);
+    // In synchronous training, the steps have already been reported in step order.
+    let steps = this.study.terms.steps === undefined ? (already.steps.get(place) ?? 0) : Infinity;
+    for (;;) {
+      const told = this.#eventsOf(round, hospital);
+      yield* this.#takeNotes();
+      for (; steps < told.steps.length; steps++) yield this.#stepOf(hospital, expectDefined(told.steps[steps], 'step'));
+      if (told.contributed !== null) {
+        const { own, contributed } = told;
+        if (own !== null && !already.evaluations.has(place)) {
+          const { metrics, confusion } = own;
+          yield evaluationEvent('federated', hospital, round, 'validation', { metrics, confusion });
+        }
+        if (!already.contributions.has(place)) {
+          yield { ...contributed, kind: 'contribution', ...this.#takeBytes(hospital) };
+        }
+        return;
+      }
+      if (this.#hasPassed(round, hospital)) return;
+      await this.#waitForEvent();
+    }
+  }
+
+  /**
+   * Emits the events of synchronous training step by step. Not every hospital is asked in every step, but a step begins only when all that
+   * were asked have answered the previous one. An event of a later step therefore shows that this step is complete.
+   */
+  async *#ofSteps(round: number, already: AlreadyReported): AsyncGenerator<SimulationEvent, void, void> {
+    const { hospitals } = this.study.terms;
+    const places = new Map(hospitals.map((name) => [name, already.steps.get(placeOf(round, name)) ?? 0]));
+    for (;;) {
+      yield* this.#takeNotes();
+      const heads = hospitals.map((hospital) => {
+        const { steps, contributed } = this.#eventsOf(round, hospital);
+        const event = steps[places.get(hospital) ?? 0];
+        const isOver = contributed !== null || this.#hasPassed(round, hospital);
+        return { hospital, event, isOpen: event === undefined && !isOver, newest: steps.at(-1)?.step ?? 0 };
+      });
+      const next = heads.reduce((least, head) =>
+        (head.event?.step ?? Infinity) < (least.event?.step ?? Infinity) ? head : least,
+      );
+      const isComplete = heads.some(({ newest }) => newest > (next.event?.step ?? Infinity));
+      if (!isComplete && heads.some(({ isOpen }) => isOpen)) await this.#waitForEvent();
+      else if (next.event === undefined) break;
+      else {
+        places.set(next.hospital, (places.get(next.hospital) ?? 0) + 1);
+        yield this.#stepOf(next.hospital, next.event);
+      }
+    }
+  }
+
+  async *#ofRound(round: number): AsyncGenerator<SimulationEvent, void, void> {
+    const { hospitals, rounds } = this.study.terms;
+    const hospital = expectDefined(hospitals[0], 'hospital');
+    for (;;) {
+      yield* this.#takeNotes();
+      const { published } = this.#eventsOf(round, hospital);
+      if (published !== null) {
+        const bytes = await readFile(join(this.study.folder, hospital, 'rounds', `${round}.adapter`));
+        const adapter = expectDefined(decodeTensorFrame(bytes).tensors, 'adapter');
+        // Wait until every hospital has the final adapter before any is stopped and before the traffic is reported.
+        if (round === rounds) while (this.#finished.size < hospitals.length) await this.#waitForEvent();
+        const exchange = hospitals.map((name) => this.#takeBytes(name));
+        yield { kind: 'round-completed', event: published, adapter, exchange };
+        this.#forget(round);
+        return;
+      }
+      if (this.#hasPassed(round, hospital)) return this.#forget(round);
+      await this.#waitForEvent();
+    }
+  }
+
+  /** Builds a step event that is numbered across all rounds. In split training, a step belongs to no particular hospital. */
+  #stepOf(hospital: string, event: Of<'step'>): RunEvent {
+    const { rounds, recipe } = this.study.terms;
+    const { round, step, steps, before, ahead } = event;
+    const [earlier, later] = [before ?? (round - 1) * steps, ahead ?? (rounds - round) * steps];
+    const position = { step: earlier + step, steps: earlier + steps + later };
+    return { ...event, ...position, setting: 'federated', hospital: recipe.split === undefined ? hospital : null };
+  }
+
+  /** Returns true if the hospital already has a later round's result, so that no more events of this round will come from it. */
+  #hasPassed(round: number, hospital: string): boolean {
+    return (this.#newest.get(hospital) ?? 0) > round;
+  }
+
+  *#takeNotes(): Generator<RunEvent, void, void> {
+    yield* this.#notes.splice(0);
+  }
+
+  async #waitForEvent(): Promise<void> {
+    if (this.#fault === null && !this.#signal.aborted)
+      await new Promise<void>((resolve) => {
+        this.#wake = resolve;
+      });
+    this.#wake = null;
+    throwIfCancelled(this.#signal);
+    if (this.#fault !== null) throw this.#fault;
+  }
+
+  #fail(error: unknown): void {
+    this.#fault ??= error;
+    this.#wake?.();
+  }
+
+  #eventsOf(round: number, hospital: string): RoundEvents {
+    const place = placeOf(round, hospital);
+    const told = this.#roundEvents.get(place) ?? { steps: [], own: null, contributed: null, published: null };
+    this.#roundEvents.set(place, told);
+    return told;
+  }
+
+  #forget(round: number): void {
+    for (const hospital of this.study.terms.hospitals) this.#roundEvents.delete(placeOf(round, hospital));
+  }
+
+  #takeBytes(hospital: string): Exchanged {
+    const bytes = this.#bytes.get(hospital);
+    this.#bytes.delete(hospital);
+    return bytes ?? { hospital, bytesUp: 0, bytesDown: 0 };
+  }
+
+  /** Runs a hospital and restarts it whenever it is killed or needs a new pad book. Any other failure ends the run. */
+  async #keepRunning(hospital: string): Promise<void> {
+    const job = this.study.job(hospital, simulatedServer);
+    let vainStarts = 0;
+    await this.study.pads?.issue(hospital);
+    while (!this.#finished.has(hospital) && !this.#isOver) {
+      const engine = this.#engine.lend();
+      const started = this.#placement.startHospital(hospital, {
+        job,
+        turns: this.#turns.of(hospital),
+        ...(this.#data === null ? {} : { data: this.#data }),
+        compute: engine.answer,
+        onDisclosed: (disclosures) => this.protections.disclosed(disclosures),
+        onEvent: (event) => {
+          if (event.kind === 'finished') this.#finished.add(hospital);
+          if (event.kind === 'verified') this.protections.verifiers.add(hospital);
+          if (event.kind !== 'connecting' && event.kind !== 'verified') vainStarts = 0;
+          this.#onHospitalEvent(hospital, event);
+        },
+        onBytes: (up, down) => {
+          const { bytesUp, bytesDown } = this.#takeBytes(hospital);
+          this.#bytes.set(hospital, { hospital, bytesUp: bytesUp + up, bytesDown: bytesDown + down });
+        },
+      });
+      this.#running.set(hospital, started);
+      try {
+        await started.ended;
+      } catch (error) {
+        if (this.#isOver) break;
+        if (hasCode(error, 'pad-unusable') && (await this.study.pads?.isSpent(hospital)))
+          await this.study.pads?.issue(hospital);
+        else if (this.#placement.wasKilled?.(error) !== true || ++vainStarts > maxFailedStarts) throw error;
+      }
+      if (!this.#isOver) await engine.end();
+    }
+    this.#wake?.();
+  }
+
+  #warned(hospital: string, { code, message }: Extract<HospitalEvent, { kind: 'warning' }>): void {
+    // The run's stages are derived from this warning.
+    if (code === 'linear-stage-abandoned') return this.note(message, code);
+    if (code !== 'begun-again') return this.note(`${hospital}: ${message}`);
+    // Every hospital receives this warning, and receives it again after a restart, so report it only once.
+    if (!this.#begunAgain.has(message)) this.note(message);
+    this.#begunAgain.add(message);
+  }
+
+  #onHospitalEvent(hospital: string, event: HospitalEvent): void {
+    switch (event.kind) {
+      case 'step': {
+        const { steps } = this.#eventsOf(event.round, hospital);
+        // A process that was killed reports its last step again, so duplicates are dropped.
+        if (event.step > (steps.at(-1)?.step ?? 0)) steps.push(event);
+        break;
+      }
+      case 'server-step':
+        // Every hospital receives the server's steps, so only the first hospital's copy is reported.
+        if (hospital === this.study.terms.hospitals[0])
+          this.#eventsOf(event.round, hospital).steps.push({ ...event, kind: 'step' });
+        break;
+      case 'states':
+        if (event.doing === 'send' && event.done === event.parts && event.totalBytes > 0)
+          this.note(`${hospital} has sent ${formatBytes(event.totalBytes)} of encrypted hidden states.`);
+        break;
+      case 'evaluation':
+        if (!event.isShared) this.#eventsOf(event.round, hospital).own ??= event;
+        break;
+      case 'contributed':
+        this.#eventsOf(event.round, hospital).contributed ??= event;
+        break;
+      case 'published':
+        this.#eventsOf(event.round, hospital).published ??= event;
+        this.#newest.set(hospital, event.round);
+        break;
+      case 'warning':
+        this.#warned(hospital, event);
+        break;
+      case 'connecting':
+      case 'verified':
+      case 'refused':
+      case 'offline':
+      case 'announced':
+      case 'status':
+      case 'left':
+      case 'finished':
+      case 'waiting':
+      case 'count':
+      case 'counts-sent':
+      case 'members':
+      case 'alone-step':
+      case 'texts-read':
+      case 'linear-sum':
+      case 'compared':
+    }
+    this.#hooks?.onEvent(this, hospital, event);
+    this.#wake?.();
+  }
+
+  async #end(): Promise<void> {
+    this.#isOver = true;
+    for (const hospital of this.#running.values()) hospital.stop();
+    await Promise.all(this.#keepers);
+    await this.#restarting;
+    await this.#placement.close();
+  }
+}

@@ -1,0 +1,56 @@
+// Creates the coordinator of an in-process simulation, or restores it from the run's journal. It is the same one that a server runs.
+
+import { systemClock as clock } from '../../common/base/clock.ts';
+import { sha256OfJson } from '../../common/base/digest.ts';
+import { expectDefined } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { splitParameters } from '../../ml/engine/parameter-layout.ts';
+import { openCoordinator, type AnyCoordinator } from '../../federation/coordinators/open-coordinator.ts';
+import type { PreparedRun } from '../runs/prepare-run.ts';
+import type { RunState } from '../runs/folder/run-state.ts';
+import { tensorRates } from '../../ml/training/optimizer/tensor-rates.ts';
+import { coordinatorPlan, linearPlanOf } from '../../federation/server/stepping-plan.ts';
+
+type Planned = Pick<PreparedRun, 'plan' | 'recipe' | 'definition' | 'initial'>;
+
+/**
+ * @param participants The ids of all parties that train.
+ * @throws Failure run-invalid if the snapshot is damaged, or if earlier rounds ran on a separate server that holds state besides the
+ * adapter.
+ */
+export function runCoordinator(
+  prepared: Planned,
+  participants: readonly string[],
+  { shared, coordinator: saved }: Pick<RunState, 'shared' | 'coordinator'>,
+): AnyCoordinator {
+  const { plan, recipe, definition, initial } = prepared;
+  const { rounds, aggregation } = expectDefined(plan.federation, 'federation');
+  const rule = aggregation === 'fedavg' ? undefined : aggregation;
+  const untrained = splitParameters(definition.layout, initial);
+  const stepping = coordinatorPlan(recipe, tensorRates(definition, recipe), untrained);
+  const linear = linearPlanOf(recipe, untrained);
+  const completed = shared?.round ?? 0;
+  const hasMemory =
+    stepping !== null || linear !== undefined || rule?.server !== undefined || rule?.secure || rule?.adjustsLosses;
+  if (saved === null && completed > 0 && hasMemory)
+    throw new Failure(
+      'run-invalid',
+      'This run’s hospitals are separate processes, which cannot be started from here. Resume the run with cloister simulate --resume.',
+    );
+  const options = {
+    participants,
+    rounds,
+    completed,
+    isSplit: recipe.split !== undefined,
+    quorum: participants.length,
+    planHash: sha256OfJson(plan),
+    initialAdapter: shared?.adapter ?? untrained,
+    deadlineMs: null,
+    clock,
+    aggregation: rule,
+    linear,
+  };
+  // In split training, runs of earlier releases list the hospitals as participants instead of the server.
+  const state = saved && { ...saved.state, participants: participants.toSorted(), quorum: participants.length };
+  return openCoordinator(options, stepping, saved && state && { ...saved, state });
+}

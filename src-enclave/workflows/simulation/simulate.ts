@@ -1,0 +1,221 @@
+// Implements `cloister simulate`, which runs a SIMULATED federation of virtual hospitals on this machine. It trains the federated model,
+// then the local-only models and, with --compare, a centralised model. Hospitals are separate processes, or run in this process if none can
+// be started.
+
+import { expectDefined } from '../../common/base/expect.ts';
+import { Failure } from '../../common/base/failure.ts';
+import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { flatParameters, splitParameters } from '../../ml/engine/parameter-layout.ts';
+import { serialExecutor } from '../../ml/engine/serial-executor.ts';
+import type { OpenEngine } from '../runs/compute/run-engine.ts';
+import type { RunEvent } from '../../common/schemas/results/run-events.ts';
+import { isDemoDefault, type SimulateOptions } from '../../common/options/run-options.ts';
+import { chosenOptions } from '../runs/plan/chosen-options.ts';
+import { localOnlyTestRows, evaluationBatch, quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
+import { readOnce } from '../runs/centralised.ts';
+import type { Trained } from '../runs/evaluation/run-evaluator.ts';
+import { reportLinearModel } from '../runs/linear-result.ts';
+import { asLearned } from '../../ml/training/head-first/head-first.ts';
+import { unpackModel } from '../../ml/training/linear/published-model.ts';
+import { prepareRun } from '../runs/prepare-run.ts';
+import { withinBudget } from '../runs/plan/round-budget.ts';
+import { RunContext } from '../runs/run-context.ts';
+import { evenlySpread, type Prediction } from '../../ml/training/evaluation/evaluation.ts';
+import { classOf } from '../../ml/model/objectives/objective.ts';
+import { localOnlyBaselines, centralisedBaseline, mayCompare } from './comparisons.ts';
+import { worseThanLocalOnly } from './early-comparison.ts';
+import { meanMetrics } from './mean-metrics.ts';
+import { evaluationEvent } from './measured.ts';
+import type { RunRounds, SimulationParts } from './simulation-parts.ts';
+import { splitRounds } from './split-rounds.ts';
+import { roundsOfHospitals } from './virtual-hospitals.ts';
+import { withResolved } from '../../ml/recipe/stored.ts';
+import { describeTrainingMode } from '../../reports/describe-training-mode.ts';
+import { wordColumns } from '../../ml/model/adapters/word-file.ts';
+import { linearForm } from '../../common/options/reading.ts';
+import { onFrozenModel } from '../runs/evaluation/linear-comparison.ts';
+
+class Simulation {
+  readonly #context: RunContext;
+  readonly #options: SimulateOptions;
+  /** The federated model's predictions on the test rows that the local-only models are evaluated on. */
+  #sharedPredictions: readonly Prediction[] = [];
+
+  constructor(context: RunContext, options: SimulateOptions) {
+    this.#context = context;
+    this.#options = options;
+  }
+
+  /** Unpacks the shared tensors. After a linear stage they form a complete model, with a word-count head and a decision rule. */
+  #trainedOf(shared: NamedTensors): Trained {
+    const { definition, plan, frozen } = this.#context.prepared;
+    const model = unpackModel(shared, wordColumns(plan.data));
+    if (linearForm(plan.data))
+      return { parameters: flatParameters(definition.layout, model.adapter), words: model.words, decision: null };
+    if (frozen === null || !model.isComplete) return { parameters: flatParameters(definition.layout, shared) };
+    const linear = model.linear && onFrozenModel(frozen, model.linear, this.#context);
+    return { ...asLearned(frozen, model, this.#context), fineTuning: model.fineTuning, linear };
+  }
+
+  /**
+   * Evaluates the shared model after a round; round 0 is before any training. It uses the validation set so that the test set stays unseen
+   * until the end, and uses the test set only if there is no validation set.
+   */
+  async *#evaluateShared(trained: Trained, round: number): AsyncGenerator<RunEvent, void, void> {
+    const split = this.#context.prepared.texts.validation.length > 0 ? 'validation' : 'test';
+    const { evaluation } = await this.#context.judge(trained, split, Infinity, trained.decision);
+    yield* this.#context.emit(evaluationEvent('federated', null, round, split, evaluation));
+    if (round !== 1 || round === this.#options.rounds) return;
+    // In training in rounds, the first round has already fine-tuned the linear model.
+    if (trained.logits && this.#options.together === 'steps')
+      yield* reportLinearModel(this.#context, trained, evaluation.metrics, split);
+    yield* this.#context.evaluateEarly(evaluation.metrics, trained.parameters);
+    const worse = worseThanLocalOnly(evaluation.metrics, await this.#context.folder.events());
+    if (worse !== null) yield* this.#context.emit({ kind: 'warning', ...worse });
+  }
+
+  #untrained(): Trained {
+    const { initial: parameters, frozen, plan } = this.#context.prepared;
+    if (frozen === null || (plan.federation?.linear ?? plan.federation?.split?.linear) === undefined)
+      return { parameters };
+    return { parameters, logits: (texts) => frozen.logitsAt(parameters, texts, this.#context) };
+  }
+
+  /** Finishes a round by evaluating its shared adapter and journalling that. */
+  async *#followRound(shared: NamedTensors, round: number): AsyncGenerator<RunEvent, void, void> {
+    yield* this.#evaluateShared(this.#trainedOf(shared), round);
+    this.#context.state.unfollowedRound = null;
+    await this.#context.journal();
+    await this.#context.pausePoint();
+  }
+
+  /** Evaluates the final shared model on the test set, unless that has already been done. */
+  async *#testShared(trained: Trained): AsyncGenerator<RunEvent, void, void> {
+    const { state } = this.#context;
+    if (state.results.federated) return;
+    const { evaluation, said } = await this.#context.test(trained);
+    this.#sharedPredictions = evenlySpread(said, localOnlyTestRows);
+    const round = this.#options.rounds;
+    yield* this.#context.emit(evaluationEvent('federated', null, round, 'test', evaluation));
+    state.results.federated = evaluation.metrics;
+    await this.#context.journal();
+    await this.#context.pausePoint();
+  }
+
+  /** Runs all remaining rounds and returns the final shared model. */
+  async *federated(runRounds: RunRounds): AsyncGenerator<RunEvent, Trained, void> {
+    const { prepared, state } = this.#context;
+    const { layout } = prepared.definition;
+    // Hospitals that fit a head together use the run's engine to compute the frozen model's outputs for their texts.
+    if (
+      (prepared.plan.federation?.headSteps ?? prepared.recipe.federation?.linear) !== undefined &&
+      (state.shared?.round ?? 0) === 0
+    )
+      yield* readOnce(this.#context, Object.values(prepared.texts).flat());
+    if (state.shared === null) {
+      if (!linearForm(prepared.plan.data)) yield* this.#evaluateShared(this.#untrained(), 0);
+      state.shared = { round: 0, adapter: splitParameters(layout, prepared.initial) };
+      await this.#context.journal();
+      await this.#context.pausePoint();
+    }
+    if (state.unfollowedRound !== null) yield* this.#followRound(state.shared.adapter, state.unfollowedRound);
+    yield* runRounds(this.#context, this.#options, (shared, round) => this.#followRound(shared, round));
+    const trained = this.#trainedOf(state.shared.adapter);
+    yield* this.#testShared(trained);
+    return trained;
+  }
+
+  /** Returns the federated model's predictions on the test rows that the local-only models are evaluated on. */
+  async sharedAnswers(together: Trained): Promise<Parameters<typeof localOnlyBaselines>[2]> {
+    const { prepared, state } = this.#context;
+    // The predictions are not journalled, so a run that resumed after its test must compute them again.
+    if (this.#sharedPredictions.length === 0 && prepared.labels.length > 0)
+      this.#sharedPredictions = (await this.#context.judge(together, 'test', localOnlyTestRows, state.decision)).said;
+    return {
+      labels: prepared.labels,
+      truth: evenlySpread(prepared.texts.test, localOnlyTestRows).map(classOf),
+      said: this.#sharedPredictions,
+      metrics: expectDefined(state.results.federated, 'federated metrics'),
+    };
+  }
+}
+
+/**
+ * Returns a sentence for each default protection that gave way.
+ * @throws Failure option-invalid if the user asked for one-time pads where there are no connections.
+ */
+function protectionNotes(options: SimulateOptions, hasProcesses: boolean): readonly string[] {
+  const { notes = [] } = options.demoDefaults ?? {};
+  if (hasProcesses || options.channel !== 'pad') return notes;
+  const reason = 'the hospitals run in one process here, so they have no connections to encrypt';
+  if (isDemoDefault(options, 'channel')) return [...notes, `One-time pads are off: ${reason}.`];
+  throw new Failure('option-invalid', `One-time pads cannot be used: ${reason}. Use cloister simulate instead.`);
+}
+
+const sharedEngine =
+  (open: OpenEngine): OpenEngine =>
+  async (...choices) => {
+    const engine = await open(...choices);
+    return { ...engine, executor: serialExecutor(engine.executor) };
+  };
+
+/** Runs a simulated federation and writes a run folder. The last event is `result`. */
+export async function* simulate(
+  given: SimulateOptions,
+  signal: AbortSignal,
+  {
+    pausePoint = async () => undefined,
+    onHeartbeat,
+    runRounds,
+    datasets = null,
+    openEngine,
+    onReading,
+  }: SimulationParts = {},
+): AsyncGenerator<RunEvent, void, void> {
+  const { options: asked, resumed } = await chosenOptions(given);
+  const notes = protectionNotes(asked, runRounds !== undefined);
+  // Shielded hospitals run in this process, which owns the accelerators, unless they need real connections. They then borrow its engine.
+  const lendsShielded = asked.shielding !== null && (asked.channel === 'pad' || asked.faults.length > 0);
+  const open = lendsShielded && openEngine ? sharedEngine(openEngine) : openEngine;
+  const ready = await prepareRun(asked, datasets, open, { signal, onReading });
+  const whole = { prepared: ready, options: withResolved(asked, ready.recipe) };
+  // A resumed run keeps its plan, so the time budget applies only to a new run.
+  const { prepared, options, warnings } =
+    resumed === null
+      ? await withinBudget(
+          whole,
+          { evaluation: evaluationBatch, glance: quickCheckRows, alone: localOnlyTestRows },
+          signal,
+        )
+      : { ...whole, warnings: [] };
+  const context = await RunContext.open(prepared, options, resumed, { signal, pausePoint, onHeartbeat });
+  try {
+    yield* context.start(warnings);
+    const finished = await context.finishedResult();
+    if (finished) return yield finished;
+    const isLinearOnly = ready.recipe.federation?.steps?.linear?.isFinal;
+    if (ready.proposal !== null)
+      yield* context.emit({
+        kind: 'status',
+        message: describeTrainingMode(ready.proposal, options.line, isLinearOnly),
+      });
+    for (const message of notes) yield* context.emit({ kind: 'status', message });
+    const simulation = new Simulation(context, options);
+    const here = options.method === 'split' ? splitRounds : roundsOfHospitals;
+    const trained = yield* simulation.federated(
+      options.shielding === null || lendsShielded ? (runRounds ?? here) : here,
+    );
+    if (yield* mayCompare(context, options)) {
+      if (options.local) yield* localOnlyBaselines(context, options, await simulation.sharedAnswers(trained));
+      if (options.compare) yield* centralisedBaseline(context, options);
+    }
+    const { federated, localOnly, centralised } = context.state.results;
+    yield* context.finish(trained, {
+      federated: expectDefined(federated, 'federated metrics'),
+      ...(localOnly.length > 0 ? { localOnly: meanMetrics(localOnly) } : {}),
+      ...(centralised ? { centralised } : {}),
+    });
+  } finally {
+    await context.close();
+  }
+}

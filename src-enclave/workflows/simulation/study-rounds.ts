@@ -1,0 +1,130 @@
+// Runs the rounds of a simulation as a study, and turns the hospitals' events into the run's own. Each event is written to the run's
+// folder before anything else sees it.
+
+import { toHex } from '../../security/attestation/bytes.ts';
+import { expectDefined } from '../../common/base/expect.ts';
+import { EngineLender } from '../../ml/engine/remote/engine-lender.ts';
+import type { Exchanged, RunEvent } from '../../common/schemas/results/run-events.ts';
+import { simulatedMeasurement } from '../../federation/server/evidence/simulated.ts';
+import { executorToLend } from '../../ml/training/activations/activation-cache.ts';
+import { withVectors } from '../../ml/training/activations/shared-activations.ts';
+import { endRound } from './end-round.ts';
+import type { FaultSchedule } from './faults.ts';
+import type { Placement } from './placement.ts';
+import { placeOf, ProcessFederation, type AlreadyReported } from './process-federation.ts';
+import { OrderedTurns } from './ordered-turns.ts';
+import type { RunRounds } from './simulation-parts.ts';
+import { accountingParty } from '../runs/plan/plan-dp-sgd.ts';
+import { openSimulatedStudy, type SimulatedStudy } from './simulated-study.ts';
+import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
+import { linearStageIn } from '../../common/wire/linear-sums.ts';
+
+/** The name under which this process queues with the virtual hospitals for compute time, to evaluate the shared adapter. */
+const ownTurn = 'this computer';
+
+type Setup = { readonly placement: Placement; readonly schedule: FaultSchedule | null };
+
+export async function* studyRounds(
+  setup: Setup,
+  ...[context, options, followRound]: Parameters<RunRounds>
+): ReturnType<RunRounds> {
+  const study = await openSimulatedStudy(context.folder.path, context.prepared, options, toHex(simulatedMeasurement()));
+  if (study.terms.channel !== options.channel)
+    yield* context.emit({
+      kind: 'status',
+      message: 'One-time pads are off: the disk has too little space for pad books.',
+    });
+  // A run that was killed has left its books behind.
+  await study.pads?.remove();
+  try {
+    yield* remainingRounds(study, setup, context, options, followRound);
+  } finally {
+    await study.pads?.remove();
+  }
+}
+
+async function* remainingRounds(
+  study: SimulatedStudy,
+  { placement, schedule }: Setup,
+  ...[context, options, followRound]: Parameters<RunRounds>
+): ReturnType<RunRounds> {
+  const { prepared, state, signal, folder } = context;
+  const hospitals = [...expectDefined(prepared.hospitals, 'hospitals').keys()];
+  const turns = new OrderedTurns([ownTurn, ...hospitals]);
+  if (expectDefined(state.shared, 'shared adapter').round < options.rounds) {
+    const { registered } = prepared;
+    const data = registered && {
+      grantTo: async (publicKey: string) => await registered.grantTo(publicKey),
+      expectPermitted: async (learning: PrivacySpend | null) => {
+        const spent = learning && { ...learning, ...accountingParty(prepared.plan, learning.party) };
+        // If the run uses differential privacy and the request names no DP-SGD steps, only the permission to use the dataset is checked and
+        // no budget is charged.
+        await context.permit(spent ?? (prepared.plan.privacy ? undefined : null));
+      },
+    };
+    const { keptLayers = 0 } = study.terms.recipe;
+    const { frozen, texts } = prepared;
+    const lent = executorToLend(prepared.session, prepared.executor, keptLayers, Object.values(texts));
+    const sharesVectors = frozen !== null && linearStageIn(study.terms) !== undefined;
+    const engine = new EngineLender(
+      sharesVectors ? withVectors(lent, frozen, [...texts.train, ...texts.validation]) : lent,
+    );
+    const federation = new ProcessFederation({ study, placement, signal, turns, hooks: schedule, data, engine });
+    state.roundSince ??= context.seconds;
+    const events = await folder.events();
+    let contributed = events.slice(events.findLastIndex(({ kind }) => kind === 'round') + 1).filter(isContribution);
+    for await (const event of federation.run(alreadyReported(events))) {
+      if (event.kind !== 'round-completed') {
+        yield* context.emit(event);
+        if (isContribution(event)) {
+          contributed.push(event);
+          await context.journal();
+        }
+        continue;
+      }
+      const { adapter } = event;
+      const exchange = event.exchange.map((rest) => addExchange(rest, contributed));
+      contributed = [];
+      const { round, hospitals: counted, loss } = event.event;
+      yield* endRound(context, { round, hospitals: counted, loss, exchange }, adapter, null);
+      const endTurn = await turns.of(ownTurn).take();
+      try {
+        yield* followRound(adapter, event.event.round);
+      } finally {
+        endTurn();
+      }
+    }
+    if (options.demo || options.secureAggregation || study.pads !== null)
+      for await (const message of federation.protections.lines(study.pads))
+        yield* context.emit({ kind: 'status', message });
+    yield* schedule?.conclusions(context, federation) ?? [];
+  }
+}
+
+type Contribution = Extract<RunEvent, { kind: 'contribution' }>;
+const isContribution = (event: RunEvent): event is Contribution => event.kind === 'contribution';
+
+/** Adds up a hospital's traffic in a round. @param rest The bytes that it exchanged after its contribution was reported. */
+function addExchange(rest: Exchanged, contributed: readonly Contribution[]): Exchanged {
+  const told = contributed.find(({ hospital }) => hospital === rest.hospital);
+  if (told === undefined) return rest;
+  return { ...rest, bytesUp: told.bytesUp + rest.bytesUp, bytesDown: told.bytesDown + rest.bytesDown };
+}
+
+/** Works out from the events in the run's folder what was already reported before the run was stopped. */
+function alreadyReported(events: readonly RunEvent[]): AlreadyReported {
+  const steps = new Map<string, number>();
+  const evaluations = new Set<string>();
+  const contributions = new Set<string>();
+  let rounds = 0;
+  for (const event of events) {
+    if (event.kind === 'round') rounds = event.round;
+    if (event.kind === 'contribution') contributions.add(placeOf(event.round, event.hospital));
+    if (!('setting' in event) || event.setting !== 'federated' || event.hospital === null || event.round === null)
+      continue;
+    const place = placeOf(event.round, event.hospital);
+    if (event.kind === 'step') steps.set(place, (steps.get(place) ?? 0) + 1);
+    else evaluations.add(place);
+  }
+  return { steps, evaluations, contributions, rounds };
+}

@@ -1,0 +1,179 @@
+// Creates the folder of a new study, with its terms, the initial adapter and the study office's secrets. The server then needs no base
+// model to start from, only the adapter file that the terms identify by hash.
+
+import { generateKeyPairSync, randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { writeFileAtomically } from '../../common/base/atomic-file.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { elementCount, type NamedTensors } from '../../common/base/named-tensors.ts';
+import { devicePublicBytes } from '../../security/channel/device-evidence.ts';
+import { serverKeyOf } from '../../security/channel/server-identity.ts';
+import { splitParameters } from '../../ml/engine/parameter-layout.ts';
+import { adapterHash } from '../../federation/shared/adapter-hash.ts';
+import { writeSafetensorsFile } from '../../ml/model/weights/safetensors-file.ts';
+import { studyFiles, termsSchema, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { unattestedProblem } from '../../common/schemas/study/unattested.ts';
+import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../../common/wire/tensor-frame.ts';
+import type { ModelDefinition } from '../../ml/model/model-definition.ts';
+import { maxStepBytes } from '../../ml/training/batching/step-memory.ts';
+import { initialParameters, openNamedModel, startPrefix } from '../runs/run-model.ts';
+import { expectDpCompatible } from '../runs/plan/plan-dp-sgd.ts';
+import { makeNewFolder } from '../../common/base/new-folder.ts';
+import { beginFrom } from '../runs/plan/earlier-adapter.ts';
+import { chooseReading } from '../runs/plan/choose-reading.ts';
+import { writes, specOf } from '../../common/schemas/tasks/index.ts';
+import { withPooling } from '../runs/choose-pooling.ts';
+import { prefersMeanPooling } from '../../ml/model/heads/published-classifier.ts';
+import { writeFlowerStudy } from './flower-study.ts';
+import { givenFiles, givenTerms } from './given-adapter.ts';
+import { releaseToStudy, type StudyRelease } from './release-to-study.ts';
+import type { Recipe } from '../../ml/recipe/recipe.ts';
+import type { RecipeOptions } from '../../ml/recipe/facts.ts';
+import { resolveRecipe, type Resolved } from '../../ml/recipe/resolve.ts';
+import { responseLimitsOf } from '../../ml/recipe/response-limits.ts';
+import { termsOfRecipe } from '../../ml/recipe/stored.ts';
+import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } from '../runs/plan/model-facts.ts';
+import { startFromDescriptions } from '../runs/label-descriptions.ts';
+import { withPlainSession } from '../../federation/local/open-model.ts';
+import { maxLabels } from '../../common/schemas/tasks/max-labels.ts';
+
+export type StudyChoices = Omit<
+  StudyTerms,
+  'schema' | 'model' | 'initialAdapter' | 'adapterBytes' | 'steps' | 'recipe' | 'rounds' | 'aggregation' | 'unattested'
+> & {
+  /** True if the server is not attested. Its key is created with the study. */
+  readonly unattested?: true;
+  readonly recipe: Recipe;
+  /** The folder of an earlier adapter that training starts from. */
+  readonly from?: string;
+  /** How long the first step waits for hospitals that have not joined. Without it, the first step waits for all of them. */
+  readonly startSeconds?: number;
+  readonly model: string;
+  readonly licence: string;
+  readonly storeRoot: string;
+};
+
+/**
+ * Resolves the recipe of a study. The office does not know the hospitals' rows.
+ * @throws Failure model-missing, option-invalid.
+ */
+export async function resolveStudyRecipe(
+  asked: Omit<RecipeOptions, 'reading'> & Pick<Recipe, 'form'>,
+): Promise<Resolved> {
+  const { task, classes } = asked;
+  if (!writes(task) && classes.length < (specOf(task).target.kind === 'class' ? 2 : 1))
+    throw new Failure('option-invalid', '--labels is required. List the study’s labels in order, separated by commas.');
+  if (classes.length > maxLabels)
+    throw new Failure(
+      'option-invalid',
+      `A study can have at most ${maxLabels} labels, and this one has ${classes.length}. Leave out the rarest, or shorten the codes to their categories.`,
+    );
+  const checkpoint = await openNamedModel(asked.storeRoot, asked.model);
+  try {
+    expectAskedLayers(asked, checkpoint.config.layers);
+    // Older versions reject this field, so it is only set for models where it makes a difference.
+    const stated = { ...withPooling(checkpoint, asked), readsMean: asked.readsMean && prefersMeanPooling(checkpoint) };
+    const definition = defineAskedModel(checkpoint, stated);
+    const options = { ...stated, reading: chooseReading({ ...stated, stepBytes: maxStepBytes }, definition) };
+    return resolveRecipe(options, await modelFactsOf(checkpoint, options, definition), null);
+  } finally {
+    checkpoint.close();
+  }
+}
+
+/**
+ * Creates the study's folder and returns its terms. If `folder` is null, it only returns the terms and writes nothing.
+ * @param release Required if the study passes on an earlier adapter (`--from`, `--validate`).
+ * @throws Failure run-exists, model-missing, option-invalid, study-invalid, not-permitted, disk-full, no-permission.
+ */
+export async function createStudy(
+  folder: string | null,
+  choices: StudyChoices,
+  release?: StudyRelease,
+): Promise<StudyTerms> {
+  const { model: name, licence, storeRoot, recipe, from: earlier, startSeconds, unattested, ...others } = choices;
+  const [secret, office] = [randomBytes(32), generateKeyPairSync('ed25519')];
+  const officeKey = Buffer.from(devicePublicBytes(office.publicKey)).toString('hex');
+  const checkpoint = await openNamedModel(storeRoot, name);
+  try {
+    const definition = defineRecipeModel(checkpoint, recipe);
+    const initial = initialParameters(definition, recipe.seed, checkpoint);
+    const from = earlier && beginFrom(earlier, checkpoint, { definition, labels: recipe.labels }, initial);
+    const start = { checkpoint, definition, recipe, initial };
+    const hasNewHead = from === undefined && others.counts?.given === undefined;
+    const described = recipe.privacy && hasNewHead ? await startFromDescriptions(others.meanings ?? {}, start) : null;
+    const { steps, ...agreed } = termsOfRecipe(described?.recipe ?? recipe, definition);
+    const given = await givenTerms(others.counts, agreed.recipe, choices);
+    const validated = others.counts?.given?.name;
+    expectSendable(definition);
+    if (recipe.privacy !== undefined) expectDpCompatible(definition);
+    if (from === undefined)
+      await withPlainSession(checkpoint, definition, (session) =>
+        startPrefix(session, checkpoint.tokenizer(), initial),
+      );
+    const adapter = validated === undefined ? splitParameters(definition.layout, initial) : givenFiles(validated);
+    const settings: StudyTerms = {
+      schema: 1,
+      ...others,
+      ...agreed,
+      ...given,
+      recipe: {
+        ...(given ?? agreed).recipe,
+        ...(from && { from }),
+        ...(described && { describedLabels: described.labels }),
+      },
+      ...(steps && { steps: { ...steps, ...(startSeconds !== undefined && { startSeconds }) } }),
+      ...(unattested && { unattested: { serverKey: serverKeyOf(secret) } }),
+      // Simulated rounds stay open to PyTorch clients that have no invitation.
+      ...(others.flower && (steps !== undefined || !others.isSimulated) && { flower: { ...others.flower, officeKey } }),
+      model: { name, sha256: checkpoint.sha256(), licence },
+      initialAdapter: adapterHash(adapter),
+      adapterBytes: encodeTensorFrame(null, adapter).length,
+    };
+    const terms: StudyTerms = { ...settings, limits: responseLimitsOf(settings) };
+    const problem = unattestedProblem(terms);
+    if (problem !== null) throw new Failure('option-invalid', problem);
+    const checked = termsSchema.safeParse(terms);
+    if (!checked.success)
+      throw new Failure(
+        'option-invalid',
+        `The study’s settings are invalid: ${checked.error.issues.map(({ path, message }) => `${path.join('.')} ${message}`).join('; ')}.`,
+        { cause: checked.error },
+      );
+    if (folder === null) return terms;
+    const write = async (): Promise<void> => await writeStudy(folder, terms, adapter, secret, office.privateKey);
+    const passedOn = validated ?? earlier;
+    if (passedOn === undefined) await makeNewFolder(folder).then(write);
+    else await releaseToStudy(passedOn, { folder, terms, write }, release);
+    if (terms.flower !== undefined) await writeFlowerStudy(folder, terms, { definition, checkpoint }, initial);
+    return terms;
+  } finally {
+    checkpoint.close();
+  }
+}
+
+/** Checks the adapter's size before anything is computed. @throws Failure option-invalid if it is too large for a message. */
+export function expectSendable({ layout }: Pick<ModelDefinition, 'layout'>): void {
+  const bytes = layout.entries.reduce((sum, { shape }) => sum + 4 * elementCount(shape), 0);
+  if (bytes + largestHeaderBytes <= largestFrameBytes) return;
+  throw new Failure(
+    'option-invalid',
+    `This adapter is ${Math.round(bytes / 1e6)} MB, but a study can send at most 512 MiB. Choose a smaller --rank or fewer --targets.`,
+  );
+}
+
+/** Writes a study's files into a new folder. @throws Failure disk-full, no-permission. */
+export async function writeStudy(
+  folder: string,
+  terms: StudyTerms,
+  adapter: NamedTensors,
+  secret = randomBytes(32),
+  officeKey = generateKeyPairSync('ed25519').privateKey,
+): Promise<void> {
+  await writeSafetensorsFile(join(folder, studyFiles.initialAdapter), adapter);
+  const office = officeKey.export({ type: 'pkcs8', format: 'pem' });
+  await writeFileAtomically(join(folder, studyFiles.officeKey), office, 0o600);
+  await writeFileAtomically(join(folder, studyFiles.secret), `${secret.toString('hex')}\n`, 0o600);
+  // The terms are written last, because the folder counts as a study only once they exist.
+  await writeFileAtomically(join(folder, studyFiles.terms), `${JSON.stringify(terms, null, 2)}\n`);
+}

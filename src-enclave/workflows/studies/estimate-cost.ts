@@ -1,0 +1,159 @@
+// Estimates the time, traffic and memory of a study for one hospital on this computer. It runs before approval, so it reads no records.
+// The speed is measured on synthetic tokens.
+
+import { bufferBytes } from '../../common/base/memory.ts';
+import { areIntegersTried } from '../../ml/engine/choose-arithmetic.ts';
+import type { Computing } from '../../ml/engine/choose-engine.ts';
+import { withInt4Weights, withInt8Weights, type Checkpoint } from '../../ml/model/checkpoint.ts';
+import type { ModelConfig } from '../../ml/model/config.ts';
+import { weightBytes } from '../../ml/model/weights/weight-bytes.ts';
+import { choicesOfHospital } from '../../common/options/combinations/choices.ts';
+import { refusalsOf } from '../../common/options/combinations/refusals.ts';
+import { linearForm } from '../../common/options/reading.ts';
+import type { WeightsChoice } from '../../common/options/run-options.ts';
+import { federationOptions } from '../../common/options/table.ts';
+import type { Arithmetic } from '../../common/schemas/results/run-events.ts';
+import { assumedSize } from '../../common/schemas/study/expected-size.ts';
+import type { CostRequest, StudyCost } from '../../common/schemas/study/study-cost.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { writes } from '../../common/schemas/tasks/index.ts';
+import { linearStageIn } from '../../common/wire/linear-sums.ts';
+import { studyTraffic, type Traffic } from '../../ml/recipe/study-traffic.ts';
+import { measurePace, sequenceProducts, type Computer } from '../runs/compute/measure-pace.ts';
+import { computingFor } from '../runs/compute/model-computing.ts';
+import { shieldedFactor, stepCost } from '../runs/plan/expected-work.ts';
+import { rowSpace } from '../runs/plan/row-space.ts';
+import { activationsOf, processBytes } from '../runs/plan/study-memory.ts';
+import { allRowsIn, heldOutShare, studyWork, type HospitalSize, type StudyWork } from '../runs/plan/study-work.ts';
+import { openNamedModel } from '../runs/run-model.ts';
+import { bytesPerToken } from '../../ml/training/activations/state-bytes.ts';
+import { stepBytes, tokensWithin } from '../../ml/training/batching/step-memory.ts';
+import { transferSeconds } from '../../ml/training/federated/recommend-mode.ts';
+
+type Request = CostRequest & { readonly shielded?: boolean; readonly megabitsPerSecond?: number };
+
+type Machine = {
+  readonly config: ModelConfig;
+  readonly arithmetic: Arithmetic;
+  readonly weightBytes: Readonly<Record<WeightsChoice, number>>;
+  /** The computer's speed, as returned by `measurePace`. */
+  readonly pace: number;
+  readonly availableBytes: number;
+};
+
+/** The work outside the model, roughly as on one core of an AMD EPYC. It matters only for small models. */
+const seconds = { toStart: 3, perLayer: 0.5, perToken: 8e-6, perLinearToken: 2e-5, perLabelToken: 2e-6, perByte: 6e-8 };
+
+const isShielded = ({ terms, validates, shielded }: Request): boolean =>
+  shielded === true || (terms.shielded === true && !validates);
+
+function sizeOf({ terms, own }: Request, name: 'rows' | 'tokens'): StudyCost['rows'] {
+  if (own?.[name] !== undefined) return { count: own[name], source: 'own' };
+  const stated = terms.expected?.[name];
+  if (stated !== undefined) return { count: stated, source: 'office' };
+  return { count: Math.min(assumedSize[name], name === 'rows' ? Infinity : terms.recipe.maxTokens), source: 'assumed' };
+}
+
+function trafficOf(terms: StudyTerms, size: HospitalSize, work: StudyWork, width: number): Traffic {
+  const tokens = work.windows * work.sequence;
+  // A validator receives one model and sends only counts.
+  if (size.validates) return { up: 2e4 * (1 + terms.recipe.labels.length), down: terms.adapterBytes, roundTrips: 10 };
+  const traffic = studyTraffic(terms, {
+    steps: work.steps,
+    rows: size.allRows,
+    tokens: size.allRows * Math.min(tokens, size.tokens),
+    width,
+  });
+  const { split } = terms.recipe;
+  const states = split ? (1 + heldOutShare) * size.rows * tokens * bytesPerToken(split.format, width) : 0;
+  return { ...traffic, up: traffic.up + states };
+}
+
+function weightChoices(request: Request): readonly WeightsChoice[] {
+  if (isShielded(request)) return ['int8'];
+  if (linearForm(request.terms.recipe)) return ['stored'];
+  return (['stored', 'int8', 'int4'] as const).filter(
+    (weights) => refusalsOf(choicesOfHospital(request.terms, { weights })).length === 0,
+  );
+}
+
+export function studyCost(request: Request, machine: Machine): StudyCost {
+  const { terms, megabitsPerSecond = federationOptions.line.default } = request;
+  const [{ recipe }, { config, pace, availableBytes }] = [terms, machine];
+  const [rows, tokens] = [sizeOf(request, 'rows'), sizeOf(request, 'tokens')];
+  const validates = request.validates === true || terms.counts?.given !== undefined;
+  const size = { rows: rows.count, allRows: allRowsIn(terms, rows.count), tokens: tokens.count, validates };
+  const work = studyWork(terms, size, config.layers);
+  const traffic = trafficOf(terms, size, work, config.hiddenSize);
+  const isGenerative = writes(recipe.task) || recipe.extractor !== undefined;
+  const heldRows = rows.count * (validates ? 1 : 1 + 2 * heldOutShare);
+  const linear = validates ? undefined : linearStageIn(terms);
+
+  const activations = activationsOf({ ...machine, isGenerative }, work, availableBytes);
+  const passes =
+    (work.read + work.trained * (stepCost + activations.recomputed)) * (isShielded(request) ? shieldedFactor : 1);
+  const computeSeconds =
+    passes * work.windows * sequenceProducts(config, work.sequence, isGenerative) * pace +
+    heldRows *
+      tokens.count *
+      (seconds.perToken + (linear ? seconds.perLinearToken + recipe.labels.length * seconds.perLabelToken : 0)) +
+    (traffic.up + traffic.down) * seconds.perByte +
+    config.layers * seconds.perLayer +
+    seconds.toStart;
+
+  const sizes = { rows: heldRows, tokens: heldRows * tokens.count, windows: heldRows * work.windows };
+  const ofProcess =
+    processBytes(config) + rowSpace(sizes, linear ? { ...linear, width: config.hiddenSize } : null).memoryBytes;
+  const held = ofProcess + machine.weightBytes[isShielded(request) ? 'int8' : (request.weights ?? 'stored')];
+  const longest = recipe.window ?? recipe.maxTokens;
+  const atLimit = held + stepBytes(config, longest, isGenerative ? undefined : 0);
+  return {
+    rows,
+    tokens,
+    validates,
+    computeSeconds,
+    isLengthOpen: work.isLengthOpen,
+    bytesUp: Math.round(traffic.up),
+    bytesDown: Math.round(traffic.down),
+    networkSeconds: transferSeconds(traffic.up + traffic.down, traffic.roundTrips, megabitsPerSecond),
+    megabitsPerSecond,
+    memoryBytes: Math.round(held + activations.bytes),
+    availableBytes,
+    limit: {
+      tokens: longest,
+      bytes: Math.round(atLimit),
+      fittingTokens: atLimit <= availableBytes ? longest : tokensWithin(config, availableBytes - held),
+    },
+    cutAt: work.isTruncated ? recipe.maxTokens : null,
+    choices: weightChoices(request).map((weights) => ({
+      weights,
+      memoryBytes: Math.round(ofProcess + machine.weightBytes[weights] + activations.bytes),
+    })),
+  };
+}
+
+/** If this computer has not yet run the arithmetic self-tests, int16 is assumed to avoid the wait. Most computers choose it. */
+async function likelyComputing(checkpoint: Checkpoint, computer: Computer): Promise<Computing> {
+  const isOpen = computer.engine === 'auto' && computer.arithmetic === 'auto';
+  if (isOpen && !(await areIntegersTried(computer.storeRoot))) return { engine: 'onnx', arithmetic: 'int16' };
+  return await computingFor(checkpoint, computer);
+}
+
+/** @throws Failure model-missing, model-corrupt, model-unsupported, engine-failed. */
+export async function estimateCost(request: Request, computer: Computer, paceOf = measurePace): Promise<StudyCost> {
+  const stored = await openNamedModel(computer.storeRoot, request.terms.model.name);
+  try {
+    const formats = { stored, int8: withInt8Weights(stored), int4: withInt4Weights(stored) };
+    const computing = await likelyComputing(formats[request.weights ?? 'stored'], computer);
+    const bytesOf = (weights: WeightsChoice): number => weightBytes(formats[weights].weights, computing.arithmetic);
+    return studyCost(request, {
+      config: stored.config,
+      arithmetic: computing.arithmetic,
+      weightBytes: { stored: bytesOf('stored'), int8: bytesOf('int8'), int4: bytesOf('int4') },
+      pace: await paceOf({ ...computer, ...computing }),
+      availableBytes: bufferBytes(),
+    });
+  } finally {
+    stored.close();
+  }
+}

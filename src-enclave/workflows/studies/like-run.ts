@@ -1,0 +1,248 @@
+// Bases a new study on an earlier run (`study --like`). The run's settings become defaults for the study's flags, and the hyperparameters
+// that were adapted to its data are kept where they still apply. The finished terms are then compared with the run, so that nothing is
+// dropped silently.
+
+import { isDeepStrictEqual } from 'node:util';
+import { Failure } from '../../common/base/failure.ts';
+import { defaultPooling } from '../../ml/model/heads/published-classifier.ts';
+import { meaningsFlag } from '../../common/schemas/dp/descriptions.ts';
+import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
+import { isDemoDefault, type SimulateOptions, type TrainOptions } from '../../common/options/run-options.ts';
+import { adapterOptions, federationOptions } from '../../common/options/table.ts';
+import { trainingNumberSchema, type RunPlan, type TrainingNumber } from '../../common/schemas/results/run-events.ts';
+import { likeTopicSchema, type LikeTopic } from '../../common/schemas/study/like-topics.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { specOf, taskNames } from '../../common/schemas/tasks/index.ts';
+import {
+  aggregationNames,
+  defaultAggregation,
+  isSecure,
+  type Aggregation,
+} from '../../common/wire/aggregation-rule.ts';
+import { minRowsInSum } from '../../common/wire/masked-steps.ts';
+import type { FederationOptions } from '../../ml/recipe/facts.ts';
+import { passesOf, type Recipe, type SharedOptions } from '../../ml/recipe/recipe.ts';
+import { recipeOfRun, recipeOfTerms } from '../../ml/recipe/stored.ts';
+import { openNamedModel } from '../runs/run-model.ts';
+import { clinicalModel, defaultModel } from '../../common/options/built-in-models.ts';
+import { linearStageIn } from '../../common/wire/linear-sums.ts';
+
+/** A flag whose value is `undefined` cancels the run's value. The app's form uses this for a field that was cleared. */
+type Flags = Readonly<Record<string, unknown>>;
+
+export type EarlierRun = { readonly plan: RunPlan; readonly options: SimulateOptions | TrainOptions };
+
+export type LikeRun = EarlierRun & {
+  readonly recipe: Recipe;
+  /** The run's settings as flags of `cloister study`, overridden by the explicit ones. */
+  readonly flags: Flags;
+  /** The run's labels. Null if a flag names other labels or another task. */
+  readonly labels: readonly string[] | null;
+  /** How the run pooled the model's output. It is null if the study has another model. */
+  readonly pooling: Pick<SharedOptions, 'pooling' | 'readsMean'> | null;
+  /** False if a flag changes what is trained, so that the run's hyperparameters no longer apply. */
+  readonly keepsHyperparameters: boolean;
+};
+
+const asText = (value: unknown): unknown =>
+  Array.isArray(value) ? value.join(',') : typeof value === 'number' ? String(value) : value;
+
+/**
+ * Returns the run's options that differ from their defaults. Passing a default value as a flag would make it look as if the study office
+ * had chosen it explicitly.
+ */
+function modelFlags({ plan, options }: EarlierRun): Flags {
+  const { task, rank, spf, adapter, maxTokens, system, seed, warmup, weightDecay } = options;
+  const defaults: Flags = {
+    ...Object.fromEntries(Object.entries(adapterOptions).map(([name, one]) => [name, 'default' in one && one.default])),
+    alpha: 2 * rank,
+    targets: spf === null ? (specOf(task).defaults.targets ?? adapterOptions.targets.default) : ['o'],
+  };
+  const changed = Object.entries(options).filter(
+    ([name, value]) => name in defaults && !isDeepStrictEqual(value, defaults[name]),
+  );
+  return {
+    ...Object.fromEntries(changed),
+    // The default adapter is different under differential privacy, so the run's adapter is always stated.
+    ...(plan.privacy && { adapter }),
+    task,
+    maxTokens: maxTokens ?? (plan.data.whole ? null : plan.data.maxTokens),
+    system,
+    thinking: plan.data.thinking,
+    seed,
+    warmup,
+    weightDecay,
+  };
+}
+
+function aggregationFlags(aggregation: Aggregation): Flags {
+  if (aggregation === 'fedavg') return { aggregate: 'unclipped' };
+  const { secure, ...rule } = aggregation;
+  return {
+    secureAggregation: secure,
+    ...(!isDeepStrictEqual(rule, defaultAggregation) && { aggregate: aggregationNames(rule) }),
+  };
+}
+
+function federationFlags({ federation, split, privacy }: Recipe, explicit: Flags): Flags {
+  const rounds = federation?.rounds === federationOptions.rounds.default ? null : federation?.rounds;
+  if (split) return { rounds, cut: split.cut, states: split.format, noise: split.noise };
+  if (explicit['cut'] !== undefined) return { rounds };
+  // Synchronous training is the federated equivalent of centralised training.
+  if (federation === null) return privacy ? {} : { together: 'steps' };
+  const together = federation.steps ? 'steps' : 'rounds';
+  return { rounds, together, ...(explicit['aggregate'] === undefined && aggregationFlags(federation.aggregation)) };
+}
+
+/** A study takes only the protections that the user chose, because those of `--demo` would demand pad books and three hospitals. */
+function protectionFlags(options: SimulateOptions): Flags {
+  return {
+    ...(options.channel === 'pad' && !isDemoDefault(options, 'channel') && { channel: 'pad' }),
+    ...(isDemoDefault(options, 'secureAggregation') && { secureAggregation: undefined }),
+  };
+}
+
+/** Returns the run's model, unless that is the clinical encoder and the study's own flags call for the general one. */
+function inheritedModel({ model }: EarlierRun['options'], explicit: Flags): string {
+  const task = taskNames.find((name) => name === explicit['task']) ?? 'classification';
+  return model === clinicalModel ? defaultModel(task, explicit) : model;
+}
+
+/** @throws Failure option-invalid if the run cannot be the basis of a study; model-missing, model-corrupt. */
+export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: string): Promise<LikeRun> {
+  const { plan, options } = run;
+  const recipe = recipeOfRun(plan, options);
+  if (plan.adapter.classifier === 'published')
+    throw new Failure(
+      'option-invalid',
+      'This run fine-tuned the classifier that came with its model, but a study always trains a new classifier. Use --like with a simulation, or with a run that used --new-head.',
+    );
+  const model = typeof explicit['model'] === 'string' ? explicit['model'] : inheritedModel(options, explicit);
+  const checkpoint = await openNamedModel(storeRoot, model);
+  try {
+    const isSameModel = checkpoint.sha256() === plan.model.sha256;
+    if (!isSameModel && explicit['model'] === undefined && model === options.model)
+      throw new Failure(
+        'option-invalid',
+        `The model ${model} on this computer differs from the model that the run used. Restore that model, or choose a model with --model.`,
+      );
+    const chosen: Flags = {
+      ...modelFlags(run),
+      ...federationFlags(recipe, explicit),
+      ...('hospitals' in options && protectionFlags(options)),
+      epsilon: recipe.privacy?.epsilon,
+      ...explicit,
+      model,
+    };
+    const isPrivate = chosen['epsilon'] !== undefined;
+    const isSameTask = chosen['task'] === recipe.task;
+    const hasSameLabels = isSameTask && explicit['labels'] === undefined;
+    const keepsHyperparameters =
+      isSameModel &&
+      isSameTask &&
+      (chosen['adapter'] ?? adapterOptions.adapter.default) === recipe.adapter &&
+      isPrivate === (recipe.privacy !== undefined) &&
+      (chosen['cut'] === undefined) === (recipe.split === undefined);
+    const inherited = {
+      ...(keepsHyperparameters && !recipe.split && { frozenLayers: recipe.frozenLayers }),
+      ...(isPrivate && recipe.privacy?.delta !== fallbackDelta && { delta: recipe.privacy?.delta }),
+      ...(hasSameLabels && { meanings: options.meanings ?? meaningsFlag(run.plan.privacy?.descriptions) }),
+    };
+    const flags = Object.entries({ ...inherited, ...chosen }).filter(([, value]) => (value ?? false) !== false);
+    const { readsMean } = options;
+    // Older versions reject terms that name a pooling, so the default one is left out.
+    const pooling = options.pooling === defaultPooling(checkpoint, readsMean) ? null : options.pooling;
+    return {
+      ...run,
+      recipe,
+      flags: Object.fromEntries(flags.map(([name, value]) => [name, asText(value)])),
+      labels: hasSameLabels ? recipe.labels : null,
+      pooling: isSameModel ? { pooling, readsMean } : null,
+      keepsHyperparameters,
+    };
+  } finally {
+    checkpoint.close();
+  }
+}
+
+const isSynchronous = ({ federation }: Recipe): boolean => federation === null || federation.steps !== null;
+
+const isLengthOpen = ({ federation, headFirst, split }: Recipe): boolean =>
+  split?.linear?.fitted.includes('epochs') ??
+  (federation === null ? headFirst?.canExtend : federation.steps?.isLengthOpen) === true;
+
+/** Returns the study's options with the run's batch size, passes and learning rates, except those that a flag sets. */
+export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: FederationOptions): TrainOptions {
+  const { recipe, options, flags } = like;
+  const training = { ...asked, ...like.pooling, words: options.words && asked.words };
+  const isInSteps = federation.together === 'steps';
+  if (!like.keepsHyperparameters || isInSteps !== isSynchronous(recipe)) return training;
+  // A head has only one learning rate, which either flag sets.
+  const hasHeadRate = recipe.adapter === 'head' && ('learningRate' in flags || 'headLearningRate' in flags);
+  const isInherited = (name: TrainingNumber): boolean => !(name in flags) && !(hasHeadRate && name.endsWith('Rate'));
+  const minBatch = isInSteps && isSecure(federation.aggregation) ? minRowsInSum : 1;
+  const numbers = {
+    ...recipe,
+    batch: Math.max(recipe.batch, minBatch),
+    epochs: isInSteps || recipe.split?.linear ? passesOf(recipe) / federation.rounds : recipe.epochs,
+  };
+  const inherited = trainingNumberSchema.options.filter(isInherited);
+  // The DP-SGD schedule does not depend on the rows. It is derived again, so that it agrees with the study's rounds and flags.
+  const open: readonly TrainingNumber[] = recipe.privacy ? options.open : isLengthOpen(recipe) ? ['epochs'] : [];
+  return {
+    ...training,
+    ...Object.fromEntries(inherited.map((name) => [name, numbers[name]])),
+    open: open.filter(isInherited),
+    restarts: options.restarts,
+    headFirst: recipe.headFirst !== null,
+  };
+}
+
+const countsWords = ({ federation, headFirst, split }: Recipe): boolean =>
+  (federation === null ? headFirst : (split?.linear ?? linearStageIn(federation)))?.words === true;
+
+/** Groups the settings of a recipe by topic. A field that is not named here is compared as `other`. */
+function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
+  const { task, labels, maxTokens, whole, window, system, frozenLayers, split, privacy, dpSgd, ...rest } = recipe;
+  const { adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse, ...more } =
+    rest;
+  const { batch, hasSmallerBatches, learningRate, headLearningRate, headFirst, restarts, federation, ...last } = more;
+  // These fields are not compared: the pooling is copied whenever the model is the same, and the epochs are compared as part of the passes
+  // over the data.
+  const { pooling: _pooling, readsMean: _readsMean, epochs: _epochs, ...other } = last;
+  const fitted = privacy ? [] : (federation?.steps?.fitted ?? split?.linear?.fitted ?? []);
+  return {
+    task,
+    labels,
+    reading: [maxTokens, whole, window, system],
+    adapter: [adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse],
+    frozenLayers,
+    mode: [federation === null, isSynchronous(recipe), split && { ...split, linear: split.linear !== undefined }],
+    privacy: [privacy, dpSgd],
+    batch: [batch, hasSmallerBatches, fitted.includes('batch')],
+    passes: [passesOf(recipe), !privacy && isLengthOpen(recipe), federation?.steps?.linear?.isFinal],
+    learningRates: [learningRate, headLearningRate, fitted.includes('learningRate')],
+    headFirst: headFirst !== null && !privacy && (isSynchronous(recipe) || (split ?? federation?.linear) !== undefined),
+    restarts: restarts ?? 0,
+    ...(federation && { rounds: federation.rounds, aggregation: federation.aggregation }),
+    other,
+  };
+}
+
+/** Returns every respect in which the terms differ from the run, whether a flag caused it or a study cannot do the same. */
+export function differencesFrom({ plan, options, recipe }: LikeRun, terms: StudyTerms): LikeTopic[] {
+  const study = recipeOfTerms(terms);
+  const [before, after] = [byTopic(recipe), byTopic(study)];
+  const { from, describedLabels } = terms.recipe;
+  const isLost: Partial<Record<LikeTopic, boolean>> = {
+    model: terms.model.sha256 !== plan.model.sha256,
+    start: !isDeepStrictEqual([plan.adapter.from, plan.adapter.describedLabels], [from, describedLabels]),
+    wordCounts: countsWords(recipe) !== countsWords(study),
+    patience: 'patience' in options && options.patience > 0,
+    weights: options.weights !== 'stored',
+    redaction: plan.data.masking !== undefined,
+  };
+  return likeTopicSchema.options.filter(
+    (topic) => isLost[topic] ?? (topic in before && !isDeepStrictEqual(before[topic], after[topic])),
+  );
+}

@@ -1,0 +1,36 @@
+// The interval that is shown with an AUROC.
+
+import { expect, it } from 'vitest';
+import { caseFigures } from '../../../src-enclave/common/schemas/results/case-figures.ts';
+import { exactCurves } from '../../../src-enclave/common/schemas/results/exact-curves.ts';
+import { figureRows, sayAuroc } from '../../../src-enclave/common/i18n/case-words.ts';
+
+const finding = caseFigures({ label: 'yes', cases: 4, others: 4, found: 3, falseAlarms: 1 });
+
+/** @param ranking The rows' labels, from the lowest score up. */
+function intervalIn(ranking: readonly number[], auroc: number): string | undefined {
+  const exact = exactCurves(ranking.map((label, at) => ({ probability: at / 10, isCase: label === 1 })));
+  const metrics = {
+    examples: 8,
+    loss: 1,
+    auroc,
+    finding: { ...finding, curves: { roc: [], precisionRecall: [], exact } },
+  };
+  return figureRows(metrics, 'en').find(({ name }) => name === 'AUROC')?.interval;
+}
+
+it('is DeLong’s in the table of a run or a hospital', () => {
+  // Both sides have the placements 1/2, 3/4, 1 and 1, so the lower end is 13/16 - 1.96 × √(11/384) = 0.481.
+  expect(intervalIn([0, 0, 1, 0, 1, 0, 1, 1], 13 / 16)).toBe('0.48–1.00');
+});
+
+it('stays wide for a perfect ranking of few rows', () => {
+  expect(intervalIn([0, 0, 0, 0, 1, 1, 1, 1], 1)).toMatch(/^0\.5\d–1\.00$/);
+});
+
+it('includes the error of grouped scores', () => {
+  const pooled = { auroc: 0.776, aurocInterval: { low: 0.676, high: 0.876 }, aurocError: 0.075 };
+  expect(sayAuroc({ ...pooled, finding }, 'de')).toBe('0,776 (0,65–0,91)');
+});
+
+it('is absent for a mean over labels', () => expect(sayAuroc({ auroc: 0.8 }, 'en')).toBe('0.800'));

@@ -1,0 +1,102 @@
+import { expect, it } from 'vitest';
+import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
+import {
+  chooseServing,
+  flagsOfForm,
+  problemsOfForm,
+  type StudyForm,
+} from '../../../src-enclave/common/schemas/study/study-form.ts';
+import { fakeContext } from '../../programs/cli/support/fake-context.ts';
+import { surgeryDictionary, surgeryForm } from '../../support/filled-forms.ts';
+import { studyForm } from '../../support/study-form.ts';
+
+const named = (...names: string[]) => names.map((name) => ({ name, meaning: '' }));
+const split = { kind: 'split', cut: 2, spf: 0.5 } as const;
+
+it.each<[Partial<StudyForm>, string]>([
+  [{ title: ' ' }, 'title missing '],
+  [{ labels: named('yes', '') }, 'labels fewLabels '],
+  [{ labels: named('yes', 'no', 'Yes') }, 'labels labelTwice Yes'],
+  [{ labels: [...named('yes', 'no'), { name: '', meaning: 'unsure' }] }, 'labels meaningAlone unsure'],
+  [{ task: 'spans', labels: [] }, 'labels noLabel '],
+  [{ task: 'generation' }, 'adapter combination noHead'],
+  [{ method: split, serving: 'unattested' }, 'method combination unattestedStates'],
+  [{ method: split, task: 'chat', adapter: 'lora' }, 'method combination splitTask'],
+  [{ method: split, epsilon: 3 }, 'epsilon combination dpGradients'],
+  [{ channel: 'pad', task: 'fields', extracted: { form: surgeryForm } }, 'channel combination linearNeedsSums'],
+  [{ licence: '' }, 'licence missing '],
+  [{ hospitals: 'ash, birch, ???' }, 'hospitals badName ???'],
+  [{ hospitals: 'ash, birch, a\u202Eb' }, 'hospitals hiddenCharacter a<U+202E>b'],
+  [{ hospitals: 'St Anna\nSt. Anna\nash' }, 'hospitals namesAlike St. Anna'],
+  [{ hospitals: 'ash' }, 'hospitals fewHospitals '],
+  [{ hospitals: 'ash, birch' }, 'hospitals combination secureNeedsThree'],
+  [{ validators: 'Köln', results: 'pooled' }, 'validators nameTwice Köln'],
+  [{ validators: 'elm' }, 'results needsResults '],
+  [{ compareAlone: true, results: 'pooled', epsilon: 8 }, 'results combination dpLocalOnly'],
+  [{ hasMasks: false, epsilon: 8 }, 'epsilon combination dpSharesNoise'],
+  [{ server: 'study.example.org' }, 'server badAddress '],
+  [{ server: 'ws://here:99999' }, 'server badAddress '],
+  [{ server: 'wss://here:7443' }, 'server plainAddress '],
+  [{ serving: 'attested' }, 'policy noPolicy '],
+  [{ serving: 'unattested', hasMasks: false, hospitals: 'ash, birch' }, 'hospitals combination unattestedHospitals'],
+  [{ serving: 'unattested', validators: 'elm', results: 'pooled' }, 'validators combination unattestedValidators'],
+  [{ serving: 'unattested', results: 'by-hospital' }, 'results combination unattestedResults'],
+])('a form with %j is told what to change', (change, said) => {
+  expect(problemsOfForm(studyForm(change)).map((problem) => Object.values(problem).join(' '))).toEqual([said]);
+});
+
+it('stands for the command', async () => {
+  const form = studyForm();
+  const flags = {
+    title: 'Wards',
+    office: 'Office',
+    purpose: 'To sort letters.',
+    task: 'classification',
+    adapter: 'head',
+    model: form.model,
+  };
+  const more = { hospitals: 'St. Anna,Weißensee,Köln', together: 'steps', secureAggregation: true, simulated: true };
+  expect(problemsOfForm(form)).toEqual([]);
+  expect(await planStudy(flagsOfForm(form), fakeContext(), ['a', 'b'])).toEqual(
+    await planStudy({ ...flags, ...more, labels: 'a,b' }, fakeContext()),
+  );
+});
+
+it('leaves the hidden settings of federated training out of a split study', async () => {
+  const form = studyForm({ method: split, adapter: 'lora', channel: 'pad', hospitals: 'ash, birch' });
+  expect(problemsOfForm(form)).toEqual([]);
+  const { choices } = await planStudy(flagsOfForm(form), fakeContext(), ['a', 'b']);
+  expect(choices).toMatchObject({ channel: 'pad', recipe: { split: { cut: 2 }, sparse: { ratio: 0.5 } } });
+});
+
+it('lists JSON fields only if the study pools results on generated text', () => {
+  const changes: Partial<StudyForm>[] = [{}, { task: 'classification' }, { results: 'none' }, { jsonFields: ' ' }];
+  const forms = changes.map((change) =>
+    studyForm({ task: 'chat', results: 'pooled', jsonFields: 'drug, mg', ...change }),
+  );
+  expect(forms.map((form) => flagsOfForm(form)['jsonFields'])).toEqual(['drug, mg', undefined, undefined, undefined]);
+});
+
+it('a structured extraction takes its fields from a schema or a given form, and ignores typed labels', async () => {
+  const form = studyForm({ task: 'fields' });
+  expect(problemsOfForm(form)).toEqual([{ field: 'extracted', code: 'missing', what: '' }]);
+  for (const extracted of [{ form: surgeryForm }, { schema: { name: 'hips.csv', text: surgeryDictionary } }]) {
+    expect(problemsOfForm({ ...form, extracted })).toEqual([]);
+    const { choices } = await planStudy(flagsOfForm(form), fakeContext(), [], extracted);
+    expect(choices.recipe.labels).toEqual(['weight_kg', 'surgery', 'side', 'fever', 'drug']);
+    expect(choices.recipe.form?.fields[0]).toMatchObject({ type: 'number', unit: 'kg', decimals: 1 });
+  }
+});
+
+it.each<[Partial<StudyForm>, Partial<StudyForm>]>([
+  [{}, { epsilon: 3 }],
+  [
+    { adapter: 'lora', model: 'minilm-clinical' },
+    { epsilon: 3, adapter: 'head' },
+  ],
+  [{ epsilon: 8 }, {}],
+  [{ results: 'pooled', compareAlone: true }, {}],
+])('preselects differential privacy for an unattested server where the form allows it: %j', (form, change) => {
+  expect(chooseServing(studyForm(form), 'unattested')).toEqual({ serving: 'unattested', ...change });
+  expect(chooseServing(studyForm(form), 'attested')).toEqual({ serving: 'attested' });
+});

@@ -1,0 +1,117 @@
+// The helper of a Nitro enclave: real programs, run as the server runs its own.
+
+import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { bindingFor } from '../../../../src-enclave/security/attestation/connection-binding.ts';
+import { verifyNitro } from '../../../../src-enclave/security/attestation/aws-nitro/verify.ts';
+import { nsmProvider } from '../../../../src-enclave/federation/server/evidence/nsm.ts';
+import { makeNitroDocument, nitroRoot } from '../../../support/made-nitro.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { openProvider } from '../../../../src-enclave/federation/server/evidence/open-provider.ts';
+
+const refusal = (code: string, message: RegExp = /./): unknown =>
+  expect.objectContaining({ code, message: expect.stringMatching(message) });
+const reportData = new Uint8Array(64).map((_, index) => index);
+const nonce = new Uint8Array(32).fill(9);
+const documentHex = Buffer.from(makeNitroDocument()).toString('hex');
+
+/** A Node script as a program of its own; `document`, `folder` and `fs` are in its reach. */
+function helper(body: string, name = 'helper'): string {
+  const folder = temporaryFolder();
+  const file = join(folder, name);
+  const head = `const fs = require('node:fs'), folder = ${JSON.stringify(folder)};
+    const document = Buffer.from('${documentHex}', 'hex');`;
+  writeFileSync(file, `#!${process.execPath}\n${head}\n${body}\n`);
+  chmodSync(file, 0o755);
+  return file;
+}
+
+const recording = `fs.writeFileSync(folder + '/asked.json', JSON.stringify({
+  given: process.argv.slice(2), names: Object.keys(process.env) }));
+process.stdout.write(document);`;
+const asked = (file: string): unknown => JSON.parse(readFileSync(join(file, '..', 'asked.json'), 'utf8'));
+
+describe('the helper for /dev/nsm', () => {
+  it('gives a document, which verifies and answers its own question alone', async () => {
+    const nsmHelper = helper(recording);
+    const provider = await openProvider('nsm', { tsmFolder: '/nowhere', collateralFiles: [], nsmHelper });
+    const made = await provider.make(reportData, nonce);
+    expect(made).toMatchObject({ kind: 'aws-nitro', collateral: [] });
+    const given = { roots: [nitroRoot], atMs: Date.UTC(2026, 0, 1), policy: {} };
+    expect(verifyNitro(made.evidence, { ...given, binding: {} })).toMatchObject({ kind: 'aws-nitro' });
+    expect(() => verifyNitro(made.evidence, { ...given, binding: bindingFor(made.kind, reportData, nonce) })).toThrow(
+      refusal('binding-mismatch'),
+    );
+  });
+
+  it('is given both values in hexadecimal, and nothing of the server’s environment', async () => {
+    const nsmHelper = helper(recording);
+    const provider = await nsmProvider({ nsmHelper });
+    await provider.make(reportData, nonce);
+    const hex = Buffer.from(reportData).toString('hex');
+    expect(asked(nsmHelper)).toMatchObject({ given: ['--user-data', hex, '--nonce', '09'.repeat(32)] });
+    expect(asked(nsmHelper)).not.toMatchObject({ names: expect.arrayContaining(['PATH']) });
+    expect(asked(nsmHelper)).not.toMatchObject({ names: expect.arrayContaining(['HOME']) });
+    // As the hospitals expect it (server-check.ts).
+    await provider.make(reportData);
+    expect(asked(nsmHelper)).toMatchObject({ given: ['--user-data', hex, '--nonce', hex.slice(0, 64)] });
+  });
+
+  it('is run without a shell, also under a strange or a relative name', async () => {
+    const strange = helper(recording, 'the helper; touch $(pwned)');
+    for (const nsmHelper of [strange, relative(process.cwd(), strange)])
+      expect((await (await nsmProvider({ nsmHelper })).make(reportData)).kind).toBe('aws-nitro');
+    expect(existsSync(join(strange, '..', 'pwned'))).toBe(false);
+  });
+
+  it.each([
+    ['fails', 'process.stdout.write(document); process.exitCode = 1;', /did not return an attestation document/],
+    [
+      'crashes',
+      "process.kill(process.pid, 'SIGSEGV'); setTimeout(() => {}, 60000);",
+      /did not return an attestation document/,
+    ],
+    ['says nothing', '', /did not return an attestation document/],
+    ['says too much', 'process.stdout.write(Buffer.alloc(65537, 0x84));', /did not return an attestation document/],
+    [
+      'complains too much',
+      "process.stderr.write('x'.repeat(1 << 20)); process.stdout.write(document);",
+      /did not return an attestation document/,
+    ],
+    ['writes base64', "process.stdout.write(document.toString('base64'));", /not an attestation document/],
+    ['writes another kind', 'process.stdout.write(\'{"a": 1}\'.padEnd(99));', /not an attestation document/],
+  ])('that %s is told of', async (_, body, message) => {
+    const provider = await nsmProvider({ nsmHelper: helper(body) });
+    await expect(provider.make(reportData)).rejects.toEqual(refusal('server-failed', message));
+  });
+
+  it('that does not end is killed, even when it would rather not', async () => {
+    const nsmHelper = helper(`process.on('SIGTERM', () => {});
+      fs.writeFileSync(folder + '/asked.json', String(process.pid)); setInterval(() => {}, 1000);`);
+    const provider = await nsmProvider({ nsmHelper }, 1500);
+    await expect(provider.make(reportData)).rejects.toEqual(
+      refusal('server-failed', /did not return an attestation document/),
+    );
+    const id = Number(asked(nsmHelper));
+    expect(() => process.kill(id, 0)).toThrow('ESRCH');
+  });
+
+  it('must be named, a file, and one that may be run', async () => {
+    const plain = helper(recording);
+    chmodSync(plain, 0o644);
+    for (const nsmHelper of [null, '/nowhere/helper', temporaryFolder(), plain, 'sh'])
+      await expect(nsmProvider({ nsmHelper })).rejects.toEqual(
+        refusal('option-invalid', /--nsm-helper .*docs\/evidence-providers\.md/),
+      );
+  });
+
+  it('that is gone later is told of', async () => {
+    const nsmHelper = helper(recording);
+    const provider = await nsmProvider({ nsmHelper });
+    chmodSync(nsmHelper, 0o644);
+    await expect(provider.make(reportData)).rejects.toEqual(
+      refusal('server-failed', /did not return an attestation document/),
+    );
+  });
+});

@@ -1,0 +1,71 @@
+// What reaches the sockets of a server before anybody has proved anything.
+
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { listen, type ListenOptions } from '../../../src-enclave/federation/server/listen.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { openedToyServer } from './toy-study.ts';
+
+const anyPort = { host: '127.0.0.1', port: 0 };
+
+async function listening(change: Partial<ListenOptions>) {
+  const server = openedToyServer(temporaryFolder());
+  const given = { server, address: anyPort, metricsAddress: null, tls: null, version: '1', log: () => undefined };
+  const open = await listen({ ...given, maxConnections: 2, ...change });
+  onTestFinished(async () => await open.close());
+  return open;
+}
+
+it('outlives whoever it turns away and then sends nonsense', async () => {
+  const { address } = await listening({ maxConnections: 0 });
+  const socket = connect(address.port, address.host);
+  const key = Buffer.alloc(16).toString('base64');
+  socket.write(
+    `GET / HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: ${key}\r\n\r\n`,
+  );
+  await once(socket, 'data');
+  socket.on('error', () => undefined).resume();
+  // All reserved bits and an operation that does not exist (RFC 6455, section 5.2).
+  socket.write(Buffer.alloc(16, 0xff));
+  await once(socket, 'close');
+  const health = await fetch(`http://${address.host}:${address.port}/health`);
+  expect(health.status).toBe(200);
+});
+
+it('names the flag of the address that is taken', async () => {
+  const { address } = await listening({});
+  await expect(listening({ metricsAddress: address })).rejects.toMatchObject({
+    code: 'option-invalid',
+    message: expect.stringMatching(/Another program is listening .* with --metrics\./),
+  });
+});
+
+it('tells whoever watches for whom a round waits, under names that Prometheus’ own tools accept', async () => {
+  const { metricsAddress } = await listening({ metricsAddress: anyPort });
+  const text = await (await fetch(`http://127.0.0.1:${metricsAddress?.port}/metrics`)).text();
+  expect(text).toMatch(/^cloister_hospital_awaited\{hospital="ash"\} 1$/m);
+  expect(text).toMatch(/^cloister_waiting_since_timestamp_seconds 1\d{9}/m);
+  expect(text).toMatch(/^cloister_can_save 1$/m);
+  expect(text).toMatch(/^process_resident_memory_bytes \d+/m);
+  // promtool check metrics: counters end with _total, and nothing else does.
+  for (const [, name = '', type] of text.matchAll(/^# TYPE (\S+) (\S+)$/gm))
+    expect(name.endsWith('_total'), name).toBe(type === 'counter');
+});
+
+it('is not well while it cannot save, and says why', async () => {
+  const server = openedToyServer(temporaryFolder());
+  const { address } = await listening({ server });
+  const health = async () => {
+    const answer = await fetch(`http://${address.host}:${address.port}/health`);
+    const body: unknown = await answer.json();
+    return [answer.status, body];
+  };
+  expect(await health()).toEqual([200, { product: 'cloister', version: '1', status: 'serving' }]);
+  const trouble = { code: 'disk-full', sinceMs: 0, sentence: 'The disk is full.' };
+  vi.spyOn(server, 'trouble', 'get').mockReturnValue(trouble);
+  expect(await health()).toEqual([
+    503,
+    { product: 'cloister', version: '1', status: 'cannot-save', cause: 'disk-full' },
+  ]);
+});

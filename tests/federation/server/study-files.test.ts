@@ -1,0 +1,36 @@
+// What an operator is given, and how it is found.
+
+import { cpSync, mkdirSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { layOutParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
+import { readOfficeFolder, writeForOperator } from '../../../src-enclave/federation/server/office-folder.ts';
+import { readStudyFiles } from '../../../src-enclave/federation/server/study-files.ts';
+import { expectSendable } from '../../../src-enclave/workflows/studies/create-study.ts';
+import { makeStudyOnDisk, simulatedPolicy } from '../../support/federation/study-on-disk.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+it('the operator’s one file has all that a server needs, also in a folder that a container mounts, and not the key of the office', async () => {
+  const { study, terms, folder } = await makeStudyOnDisk(temporaryFolder(), { hospitals: ['ash', 'birch'] });
+  const office = readOfficeFolder(study);
+  const file = await writeForOperator(office, 'wss://study.example:7443', simulatedPolicy);
+  const mounted = join(folder, 'mounted');
+  mkdirSync(mounted);
+  cpSync(file, join(mounted, 'small.cloister-server'));
+  for (const named of [file, mounted])
+    expect(readStudyFiles(named)).toMatchObject({
+      terms,
+      officeKey: office.officeKey,
+      server: 'wss://study.example:7443',
+      policyBytes: Buffer.from(simulatedPolicy),
+    });
+  expect(readdirSync(mounted)).toEqual(['small.cloister-server']);
+  // As servers were started before there was such a file.
+  expect(readStudyFiles(study)).toMatchObject({ terms, officeKey: office.officeKey });
+});
+
+it('a study whose adapter no message can carry is refused before anything is computed', () => {
+  const layout = (rows: number) => layOutParameters([['a', [rows, 1024]]]);
+  expect(() => expectSendable({ layout: layout(190_000) })).toThrow(/778 MB.* at most 512 MiB/);
+  expect(() => expectSendable({ layout: layout(1000) })).not.toThrow();
+});

@@ -1,0 +1,81 @@
+// Golden cases and steps on a graphics processor, where the environment names a driver: CI has one in software.
+
+import { expect, it, onTestFinished } from 'vitest';
+import { OnnxExecutor } from '../../../src-enclave/ml/engine/onnx/onnx-executor.ts';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
+import { layOutParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
+import { relativeDistance } from '../../../src-enclave/ml/engine/relative-distance.ts';
+import { noWeights } from '../../../src-enclave/ml/engine/self-test.ts';
+import { quantiseGroups } from '../../../src-enclave/ml/engine/weight-groups.ts';
+import { Graph } from '../../../src-enclave/ml/tensor/graph.ts';
+import { operators } from '../../../src-enclave/ml/tensor/operators.ts';
+import { ModelDefinition } from '../../../src-enclave/ml/model/model-definition.ts';
+import { weightSource } from '../../../src-enclave/ml/model/weights/weight-source.ts';
+import { ModelSession } from '../../../src-enclave/ml/training/model-session.ts';
+import {
+  bareLanguageModel,
+  defaultPositions,
+  floats,
+  goldenIo,
+  goldenModels,
+  goldenTexts,
+  largestDifference,
+  openGolden,
+  runOnce,
+} from '../../support/golden-models.ts';
+import { languageModel, lora, meanHead, someParameters, tinyTexts } from '../training/tiny-models.ts';
+
+const isThere = process.env['VK_DRIVER_FILES'] !== undefined;
+
+it.skipIf(!isThere).each([
+  ['bert', meanHead()],
+  ['llama_tied', languageModel],
+] as const)('a step of %s is that of the processor', { timeout: 600_000 }, async (model, head) => {
+  const checkpoint = openGolden(model);
+  const definition = new ModelDefinition(checkpoint.config, lora, head);
+  const steps = [];
+  for (const provider of ['cpu', 'webgpu'] as const) {
+    const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1, provider });
+    onTestFinished(async () => await executor.dispose());
+    const session = new ModelSession(definition, executor);
+    const dropout = { seed: 1, step: 2 };
+    const { loss, gradients } = await session.step(tinyTexts(head, 4), 4, 4, someParameters(definition), dropout);
+    steps.push({ loss, gradients: gradients.slice() });
+  }
+  const [wanted, found] = steps;
+  expect(found?.loss).toBeCloseTo(wanted?.loss ?? Number.NaN, 4);
+  const far = (wanted?.gradients ?? []).map((value, index) =>
+    Math.abs(value - (found?.gradients[index] ?? Number.NaN)),
+  );
+  expect(Math.max(...far)).toBeLessThan(1e-4);
+});
+
+const ofEachFamily = new Map(goldenModels().map(({ modelType, name }) => [modelType, name]));
+
+it.skipIf(!isThere).each([...ofEachFamily])('%s gives the logits of transformers', async (_, name) => {
+  const [checkpoint, io] = [openGolden(name), goldenIo(name)];
+  const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads: 1, provider: 'webgpu' });
+  onTestFinished(async () => await executor.dispose());
+  const texts = goldenTexts(io);
+  const inputs = { ids: texts.ids, mask: texts.mask, typeIds: texts.typeIds, positions: defaultPositions(texts) };
+  const { outputs } = await runOnce(executor, bareLanguageModel(checkpoint.config).inspection(texts), inputs);
+  expect(largestDifference(outputs.get('logits'), floats(io, 'logits'), texts.mask)).toBeLessThan(1e-4);
+});
+
+it.skipIf(!isThere)('a matrix in 4 bits gives on the GPU what it gives on the processor', async () => {
+  const groups = quantiseGroups(
+    new Float32Array(1024 * 768).map((_, i) => Math.sin(0.7 * i)),
+    1024,
+  );
+  const graph = new Graph();
+  const [op, matrix] = [operators(graph), graph.weight('matrix', [1024, 768])];
+  const y = op.frozenLinear(op.gather(matrix, graph.input('ids', [2], 'int32')), matrix);
+  const program = { graph, outputs: new Map([['y', y]]), layout: layOutParameters([]), gradients: [] };
+  const resultOn = async (provider: 'cpu' | 'webgpu'): Promise<Float32Array> => {
+    const executor = new OnnxExecutor({ ...noWeights, groups: () => groups }, { threads: 1, memory: 'low', provider });
+    onTestFinished(async () => await executor.dispose());
+    const { outputs } = await runOnce(executor, program, { ids: Int32Array.of(3, 1000) });
+    return expectDefined(outputs.get('y'), 'y');
+  };
+  expect(relativeDistance(await resultOn('webgpu'), await resultOn('cpu'))).toBeLessThan(1e-5);
+});

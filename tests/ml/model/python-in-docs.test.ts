@@ -1,0 +1,168 @@
+// The Python of docs/adapter-format.md gives what Cloister gives.
+
+import { execFileSync, spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { z } from 'zod';
+import { createExecutor } from '../../../src-enclave/ml/engine/choose-engine.ts';
+import { flatParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
+import { openCheckpoint } from '../../../src-enclave/ml/model/checkpoint.ts';
+import { wordTensors } from '../../../src-enclave/ml/model/adapters/word-file.ts';
+import { wordLogits } from '../../../src-enclave/ml/model/heads/word-head.ts';
+import { weightSource } from '../../../src-enclave/ml/model/weights/weight-source.ts';
+import { openAdapter } from '../../../src-enclave/workflows/runs/open-adapter.ts';
+import { saveTrainedAdapter } from '../../../src-enclave/workflows/runs/folder/run-adapter.ts';
+import { defineModel, initialParameters } from '../../../src-enclave/workflows/runs/run-model.ts';
+import { resolveRunOptions, trainSchema } from '../../../src-enclave/common/options/run-options.ts';
+import { decide, fitDecision } from '../../../src-enclave/ml/tasks/single-label/decision.ts';
+import { ModelSession } from '../../../src-enclave/ml/training/model-session.ts';
+import { fittedWordHead, labelledText } from '../../support/word-models.ts';
+import { longLetters } from '../../support/long-letters.ts';
+import { training } from '../../support/model-cards.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { encodeExamples } from '../../../src-enclave/ml/tasks/index.ts';
+import { wordsByScope } from '../../../src-enclave/ml/model/heads/word-scopes.ts';
+import { scopedSentences } from '../../support/scoped-sentences.ts';
+import { rowsIn } from '../../../src-enclave/ml/training/batching/window-steps.ts';
+import { classOf } from '../../../src-enclave/ml/model/objectives/objective.ts';
+import { cutIntoWindows } from '../../../src-enclave/ml/training/batching/cut-windows.ts';
+
+const root = join(import.meta.dirname, '../../..');
+const base = join(root, 'assets/models/minilm-med');
+const withPeft = process.env['CLOISTER_PYTHON'];
+const hasPython = spawnSync('python3', ['--version']).status === 0;
+const blocks = [...readFileSync(join(root, 'docs/adapter-format.md'), 'utf8').matchAll(/```python\n(.*?)```/gs)];
+const block = (defined: string): string => blocks.find(([all]) => all.includes(`def ${defined}(`))?.[1] ?? '';
+
+function python(program: string, defined: readonly string[], input: unknown, expression: string): unknown {
+  const code = [
+    ...defined.map(block),
+    'import json, sys',
+    'given = json.load(sys.stdin)',
+    `print(json.dumps(${expression}))`,
+  ];
+  return JSON.parse(execFileSync(program, ['-c', code.join('\n')], { input: JSON.stringify(input), encoding: 'utf8' }));
+}
+
+const reading = { maxTokens: 65_536, whole: true, window: 128 } as const;
+const letters = longLetters(40);
+const [one = '', other = ''] = letters.map(({ letter }) => letter);
+const awkward = `${one.replaceAll('. ', ',\n')}\n\nÜber 3.5 µg_x; 发热。 ${'pain, '.repeat(60)}`;
+const cases = [['No fever.'], [one], [awkward], ['Did she fall?', one], [one, 'A fall?'], [one, other + other]];
+const textsOf = ([first = '', second]: readonly string[]) => ({ first, second: second ?? null });
+const labels = ['no', 'yes'];
+const counted = letters.map(({ letter, fell }, row) => labelledText(letter + awkward, labels.indexOf(fell), row));
+
+function opened() {
+  const checkpoint = openCheckpoint(base);
+  onTestFinished(() => checkpoint.close());
+  return { checkpoint, tokenizer: checkpoint.tokenizer() };
+}
+
+it('is the Python that hospitals on Flower run', () => {
+  expect(readFileSync(join(root, 'integrations/flower/cloister_flower/windows.py'), 'utf8')).toContain(
+    block('windows'),
+  );
+});
+
+it.runIf(hasPython)('cuts the same windows', () => {
+  const { checkpoint, tokenizer } = opened();
+  const words = cases.flat().flatMap((text) => text.split(/\s+|(?<=。)/));
+  const ids = Object.fromEntries(words.map((word) => [word, tokenizer.encode(word, { addSpecialTokens: false }).ids]));
+  const tokenize = 'lambda text: [id for word in text.replace("。", "。 ").split() for id in given["ids"][word]]';
+  const found = python(
+    'python3',
+    ['cut'],
+    { cases, ids },
+    `[cut(texts, ${tokenize}, 128, len(texts) + 1) for texts in given["cases"]]`,
+  );
+  const limit = { maxTokens: 128, cut: 'longest-first' } as const;
+  const windows = z.array(z.array(z.array(z.array(z.int())))).parse(found);
+  expect(
+    windows.map((all) => all.map(([first = [], second]) => tokenizer.join(first, second ?? null, limit).ids)),
+  ).toEqual(
+    cases.map((texts) =>
+      cutIntoWindows(textsOf(texts), tokenizer, checkpoint.config, { ...reading, task: 'pair' }).windows.map(
+        (own) => own.ids,
+      ),
+    ),
+  );
+});
+
+it.runIf(hasPython)('finds the same scopes', () => {
+  const texts = [...scopedSentences.flat(), ...cases.flat()];
+  const expression =
+    '[[[word for word, own in scoped_words(text) if own == scope] for scope in range(3)] for text in given]';
+  expect(python('python3', ['decide'], texts, expression)).toEqual(texts.map(wordsByScope));
+});
+
+const decidedSchema = z.array(z.tuple([z.union([z.int(), z.string()]), z.array(z.number())]));
+
+it.runIf(hasPython).each(['this release', 'many labels', '0.2.0', '0.1.0'])(
+  'counts the words of %s, and decides alike',
+  async (release) => {
+    const fitted = await fittedWordHead(counted, release === 'many labels');
+    const { counting: _, ...unscoped } = fitted;
+    const head = !release.startsWith('0.') ? fitted : { ...unscoped, ...(release === '0.1.0' && { chars: null }) };
+    const logits = counted.map(({ source = [] }) => wordLogits(head, source));
+    const decision = fitDecision(logits, counted.map(classOf), labels);
+    const tensors = Object.fromEntries(
+      [...wordTensors(head)].map(([name, { shape, values }]) => [
+        name,
+        shape.length === 1 ? [...values] : rowsIn(values, 2).map((row) => [...row]),
+      ]),
+    );
+    const expression = '[decide(word_logits(given["tensors"], *texts), given["decision"]) for texts in given["cases"]]';
+    const found = decidedSchema.parse(python('python3', ['decide'], { cases, tensors, decision }, expression));
+    const expected = cases.map((texts) => decide(wordLogits(head, texts), decision));
+    expect(found).toEqual(
+      expected.map(({ label, probabilities }) => [
+        label,
+        Array.from(probabilities, (share) => expect.closeTo(share, 5)),
+      ]),
+    );
+  },
+);
+
+it.runIf(withPeft).each(['lora', 'prefix', 'head'] as const)(
+  'gives the probabilities of %s with words in PEFT',
+  async (adapter) => {
+    const { checkpoint, tokenizer } = opened();
+    const folder = temporaryFolder();
+    const options = resolveRunOptions('train', trainSchema.parse({ adapter }), {
+      cores: 1,
+      storeRoot: folder,
+      given: [],
+    });
+    const trained = defineModel(checkpoint, options, { task: 'pair', classes: 2 }).withWords(
+      await fittedWordHead(counted),
+    );
+    const executor = createExecutor({ engine: 'onnx', arithmetic: 'float32' }, weightSource(checkpoint.weights), 1);
+    onTestFinished(async () => await executor.dispose());
+    const values = initialParameters(trained, 1, checkpoint).map((value, at) => value + 0.05 * Math.sin(at));
+    const facts = { ...reading, task: 'pair', labels, modelSha256: checkpoint.sha256(), isSimulated: false } as const;
+    await saveTrainedAdapter(
+      folder,
+      { definition: trained, session: new ModelSession(trained, executor), baseModel: base },
+      { ...facts, lineage: [training()] },
+      values,
+    );
+    const saved = await openAdapter({ adapter: folder, model: base, weights: 'stored', storeRoot: folder });
+    onTestFinished(() => saved.checkpoint.close());
+    const examples = cases.map((texts, row) => ({ ...textsOf(texts), row, label: 0, answer: null }));
+    const { texts } = encodeExamples(examples, tokenizer, checkpoint.config, facts);
+    const parameters = flatParameters(saved.definition.layout, saved.parameters);
+    const { logits } = await new ModelSession(saved.definition, executor).predict(texts, texts.length, parameters);
+    const expression =
+      '[predict(*model, *texts) for model in [load(given["base"], given["folder"])] for texts in given["cases"]]';
+    const found = decidedSchema.parse(
+      python(withPeft ?? '', ['load', 'windows', 'decide'], { base, folder, cases }, expression),
+    );
+    expect(found.map(([, [share]]) => share)).toEqual(
+      cases.map((_, row) =>
+        expect.closeTo(decide(logits.subarray(2 * row, 2 * row + 2), null).probabilities[0] ?? 0, 4),
+      ),
+    );
+  },
+);

@@ -1,0 +1,132 @@
+// The decisions of resolveRecipe for made-up facts, and the round trip of a recipe through the terms of a study.
+
+import { describe, expect, it } from 'vitest';
+import { sumOf } from '../../../src-enclave/common/base/sums.ts';
+import type { GivenFlags } from '../../../src-enclave/programs/cli/invocation.ts';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import type { DataFacts, FederationOptions, ModelFacts } from '../../../src-enclave/ml/recipe/facts.ts';
+import { resolveRecipe } from '../../../src-enclave/ml/recipe/resolve.ts';
+import { steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';
+import { recipeOfTerms, termsOfRecipe } from '../../../src-enclave/ml/recipe/stored.ts';
+import { lora, meanHead, tinySession } from '../training/tiny-models.ts';
+
+const headSteps = { steps: 60, rate: 1 / 32, penalty: 1, tensors: ['classifier.weight'] };
+const model: ModelFacts = {
+  layers: 6,
+  hiddenSize: 384,
+  hasLinearHead: true,
+  headTensors: ['classifier.weight', 'classifier.bias'],
+  hasPublishedHead: false,
+  headSteps,
+  adapterBytes: () => 300_000,
+};
+
+function dataOf(rowsOfEach: readonly number[], isLong = false): DataFacts {
+  const rows = sumOf(rowsOfEach);
+  const hospitals = rowsOfEach.map((count) => ({ rows: count, people: count, labelCounts: [count, 0] }));
+  return { rows, people: rows, windows: isLong ? 3 * rows : rows, isLong, hospitals };
+}
+
+function resolve(data: DataFacts | null, federated: Partial<FederationOptions> | null, flags: GivenFlags = {}) {
+  const options = parseTrainOptions(flags, { cores: 1, storeRoot: 'models' });
+  const usual = { rounds: 3, aggregation: 'fedavg', together: null, line: 10, split: null } as const;
+  const federation = federated && { ...usual, ...federated };
+  const epochs = federation === null ? options.epochs : 1;
+  const reading = { maxTokens: 65_536, whole: true, window: 256 } as const;
+  return resolveRecipe({ ...options, epochs, classes: ['no', 'yes'], reading, federation }, model, data);
+}
+
+describe('the batch size in rounds', () => {
+  const batchFor = (rows: readonly number[], federation: Partial<FederationOptions> = {}, flags: GivenFlags = {}) =>
+    resolve(dataOf(rows), { together: 'rounds', ...federation }, flags).recipe.batch;
+
+  it('is smaller the fewer rows the hospitals have', () => {
+    expect([400, 200, 100, 3].map((rows) => batchFor([rows, rows]))).toEqual([16, 8, 4, 4]);
+  });
+
+  it('depends on the hospitals that hold most rows', () => {
+    expect(batchFor([10, 560, 10, 10])).toBe(16);
+  });
+
+  it('depends on all rows if the server trains on them', () => {
+    const split = { cut: 3, format: 'fp16', noise: 0 } as const;
+    expect(batchFor([200, 200], { split }, { learningRate: '0.001' })).toBe(16);
+    // After a linear stage, the server aims at as many steps as synchronous training.
+    expect(batchFor([200, 200], { split })).toBe(8);
+  });
+
+  it('stays as the user chose it, and as a run began with it', () => {
+    expect(batchFor([50, 50], {}, { batch: '32' })).toBe(32);
+    expect(batchFor([50, 50], {}, { resume: 'runs/one' })).toBe(16);
+  });
+});
+
+it('leaves the numbers open if the rows are unknown, and the server then fits them as a simulation does', () => {
+  const unknown = resolve(null, { together: 'steps' }).recipe;
+  const known = resolve(dataOf([100, 100]), { together: 'steps' }).recipe;
+  expect(unknown.federation?.steps?.fitted).toEqual(['batch', 'epochs', 'learningRate', 'headLearningRate']);
+  expect(known.federation?.steps?.fitted).toEqual([]);
+  const [later, now] = [unknown, known].map((recipe) => steppingOf(recipe, () => 1)?.lengthFor(200));
+  expect(later).toEqual({ ...now, rateShare: known.learningRate / unknown.learningRate });
+});
+
+it('chooses rounds on a slow connection, unless the user chose steps', () => {
+  const slow = resolve(dataOf([500, 500]), { line: 0.01 });
+  expect([slow.recipe.federation?.steps, slow.proposal?.reason]).toEqual([null, 'slow-line']);
+  const chosen = resolve(dataOf([500, 500]), { line: 0.01, together: 'steps' });
+  expect([chosen.recipe.federation?.steps?.head, chosen.proposal]).toEqual([headSteps, null]);
+});
+
+it('trains only the head under differential privacy, unless the user chose an adapter', () => {
+  const { recipe } = resolve(dataOf([500]), null, { epsilon: '3' });
+  expect(recipe).toMatchObject({ adapter: 'head', headLearningRate: 1 / 16, restarts: null, headFirst: null });
+  expect(resolve(dataOf([500]), null, { epsilon: '3', rank: '2' }).recipe.adapter).toBe('lora');
+});
+
+it.each(['steps', 'rounds'] as const)(
+  'stores a recipe for %s in terms that convert back to the same terms',
+  (together) => {
+    const { definition } = tinySession('bert', meanHead(), lora);
+    const terms = termsOfRecipe(
+      resolve(dataOf([100, 100], true), { together }, { frozenLayers: '4' }).recipe,
+      definition,
+    );
+    expect(terms.recipe.keptLayers).toBe(4);
+    expect(termsOfRecipe(recipeOfTerms(terms), definition)).toEqual(terms);
+  },
+);
+
+describe('the linear stage', () => {
+  const stageOf = (federation: Partial<FederationOptions>, flags: GivenFlags = {}) =>
+    resolve(null, { together: 'steps', ...federation }, flags).recipe.federation;
+
+  it('counts words by default, and is followed by steps', () => {
+    expect(stageOf({})).toMatchObject({ rounds: 3, steps: { linear: { words: true } } });
+    expect(stageOf({})?.steps?.linear?.isFinal).toBeUndefined();
+    expect(stageOf({}, { words: false })?.steps?.linear?.words).toBe(false);
+  });
+
+  it('is the whole study if only the head is trained, unless the user asks for passes', () => {
+    expect(stageOf({}, { adapter: 'head' })).toMatchObject({ rounds: 1, steps: { linear: { isFinal: true } } });
+    expect(stageOf({}, { adapter: 'head', epochs: '2' })?.steps?.linear?.isFinal).toBeUndefined();
+  });
+
+  it('is not counted among the estimated steps, which include the epochs over key passages', () => {
+    const letters = { ...dataOf([200, 200], true), windows: 8000 };
+    expect(resolve(letters, {}).proposal).toMatchObject({ steps: 100, bytesEachWay: 15e6 });
+    const aggregation = { rule: 'mean', secure: true } as const;
+    expect(resolve(letters, { aggregation }).proposal).toMatchObject({ steps: 76, bytesEachWay: 22.8e6 });
+  });
+
+  it('uses all rows of 500,000 letters', () => {
+    const letters = { ...dataOf([250_000, 250_000], true), windows: 1e7 };
+    expect(resolve(letters, null).recipe.headFirst).toEqual(resolve(dataOf([500], true), null).recipe.headFirst);
+    expect(resolve(letters, { together: 'steps' }).recipe.federation?.steps?.linear?.usesAllRows).toBe(true);
+    expect(resolve(letters, { together: 'rounds' }).recipe.federation?.linear?.usesAllRows).toBe(true);
+  });
+
+  it('is left out with differential privacy or a chosen learning rate', () => {
+    const others = [stageOf({}, { epsilon: '3' }), stageOf({}, { learningRate: '0.01' })];
+    expect(others.map((federation) => federation?.steps?.linear)).toEqual([null, null]);
+  });
+});

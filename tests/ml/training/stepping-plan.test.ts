@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+
+import { steppingPlan } from '../../../src-enclave/ml/training/federated/stepping-plan.ts';
+
+const usual = { task: 'classification', rounds: 3, passes: 3, batch: 16 } as const;
+const all = ['batch', 'epochs', 'learningRate', 'headLearningRate'] as const;
+
+it('follows the recipe for the rows of all hospitals, in steps of two hospitals at least', () => {
+  const { lengthFor } = steppingPlan({ ...usual, open: all });
+  expect(lengthFor(10_000)).toEqual({ batch: 16, passes: 3, steps: 625, rateShare: 1 });
+  const few = lengthFor(40);
+  expect(few).toMatchObject({ batch: 8, passes: 16 });
+  expect(few.rateShare).toBeCloseTo(Math.SQRT1_2);
+});
+
+it('keeps what a person chose', () => {
+  expect(steppingPlan({ ...usual, open: [] }).lengthFor(100)).toEqual({ batch: 16, passes: 3, steps: 7, rateShare: 1 });
+});
+
+it('reads answers again where few rows give few steps, since batches of two hospitals cannot be smaller', () => {
+  const answers = steppingPlan({ task: 'generation', rounds: 3, passes: 3, batch: 8, open: all });
+  expect(answers.lengthFor(64)).toEqual({ batch: 8, passes: 8, steps: 22, rateShare: 1 });
+});

@@ -1,0 +1,44 @@
+// A trained model fills its dataset's table for every task that has a value.
+
+import { expect, it, onTestFinished } from 'vitest';
+import { hasTarget, taskNames, writes } from '../../src-enclave/common/schemas/tasks/index.ts';
+import { DatasetTable } from '../../src-enclave/data/registry/table/dataset-table.ts';
+import { openPredictor } from '../../src-enclave/workflows/runs/predict/predictor.ts';
+import { predictTable } from '../../src-enclave/workflows/runs/table/predict-table.ts';
+import { rowPredictor } from '../../src-enclave/workflows/runs/table/row-predictor.ts';
+import { hospital } from '../support/any-task-hospital.ts';
+
+it.each(taskNames.filter(hasTarget))(
+  'predicts the test rows of the task %s, and trusts none of so few',
+  async (task) => {
+    const site = await hospital(task, 'north');
+    const isLinear = task !== 'spans' && !writes(task);
+    const flags = writes(task) ? ' --epochs 1 --answers 0' : task === 'fields' ? '' : ' --adapter head';
+    await site.run(`train${flags}`, 'run');
+    const computer = { weights: 'stored', engine: 'auto', arithmetic: 'float32', threads: 1 } as const;
+    const model = await openPredictor({
+      ...computer,
+      adapter: site.at('run'),
+      model: null,
+      storeRoot: site.at('models'),
+    });
+    onTestFinished(model.dispose);
+    await site.steward(async (data) => {
+      const table = new DatasetTable(data, 'notes', Date.now);
+      const watching = { signal: new AbortController().signal, onProgress: () => {} };
+      await predictTable(
+        table,
+        rowPredictor(model, table.card.form),
+        { id: 'run', from: 'run', isTestRun: false },
+        watching,
+      );
+      const predicted = [];
+      for await (const row of table.rows()) predicted.push(...(row.predicted ?? []));
+      expect(predicted).toMatchObject(
+        Array.from({ length: 12 }, () => ({ value: expect.any(String), isReliable: false })),
+      );
+      // One word decides the label, which the word features learn even beside a random model.
+      expect(table.model()?.right).toBeGreaterThanOrEqual(isLinear ? 10 : 0);
+    });
+  },
+);

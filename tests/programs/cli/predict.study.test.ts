@@ -1,0 +1,259 @@
+// `cloister predict` as a person types it, with a tiny model that was trained on masked notes.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
+import { readRecords } from '../../../src-enclave/data/readers/read-records.ts';
+import { builtProgram } from '../../support/built-programs.ts';
+import { runHere } from '../../support/cli-here.ts';
+import { resultOf } from '../../support/cli-process.ts';
+import { writeTinyModel } from '../../support/tiny-model.ts';
+import { fakeContext } from './support/fake-context.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'cloister-predict-'));
+const at = (name: string): string => join(folder, name);
+const isCase = (row: number): boolean => row % 3 === 0;
+const note = (row: number, doctor = 'Okafor'): string =>
+  `Dr. ${doctor} saw the patient on day ${row % 17}. ${isCase(row) ? 'Confused and agitated at night.' : 'Calm and sleeping well.'}`;
+const noteRows = (count: number) =>
+  Array.from({ length: count }, (_, row) => ({
+    id: String(row).padStart(5, '0'),
+    ward: `W${row % 4}`,
+    text: note(row),
+    label: isCase(row) ? 'yes' : 'no',
+  }));
+
+function write(name: string, rows: readonly object[]): string {
+  writeFileSync(at(name), rows.map((row) => JSON.stringify(row)).join('\n'));
+  return at(name);
+}
+
+const table = (name: string): Record<string, string>[] => parse(readFileSync(at(name)), { bom: true, columns: true });
+const flagsOf = (data: string, out: string, more: readonly string[]): string[] => [
+  'predict',
+  ...`--adapter ${at('run')} --model ${at('tiny')} --data ${data} --text text --id id --out ${at(out)} --threads 1`.split(
+    ' ',
+  ),
+  ...more,
+];
+
+/** `stopsAfter`: Ctrl-C once so many rows are told to be done. */
+async function predict(data: string, out: string, more: readonly string[] = [], stopsAfter = Infinity) {
+  const context = fakeContext({ dataRoot: at('store') });
+  const nowMs = (): number => {
+    if (Number(context.stdout.objects.at(-1)?.['doneBytes']) >= stopsAfter) context.interrupts.emit('SIGINT');
+    return (context.clock.ms += 1000);
+  };
+  const exitCode = await runProgram([...flagsOf(data, out, more), '--json'], { ...context, nowMs });
+  return { exitCode, last: context.stdout.objects.at(-1), told: context.stdout.objects };
+}
+
+async function train(out: string, more: string): Promise<void> {
+  const data = `--data train.jsonl --task classification --text text --label label --model ${at('tiny')}`;
+  resultOf(await runHere(`train ${data} --out ${out} --threads 1 --arithmetic float32 ${more}`.split(' '), folder));
+}
+
+beforeAll(async () => {
+  await writeTinyModel(at('tiny'));
+  write('train.jsonl', noteRows(120));
+  write('new.jsonl', noteRows(700));
+  await train('run', '--mask-identifiers --adapter head --epochs 12');
+  await predict(at('new.jsonl'), 'whole.csv');
+}, 120_000);
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+describe('the table', () => {
+  it('has a line for each row, in their order, with its id, label and probabilities', () => {
+    const lines = table('whole.csv');
+    expect(Object.keys(lines[0] ?? {})).toEqual(['row', 'id', 'label', 'p(no)', 'p(yes)', 'passage', 'note']);
+    expect(lines.map(({ id, label }) => ({ id, label }))).toEqual(
+      noteRows(700).map(({ id, label }) => ({ id, label })),
+    );
+    for (const line of lines) expect(Number(line['p(no)']) + Number(line['p(yes)'])).toBeCloseTo(1, 5);
+    expect(existsSync(at('whole.csv.unfinished'))).toBe(false);
+  });
+
+  it('is of texts that are masked as in training, and says which rows have none', async () => {
+    const texts = [note(0, 'Okafor'), ' ', note(0, 'Lindqvist-Brown')];
+    const rows = texts.map((text, id) => ({ id, text }));
+    const { last } = await predict(write('names.jsonl', rows), 'names.csv');
+    expect(last).toMatchObject({ kind: 'result', rows: 3, withoutText: 1, isMasked: true, shift: null });
+    const [first, empty, third] = table('names.csv');
+    expect(empty).toMatchObject({ row: '2', id: '1', label: '', 'p(yes)': '', note: 'not answered: no text' });
+    expect({ ...third, row: '1', id: '0' }).toEqual(first);
+    expect(readFileSync(at('names.csv'), 'utf8')).not.toMatch(/Okafor|Lindqvist/);
+  });
+
+  it('names the passage that decided a long text, and refuses one past the limit in its line', async () => {
+    const calm = Array.from({ length: 12 }, (_, row) => note(3 * row + 1)).join(' ');
+    const texts = [
+      `${calm} ${'Confused and agitated at night. '.repeat(20)}${calm}`,
+      'a '.repeat(66_000),
+      note(1).replace('. C', '.\nC'),
+    ];
+    const rows = texts.map((text, id) => ({ id, text }));
+    const { last } = await predict(write('letters.jsonl', rows), 'letters.csv');
+    expect(last).toMatchObject({ rows: 3, tooLong: 1, truncated: 0, mostTokens: 65_536 });
+    const [long, refused, short] = table('letters.csv');
+    expect(long?.['passage']?.length).toBeLessThan(400);
+    expect(long?.['passage']).toContain(long?.['label'] === 'yes' ? 'Confused' : 'Calm');
+    expect(refused).toMatchObject({ label: '', note: 'not answered: longer than the model can read' });
+    expect(short?.['passage']).toBe('Dr. [NAME] saw the patient on day 1. Calm and sleeping well.');
+    const alone = await predict(write('alone.jsonl', rows.slice(1, 2)), 'alone.csv');
+    expect(alone).toMatchObject({ exitCode: 2, last: { message: expect.stringContaining('65,536 tokens') } });
+  });
+
+  it('keeps ids as text, in a CSV and in a workbook', async () => {
+    const ids = ['=1+1', '@SUM(A1)', '+49 30', '00123', '12345678901234567890', 'a "b", <c> & d', '-5', '_x0041_'];
+    const rows = ids.map((id) => ({ id, text: note(1) }));
+    await predict(write('ids.jsonl', rows), 'ids.csv');
+    expect(table('ids.csv').map(({ id }) => id)).toEqual(ids.map((id, index) => (index < 3 ? `'${id}` : id)));
+    await predict(at('ids.jsonl'), 'ids.xlsx');
+    const read: (string | undefined)[] = [];
+    for await (const { fields } of readRecords(at('ids.xlsx'))) read.push(fields.get('id'));
+    expect(read).toEqual(ids);
+  });
+
+  it('counts right answers by a column of true labels, however they are spelt', async () => {
+    const rows = ['YES', 'yes', 'no', 'maybe', ''].map((label, id) => ({ id, text: note(id), label }));
+    const { last } = await predict(write('truth.jsonl', rows), 'truth.csv', ['--label', 'label']);
+    expect(last).toMatchObject({
+      unknownLabels: 1,
+      labels: [
+        { label: 'no', predicted: 3, truly: 1, right: 1 },
+        { label: 'yes', predicted: 2, truly: 2, right: 1 },
+      ],
+    });
+  });
+});
+
+describe('a table that was stopped', () => {
+  it('is kept, is not begun anew unasked, and ends as the same file', async () => {
+    const stopped = await predict(at('new.jsonl'), 'stopped.csv', [], 128);
+    expect(stopped).toMatchObject({
+      exitCode: 130,
+      last: { message: expect.stringContaining('256 finished rows are saved') },
+    });
+    expect(existsSync(at('stopped.csv'))).toBe(false);
+    expect(table('stopped.csv.unfinished/table.csv')).toEqual(table('whole.csv').slice(0, 256));
+    expect((await predict(at('new.jsonl'), 'stopped.csv')).last).toMatchObject({ code: 'run-exists' });
+    const other = await predict(write('other.jsonl', noteRows(699)), 'stopped.csv', ['--resume']);
+    expect(other.last).toMatchObject({ code: 'run-exists', message: expect.stringContaining('different rows') });
+
+    appendFileSync(at('stopped.csv.unfinished/table.csv'), '257,"half a li');
+    const { told, last } = await predict(at('new.jsonl'), 'stopped.csv', ['--resume']);
+    expect(told[0]).toMatchObject({ kind: 'progress', doneBytes: 256, totalBytes: 700 });
+    expect(last).toMatchObject({ rows: 700, labels: [{ predicted: 466 }, { predicted: 234 }] });
+    expect(readFileSync(at('stopped.csv'))).toEqual(readFileSync(at('whole.csv')));
+  });
+
+  it('by a kill ends as the same workbook', async () => {
+    await predict(at('new.jsonl'), 'whole.xlsx');
+    const words = [builtProgram('cloister'), ...flagsOf(at('new.jsonl'), 'killed.xlsx', [])];
+    const child = spawn(process.execPath, words, { env: { CLOISTER_HOME: at('store') }, stdio: 'ignore' });
+    const ended = once(child, 'close');
+    const isBegun = (): boolean => existsSync(at('killed.xlsx.unfinished/state.json'));
+    await expect.poll(isBegun, { interval: 2, timeout: 60_000 }).toBe(true);
+    child.kill('SIGKILL');
+    await ended;
+    expect((await predict(at('new.jsonl'), 'killed.xlsx', ['--resume'])).exitCode).toBe(0);
+    expect(readFileSync(at('killed.xlsx'))).toEqual(readFileSync(at('whole.xlsx')));
+  }, 90_000);
+});
+
+describe('refused, with nothing lost', () => {
+  it.each([
+    [['--text', 'letter'], 'has no column "letter". Its columns are: id, ward, text, label'],
+    [['--id', 'patient'], 'has no column "patient"'],
+    [['--label', 'ward'], '"ward" does not contain this adapter’s labels (no, yes)'],
+    [['--pair', 'ward'], 'trained on single texts'],
+    [['--out', at('new.jsonl')], 'must not be the input file'],
+    [['--out', folder], 'not a valid file path'],
+    [['--out', at('mine.csv/answers.csv')], 'not a valid file path'],
+  ])('%j', async (flags, words) => {
+    writeFileSync(at('mine.csv'), 'mine');
+    const refused = await predict(at('new.jsonl'), 'mine.csv', ['--overwrite', ...flags]);
+    expect(refused).toMatchObject({ exitCode: 2, last: { message: expect.stringContaining(words) } });
+    expect(readFileSync(at('mine.csv'), 'utf8')).toBe('mine');
+    expect(existsSync(at('mine.csv.unfinished'))).toBe(false);
+  });
+
+  it('a file that is there, unless it is to be replaced', async () => {
+    const data = write('few.jsonl', noteRows(2));
+    writeFileSync(at('there.csv'), 'mine');
+    expect((await predict(data, 'there.csv', ['--resume'])).last).toMatchObject({ code: 'run-exists' });
+    expect(readFileSync(at('there.csv'), 'utf8')).toBe('mine');
+    await predict(data, 'there.csv', ['--overwrite']);
+    expect(table('there.csv')).toHaveLength(2);
+  });
+
+  it('a study whose server keeps the model', async () => {
+    mkdirSync(at('kept'));
+    writeFileSync(at('kept/study.json'), '{}');
+    const { last } = await predict(at('new.jsonl'), 'kept.csv', ['--adapter', at('kept')]);
+    expect(last).toMatchObject({ code: 'adapter-invalid', message: expect.stringContaining('server keeps the model') });
+  });
+});
+
+describe('new texts', () => {
+  const unlike = (text: (row: number) => string) => noteRows(30).map((one, row) => ({ ...one, text: text(row) }));
+  const german = unlike((row) => `Der Patient war in der ${row}. Nacht unruhig und verwirrt.`);
+
+  it.each([
+    ['alike', noteRows(30), false, false],
+    ['german', german, true, false],
+    ['long', unlike((row) => note(row).repeat(4)), false, true],
+  ])('are compared with those of the training: %s', async (name, rows, hasOtherWords, hasOtherLength) => {
+    const { last } = await predict(write(`${name}.jsonl`, rows), `${name}.csv`);
+    expect(last).toMatchObject({ shift: { hasOtherWords, hasOtherLength } });
+  });
+
+  it('get a note each if they are unlike the training texts', async () => {
+    const texts = [note(1), 'Calm.', note(1).repeat(4), german[0]?.text];
+    const { last } = await predict(
+      write(
+        'mixed.jsonl',
+        texts.map((text, id) => ({ id, text })),
+      ),
+      'mixed.csv',
+    );
+    expect(last).toMatchObject({ unlikeTraining: 3, shift: null });
+    expect(table('mixed.csv').map((line) => line['note'])).toEqual([
+      '',
+      'much shorter than the training texts',
+      'much longer than the training texts',
+      'worded unlike the training texts',
+    ]);
+  });
+
+  it('resume a table that was begun without such notes', async () => {
+    const data = write(
+      'short.jsonl',
+      noteRows(400).map((row) => ({ ...row, text: 'Calm.' })),
+    );
+    cpSync(at('run/adapter'), at('unprofiled'), { recursive: true, filter: (path) => !path.endsWith('profile.json') });
+    expect((await predict(data, 'short.csv', ['--adapter', at('unprofiled')], 1)).exitCode).toBe(130);
+    expect((await predict(data, 'short.csv', ['--resume'])).last).toMatchObject({ rows: 400 });
+  });
+
+  it('are not, after a training with DP-SGD: its adapter keeps nothing of the texts', async () => {
+    await train('private', '--epsilon 8 --adapter head --epochs 1');
+    expect(existsSync(at('private/adapter/text-profile.json'))).toBe(false);
+    const { last } = await predict(write('private.jsonl', german), 'private.csv', ['--adapter', at('private')]);
+    expect(last).toMatchObject({ rows: 30, shift: null, isMasked: false });
+  });
+});

@@ -1,0 +1,44 @@
+// What the card beside an exported adapter says of it.
+
+import { expect, it } from 'vitest';
+import { runCardContent } from '../../../src-enclave/programs/desktop/runs/adapter-card.ts';
+import type { Metrics } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { summary } from '../../renderer/records.ts';
+import { cardOf, training } from '../../support/model-cards.ts';
+import { planIn, simulateEvents } from '../../support/run-events.ts';
+
+const plan = planIn(simulateEvents());
+const card = (metrics: Metrics, together: { readonly together?: 'steps' } = {}): string =>
+  cardOf(
+    runCardContent({
+      summary: summary({ state: 'finished' }),
+      plan: { ...plan, federation: plan.federation && { ...plan.federation, ...together } },
+      round: 3,
+      metrics,
+    }),
+    [training()],
+  );
+
+it('calls an adapter fit only where enough test rows show that it learned something', () => {
+  const measured = (right: number, examples: number) =>
+    card({ examples, loss: 0.5, accuracy: right / examples, commonest: 0.6 });
+  expect(measured(180, 200)).not.toContain('Not fit');
+  expect(measured(18, 20)).toContain('**Not fit for use.** Too few test rows');
+  expect(measured(124, 200)).toContain('**Not fit for use.** It is unclear whether the model learned anything');
+});
+
+it('says how hospitals became one adapter', () => {
+  const metrics = { examples: 200, loss: 0.5, accuracy: 0.9, commonest: 0.6 };
+  expect(card(metrics)).toContain('- Aggregation: FedAvg, weighted by number of examples\n');
+  expect(card(metrics, { together: 'steps' })).toContain('- Aggregation: synchronous training (FedSGD)');
+});
+
+it('gives no result, hash or count of rows for a run with differential privacy', () => {
+  const metrics = { examples: 200, loss: 0.5, accuracy: 0.9, commonest: 0.6 };
+  const content = runCardContent({ summary: summary({ state: 'finished' }), plan, round: 3, metrics });
+  const fromRows = ['180 of 200', `SHA-256 \`${plan.data.sha256}\`; ${plan.data.train} training`, plan.data.name];
+  const withNoise = cardOf(content, [training({ privacy: { epsilon: 1, delta: 1e-5 } })]);
+  expect(withNoise).toContain('(ε 1, δ 0.00001)');
+  expect(fromRows.filter((figure) => withNoise.includes(figure))).toEqual([]);
+  expect(fromRows.filter((figure) => cardOf(content, [training()]).includes(figure))).toEqual(fromRows);
+});

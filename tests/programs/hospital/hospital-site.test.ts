@@ -1,0 +1,56 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { hospitalSite, effectivePrivacy } from '../../../src-enclave/programs/hospital/hospital-site.ts';
+import { privacyLossEpsilon } from '../../../src-enclave/security/privacy/privacy-loss.ts';
+import type { WantedPrivacy } from '../../../src-enclave/common/schemas/dp/dp-plan.ts';
+import { sampleTerms } from '../../support/federation/sample-terms.ts';
+import { meanHead, tinySession, tinyTexts } from '../../ml/training/tiny-models.ts';
+import { roundTrainer, type LocalRound } from '../../../src-enclave/federation/local/trainer.ts';
+import { splitParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'cloister-hospital-site-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const asked = (privacy?: WantedPrivacy) => {
+  const { recipe } = sampleTerms();
+  return sampleTerms({ recipe: { ...recipe, epochs: 2, batch: 4, ...(privacy ? { privacy } : {}) } });
+};
+
+it('a hospital keeps to the stricter of the terms and its own wish, over all rounds together', async () => {
+  const { definition } = tinySession('bert', meanHead(), { kind: 'head' });
+  const terms = asked({ epsilon: 8, delta: 1e-4 });
+  const [hospital = ''] = terms.hospitals;
+  const model = { definition, train: tinyTexts(meanHead(), 20) };
+  const site = hospitalSite({
+    invitation: { terms, hospital },
+    job: { privacy: { epsilon: 2, delta: 1e-3 } },
+    model,
+    folder,
+  });
+  const adapter = splitParameters(definition.layout, new Float32Array(definition.layout.length));
+  const rounds: LocalRound[] = [];
+  const train = roundTrainer<LocalRound>(site, definition.layout, async function* (round) {
+    yield await Promise.resolve(round);
+    return null;
+  });
+  for (const round of [1, 2, 3]) for await (const local of train(round, 3, adapter)) rounds.push(local);
+  await expect(train(4, 3, adapter).next()).rejects.toThrow('(ε) covers only 3');
+  const [first, last] = [rounds[0]?.options, rounds[2]?.options];
+  // 2 passes in steps of 4 of 20 people.
+  expect(first?.privacy).toMatchObject({ steps: 10, sampleRate: 0.2 });
+  expect(last?.privacy).toEqual(first?.privacy);
+  expect(rounds[1]?.spent).toMatchObject({ party: hospital, steps: 20, sampleRate: 0.2 });
+  const all = { noiseMultiplier: 0, sampleRate: 1, ...first?.privacy, steps: 30 };
+  expect(privacyLossEpsilon([all], 1e-4)).toBeLessThanOrEqual(2);
+  expect(privacyLossEpsilon([all], 1e-4)).toBeGreaterThan(1.99);
+});
+
+it('noise is asked for in vain where the server trains, or all together', () => {
+  expect(effectivePrivacy(asked(), {})).toBeNull();
+  const together = { ...asked(), steps: { leastRows: 4, passes: 1, fitted: [], rates: {} } };
+  expect(() => effectivePrivacy(together, { privacy: { epsilon: 1, delta: 1e-5 } })).toThrow(
+    /all hospitals share one differential privacy setting/,
+  );
+});

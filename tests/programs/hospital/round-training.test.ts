@@ -1,0 +1,96 @@
+// A hospital's part of a round that a crash interrupts between the last step and what comes after it.
+
+import { expect, it } from 'vitest';
+import { openJournal } from '../../../src-enclave/common/base/journal.ts';
+import { splitParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
+import { adapterHash } from '../../../src-enclave/federation/shared/adapter-hash.ts';
+import { journalledRound } from '../../../src-enclave/programs/hospital/round-training.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { lora, meanHead, someParameters, tinySession, tinyTexts } from '../../ml/training/tiny-models.ts';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
+
+it('tries its own model also when the process before had trained it to the end', async () => {
+  const head = meanHead();
+  const session = tinySession('bert', head, lora);
+  const { layout } = session.definition;
+  const journal = await openJournal(temporaryFolder(), 'training');
+  const schedule = { kind: 'linear', totalSteps: 4, warmupSteps: 0 } as const;
+  const rates = { learningRate: 0.01, headLearningRate: 0.01, weightDecay: 0, maxGradientNorm: 1 };
+  const options = { ...rates, schedule, seed: 1, stream: 0, epochs: 2, firstEpoch: 0, batchSize: 4, microBatchSize: 4 };
+  const training = (isCrashing: boolean) =>
+    journalledRound<string>(
+      {
+        layout,
+        texts: tinyTexts(head, 8),
+        inputsSha256: 'a'.repeat(64),
+        journal,
+        withSession: (work) => work(session),
+      },
+      {
+        step: (_, { step }) => `step ${step}`,
+        after: async function* () {
+          if (isCrashing) throw new Error('killed here');
+          yield await Promise.resolve('tried');
+        },
+      },
+    );
+  const adapter = splitParameters(layout, someParameters(session.definition));
+  const told: string[] = [];
+  const end = async (isCrashing: boolean) => {
+    const running = training(isCrashing)({ round: 1, adapter, options, spent: null });
+    for (;;) {
+      const next = await running.next();
+      if (next.done === true) return expectDefined(next.value, 'trainer');
+      told.push(next.value);
+    }
+  };
+  await expect(end(true)).rejects.toThrow('killed here');
+  const first = await end(false);
+  expect(told).toEqual(['step 1', 'step 2', 'step 3', 'step 4', 'tried']);
+  const again = await end(false);
+  expect([again.parameters, again.meanLoss]).toEqual([first.parameters, first.meanLoss]);
+});
+
+it('under noise gives one answer to a round, however it is asked again', async () => {
+  const session = tinySession('bert', meanHead(), { kind: 'head' });
+  const { layout } = session.definition;
+  const journal = await openJournal(temporaryFolder(), 'training');
+  const options = {
+    learningRate: 0.01,
+    headLearningRate: 0.01,
+    weightDecay: 0,
+    maxGradientNorm: 1,
+    seed: 1,
+    stream: 0,
+    epochs: 1,
+    firstEpoch: 0,
+    batchSize: 4,
+    microBatchSize: 4,
+    schedule: { kind: 'constant' } as const,
+    privacy: { noiseMultiplier: 1, sampleRate: 0.5, steps: 2, clipNorm: 1, key: new Uint8Array(32) },
+  };
+  const adapterOf = (seed: number) => splitParameters(layout, someParameters(session.definition, seed));
+  const answer = async (round: number, seed: number, rows = 8): Promise<string | null> => {
+    const running = journalledRound<null>(
+      {
+        layout,
+        texts: tinyTexts(meanHead(), rows),
+        inputsSha256: String(rows).repeat(64),
+        journal,
+        withSession: (work) => work(session),
+      },
+      { step: () => null, after: async function* () {} },
+    )({ round, adapter: adapterOf(seed), options, spent: null });
+    for (;;) {
+      const next = await running.next();
+      if (next.done === true) return next.value && adapterHash(splitParameters(layout, next.value.parameters));
+    }
+  };
+  const first = await answer(2, 1);
+  expect(await answer(2, 1)).toBe(first);
+  await expect(answer(2, 2)).rejects.toThrow('requested round 2 a second time');
+  await expect(answer(1, 1)).rejects.toThrow('requested round 1 a second time');
+  // A person has withdrawn since.
+  expect(await answer(2, 1, 7)).toBeNull();
+  expect(await answer(3, 2, 7)).not.toBeOneOf([null, adapterHash(adapterOf(2))]);
+});

@@ -1,0 +1,100 @@
+// What the image takes from its operator.
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { commandOf, readMachineFile } from '../../../../src-enclave/programs/server/image/guest/machine-file.ts';
+import { claimDisk, writeHeader } from '../../../../src-enclave/programs/server/image/guest/state-header.ts';
+import { listArchive, unpack } from '../../../../src-enclave/programs/server/image/guest/tar.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+describe.runIf(process.platform === 'linux')('the archive', () => {
+  const long = `models/${'m'.repeat(90)}/weights.safetensors`;
+  function archive(prepare: (folder: string) => void = () => {}, ...flags: readonly string[]): string {
+    const [folder, disk] = [temporaryFolder(), join(temporaryFolder(), 'study.tar')];
+    mkdirSync(join(folder, long, '..'), { recursive: true });
+    writeFileSync(join(folder, long), 'w'.repeat(513));
+    writeFileSync(join(folder, 'Würzburg.json'), '');
+    prepare(folder);
+    execFileSync('tar', ['--format=ustar', ...flags, '-cf', disk, '-C', folder, '.']);
+    return disk;
+  }
+
+  it('is unpacked as tar packed it', () => {
+    const folder = temporaryFolder();
+    unpack(archive(), folder);
+    expect([long, 'Würzburg.json'].map((name) => readFileSync(join(folder, name), 'utf8'))).toEqual([
+      'w'.repeat(513),
+      '',
+    ]);
+  });
+
+  it('is refused with a link, with a name outside, and cut off', () => {
+    expect(() => listArchive(archive((folder) => symlinkSync('/state', join(folder, 'link'))))).toThrow(
+      /contains a link/,
+    );
+    expect(() => listArchive(archive(undefined, '-P', '--transform=s,^./W,../W,'))).toThrow(/a path with “\.\.”/);
+    const disk = archive();
+    writeFileSync(disk, readFileSync(disk).subarray(0, 2048));
+    expect(() => listArchive(disk)).toThrow(/damaged or truncated/);
+  });
+});
+
+describe('the state disk', () => {
+  it('is taken where it is blank, and keeps its salt', () => {
+    const disk = join(temporaryFolder(), 'disk');
+    writeFileSync(disk, Buffer.alloc(1 << 20));
+    const { salt } = claimDisk(disk);
+    expect(claimDisk(disk)).toEqual({ salt, check: null });
+    writeHeader(disk, salt, Buffer.alloc(32, 1));
+    expect(claimDisk(disk)).toEqual({ salt, check: Buffer.alloc(32, 1) });
+  });
+
+  it('is left alone where it only begins with zeros, as ext4 does', () => {
+    const [disk, content] = [join(temporaryFolder(), 'disk'), Buffer.alloc(4096).fill(1, 1024)];
+    writeFileSync(disk, content);
+    expect(() => claimDisk(disk)).toThrow(/neither blank nor a Cloister state disk/);
+    expect(readFileSync(disk)).toEqual(content);
+  });
+});
+
+describe('machine.json', () => {
+  const common = { evidence: 'tpm', address: '10.0.2.15/24' };
+  const server = { ...common, serve: 'a.cloister-server' };
+  const hospital = { ...common, join: 'ash.cloister-study', homeDisk: 'vdd', passphraseFile: 'pass', flags: {} };
+  const command = (machine: object): string =>
+    commandOf(readMachineFile(Buffer.from(JSON.stringify(machine))), '/state').join(' ');
+
+  it('becomes a command, in which values stay values', () => {
+    expect(command({ ...server, evidence: 'tsm', collateral: ['a.crl'], metricsPort: 7444 })).toBe(
+      'serve a.cloister-server --listen=0.0.0.0:7443 --metrics=0.0.0.0:7444 --state=/state --evidence=tsm --collateral=a.crl',
+    );
+    expect(command({ ...hospital, flags: { dataset: '--state', epsilon: 3 }, withoutWithdrawn: true })).toBe(
+      'join ash.cloister-study --dataset=--state --epsilon=3 --passphrase-file=pass --state=/state --evidence=tpm --without-withdrawn',
+    );
+  });
+
+  it.each([
+    [{ ...server, nsmHelper: 'program' }, /nsmHelper/],
+    [{ ...server, evidence: 'simulated' }, /evidence/],
+    [{ ...server, serve: '--help' }, /serve must be the name of a file/],
+    [{ ...server, collateral: ['../state/study/study.db'] }, /must be the name of a file/],
+    [{ ...server, evidence: 'tsm', stateDisk: 'vdc' }, /must keep its state in memory/],
+    [{ ...hospital, flags: { state: '/home' } }, /state/],
+    [{ ...hospital, address: '10.0.2.15' }, /address must be dhcp or an IPv4 address/],
+    [{ ...server, address: 'dhcp', gateway: '10.0.2.2' }, /Remove gateway/],
+    [{ ...server, mac: 'eth0' }, /mac/],
+  ])('is refused in words: %j', (machine, sentence) => {
+    expect(() => command(machine)).toThrow(sentence);
+  });
+});
+
+it('listens on the port that machine.json names', () => {
+  const server = { serve: 'a', evidence: 'tpm', address: 'dhcp' };
+  const command = (ports: object) =>
+    commandOf(readMachineFile(Buffer.from(JSON.stringify({ ...server, ...ports }))), '/state');
+  expect(command({ port: 443 })).toContain('--listen=0.0.0.0:443');
+  expect(() => command({ port: 0 })).toThrow(/port/);
+  expect(() => command({ port: 8443, metricsPort: 8443 })).toThrow(/cannot share/);
+});

@@ -1,0 +1,48 @@
+// Reports state the epochs that ran after the linear stage, and describe the recipe's revision.
+
+import { expect, it } from 'vitest';
+import { RunFold } from '../../src-enclave/programs/desktop/runs/run-fold.ts';
+import type { RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { factsOfRun } from '../../src-enclave/reports/paper/facts-of-run.ts';
+import { factsOfHospital } from '../../src-enclave/reports/paper/facts-of-study.ts';
+import type { PaperFacts } from '../../src-enclave/reports/paper/facts.ts';
+import { writeManuscript } from '../../src-enclave/reports/paper/manuscript.ts';
+import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
+import { renderReport } from '../../src-enclave/reports/render-report.ts';
+import { trainEvents } from '../support/run-events.ts';
+import { scenarioRun } from '../support/scenario-run.ts';
+import { finishedStudy, wordCountingStudy } from '../support/study-views.ts';
+
+/** Returns a run that planned one epoch of 90 steps, and took 360. */
+const extended = (revision?: 2): RunEvent[] =>
+  trainEvents().map((event) => {
+    if (event.kind !== 'started') return event;
+    const { plan } = event;
+    const headFirst = { words: true, revision, canExtend: true } as const;
+    const data = { ...plan.data, train: 720, window: 64, maxTokens: 65_536, whole: true } as const;
+    return { ...event, plan: { ...plan, data, training: { ...plan.training, epochs: 1, batchSize: 8, headFirst } } };
+  });
+const paperOf = (facts: PaperFacts): string => renderHtml(writeManuscript(facts, {}, 'en'));
+const reportOf = (events: RunEvent[]): string => renderReport(events).replaceAll(/(?:<[^>]*>|\s)+/g, ' ');
+
+it('reports the epochs that ran, and no number before the run has finished', () => {
+  const events = extended(2);
+  expect(reportOf(events)).toContain('Epochs after the linear stage 4 ');
+  expect(reportOf(events.filter(({ kind }) => kind !== 'step'))).toContain('Epochs after the linear stage 0 ');
+  expect(reportOf(events.slice(0, 10))).toContain('Epochs chosen after the linear stage');
+});
+
+it.each([2, undefined] as const)('describes the methods of revision %s', (revision) => {
+  const { summary } = scenarioRun({ id: 'run', state: 'finished' });
+  const fold = new RunFold({ ...summary, isLocal: false }, 0, extended(revision));
+  const paper = paperOf(factsOfRun(fold.record({ ...summary, ...fold.facts }, null), null));
+  expect(paper).toContain('training ran for 4 epochs.');
+  expect(paper).not.toContain('Epochs 1');
+  for (const part of ['read only the windows', '5 patients with that label'])
+    expect(paper.includes(part)).toBe(revision === 2);
+});
+
+it('gives a hospital the epochs over its own rows', () => {
+  const study = { ...finishedStudy(), terms: wordCountingStudy().terms };
+  expect(paperOf(factsOfHospital(study, study.progress, null, 2.13))).toContain('2.1 epochs on this hospital’s');
+});

@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { expectedOf } from '../../src-enclave/programs/desktop/runs/managed-run.ts';
+import { RunFold } from '../../src-enclave/programs/desktop/runs/run-fold.ts';
+import { closingTable } from '../../src-enclave/programs/cli/closing-table.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { simulationChoiceSchema } from '../../src-enclave/common/ipc/run-calls.ts';
+import { findingLines } from '../../src-enclave/common/i18n/finding-words.ts';
+import type { Metrics, RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { findingOf } from '../../src-enclave/common/schemas/results/run-finding.ts';
+import { renderReport } from '../../src-enclave/reports/render-report.ts';
+import { rareFindingEvents } from '../support/finding-scenarios.ts';
+
+const events = rareFindingEvents();
+const headline = 'The model found 29 of 36 cases of “yes”, with 4 false positives among 264 negative rows.';
+const inApp = (told: readonly RunEvent[]): readonly string[] =>
+  findingLines(findingOf(new RunFold(expectedOf(simulationChoiceSchema.parse({})), 0, told).facts), 'en');
+
+describe('the result of a rare finding', () => {
+  it('is said alike by the app, the report and the terminal', () => {
+    const lines = inApp(events);
+    expect(lines).toEqual([
+      headline,
+      expect.any(String),
+      expect.stringMatching(/^Federated training did better/),
+      expect.stringMatching(/word-count baseline/),
+    ]);
+    const terminal = closingTable(
+      expectDefined(
+        events.findLast((event) => event.kind === 'result'),
+        'result',
+      ),
+    );
+    const report = renderReport(events);
+    for (const line of lines) for (const page of [terminal, report]) expect(page).toContain(line);
+    expect(terminal).toMatch(/Federated +29 of 36 +4 +84\.1%/);
+    expect(report).toContain('ROC curve');
+    for (const page of [terminal, report]) expect(page).not.toMatch(/accuracy/i);
+  });
+
+  it('of a run of an older version follows from its confusion matrices', () => {
+    const older = ({ examples, loss, accuracy, macroF1, auroc }: Metrics): Metrics => ({
+      examples,
+      loss,
+      accuracy,
+      macroF1,
+      auroc,
+    });
+    const stored = events.map((event): RunEvent => {
+      if (event.kind === 'evaluation') return { ...event, metrics: older(event.metrics) };
+      if (event.kind !== 'result') return event;
+      const { federated, localOnly: _alone, centralised: _pooled, ...rest } = event;
+      return { ...rest, federated: older(expectDefined(federated, 'metrics')) };
+    });
+    expect(inApp(stored)[0]).toBe(headline);
+    expect(renderReport(stored)).toContain('F1 of the positive label per round');
+  });
+});

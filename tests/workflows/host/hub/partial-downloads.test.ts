@@ -1,0 +1,42 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import {
+  discardIfUnrecoverable,
+  partialDownloads,
+  removePartial,
+} from '../../../../src-enclave/workflows/host/hub/partial-downloads.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+const commit = 'a'.repeat(40);
+
+function makePart(downloads: string, repo: string): string {
+  const folder = join(downloads, repo.replace('/', '--'));
+  mkdirSync(join(folder, commit), { recursive: true });
+  const state = { version: 1, hub: 'https://huggingface.co', repo, revision: 'main', commit, tags: {} };
+  writeFileSync(join(folder, 'download.json'), JSON.stringify(state));
+  writeFileSync(join(folder, commit, 'model.safetensors.part'), Buffer.alloc(5000));
+  return folder;
+}
+
+it('partial downloads are told with what they take, and can be removed by the name of the model', async () => {
+  const downloads = temporaryFolder();
+  expect(await partialDownloads(join(downloads, 'none'))).toEqual([]);
+  makePart(downloads, 'org/first');
+  makePart(downloads, 'org/second');
+  mkdirSync(join(downloads, 'other'));
+  const [first, second, ...more] = await partialDownloads(downloads);
+  expect([first?.repo, second?.repo, more]).toEqual(['org/first', 'org/second', []]);
+  expect(first?.sizeBytes).toBeGreaterThan(5000);
+  expect(await removePartial(downloads, 'Org/First')).toBe(true);
+  expect(await removePartial(downloads, 'org/first')).toBe(false);
+  expect((await partialDownloads(downloads)).map(({ repo }) => repo)).toEqual(['org/second']);
+});
+
+it('what can be gone on with is kept after a failure, and what can never be used is not', async () => {
+  const folder = makePart(temporaryFolder(), 'org/name');
+  await discardIfUnrecoverable(folder, 'hub-offline');
+  expect(existsSync(folder)).toBe(true);
+  await discardIfUnrecoverable(folder, 'model-unsupported');
+  expect(existsSync(folder)).toBe(false);
+});

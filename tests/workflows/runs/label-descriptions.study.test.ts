@@ -1,0 +1,157 @@
+// Training with differential privacy that starts from descriptions of the labels (`--meanings`), with the built-in model.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
+import { chosenRunSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
+import { samples } from '../../../src-enclave/common/schemas/datasets/samples.ts';
+import { meaningsFlag } from '../../../src-enclave/common/schemas/dp/descriptions.ts';
+import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
+import { termsSchema, type StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
+import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
+import { inWords } from '../../../src-enclave/common/i18n/sentence.ts';
+import { cliHere, runHere } from '../../support/cli-here.ts';
+import { refusalOf, resultOf } from '../../support/cli-process.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const findings = [
+  'a pleural effusion',
+  'a broken wrist',
+  'an itching rash',
+  'a migraine',
+  'a kidney stone',
+  'a cataract',
+];
+
+/** Writes 48 notes to train on and 12 to test on. One note in six has each finding. */
+function writeNotes(folder: string): readonly string[] {
+  const rows = Array.from({ length: 60 }, (_, row) => ({
+    note: `The ${30 + row}-year-old patient was found to have ${findings[row % 6]}.`,
+    effusion: row % 6 === 0 ? 'yes' : 'no',
+    codes: [['lung'], ['bone']][row % 6] ?? [],
+  }));
+  writeFileSync(join(folder, 'notes.jsonl'), rows.map((row) => JSON.stringify(row)).join('\n'));
+  const all = [...rows.keys()];
+  writeFileSync(join(folder, 'split.json'), JSON.stringify({ train: all.slice(0, 48), val: [], test: all.slice(48) }));
+  return '--data notes.jsonl --split split.json --text note --threads 1 --arithmetic float32'.split(' ');
+}
+
+const binary = '--task classification --label effusion'.split(' ');
+const described = ['--meanings', 'yes=pleural effusion'];
+
+it.each([
+  'train',
+  'simulate --hospitals 3 --partition iid --no-local --together steps',
+  'simulate --hospitals 3 --partition iid --no-local --method split',
+])('%s finds a rare label from its description, and the saved adapter gives the same result', async (command) => {
+  const folder = temporaryFolder();
+  const data = [...writeNotes(folder), ...binary];
+  const end = await runHere([...command.split(' '), ...data, ...described, '--epsilon', '3', '--out', 'run'], folder);
+  const { federated, test } = resultOf(end);
+  const metrics = federated ?? test;
+  expect(metrics?.auroc).toBe(1);
+  expect(metrics?.finding?.found).toBe(2);
+  const warning = end.events.find((event) => event.kind === 'warning' && event.code === 'positives-few');
+  expect(warning).toMatchObject({ note: { code: 'positives-few-described', args: { label: 'yes', positives: 8 } } });
+  const evaluated = resultOf(await runHere(['evaluate', ...data, '--adapter', 'run/adapter'], folder));
+  expect(evaluated.test?.loss).toBeCloseTo(metrics?.loss ?? NaN, 1);
+});
+
+it('a simulation in rounds keeps its descriptions when it resumes without the flag', async () => {
+  const folder = temporaryFolder();
+  const command = 'simulate --hospitals 3 --partition iid --no-local --epsilon 3 --out run'.split(' ');
+  const words = [...command, ...writeNotes(folder), ...binary, ...described];
+  const stopped = await runHere(words, folder, (event) => event.kind === 'step' && event.step === 5);
+  expect(stopped.exitCode).toBe(130);
+  const { federated } = resultOf(await runHere(['simulate', '--resume', 'run'], folder));
+  expect([federated?.auroc, federated?.finding?.found]).toEqual([1, 2]);
+});
+
+it('recommends a description for the rare label that has none, in a multi-label task', async () => {
+  const folder = temporaryFolder();
+  const flags = '--task multi-label --label codes --epsilon 3 --out run'.split(' ');
+  const end = await runHere(['train', ...writeNotes(folder), ...flags, '--meanings', 'lung=pleural effusion'], folder);
+  expect(resultOf(end).test?.byLabel?.find(({ label }) => label === 'lung')).toMatchObject({ cases: 2, found: 2 });
+  const warning = end.events.find((event) => event.kind === 'warning' && event.code === 'positives-few');
+  expect(warning).toMatchObject({ message: expect.stringMatching(/“bone” has too few positives.*--meanings/) });
+});
+
+it.each([
+  ['', 'yes=effusion', '--meanings needs --epsilon'],
+  ['--epsilon 3 --adapter lora', 'yes=effusion', 'an encoder with --adapter head'],
+  ['--epsilon 3', 'no=all others', 'a description of the positive label'],
+  ['--epsilon 3', 'maybe=effusion', 'The labels are no, yes'],
+])('refuses descriptions that a run with "%s" cannot use: %s', async (flags, meanings, reason) => {
+  const folder = temporaryFolder();
+  const words = [...writeNotes(folder), ...binary, ...flags.split(' ').filter(Boolean), '--meanings', meanings];
+  expect(refusalOf(await runHere(['train', ...words], folder), 'option-invalid')).toContain(reason);
+});
+
+async function prepared(options: Parameters<typeof prepareRun>[0]) {
+  const run = await prepareRun({ ...options, threads: 1, arithmetic: 'float32' }, null);
+  await run.dispose();
+  return run;
+}
+
+it.each([
+  [{}, samples.letters.meanings],
+  [{ meanings: meaningsFlag({ yes: 'clot; embolus', no: ' ' }) }, { yes: 'clot, embolus' }],
+  [{ adapter: 'lora' }, undefined],
+])('the app’s simulation of the sample with %j starts from %j', async (chosen, descriptions) => {
+  const folder = temporaryFolder();
+  const choice = chosenRunSchema.parse({ epsilon: 3, adapter: 'head', ...chosen });
+  const { plan } = await prepared(optionsOf(choice, folder, { cores: 1, modelsFolder: folder }));
+  expect(plan.privacy?.descriptions).toEqual(descriptions);
+});
+
+it('a run whose plan records no descriptions resumes from the head that it began with', async () => {
+  const folder = temporaryFolder();
+  const options = parseTrainOptions(
+    { sample: 'letters', epsilon: '3', adapter: 'head' },
+    { cores: 1, storeRoot: folder },
+  );
+  const { plan } = await prepared(options);
+  const privacy = { ...plan.privacy, descriptions: undefined, fixedLabel: undefined };
+  writeFileSync(join(folder, 'plan.json'), JSON.stringify({ ...plan, privacy }));
+  const dpSgd = { sampleRate: 0.25, steps: 120, clipNorm: 1 };
+  const resumed = { ...options, dpSgd, resume: { kind: 'folder', path: folder } } as const;
+  expect((await prepared(resumed)).plan.adapter.describedLabels).toBeUndefined();
+  const earlier = await prepared({ ...resumed, meanings: 'yes=pleural effusion' });
+  expect(earlier.plan.privacy).toEqual(privacy);
+  // This is the bias that the code of release 0.2.0 computes for this encoder.
+  expect(earlier.initial.at(-1)).toBeCloseTo(-2.5047, 3);
+});
+
+async function studyWith(flags: readonly string[]): Promise<{ terms: StudyTerms; printed: string }> {
+  const folder = temporaryFolder();
+  const study = 'study pilot --title T --office O --purpose P --hospitals ash,birch,cedar --simulated';
+  const words = `${study} --task classification --labels no,yes`.split(' ');
+  await cliHere([...words, ...flags], folder, join(folder, 'store'));
+  const terms = termsSchema.parse(JSON.parse(readFileSync(join(folder, 'pilot', 'study.json'), 'utf8')));
+  return {
+    terms,
+    printed: termRows(terms)
+      .map(({ says }) => inWords(says))
+      .join('\n'),
+  };
+}
+
+it('a study with ε starts from the description of "yes" alone, and its terms say so', async () => {
+  const plain = await studyWith(['--epsilon', '3']);
+  const one = await studyWith(['--epsilon', '3', ...described]);
+  const both = await studyWith(['--epsilon', '3', '--meanings', 'yes=pleural effusion; no=all others']);
+  expect(plain.printed).toMatch(/without descriptions .* lowered AUROC by \d+ to \d+ points.* --meanings/);
+  expect(one.printed).toContain('Training starts from the descriptions of these labels');
+  expect(both.terms.recipe.describedLabels).toEqual(['yes']);
+  expect([plain, one].map(({ terms }) => terms.recipe.dpSgd?.fixedLabel)).toEqual([undefined, 0]);
+  expect(one.terms.initialAdapter).not.toBe(plain.terms.initialAdapter);
+  expect(both.terms.initialAdapter).toBe(one.terms.initialAdapter);
+});
+
+it('a study without ε only shows the descriptions', async () => {
+  const flags = ['--adapter', 'head', '--together', 'rounds'];
+  const [plain, shown] = [await studyWith(flags), await studyWith([...flags, ...described])];
+  expect(shown.terms).toEqual({ ...plain.terms, meanings: { yes: 'pleural effusion' } });
+});
