@@ -24,7 +24,7 @@ const patient = {
   expect: { poll: { timeout: 30_000 } },
 };
 
-/** A test file's suffix selects its suite (docs/testing.md). Files without one of these suffixes run in `npm test`. */
+/** A test file's suffix selects its suite (docs/guides/testing.md). Files without one of these suffixes run in `npm test`. */
 const filesOf = (...suffixes: readonly string[]): string[] => suffixes.map((suffix) => `tests/**/*.${suffix}.test.ts`);
 
 /** CLOISTER_STUDIES selects the `core` or the `release` study tests. Without it, both sets run. */

@@ -1,4 +1,4 @@
-// Generates docs/cli.md from the tables that also define `--help`. `npm run docs:cli` writes the page, and
+// Generates docs/reference/cli.md from the tables that also define `--help`. `npm run docs:cli` writes the page, and
 // tests/lint/cli-reference.test.ts fails when it is out of date. Nothing here reads the environment, so every machine writes the same page.
 
 import { writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { programNotes } from '../src-enclave/programs/cli/help-texts.ts';
 import { descriptionOf, type CommandText } from '../src-enclave/programs/cli/program-parts.ts';
 import { commands } from '../src-enclave/programs/cli/program.ts';
 
-export const referencePath = join(import.meta.dirname, '../docs/cli.md');
+export const referencePath = join(import.meta.dirname, '../docs/reference/cli.md');
 
 /** Flags that an earlier command already describes are replaced by a link if a group has at least this many of them. */
 const minLinkedFlags = 3;
@@ -84,7 +84,7 @@ function commandBlocks({ name, depth, text }: NamedCommand, describedBy: Map<str
 
 export const allCommands: readonly NamedCommand[] = flatten(commands);
 
-/** Returns the text of docs/cli.md, formatted as `npm run check` expects it. */
+/** Returns the text of docs/reference/cli.md, formatted as `npm run check` expects it. */
 export async function cliReference(): Promise<string> {
   const describedBy = new Map<string, string>();
   const blocks = [

@@ -1,4 +1,4 @@
-// Generates docs/combinations.md from the table of combinations. `node build/combinations-page.ts` writes the page, and
+// Generates docs/reference/combinations.md from the table of combinations. `node build/combinations-page.ts` writes the page, and
 // tests/common/options/combinations.test.ts fails when it is out of date.
 
 import { writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { reasonText } from '../src-enclave/common/options/combinations/refusals.
 import { definitionOf } from '../src-enclave/common/options/combinations/settings.ts';
 import { rules, type Rule } from '../src-enclave/common/options/combinations/table.ts';
 
-export const pagePath = join(import.meta.dirname, '../docs/combinations.md');
+export const pagePath = join(import.meta.dirname, '../docs/reference/combinations.md');
 
 function row({ reason, sides }: Rule): string {
   const [one = [], other = [], within] = sides.map((side) => side.map((setting) => definitionOf(setting).title));
@@ -32,12 +32,12 @@ Cloister refuses a listed combination before it reads any data, with the same re
 
 | setting | choices |
 | - | - |
-| [task](tasks.md) | \`--task\`; with the built-in model, \`--task fields\` selects [the linear extractor](fields.md) |
+| [task](tasks.md) | \`--task\`; with the built-in model, \`--task fields\` selects [the linear extractor](../guides/extraction.md) |
 | adapter | \`--adapter\`, \`--dora\`, \`--projection\`, \`--spf\`, \`--targets\`, \`--frozen-layers\` |
-| [training mode](federated-training.md) | centralised (\`train\`), synchronous (\`--together steps\`), in rounds (\`--together rounds\`), [split](split.md) (\`simulate --method split\`, \`study --cut\`) |
-| executor | \`--engine\`, \`--weights\`, [\`--shielded\`](shielding.md) |
-| protections | \`--secure-aggregation\`, [\`--epsilon\`](privacy.md) |
-| transport and server | [\`--channel pad\`](channel.md), [\`--flower\`](flower.md), [\`--unattested\`](unattested.md) |
+| [training mode](../explanations/training-modes.md) | centralised (\`train\`), synchronous (\`--together steps\`), in rounds (\`--together rounds\`), [split](../explanations/split.md) (\`simulate --method split\`, \`study --cut\`) |
+| executor | \`--engine\`, \`--weights\`, [\`--shielded\`](../explanations/shielding.md) |
+| protections | \`--secure-aggregation\`, [\`--epsilon\`](../explanations/privacy.md) |
+| transport and server | [\`--channel pad\`](../explanations/channel.md), [\`--flower\`](../guides/flower.md), [\`--unattested\`](../guides/unattested.md) |
 
 ## Inherent conflicts
 

@@ -2,7 +2,7 @@
 // `npm run package -- --linux dir`. Where CLOISTER_ELECTRON_DIST (or ELECTRON_OVERRIDE_DIST_PATH) names the folder of an
 // Electron runtime, that one is packed and nothing is downloaded. Where CLOISTER_RELEASE_KEY names an Ed25519 private key
 // (PEM), its public half goes into the package, and what describes the release is signed. Where CLOISTER_VC_REDIST names
-// Microsoft's vc_redist.x64.exe, the Windows installer brings it. See docs/deploying.md.
+// Microsoft's vc_redist.x64.exe, the Windows installer brings it. See docs/guides/deploying.md.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// Writes a raw disk, or a study folder, in the format that a platform imports (docs/server-platforms.md). The content is only padded with
+// Writes a raw disk, or a study folder, in the format that a platform imports (docs/guides/server-platforms.md). The content is only padded with
 // zeros, so the image has the same measurement in every format. qemu-img gives each VHD, VHDX and VMDK file a new random identifier.
 
 import { execFileSync } from 'node:child_process';

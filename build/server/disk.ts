@@ -1,4 +1,4 @@
-// node build/server/disk.ts SOURCE DISK: writes the boot disk, a study disk or a state disk in a platform's format (docs/server-platforms.md).
+// node build/server/disk.ts SOURCE DISK: writes the boot disk, a study disk or a state disk in a platform's format (docs/guides/server-platforms.md).
 
 import { Command } from 'commander';
 import { Failure } from '../../src-enclave/common/base/failure.ts';

@@ -1,4 +1,4 @@
-// Runs a whole study on the sample letters with the commands of docs/federation.md, on loopback: `study`, `serve`, `office follow` and one
+// Runs a whole study on the sample letters with the commands of docs/guides/running-a-study.md, on loopback: `study`, `serve`, `office follow` and one
 // `join` for each hospital. It uses synchronous training, secure aggregation and the default recipe. Every party has its own processes and
 // data folder. CPU time and memory are read from /proc, so this needs Linux.
 

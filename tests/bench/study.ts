@@ -1,5 +1,5 @@
-// `npm run study` compares the paper's two methods with local-only, centralised and plain federated training (docs/study/README.md).
-// Usage: npm run study -- DATA_FOLDER [--out docs/study] [--writer MODEL] [--tasks cancer,ade] [--columns plain,split] [--seeds 1] [--threads 1]
+// `npm run study` compares the paper's two methods with local-only, centralised and plain federated training (docs/reference/study/README.md).
+// Usage: npm run study -- DATA_FOLDER [--out docs/reference/study] [--writer MODEL] [--tasks cancer,ade] [--columns plain,split] [--seeds 1] [--threads 1]
 // It skips the runs that OUT/runs.jsonl already has, resumes an interrupted one, and rewrites OUT/table.md after every run.
 
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -28,7 +28,7 @@ const retiredFlags = ['ways', 'partitions', 'methods', 'rounds', 'longest'];
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: {
-    out: { type: 'string', default: 'docs/study' },
+    out: { type: 'string', default: 'docs/reference/study' },
     seeds: { type: 'string', default: '1' },
     tasks: { type: 'string', default: 'cancer,abstracts,ade,rqe,symptoms,answers' },
     columns: { type: 'string', default: columns.join() },
@@ -124,7 +124,8 @@ async function measure(
 }
 
 async function compare(dataFolder: string | undefined): Promise<void> {
-  if (dataFolder === undefined) throw new Error('Usage: npm run study -- DATA_FOLDER. See docs/study/README.md.');
+  if (dataFolder === undefined)
+    throw new Error('Usage: npm run study -- DATA_FOLDER. See docs/reference/study/README.md.');
   for (const name of retiredFlags)
     if (name in values) say(`--${name} has no effect any more. Choose runs with --tasks and --columns.`);
   const asked = chosenNames('tasks', Object.keys(datasets));

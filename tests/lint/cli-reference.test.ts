@@ -1,4 +1,4 @@
-// Checks that docs/cli.md matches the command line's own tables.
+// Checks that docs/reference/cli.md matches the command line's own tables.
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -12,7 +12,7 @@ const runnable = allCommands
     flags: (text.flags ?? []).flatMap(([, ...group]) => group.map(([syntax]) => syntax.replace(/ .*/, ''))),
   }));
 
-it('docs/cli.md is up to date', async () => {
+it('docs/reference/cli.md is up to date', async () => {
   expect(page, 'Run `npm run docs:cli`.').toBe(await cliReference());
 });
 

@@ -8,11 +8,11 @@ import { readResults, type Column, type Result } from '../bench/comparison/resul
 import { comparisonPage, scoreTable } from '../bench/comparison/table.ts';
 
 const root = join(import.meta.dirname, '../..');
-const committed = readResults(join(root, 'docs/study/runs.jsonl'));
+const committed = readResults(join(root, 'docs/reference/study/runs.jsonl'));
 const unpadded = (markdown: string): string => markdown.replaceAll(/([ -])\1+/g, '$1');
 
-it('docs/study/table.md shows the committed results', () => {
-  expect(readFileSync(join(root, 'docs/study/table.md'), 'utf8')).toBe(comparisonPage(committed));
+it('docs/reference/study/table.md shows the committed results', () => {
+  expect(readFileSync(join(root, 'docs/reference/study/table.md'), 'utf8')).toBe(comparisonPage(committed));
 });
 
 it('the README shows their accuracy', () => {

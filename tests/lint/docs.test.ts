@@ -25,6 +25,7 @@ const files = entries.filter(({ isFile }) => isFile).map(({ path }) => path);
 const foreignFiles = new Set(['docs/Privacy.md', 'docs/attestation_process.md']);
 
 const pages = ['README.md', 'CHANGELOG.md', ...files.filter((path) => /^docs\/.*\.md$/.test(path))];
+const manualPage = /^docs\/(tutorials|guides|explanations|reference)\/[^/]+$/;
 const withoutCodeBlocks = (markdown: string): string => markdown.replaceAll(/^ *```.*?^ *```/gms, '');
 
 /** Returns the anchors that GitHub gives to a page's headings. A repeated heading gets `-1`, `-2` and so on. */
@@ -70,12 +71,12 @@ const missingFiles = (markdown: string): string[] => [
   ...matches(markdown, shortPath).filter((path) => !files.some((file) => `/${file}`.endsWith(`/${path}`))),
 ];
 
-/** Checks the references to pages in source code: `docs/PAGE.md` with or without an anchor, and `PAGE.md#anchor`. */
+/** Checks the references to pages in source code, which have the form `docs/FOLDER/PAGE.md` with or without an anchor. */
 const brokenReferences = (source: string): string[] =>
-  [
-    ...matches(source, /(?<![\w./-])(?:\.\.\/)*(docs\/[\w/-]+\.md\b(?:#[\p{L}\p{N}_-]+)?)/gu),
-    ...matches(source, /(?<![\w./-])([a-z][\w-]*\.md#[\p{L}\p{N}_-]+)/gu).map((link) => `docs/${link}`),
-  ].filter((link) => !resolves(link, 'README.md') && !foreignFiles.has(link));
+  matches(
+    source,
+    /(?<![\w./-])(?:\.\.\/)*(docs\/[\w/-]+\.md\b(?:#[\p{L}\p{N}_-]+)?|[a-z][\w-]*\.md#[\p{L}\p{N}_-]+)/gu,
+  ).filter((link) => !resolves(link, 'README.md') && !foreignFiles.has(link));
 
 it('the README or the index of the manual leads to every page', () => {
   const indexes = ['README.md', 'docs/README.md'].filter((index) => paths.has(index));
@@ -84,7 +85,7 @@ it('the README or the index of the manual leads to every page', () => {
       matches(textOf(index), /\]\(([^)#]+)/g).map((to) => posix.join(posix.dirname(index), to)),
     ),
   );
-  expect(pages.filter((page) => posix.dirname(page) === 'docs' && !linked.has(page))).toEqual([]);
+  expect(pages.filter((page) => manualPage.test(page) && !linked.has(page))).toEqual([]);
 });
 
 it.each(pages)('the links, anchors and file names in %s resolve', (page) => {
@@ -107,15 +108,16 @@ it('finds broken links, anchors, file names and references', () => {
     'ε-twice-1',
   ]);
   const links = '[a](gone.md) [b](#gone) [c](cli.md#gone) [d](cli.md#cloister-train) <img src="gone.png">';
-  expect(brokenLinks(links, 'docs/api.md')).toEqual(['gone.md', '#gone', 'cli.md#gone', 'gone.png']);
+  expect(brokenLinks(links, 'docs/reference/api.md')).toEqual(['gone.md', '#gone', 'cli.md#gone', 'gone.png']);
   const names = 'Run .ci/gone. See `src-main/gone`, `cli/gone.ts`, `cli/program.ts` and `tests/<name>.ts`.';
   expect(missingFiles(names)).toEqual(['.ci/gone', 'src-main/gone', 'cli/gone.ts']);
-  const comment = '// See docs/gone.md, docs/cli.md#gone, api.md#gone and docs/cli.md#cloister-train.';
-  expect(brokenReferences(comment)).toEqual(['docs/gone.md', 'docs/cli.md#gone', 'docs/api.md#gone']);
+  const comment =
+    '// See docs/gone.md, docs/reference/cli.md#gone, api.md#gone and docs/reference/cli.md#cloister-train.';
+  expect(brokenReferences(comment)).toEqual(['docs/gone.md', 'docs/reference/cli.md#gone', 'api.md#gone']);
 });
 
 it('every “cannot” on the data protection page names a test that exists', () => {
-  const page = textOf('docs/data-protection.md').replaceAll(/\s+/g, ' ');
+  const page = textOf('docs/explanations/data-protection.md').replaceAll(/\s+/g, ' ');
   const tests = [...page.matchAll(/- (T\d+): `([^`]+)`, “([^”]+)”/g)];
   expect(tests.filter(([, , file = '', title = '']) => !textOf(file).includes(title)).map(([, id]) => id)).toEqual([]);
   const cited = page

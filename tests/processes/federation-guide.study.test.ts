@@ -1,4 +1,4 @@
-// docs/federation.md, command by command, on real processes. Added to what the page says: a small model, an address on this computer,
+// docs/guides/running-a-study.md, command by command, on real processes. Added to what the page says: a small model, an address on this computer,
 // and as flags what a person would be asked.
 
 import { spawn } from 'node:child_process';
@@ -23,7 +23,7 @@ import {
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
-const guide = readFileSync(join(import.meta.dirname, '../../docs/federation.md'), 'utf8');
+const guide = readFileSync(join(import.meta.dirname, '../../docs/guides/running-a-study.md'), 'utf8');
 const unrun = new Set(guide.match(/^cloister .*/gm));
 
 /** The words of the first command of the page that has this in it. */

@@ -145,9 +145,9 @@ it('leaves an adapter that evaluates to the metrics of the run', async () => {
 const hasModules = (...names: readonly string[]): boolean =>
   spawnSync('python3', ['-c', `import ${names.join(', ')}`]).status === 0;
 
-it('is merged into the base by the script of docs/split.md', ({ skip }) => {
+it('is merged into the base by the script of docs/explanations/split.md', ({ skip }) => {
   skip(!hasModules('numpy', 'safetensors'), 'python3 has no numpy and safetensors');
-  const page = readFileSync(join(import.meta.dirname, '../../docs/split.md'), 'utf8');
+  const page = readFileSync(join(import.meta.dirname, '../../docs/explanations/split.md'), 'utf8');
   const [, script] = /```python\n([\s\S]*?)```/.exec(page) ?? [];
   writeFileSync(join(folder, 'merge.py'), expectDefined(script, 'script'));
   const ended = spawnSync('python3', ['merge.py', 'tiny', 'plain/adapter', 'merged'], {

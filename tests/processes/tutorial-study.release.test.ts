@@ -1,4 +1,4 @@
-// Runs the commands of docs/tutorial-study.md on real processes. The test adds a tiny model, a free port, and `--approve` in place of
+// Runs the commands of docs/tutorials/first-study.md on real processes. The test adds a tiny model, a free port, and `--approve` in place of
 // the hash that a person would type.
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -14,7 +14,7 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
 const root = join(import.meta.dirname, '../..');
-const page = readFileSync(join(root, 'docs/tutorial-study.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/tutorials/first-study.md'), 'utf8');
 const commands = [...page.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) => block.split('\n'));
 
 /** Splits a command into its arguments, without the program's name. */

@@ -1,4 +1,4 @@
-// Runs the commands of docs/tutorial.md on small made-up files.
+// Runs the commands of docs/tutorials/first-model.md on small made-up files.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ it('leads from a file to predictions and a simulation', async () => {
   );
   writeFileSync(join(folder, 'letters.csv'), ['id,letter,thrombosis', ...rows].join('\n'));
   writeFileSync(join(folder, 'new.csv'), 'id,letter\n007,A clot in the thigh vein.\n008,A dry cough.\n');
-  const page = readFileSync(join(import.meta.dirname, '../../docs/tutorial.md'), 'utf8');
+  const page = readFileSync(join(import.meta.dirname, '../../docs/tutorials/first-model.md'), 'utf8');
   const results: unknown[] = [];
   for (const [, command = ''] of page.matchAll(/```sh\ncloister (.*)\n```/g))
     results.push(JSON.parse((await cliHere(command.split(' '), folder, join(folder, 'home'))).lines.at(-1) ?? ''));

@@ -13,7 +13,9 @@ const root = join(import.meta.dirname, '../..');
 const python = process.env['CLOISTER_PYTHON'];
 const released = (commit: string): string =>
   readFileSync(join(root, `tests/fixtures/released/loaders/${commit}.py`), 'utf8');
-const today = [...readFileSync(join(root, 'docs/adapter-format.md'), 'utf8').matchAll(/```python\n(.*?)```/gs)]
+const today = [
+  ...readFileSync(join(root, 'docs/reference/adapter-format.md'), 'utf8').matchAll(/```python\n(.*?)```/gs),
+]
   .flatMap(([, code = '']) => (code.includes('def ') ? code : []))
   .join('\n');
 

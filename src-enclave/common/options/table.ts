@@ -163,7 +163,7 @@ export const trainingOptions = {
   system: text('<prompt>', 'system prompt for questions, and for conversations that do not have one', {
     recorded: 'apart',
   }),
-  thinking: toggle('train the model to write its reasoning before each response (docs/writing.md)', {
+  thinking: toggle('train the model to write its reasoning before each response (docs/guides/generative-models.md)', {
     recorded: 'if-chosen',
   }),
   seed: whole(0, 4_294_967_295, 'random seed', { default: 1, recorded: 'always' }),
@@ -175,7 +175,7 @@ export const privacyOptions = {
   epsilon: real(
     0.01,
     1000,
-    'train with differential privacy (DP-SGD) at this ε; smaller values give more privacy and lower accuracy (docs/privacy.md)',
+    'train with differential privacy (DP-SGD) at this ε; smaller values give more privacy and lower accuracy (docs/explanations/privacy.md)',
     { otherwise: 'no differential privacy' },
   ),
   delta: real(1e-12, 0.1, 'δ of differential privacy: the probability with which the ε guarantee may fail', {
@@ -244,7 +244,7 @@ export const federationOptions = {
   aggregate: parsed(
     '<list>',
     'aggregate',
-    'aggregation rule: mean, lora-product, or the Byzantine-robust median, trimmed-mean, krum, multi-krum or bulyan; can be combined with fedavgm, fedadam, fedyogi, fedadagrad, fedprox, ffa-lora, rolora, adjusted, most-rows, secure (docs/federated-training.md)',
+    'aggregation rule: mean, lora-product, or the Byzantine-robust median, trimmed-mean, krum, multi-krum or bulyan; can be combined with fedavgm, fedadam, fedyogi, fedadagrad, fedprox, ffa-lora, rolora, adjusted, most-rows, secure (docs/explanations/training-modes.md)',
     { otherwise: 'mean, with outliers clipped' },
   ),
   line: real(0.01, 1e6, 'bandwidth of the slowest hospital’s connection, used to choose the training mode', {
@@ -366,14 +366,16 @@ export const studyOptions = {
   validators: text('<a,b,…>', 'additional hospitals that do not train, and validate the final model on all their rows'),
   validate: text('<adapter>', 'run a validation study without training, in which all hospitals evaluate this adapter'),
   closed: toggle('prevent the study office from adding hospitals later'),
-  attestedHospitals: toggle('admit only hospitals that pass attestation with the measured image (docs/server.md)'),
+  attestedHospitals: toggle(
+    'admit only hospitals that pass attestation with the measured image (docs/guides/server.md)',
+  ),
   channel: protectionOptions.channel,
   licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 for the built-in model' }),
   simulated: toggle('use simulated attestation, which does not verify the server; for testing only'),
   unattested: toggle(
-    'run a real study on an ordinary server that is not attested; implies --secure-aggregation and --closed, and needs at least three hospitals (docs/unattested.md)',
+    'run a real study on an ordinary server that is not attested; implies --secure-aggregation and --closed, and needs at least three hospitals (docs/guides/unattested.md)',
   ),
-  flower: text('<fab>', 'run the study on a Flower SuperLink with this Flower app bundle (docs/flower.md)'),
+  flower: text('<fab>', 'run the study on a Flower SuperLink with this Flower app bundle (docs/guides/flower.md)'),
 };
 
 export const writingOptions = {

@@ -94,7 +94,7 @@ export const linearTermsSchema = z.strictObject({
   headTensors: z.array(z.string().max(400)).min(1).max(2).optional(),
   /** For training in rounds: the largest factor by which the server extends the adapter's mean update (aggregation/server-rate.ts). */
   maxServerRate: z.number().min(1).max(2).optional(),
-  /** True if classifiers use all rows, and any sample is stratified (docs/limits.md). Earlier terms use as many rows as fit into memory. */
+  /** True if classifiers use all rows, and any sample is stratified (docs/reference/limits.md). Earlier terms use as many rows as fit into memory. */
   usesAllRows: z.literal(true).optional(),
   /** True if the linear extractor takes the sum `cues`. */
   countsCues: z.literal(true).optional(),

@@ -119,7 +119,7 @@ export function expectUsable(
   if (isSimulated || approvesSoftware(accepted)) return;
   throw new Failure(
     'policy-refused',
-    'This attestation policy lists no approved software for the server, so every hospital would reject the server. See docs/attestation.md for what to list.',
+    'This attestation policy lists no approved software for the server, so every hospital would reject the server. See docs/explanations/attestation.md for what to list.',
   );
 }
 

@@ -1,4 +1,4 @@
-// Parses a model's config.json into our own configuration. This is the only list of the supported families; docs/adding-a-family.md
+// Parses a model's config.json into our own configuration. This is the only list of the supported families; docs/guides/adding-a-family.md
 // explains how to add one.
 
 import { z } from 'zod';

@@ -1,5 +1,5 @@
 // Derives from a study's terms how large a hospital's pad book must be. It assumes the largest vocabulary and the longest training that
-// the terms allow, so most studies use much less (docs/channel.md).
+// the terms allow, so most studies use much less (docs/explanations/channel.md).
 
 import { assumedSize } from '../../common/schemas/study/expected-size.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';

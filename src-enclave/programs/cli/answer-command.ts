@@ -1,6 +1,6 @@
 // Implements `cloister answer`, which keeps an adapter loaded so that another program can request predictions. Each line of standard input
 // is a JSON list of texts, and gets one line of output with a prediction for each text. The package's `loadAdapter` is its client
-// (docs/api.md).
+// (docs/reference/api.md).
 
 import { answerSchema } from '../../common/options/run-options.ts';
 import { createInterface } from 'node:readline';

@@ -22,7 +22,7 @@ Examples:
 export const recordExamples = `
 Examples:
   $ cloister record add --from study.json
-      add a project, ethics approval, data-use agreement or consent (see docs/data.md)
+      add a project, ethics approval, data-use agreement or consent (see docs/guides/datasets.md)
   $ cloister record list
   $ cloister record export letters-v1-pilot --fhir --out consent.fhir.json
 `;

@@ -192,7 +192,7 @@ const auditCommands: readonly CommandText[] = [
   ),
 ];
 
-/** All commands, in the order of the help. docs/cli.md is generated from them. */
+/** All commands, in the order of the help. docs/reference/cli.md is generated from them. */
 export const commands: readonly CommandText[] = [
   {
     name: 'simulate',

@@ -16,7 +16,7 @@ export function labelsOf({ sidecar, published, definition }: Trained): readonly 
 export const isMultiLabel = ({ definition: { head } }: Trained): boolean =>
   head.kind === 'classification' && head.isMultiLabel === true;
 
-/** Returns cloister.json and, if there is a decision rule, decision.json. See docs/adapter-format.md. */
+/** Returns cloister.json and, if there is a decision rule, decision.json. See docs/reference/adapter-format.md. */
 export function classifierFiles(trained: Trained): readonly ExportFile[] {
   const { sidecar, decision } = trained;
   return [

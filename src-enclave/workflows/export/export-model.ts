@@ -1,5 +1,5 @@
 // Exports a trained model, with its model card, in a format that other programs can load. The CLI and the app both use this entry point
-// (see docs/export.md).
+// (see docs/guides/export.md).
 
 import { basename, dirname, extname, join, resolve } from 'node:path';
 

@@ -56,7 +56,7 @@ export const codeBlock = (language: string, ...lines: readonly string[]): readon
 export function cannotHold(format: ExportFormat, what: string, instead: ExportFormat | null): Failure {
   const remedy =
     instead === null
-      ? 'No export format supports this. Load the adapter folder directly with PEFT (docs/adapter-format.md).'
+      ? 'No export format supports this. Load the adapter folder directly with PEFT (docs/reference/adapter-format.md).'
       : `Export the model as ${instead} instead.`;
   return new Failure('option-invalid', `The format ${format} does not support ${what}. ${remedy}`);
 }

@@ -2,7 +2,7 @@
 
 Usage: python3 tests/bench/comparison/prepare.py DOWNLOADS DATA_FOLDER
 
-DOWNLOADS holds the unpacked datasets, in any subfolders. docs/study/README.md says where they are published.
+DOWNLOADS holds the unpacked datasets, in any subfolders. docs/reference/study/README.md says where they are published.
 """
 
 import csv

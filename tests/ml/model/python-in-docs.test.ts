@@ -1,4 +1,4 @@
-// The Python of docs/adapter-format.md gives what Cloister gives.
+// The Python of docs/reference/adapter-format.md gives what Cloister gives.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -32,7 +32,9 @@ const root = join(import.meta.dirname, '../../..');
 const base = join(root, 'assets/models/minilm-med');
 const withPeft = process.env['CLOISTER_PYTHON'];
 const hasPython = spawnSync('python3', ['--version']).status === 0;
-const blocks = [...readFileSync(join(root, 'docs/adapter-format.md'), 'utf8').matchAll(/```python\n(.*?)```/gs)];
+const blocks = [
+  ...readFileSync(join(root, 'docs/reference/adapter-format.md'), 'utf8').matchAll(/```python\n(.*?)```/gs),
+];
 const block = (defined: string): string => blocks.find(([all]) => all.includes(`def ${defined}(`))?.[1] ?? '';
 
 function python(program: string, defined: readonly string[], input: unknown, expression: string): unknown {

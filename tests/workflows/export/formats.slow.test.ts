@@ -198,7 +198,7 @@ it.each([{}, { curve: bent }])('ONNX of several labels gives each its own sigmoi
 
 it('classify.py cuts, counts and decides with the Python of the docs', () => {
   const read = (path: string): string => readFileSync(join(import.meta.dirname, '../../..', path), 'utf8');
-  const [docs, script] = [read('docs/adapter-format.md'), read('assets/export/classify.py')];
+  const [docs, script] = [read('docs/reference/adapter-format.md'), read('assets/export/classify.py')];
   for (const name of ['pieces', 'passages', 'cut', 'word_logits', 'along_curve', 'decide_each', 'decide'])
     expect(script).toContain(new RegExp(`^def ${name}\\(.*\\n(?: .*\\n)+`, 'm').exec(docs)?.[0]);
 });

@@ -1,5 +1,5 @@
 // Schemas for labelling a dataset that was imported without labels: the settings asked for at import, and the data that the labelling
-// screen shows. See docs/labelling.md.
+// screen shows. See docs/guides/labelling.md.
 
 import { z } from 'zod';
 import { hasLabelSets, hasTarget, supports, type Task } from '../tasks/index.ts';

@@ -1,4 +1,4 @@
-// Applies the small-count rule (docs/small-counts.md) to tables and test results that are published. It suppresses a small number of rows
+// Applies the small-count rule (docs/explanations/small-counts.md) to tables and test results that are published. It suppresses a small number of rows
 // with or without a label, and the figures from which that number follows.
 
 import { sumBy } from '../../base/sums.ts';

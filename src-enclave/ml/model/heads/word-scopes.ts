@@ -1,7 +1,7 @@
 // Splits a text into words, and sorts them into those that are affirmed, those that are denied or hypothetical, and those about a relative.
 // The word model counts each group separately, so "no carcinoma" never earns the weight of "carcinoma". The method is that of ConText
 // (Harkema et al. 2009): a cue governs the neighbouring words of its clause. It knows English cues and the commonest German and Spanish
-// ones. These patterns are part of the adapter format, and docs/adapter-format.md has them in Python.
+// ones. These patterns are part of the adapter format, and docs/reference/adapter-format.md has them in Python.
 
 /** Chinese has no spaces, so each character counts as a word. */
 const wordPattern = /[\u3400-\u9FFF]|(?:(?![\u3400-\u9FFF])[\p{L}\p{N}])+/gu;

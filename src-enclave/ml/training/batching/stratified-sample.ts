@@ -1,4 +1,4 @@
-// The rule by which training takes a sample of its rows (docs/limits.md). Rows are grouped by their rarest label, and every group keeps its
+// The rule by which training takes a sample of its rows (docs/reference/limits.md). Rows are grouped by their rarest label, and every group keeps its
 // share to within one row. A fit that can weight its rows also gets a minimum number from each rare group, with weights that restore the
 // group's share (inverse probability weighting).
 

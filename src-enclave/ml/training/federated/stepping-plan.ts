@@ -6,7 +6,7 @@ import { minRowsInSum } from '../../../common/wire/masked-steps.ts';
 import { passesOverLongTexts } from '../linear/tuning-plan.ts';
 import { trainingRecipe, warmupFraction, withPasses } from '../scale-to-dataset.ts';
 
-/** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/security.md). */
+/** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/explanations/security.md). */
 export const minRowsPerHospital = 4;
 /** At least two hospitals take part in each step. */
 const minBatch = 2 * minRowsPerHospital;

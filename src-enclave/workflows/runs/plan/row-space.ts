@@ -1,4 +1,4 @@
-// Estimates the memory and the temporary disk space that a site's rows take in training (docs/limits.md), and refuses too many rows before
+// Estimates the memory and the temporary disk space that a site's rows take in training (docs/reference/limits.md), and refuses too many rows before
 // the model reads any of them.
 
 import { statfs } from 'node:fs/promises';

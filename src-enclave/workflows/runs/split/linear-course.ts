@@ -1,4 +1,4 @@
-// The classifier's recipe (docs/accuracy.md) behind the cut of a split model. The server holds the rows of all hospitals, so it fits the
+// The classifier's recipe (docs/reference/accuracy.md) behind the cut of a split model. The server holds the rows of all hospitals, so it fits the
 // linear stage as one site. Each round's adapter is combined with that stage, never with an earlier round's model, so published word
 // weights always come from the current rows (docs/decisions/0031-a-split-server-is-one-site.md).
 

@@ -1,5 +1,5 @@
-// docs/server.md, command by command: the image under QEMU's software emulation with OVMF and swtpm, on loopback, and then on the devices
-// and disk formats of docs/server-platforms.md. It takes about fifteen minutes of one core, and the packages that the page names.
+// docs/guides/server.md, command by command: the image under QEMU's software emulation with OVMF and swtpm, on loopback, and then on the devices
+// and disk formats of docs/guides/server-platforms.md. It takes about fifteen minutes of one core, and the packages that the page names.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -32,7 +32,7 @@ async function run(script: string, cwd: string): Promise<void> {
   expect(code, readFileSync(join(cwd, 'shell.log'), 'utf8').slice(-4000)).toBe(0);
 }
 
-const page = readFileSync(join(root, 'docs/server.md'), 'utf8');
+const page = readFileSync(join(root, 'docs/guides/server.md'), 'utf8');
 const commandsOf = (text: string): string =>
   [...text.matchAll(/^```sh\n(.*?)^```/gms)].map(([, block]) => block).join('');
 const section = (from: string, to: string): string => commandsOf(page.slice(page.indexOf(from), page.indexOf(to)));
