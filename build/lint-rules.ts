@@ -32,7 +32,7 @@ function isTask(node: Node | undefined): boolean {
 const isText = (node: Node | undefined): boolean => node?.type === 'Literal' && typeof node.value === 'string';
 
 const message =
-  'Do not tell tasks apart by their names: ask for what matters (specOf, supports, writes, hasPair in common/schemas/tasks), or add it to the spec.';
+  'Do not tell tasks apart by their names: ask for what matters (specOf, supports, isGenerative, hasPair in common/schemas/tasks), or add it to the spec.';
 
 const noTaskLiteral = {
   create: (context: Context) => ({

@@ -14,7 +14,7 @@ import type {
   RunPlan,
   RunResult,
 } from '../common/schemas/results/run-events.ts';
-import { writes } from '../common/schemas/tasks/index.ts';
+import { isGenerative } from '../common/schemas/tasks/index.ts';
 import { RunHistory, type EvaluationEvent, type EventOf } from './run-history.ts';
 import { de } from './words/de.ts';
 import { en, type ReportWords } from './words/en.ts';
@@ -163,6 +163,6 @@ export function measureIn(view: RunView): Measure {
  * finite.
  */
 export function scoreOf(view: RunView, metrics: Metrics, measure = measureIn(view)): number | null {
-  const score = writes(view.plan.data.task) ? (metrics.perplexity ?? null) : scoreBy(measure, metrics);
+  const score = isGenerative(view.plan.data.task) ? (metrics.perplexity ?? null) : scoreBy(measure, metrics);
   return Number.isFinite(score) ? score : null;
 }

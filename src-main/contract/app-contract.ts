@@ -35,12 +35,12 @@ import { runIdSchema } from '../../src-enclave/common/schemas/results/run-record
 import { textLengthsSchema } from '../../src-enclave/common/schemas/datasets/text-lengths.ts';
 import {
   fileToCheckSchema,
-  labelledTrialSchema,
-  startTrialSchema,
-  trialReadingSchema,
-  trialTextsSchema,
-  trialViewSchema,
-} from '../../src-enclave/common/schemas/results/trial.ts';
+  labelledTestRunSchema,
+  startTestRunSchema,
+  testRunReadingSchema,
+  testRunTextsSchema,
+  testRunViewSchema,
+} from '../../src-enclave/common/schemas/results/test-run.ts';
 import { checkedReadingSchema } from '../../src-enclave/common/schemas/datasets/plausibility.ts';
 import {
   pageRequestSchema,
@@ -303,13 +303,13 @@ export const appContract = {
   trials: {
     ...tuningCalls,
     sample: invoke(z.object({ name: z.enum(['letters', 'forms', 'answers']) }), chosenFileSchema),
-    look: invoke(z.object({ ticket, reading: trialReadingSchema }), trialViewSchema),
-    lengths: invoke(trialTextsSchema.extend({ ticket }), textLengthsSchema),
+    look: invoke(z.object({ ticket, reading: testRunReadingSchema }), testRunViewSchema),
+    lengths: invoke(testRunTextsSchema.extend({ ticket }), textLengthsSchema),
     check: invoke(fileToCheckSchema.extend({ ticket }), checkedReadingSchema),
     /** Starts a test run on a chosen file. The file's handle (`ticket`) stays valid if the start fails, so that the user can retry. */
-    start: invoke(startTrialSchema.extend({ ticket }), id),
+    start: invoke(startTestRunSchema.extend({ ticket }), id),
     /** Starts a test run on a dataset version that was labelled in the app. */
-    onLabels: invoke(labelledTrialSchema, id),
+    onLabels: invoke(labelledTestRunSchema, id),
     import: invoke(id, importViewSchema),
   },
   pads: {

@@ -41,7 +41,7 @@ export { comparable } from '../../src-enclave/common/schemas/tasks/fields/compar
 export { parseUnit } from '../../src-enclave/common/schemas/tasks/fields/units.ts';
 export { entryOf, typedValue } from '../../src-enclave/common/schemas/tasks/fields/typed-value.ts';
 export { formWords, typeSentence } from '../../src-enclave/common/i18n/form-words.ts';
-export * from '../../src-enclave/common/schemas/results/trial.ts';
+export * from '../../src-enclave/common/schemas/results/test-run.ts';
 export * from '../../src-enclave/common/ipc/generation-calls.ts';
 export * from '../../src-enclave/common/schemas/results/unfit-model.ts';
 export {
@@ -53,7 +53,7 @@ export {
   responds,
   specOf,
   supports,
-  writes,
+  isGenerative,
 } from '../../src-enclave/common/schemas/tasks/index.ts';
 export * from '../../src-enclave/common/schemas/results/tried-models.ts';
 export { saySoftware } from '../../src-enclave/common/i18n/software-words.ts';
@@ -76,7 +76,7 @@ export { sayRefusal } from '../../src-enclave/common/i18n/refusal-words.ts';
 export {
   simulationChoiceSchema,
   trainingChoiceSchema,
-  trialRun,
+  testRun,
   type RunEstimateRequest,
   type ChosenRun,
   type SimulationChoice,

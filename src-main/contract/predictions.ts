@@ -10,7 +10,7 @@ import {
   restRequestSchema,
 } from '../../src-enclave/common/schemas/results/predictions.ts';
 import { failureSchema } from '../../src-enclave/common/schemas/results/run-record.ts';
-import { trialReadingSchema } from '../../src-enclave/common/schemas/results/trial.ts';
+import { testRunReadingSchema } from '../../src-enclave/common/schemas/results/test-run.ts';
 import { triedModelSchema } from '../../src-enclave/common/schemas/results/tried-models.ts';
 
 const predictionStateSchema = z.object({
@@ -29,7 +29,7 @@ export type PredictionState = z.infer<typeof predictionStateSchema>;
 const ofFile = triedModelSchema.extend({ ticket: z.string().max(100) });
 
 export const predictionCalls = {
-  fileColumns: invoke(ofFile.extend({ reading: trialReadingSchema }), fileColumnsSchema),
+  fileColumns: invoke(ofFile.extend({ reading: testRunReadingSchema }), fileColumnsSchema),
   /**
    * Asks where to save the output table and starts predicting. Returns false if the user cancels. The input file's handle (`ticket`) stays
    * valid until the table is complete, so that a stopped job can resume.

@@ -224,7 +224,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
         return folder !== null;
       },
       predictRest: (asked) => predictions.start(asked),
-      predictOn: () => predictions.goOn(),
+      predictOn: () => predictions.proceed(),
       prediction: () => predictions.state,
     },
     studies: {

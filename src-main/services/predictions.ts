@@ -61,7 +61,7 @@ export class Predictions {
    * Resumes the file that was stopped or failed.
    * @throws The same errors as `start`.
    */
-  goOn(): void {
+  proceed(): void {
     if (this.#order !== null) this.start(this.#order);
   }
 

@@ -37,7 +37,7 @@ const service = createDataService({
     if (hasModelFailed === true) throw new Error('The model failed.');
     if (ranking?.isDone === true) rankedAt ||= performance.now();
   },
-  onTrialImported: () => {},
+  onTestRunImported: () => {},
 });
 try {
   await service.vault.unlock(passphrase);

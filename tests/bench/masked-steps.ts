@@ -11,7 +11,7 @@ import { splitParameters } from '../../src-enclave/ml/engine/parameter-layout.ts
 import type { OutgoingFrame } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
 import { maskingOf } from '../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
 import { openCoordinator } from '../../src-enclave/federation/coordinators/open-coordinator.ts';
-import { StepPart } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
+import { FedSgdParticipant } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
 import { defaultAggregation } from '../../src-enclave/common/wire/aggregation-rule.ts';
@@ -56,7 +56,11 @@ function federationOf(count: number, isMasked: boolean): () => Promise<Cost> {
     ids.map((participant, stream) => {
       const own = texts.train.filter((_, row) => row % count === stream);
       const masking = maskingOf(terms, { membership: invited(participant), noise: null });
-      const part = new StepPart({ rows: own.length, masking }, { participant, planHash }, shapesOf(initialAdapter));
+      const part = new FedSgdParticipant(
+        { rows: own.length, masking },
+        { participant, planHash },
+        shapesOf(initialAdapter),
+      );
       const join = encodeFrame({ kind: 'join', participant, planHash, ...part.joining }, null);
       questions = deliver(coordinator, participant, join).frames;
       return [participant, { part, source: new StepGradients({ texts: own, seed: 1, stream }) }];

@@ -7,7 +7,11 @@ import {
   maskingOf,
   type DistributedDpSgd,
 } from '../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
-import { SumPart, summingOf, inOneProcess } from '../../src-enclave/federation/participants/secure-participant.ts';
+import {
+  SecureParticipant,
+  summingOf,
+  inOneProcess,
+} from '../../src-enclave/federation/participants/secure-participant.ts';
 import { planNoise } from '../../src-enclave/security/privacy/plan-noise.ts';
 import { privacyLossEpsilon } from '../../src-enclave/security/privacy/privacy-loss.ts';
 import { minContributors, noiseShare, type SumTerms } from '../../src-enclave/common/schemas/study/contributors.ts';
@@ -56,7 +60,7 @@ async function step(
 async function round(terms: SumTerms, parameters: { usual: number | null; mostRows: number }): Promise<void> {
   const parts = named.map((id) => {
     const { summing } = summingOf(terms, { ...inOneProcess, membership: invited(id) });
-    return new SumPart(expectDefined(summing, 'summing'), { participant: id, planHash });
+    return new SecureParticipant(expectDefined(summing, 'summing'), { participant: id, planHash });
   });
   for (const part of parts) part.keep(1, adapterOf(0), { adapter: adapterOf(1), examples: 100, loss: 1 });
   const place = { round: 1, attempt: 1 };
@@ -76,9 +80,9 @@ async function round(terms: SumTerms, parameters: { usual: number | null; mostRo
     }
   }
   await askAll();
-  sum.goOn();
+  sum.advance();
   await askAll();
-  sum.goOn();
+  sum.advance();
   await askAll();
 }
 

@@ -7,7 +7,7 @@ import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.t
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
 import { coordinatorStateSchema } from '../../src-enclave/federation/coordinators/coordinator-snapshot.ts';
-import { Coordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
+import { FedAvgCoordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
 import { encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import {
   contribute,
@@ -25,7 +25,7 @@ import {
 const bits = (tensors: NamedTensors | null): string => adapterHash(expectDefined(tensors, 'tensors'));
 
 /** A run of two rounds in which round 1 is open, everyone has joined and nobody has contributed. */
-function opened(options: Parameters<typeof toyCoordinator>[0] = {}): Coordinator {
+function opened(options: Parameters<typeof toyCoordinator>[0] = {}): FedAvgCoordinator {
   const coordinator = toyCoordinator(options);
   for (const id of coordinator.snapshot().state.participants) deliver(coordinator, id, join(id));
   return coordinator;
@@ -257,7 +257,7 @@ describe('a snapshot', () => {
     const { state, adapter, contributions } = coordinator.snapshot();
     const parsed = coordinatorStateSchema.parse(JSON.parse(JSON.stringify(state)));
     expect(parsed).toEqual(state);
-    const restored = Coordinator.restore({ state: parsed, adapter, contributions }, { clock: fakeClock() });
+    const restored = FedAvgCoordinator.restore({ state: parsed, adapter, contributions }, { clock: fakeClock() });
     expect(essence(restored)).toEqual(essence(coordinator));
     expect(deliver(restored, 'b', join('b'))).toEqual({ frames: [], events: [] });
     expect(sentTo(deliver(restored, 'c', join('c')), 'c')).toMatchObject([{ message: { kind: 'announce', round: 1 } }]);
@@ -268,7 +268,7 @@ describe('a snapshot', () => {
     const coordinator = opened();
     for (const id of ['a', 'b', 'c']) coordinator.receive(id, contribute(id, 1, toyAdapter()));
     expect(coordinator.status()).toBe('Round 1 of 2: all 3 hospitals have contributed, so the round ends now.');
-    const restored = Coordinator.restore(coordinator.snapshot(), { clock: fakeClock() });
+    const restored = FedAvgCoordinator.restore(coordinator.snapshot(), { clock: fakeClock() });
     expect(restored.tick().events.map(({ kind }) => kind)).toEqual(['round-completed', 'round-started']);
     coordinator.tick();
     expect(essence(restored)).toEqual(essence(coordinator));
@@ -284,7 +284,7 @@ describe('a snapshot', () => {
       { ...snapshot, contributions: new Map([['b', toyAdapter(8)]]) },
       { ...snapshot, contributions: new Map() },
     ])
-      expect(() => Coordinator.restore(damaged, { clock })).toThrow('saved state is damaged');
+      expect(() => FedAvgCoordinator.restore(damaged, { clock })).toThrow('saved state is damaged');
   });
 });
 

@@ -8,7 +8,7 @@ import type { CoordinatorSnapshot } from '../../src-enclave/federation/coordinat
 import { runFederation, type FederationEvent } from '../../src-enclave/federation/local/local-federation.ts';
 import type { Stepping } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
 import type { SteppingPlan } from '../../src-enclave/federation/coordinators/coordinator-options.ts';
-import { StepCoordinator } from '../../src-enclave/federation/coordinators/fedsgd-coordinator.ts';
+import { FedSgdCoordinator } from '../../src-enclave/federation/coordinators/fedsgd-coordinator.ts';
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import { decodeRunState, encodeRunState, initialRunState } from '../../src-enclave/workflows/runs/folder/run-state.ts';
@@ -53,8 +53,8 @@ const options = (clock: FakeClock, deadlineMs: number | null) => ({
   stepping,
 });
 
-function begun(clock: FakeClock = fakeClock(), deadlineMs: number | null = null): StepCoordinator {
-  return new StepCoordinator(options(clock, deadlineMs));
+function begun(clock: FakeClock = fakeClock(), deadlineMs: number | null = null): FedSgdCoordinator {
+  return new FedSgdCoordinator(options(clock, deadlineMs));
 }
 
 const hospitals = Object.keys(rowsOf).map((id) => ({
@@ -64,7 +64,7 @@ const hospitals = Object.keys(rowsOf).map((id) => ({
   train: toyStepping(id),
 }));
 
-async function run(coordinator: StepCoordinator, most = Infinity): Promise<FederationEvent<Asked>[]> {
+async function run(coordinator: FedSgdCoordinator, most = Infinity): Promise<FederationEvent<Asked>[]> {
   const told: FederationEvent<Asked>[] = [];
   if (most === 0) return told;
   for await (const event of runFederation({ coordinator, participants: hospitals })) {
@@ -116,7 +116,7 @@ describe('training together step by step', () => {
       let coordinator = begun();
       for (const piece of pieces) {
         await run(coordinator, piece);
-        coordinator = StepCoordinator.restore(journalled(coordinator.snapshot()), { clock: fakeClock(), stepping });
+        coordinator = FedSgdCoordinator.restore(journalled(coordinator.snapshot()), { clock: fakeClock(), stepping });
       }
       await run(coordinator);
       expect(adapterHash(coordinator.adapter)).toBe(expected);
@@ -143,9 +143,9 @@ describe('training together step by step', () => {
           },
         },
       }));
-    const start = () => new StepCoordinator({ ...options(fakeClock(), null), stepping: plan, rounds: 1 });
+    const start = () => new FedSgdCoordinator({ ...options(fakeClock(), null), stepping: plan, rounds: 1 });
     async function learn(
-      coordinator: StepCoordinator,
+      coordinator: FedSgdCoordinator,
       lossAt: (step: number) => number,
       most = Infinity,
     ): Promise<FederationEvent<Asked>[]> {
@@ -183,7 +183,7 @@ describe('training together step by step', () => {
         let coordinator = start();
         await learn(coordinator, stuckAtFirst, Math.floor(part * total));
         const clock = fakeClock();
-        coordinator = StepCoordinator.restore(journalled(coordinator.snapshot()), { clock, stepping: plan });
+        coordinator = FedSgdCoordinator.restore(journalled(coordinator.snapshot()), { clock, stepping: plan });
         await learn(coordinator, stuckAtFirst);
         expect(adapterHash(coordinator.adapter)).toBe(adapterHash(undisturbed.adapter));
       }
@@ -231,7 +231,7 @@ describe('training together step by step', () => {
 
   it('begins a step again with others when nobody answers, and bears who answers after all', () => {
     const clock = fakeClock();
-    const coordinator = new StepCoordinator({ ...options(clock, 1000), quorum: 1 });
+    const coordinator = new FedSgdCoordinator({ ...options(clock, 1000), quorum: 1 });
     for (const id of ['a', 'b', 'c']) deliver(coordinator, id, join(id));
     const [late = ''] = coordinator.state.stepping?.asked ?? [];
     clock.advance(1001);

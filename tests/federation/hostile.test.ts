@@ -6,8 +6,8 @@ import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import type { CoordinatorEvent } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
-import { Coordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
-import { StepCoordinator } from '../../src-enclave/federation/coordinators/fedsgd-coordinator.ts';
+import { FedAvgCoordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
+import { FedSgdCoordinator } from '../../src-enclave/federation/coordinators/fedsgd-coordinator.ts';
 import { defaultAggregation, type AggregationRule } from '../../src-enclave/common/wire/aggregation-rule.ts';
 import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import {
@@ -105,7 +105,7 @@ describe('a server optimiser', () => {
       for (let round = 1; round <= 4; round++)
         for (const id of ['a', 'b', 'c']) {
           if (isRestarted)
-            coordinator = Coordinator.restore(coordinator.snapshot(), { clock: fakeClock(), aggregation });
+            coordinator = FedAvgCoordinator.restore(coordinator.snapshot(), { clock: fakeClock(), aggregation });
           deliver(coordinator, id, join(id));
           deliver(coordinator, id, contribute(id, round, honest(coordinator.adapter, id, round)));
         }
@@ -118,7 +118,7 @@ describe('a server optimiser', () => {
 describe('steps with one hostile hospital of eight', () => {
   const steps = 60;
   function stepsEnd(attack: string): { error: number; told: CoordinatorEvent[] } {
-    const coordinator = new StepCoordinator({
+    const coordinator = new FedSgdCoordinator({
       participants,
       rounds: 1,
       quorum: 5,

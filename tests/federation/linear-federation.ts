@@ -5,10 +5,10 @@ import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.t
 import type { MessageOf } from '../../src-enclave/federation/coordinators/common-coordinator.ts';
 import type { SteppingPlan } from '../../src-enclave/federation/coordinators/coordinator-options.ts';
 import type { CoordinatorEvent, CoordinatorStep } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
-import { LinearPart, type LinearOptions } from '../../src-enclave/federation/participants/linear-participant.ts';
+import { LinearParticipant, type LinearOptions } from '../../src-enclave/federation/participants/linear-participant.ts';
 import type { MaskingOptions } from '../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
 import { openCoordinator, type AnyCoordinator } from '../../src-enclave/federation/coordinators/open-coordinator.ts';
-import { StepPart } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
+import { FedSgdParticipant } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { decodeFrame, encodeFrame, type FederationFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
@@ -39,7 +39,7 @@ export class LinearHospital {
   onMemberRows: MaskingOptions['onMemberRows'];
   readonly #setting: Required<Setting>;
   readonly #journal = memoryJournal();
-  #parts: { readonly linear: LinearPart<never>; readonly step: StepPart } | null = null;
+  #parts: { readonly linear: LinearParticipant<never>; readonly step: FedSgdParticipant } | null = null;
 
   constructor(place: number, setting: Required<Setting>) {
     this.id = expectDefined(ids[place], 'name');
@@ -74,8 +74,8 @@ export class LinearHospital {
       ? { hospitals: ids, fewest: 3, mostRows: undefined, membership, noise: null, onMemberRows: this.onMemberRows }
       : undefined;
     const stepping = { rows: train.length, labels: [train.length - 8, 8], masking, linear };
-    const step = new StepPart(stepping, sender, shapesOf(initialAdapter(shape)));
-    this.#parts = { linear: new LinearPart(linear, sender), step };
+    const step = new FedSgdParticipant(stepping, sender, shapesOf(initialAdapter(shape)));
+    this.#parts = { linear: new LinearParticipant(linear, sender), step };
     this.inbox = [];
     return encodeFrame({ kind: 'join', ...sender, ...step.joining, linear: this.#parts.linear.member }, null);
   }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { systemClock } from '../../src-enclave/common/base/clock.ts';
 import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
-import { Coordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
+import { FedAvgCoordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
 import { runFederation, type FederationEvent } from '../../src-enclave/federation/local/local-federation.ts';
 import type { Train } from '../../src-enclave/federation/participants/participant.ts';
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
@@ -19,7 +19,7 @@ const hospitals = (count: number, wrap: (train: Train<Step>, id: string) => Trai
     expectedShapes: shapesOf(toyAdapter()),
     train: wrap(toyTraining(index), `h${index}`),
   }));
-const coordinatorOf = (count: number, rounds: number): Coordinator =>
+const coordinatorOf = (count: number, rounds: number): FedAvgCoordinator =>
   toyCoordinator({ participants: hospitals(count).map(({ id }) => id), rounds, quorum: 1 });
 
 /** One word per event, for comparing the course of runs. */
@@ -85,7 +85,7 @@ describe('runFederation', () => {
         words.push(...(await take(events, count)));
         const snapshot = coordinator.snapshot();
         await events.return(new Map());
-        coordinator = Coordinator.restore(snapshot, { clock: fakeClock() });
+        coordinator = FedAvgCoordinator.restore(snapshot, { clock: fakeClock() });
       }
       const last = runFederation({ coordinator, participants: hospitals(3) });
       let next = await last.next();
@@ -104,7 +104,7 @@ describe('runFederation', () => {
     await take(events, 7);
     await events.return(new Map());
     expect(coordinator.snapshot().state.receipts.map(({ participant }) => participant)).toEqual(['h0', 'h1']);
-    const restored = Coordinator.restore(coordinator.snapshot(), { clock: systemClock });
+    const restored = FedAvgCoordinator.restore(coordinator.snapshot(), { clock: systemClock });
     expect(await take(runFederation({ coordinator: restored, participants: hospitals(3) }))).toEqual([
       'h2 trains 1.1',
       'h2 trains 1.2',

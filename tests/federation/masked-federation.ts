@@ -6,12 +6,12 @@ import { createRandom } from '../../src-enclave/common/base/random.ts';
 import type { MessageOf } from '../../src-enclave/federation/coordinators/common-coordinator.ts';
 import type { SteppingPlan } from '../../src-enclave/federation/coordinators/coordinator-options.ts';
 import type { CoordinatorEvent } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
-import { MaskedCoordinator } from '../../src-enclave/federation/coordinators/secure-fedsgd-coordinator.ts';
+import { SecureFedSgdCoordinator } from '../../src-enclave/federation/coordinators/secure-fedsgd-coordinator.ts';
 import type {
   MaskingOptions,
   DistributedDpSgd,
 } from '../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
-import { StepPart } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
+import { FedSgdParticipant } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
 import { sumTensor, wordsOf } from '../../src-enclave/federation/shared/sum-tensor.ts';
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
@@ -38,7 +38,7 @@ export class ToyHospital {
   ignoresDraws = false;
   readonly #rows: number;
   readonly #masking: MaskingOptions;
-  #part: StepPart;
+  #part: FedSgdParticipant;
 
   constructor(id: string, rows: number, masking: MaskingOptions) {
     this.id = id;
@@ -47,10 +47,10 @@ export class ToyHospital {
     this.#part = this.#connect();
   }
 
-  #connect(): StepPart {
+  #connect(): FedSgdParticipant {
     const rows = this.#rows;
     const stepping = { rows, labels: [rows - 3, 3], masking: this.#masking };
-    return new StepPart(stepping, { participant: this.id, planHash }, shapesOf(adapterOf(1)));
+    return new FedSgdParticipant(stepping, { participant: this.id, planHash }, shapesOf(adapterOf(1)));
   }
 
   /** Over a new connection. */
@@ -84,7 +84,7 @@ export class MaskedFederation {
   readonly events: CoordinatorEvent[] = [];
   /** The newest for each hospital that it has not answered. */
   readonly questions = new Map<string, Question>();
-  coordinator: MaskedCoordinator;
+  coordinator: SecureFedSgdCoordinator;
   readonly #stepping: SteppingPlan;
 
   constructor({ rows = [40, 40, 40, 40], noise, plan, deadlineFactor }: Setting = {}) {
@@ -103,7 +103,12 @@ export class MaskedFederation {
       ...plan,
     };
     const study = { participants: ids, rounds: 2, quorum: 3, planHash, initialAdapter: adapterOf(1), deadlineMs };
-    this.coordinator = new MaskedCoordinator({ ...study, deadlineFactor, clock: this.clock, stepping: this.#stepping });
+    this.coordinator = new SecureFedSgdCoordinator({
+      ...study,
+      deadlineFactor,
+      clock: this.clock,
+      stepping: this.#stepping,
+    });
     for (const hospital of this.hospitals) this.join(hospital);
   }
 
@@ -134,7 +139,7 @@ export class MaskedFederation {
   }
 
   restartServer(snapshot = this.coordinator.snapshot()): void {
-    this.coordinator = MaskedCoordinator.restore(snapshot, { clock: this.clock, stepping: this.#stepping });
+    this.coordinator = SecureFedSgdCoordinator.restore(snapshot, { clock: this.clock, stepping: this.#stepping });
     this.questions.clear();
     for (const hospital of this.hospitals) this.join(hospital);
   }

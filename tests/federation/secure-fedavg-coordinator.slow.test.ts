@@ -10,10 +10,10 @@ import type { CoordinatorEvent, CoordinatorStep } from '../../src-enclave/federa
 import { coordinatorStateSchema } from '../../src-enclave/federation/coordinators/coordinator-snapshot.ts';
 import { runFederation } from '../../src-enclave/federation/local/local-federation.ts';
 import {
-  SumCoordinator,
+  SecureFedAvgCoordinator,
   type SumCoordinatorOptions,
 } from '../../src-enclave/federation/coordinators/secure-fedavg-coordinator.ts';
-import { SumPart } from '../../src-enclave/federation/participants/secure-participant.ts';
+import { SecureParticipant } from '../../src-enclave/federation/participants/secure-participant.ts';
 import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { fakeClock, join, memoryJournal, planHash, toyAdapter, toyTraining } from './toy-federation.ts';
@@ -23,8 +23,8 @@ const hourMs = 3_600_000;
 const summing = { journal: null, peersSecret: null, fewest: 3, clip: 2 };
 const aggregation = { rule: 'mean', mostRows: 1000, secure: true } as const;
 
-function coordinatorOf(options: Partial<SumCoordinatorOptions> = {}): SumCoordinator {
-  return new SumCoordinator({
+function coordinatorOf(options: Partial<SumCoordinatorOptions> = {}): SecureFedAvgCoordinator {
+  return new SecureFedAvgCoordinator({
     participants: hospitals,
     rounds: 1,
     quorum: 3,
@@ -45,15 +45,15 @@ const trainedBy = (index: number): { adapter: NamedTensors; examples: number; lo
 
 /** Hospitals that have trained, and what is on its way to them. */
 class Network {
-  coordinator: SumCoordinator;
+  coordinator: SecureFedAvgCoordinator;
   readonly events: CoordinatorEvent[] = [];
   readonly #journals = new Map(hospitals.map((id) => [id, memoryJournal()]));
-  readonly #parts = new Map<string, SumPart>();
+  readonly #parts = new Map<string, SecureParticipant>();
   #frames: { to: string; frame: Uint8Array }[] = [];
   /** What the server was sent. */
   readonly sent: Uint8Array[] = [];
 
-  constructor(coordinator: SumCoordinator) {
+  constructor(coordinator: SecureFedAvgCoordinator) {
     this.coordinator = coordinator;
   }
 
@@ -61,7 +61,7 @@ class Network {
   start(id: string, hasForgotten = false): void {
     if (hasForgotten) this.#journals.set(id, memoryJournal());
     const journal = expectDefined(this.#journals.get(id), id);
-    const part = new SumPart({ ...summing, journal }, { participant: id, planHash });
+    const part = new SecureParticipant({ ...summing, journal }, { participant: id, planHash });
     const trained = trainedBy(hospitals.indexOf(id));
     part.keep(1, toyAdapter(), trained);
     this.#frames = this.#frames.filter(({ to }) => to !== id);
@@ -77,7 +77,7 @@ class Network {
   restartServer(options: Pick<SumCoordinatorOptions, 'clock' | 'aggregation'>): void {
     const { state, ...tensors } = this.coordinator.snapshot();
     const saved = coordinatorStateSchema.parse(JSON.parse(JSON.stringify(state)));
-    this.coordinator = SumCoordinator.restore({ state: saved, ...tensors }, options);
+    this.coordinator = SecureFedAvgCoordinator.restore({ state: saved, ...tensors }, options);
     this.#frames = [];
     this.tick();
     for (const id of this.#parts.keys()) this.start(id);

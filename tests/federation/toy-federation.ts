@@ -6,7 +6,7 @@ import { sha256Hex } from '../../src-enclave/common/base/digest.ts';
 import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
 import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
 import type { CoordinatorOptions } from '../../src-enclave/federation/coordinators/coordinator-options.ts';
-import { Coordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
+import { FedAvgCoordinator } from '../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
 import type { CoordinatorStep } from '../../src-enclave/federation/coordinators/coordinator-step.ts';
 import type { Train } from '../../src-enclave/federation/participants/participant.ts';
 import {
@@ -39,8 +39,8 @@ export function toyAdapter(...values: readonly number[]): NamedTensors {
   ]);
 }
 
-export function toyCoordinator(options: Partial<CoordinatorOptions> = {}): Coordinator {
-  return new Coordinator({
+export function toyCoordinator(options: Partial<CoordinatorOptions> = {}): FedAvgCoordinator {
+  return new FedAvgCoordinator({
     participants: ['a', 'b', 'c'],
     rounds: 2,
     quorum: 2,
@@ -70,7 +70,7 @@ export function contribute(
 
 /** Receives and ticks, as a coordinator's host does. */
 export function deliver(
-  coordinator: Pick<Coordinator, 'receive' | 'tick'>,
+  coordinator: Pick<FedAvgCoordinator, 'receive' | 'tick'>,
   participant: string,
   frame: Uint8Array,
 ): CoordinatorStep {
@@ -84,7 +84,7 @@ export function sentTo({ frames }: CoordinatorStep, participant: string): Federa
 }
 
 /** A snapshot without what only counts bytes, comparable by value and by bit. */
-export function essence(coordinator: Coordinator): unknown {
+export function essence(coordinator: FedAvgCoordinator): unknown {
   const { state, adapter, contributions } = coordinator.snapshot();
   const hashes = [...contributions].map(([id, tensors]) => [id, adapterHash(tensors)]);
   return { state: { ...state, exchange: [] }, adapter: adapterHash(adapter), hashes };

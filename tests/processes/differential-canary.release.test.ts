@@ -3,7 +3,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { taskNames, writes } from '../../src-enclave/common/schemas/tasks/index.ts';
+import { taskNames, isGenerative } from '../../src-enclave/common/schemas/tasks/index.ts';
 import { hospital } from '../support/any-task-hospital.ts';
 
 const [head, tuned, simulated] = [
@@ -41,7 +41,7 @@ describe('neither a released model nor its difference from its replacement lists
     '%s',
     async (task) => {
       const site = await hospital(task, 'north');
-      await site.run(writes(task) ? `${tuned} --answers 0` : tuned, 'run');
+      await site.run(isGenerative(task) ? `${tuned} --answers 0` : tuned, 'run');
       await site.share('run', 'before');
       await site.withdrawAndRetrain();
       await site.share('run-WC-0001', 'after');

@@ -123,7 +123,7 @@ async function wizard(file: string, ...turns: readonly Case['fields'][]): Promis
     nowMs: Date.now,
     paths: [],
     ...modelsInTest,
-    onTrialImported: () => {},
+    onTestRunImported: () => {},
   });
   try {
     const { vault, imports } = service.handlers;

@@ -1,7 +1,7 @@
 // A trained model fills its dataset's table for every task that has a value.
 
 import { expect, it, onTestFinished } from 'vitest';
-import { hasTarget, taskNames, writes } from '../../src-enclave/common/schemas/tasks/index.ts';
+import { hasTarget, taskNames, isGenerative } from '../../src-enclave/common/schemas/tasks/index.ts';
 import { DatasetTable } from '../../src-enclave/data/registry/table/dataset-table.ts';
 import { openPredictor } from '../../src-enclave/workflows/runs/predict/predictor.ts';
 import { predictTable } from '../../src-enclave/workflows/runs/table/predict-table.ts';
@@ -12,8 +12,8 @@ it.each(taskNames.filter(hasTarget))(
   'predicts the test rows of the task %s, and trusts none of so few',
   async (task) => {
     const site = await hospital(task, 'north');
-    const isLinear = task !== 'spans' && !writes(task);
-    const flags = writes(task) ? ' --epochs 1 --answers 0' : task === 'fields' ? '' : ' --adapter head';
+    const isLinear = task !== 'spans' && !isGenerative(task);
+    const flags = isGenerative(task) ? ' --epochs 1 --answers 0' : task === 'fields' ? '' : ' --adapter head';
     await site.run(`train${flags}`, 'run');
     const computer = { weights: 'stored', engine: 'auto', arithmetic: 'float32', threads: 1 } as const;
     const model = await openPredictor({

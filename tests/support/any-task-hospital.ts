@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { exportAdapter } from '../../src-enclave/workflows/export/export-adapter.ts';
 import type { ImportAnswer } from '../../src-enclave/common/schemas/datasets/import-steps.ts';
-import { writes, type Task } from '../../src-enclave/common/schemas/tasks/index.ts';
+import { isGenerative, type Task } from '../../src-enclave/common/schemas/tasks/index.ts';
 import { releasesCloseToRun } from '../../src-enclave/data/registry/close-releases.ts';
 import { listCertificates } from '../../src-enclave/data/registry/withdrawal.ts';
 import { describeStoredResult } from '../../src-enclave/workflows/runs/release/run-result.ts';
@@ -58,8 +58,8 @@ export async function hospital(task: Task, herWard = 'isolation') {
     });
     await importFile(data, site.at('rows.jsonl'), answers);
   });
-  const model = writes(task) ? site.at('decoder') : site.model;
-  if (writes(task))
+  const model = isGenerative(task) ? site.at('decoder') : site.model;
+  if (isGenerative(task))
     await writeRandomModel(model, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
   const read = await openReader(model);
   const common = ['--dataset', 'notes', '--study', 'pilot', '--threads', '1', ...site.unlock];

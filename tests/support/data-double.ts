@@ -17,14 +17,14 @@ import type {
   PrivacyAccount,
   SignedCertificate,
   StudyEgress,
-  TrialView,
+  TestRunView,
   VaultState,
   WithdrawalEffect,
 } from '../../src-main/contract/index.ts';
-import { checkedReadingOf, tuningDouble } from './trial-sample.ts';
+import { checkedReadingOf, tuningDouble } from './test-run-sample.ts';
 import { labellingView } from './labelling-sample.ts';
 import { labelsDouble } from './labels-double.ts';
-import { trialView } from './trial-sample.ts';
+import { testRunView } from './test-run-sample.ts';
 
 /** What is stored; calls that change something change this. */
 export type DataState = {
@@ -42,7 +42,7 @@ export type DataState = {
   egress: StudyEgress[];
   verdict: AuditVerdict;
   labelling: LabellingView;
-  chosenFile: TrialView;
+  chosenFile: TestRunView;
   generativeModels?: string[];
 };
 
@@ -69,7 +69,7 @@ export function emptyData(): DataState {
     egress: [],
     verdict: { kind: 'empty' },
     labelling: labellingView,
-    chosenFile: trialView,
+    chosenFile: testRunView,
   };
 }
 

@@ -5,7 +5,7 @@ import { expectedOf } from '../../src-enclave/programs/desktop/runs/managed-run.
 import { RunFold } from '../../src-enclave/programs/desktop/runs/run-fold.ts';
 import { simulationChoiceSchema } from '../../src-enclave/common/ipc/run-calls.ts';
 import type { RunEvent, Metrics } from '../../src-enclave/common/schemas/results/run-events.ts';
-import { trialEndOf } from '../../src-enclave/common/schemas/results/trial.ts';
+import { testRunEndOf } from '../../src-enclave/common/schemas/results/test-run.ts';
 import { meanMetrics } from '../../src-enclave/workflows/simulation/mean-metrics.ts';
 import { besideWords } from '../../src-enclave/ml/training/evaluation/baseline.ts';
 import { fitDecision } from '../../src-enclave/ml/tasks/single-label/decision.ts';
@@ -73,7 +73,7 @@ function withRun(events: readonly RunEvent[], state: 'stopped' | 'finished'): Ap
 
 function withTestRun(): AppState {
   const state = withRun(rareFindingEvents(), 'finished');
-  const trial = { endsAtMs: trialEndOf(pictureNowMs), dataset: 'letters@2' };
+  const trial = { endsAtMs: testRunEndOf(pictureNowMs), dataset: 'letters@2' };
   return {
     ...state,
     runs: state.runs.map((run) => ({

@@ -13,7 +13,7 @@ import { labellingAnswers, writeUnlabelledLetters } from './unlabelled-letters.t
 export async function serviceIn(home: string) {
   prepareStore(home);
   const options = { dataRoot: home, keystore: noKeystore, nowMs: () => Date.now(), paths: [], ...modelsInTest };
-  const service = createDataService({ ...options, emit: () => {}, onTrialImported: () => {} });
+  const service = createDataService({ ...options, emit: () => {}, onTestRunImported: () => {} });
   onTestFinished(service.end);
   await service.vault.unlock(passphrase);
   return { home, service, data: service.vault.expectOpen(), labels: service.handlers.labels };

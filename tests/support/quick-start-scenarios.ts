@@ -1,17 +1,17 @@
 // The screens between choosing a file and labelling it, and the sign-off that they postpone.
 
-import { labellingSplit, type ImportAnswers, type TrialView } from '../../src-main/contract/index.ts';
+import { labellingSplit, type ImportAnswers, type TestRunView } from '../../src-main/contract/index.ts';
 import type { Scenario } from './app-double.ts';
 import type { DataState } from './data-double.ts';
 import { answered, datasetEntry, importView, reading, split, withData } from './data-samples.ts';
 import { maskAll } from './steward.ts';
-import { numbersDoubt, trialView } from './trial-sample.ts';
+import { numbersDoubt, testRunView } from './test-run-sample.ts';
 
 const column = { type: 'text', filled: 800, averageCharacters: 9, identifier: null } as const;
-const unlabelledFile: TrialView = {
-  ...trialView,
+const unlabelledFile: TestRunView = {
+  ...testRunView,
   source: {
-    ...trialView.source,
+    ...testRunView.source,
     columns: [
       { ...column, name: 'patient_id', distinct: 512 },
       { ...column, name: 'letter', distinct: 798, averageCharacters: 640 },
@@ -21,13 +21,13 @@ const unlabelledFile: TrialView = {
   columns: { patient_id: 'person', letter: 'text' },
 };
 
-const numberedFile: TrialView = {
-  ...trialView,
+const numberedFile: TestRunView = {
+  ...testRunView,
   source: {
-    ...trialView.source,
-    columns: trialView.source.columns.with(0, { ...column, name: 'letter', type: 'number', distinct: 800 }),
+    ...testRunView.source,
+    columns: testRunView.source.columns.with(0, { ...column, name: 'letter', type: 'number', distinct: 800 }),
   },
-  rows: { ...trialView.rows, rows: trialView.rows.rows.map((cells, row) => cells.with(0, String(101 + row))) },
+  rows: { ...testRunView.rows, rows: testRunView.rows.rows.map((cells, row) => cells.with(0, String(101 + row))) },
 };
 const doubted = { reading: { ...reading, rowErrors: 0, notes: [numbersDoubt] } };
 
@@ -42,8 +42,8 @@ const afterChoosing = (name: string, data: Partial<DataState>): Scenario => ({
   },
 });
 
-const responsesFile: TrialView = {
-  ...trialView,
+const responsesFile: TestRunView = {
+  ...testRunView,
   task: 'generation',
   columns: { question: 'text', answer: 'answer' },
   rows: { columns: ['question', 'answer'], rows: [['When may I shower?', 'Two days after the operation.']] },

@@ -138,7 +138,7 @@ export async function importFile(
 }
 
 /** Stands for the few steps that an import tries. */
-export const trialInTest: TryTraining = async ({ examples }) =>
+export const testRunInTest: TryTraining = async ({ examples }) =>
   await Promise.resolve({
     model: 'minilm-med',
     adapter: 'lora',
@@ -163,7 +163,7 @@ const readerInTest: TextReader = {
 
 /** What an import asks of models: texts of all lengths, and none that labels words. */
 export const modelsInTest = {
-  tryTraining: trialInTest,
+  tryTraining: testRunInTest,
   measureLengths: async (_texts, model) =>
     await Promise.resolve({ model, tokens: [40, 60, 80, 100, 200, 300], canFitHead: true, rarerShare: null }),
   openReader: async () => await Promise.resolve(readerInTest),

@@ -21,7 +21,7 @@ import {
 } from '../schemas/study/counts.ts';
 import type { StudyTerms } from '../schemas/study/study.ts';
 import { noisyStudy } from '../schemas/study/term-rows.ts';
-import { writes } from '../schemas/tasks/index.ts';
+import { isGenerative } from '../schemas/tasks/index.ts';
 import { sayAuroc } from './case-words.ts';
 import { fieldLines } from './field-words.ts';
 import { labelWords } from './label-words.ts';
@@ -224,7 +224,7 @@ function describeFigures(
   const nameOf = (contender: Contender): string =>
     contender === 'baseline' && terms.recipe.form
       ? formWords[language].linearHead
-      : say.contenders[contender === 'baseline' && writes(terms.recipe.task) ? 'untrained' : contender];
+      : say.contenders[contender === 'baseline' && isGenerative(terms.recipe.task) ? 'untrained' : contender];
   const rows = [
     ...(['model', ...otherContenders] as const).flatMap((name) =>
       whole?.[name] ? [{ name: nameOf(name), figures: whole[name] }] : [],
@@ -257,7 +257,7 @@ function describeFigures(
       lead.form && sayReview(lead.form, lead.examples, language),
       ...fieldLines(terms.counts?.jsonFields, rows, language),
       terms.recipe.privacy && say.exact,
-      !writes(terms.recipe.task) && say.intervals,
+      !isGenerative(terms.recipe.task) && say.intervals,
       (lead.aurocError ?? 0) >= minStatedAurocError && sayAurocError(lead, language),
       terms.counts?.hidesSmallCounts &&
         terms.recipe.labels.length > 0 &&

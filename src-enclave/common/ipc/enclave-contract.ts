@@ -38,12 +38,12 @@ import { importViewSchema } from '../schemas/datasets/import-view.ts';
 import { textLengthsSchema } from '../schemas/datasets/text-lengths.ts';
 import {
   fileToCheckSchema,
-  labelledTrialSchema,
-  startTrialSchema,
-  trialReadingSchema,
-  trialTextsSchema,
-  trialViewSchema,
-} from '../schemas/results/trial.ts';
+  labelledTestRunSchema,
+  startTestRunSchema,
+  testRunReadingSchema,
+  testRunTextsSchema,
+  testRunViewSchema,
+} from '../schemas/results/test-run.ts';
 import { checkedReadingSchema } from '../schemas/datasets/plausibility.ts';
 import { certificateIdSchema } from '../schemas/datasets/records.ts';
 import { resultLanguages } from '../i18n/result-numbers.ts';
@@ -128,7 +128,7 @@ export const enclaveContract = {
     ...chatCalls,
     ...tryingCalls,
     ...formReviewCalls,
-    fileColumns: invoke(triedModelSchema.extend({ path, reading: trialReadingSchema }), fileColumnsSchema),
+    fileColumns: invoke(triedModelSchema.extend({ path, reading: testRunReadingSchema }), fileColumnsSchema),
     /** Writes a table of predictions into `folder`, or resumes a table that the same call left unfinished there. */
     predict: invoke(triedModelSchema.extend({ path, folder: path, request: predictionRequestSchema }), predictedSchema),
     predictRest: invoke(restRequestSchema, z.void()),
@@ -237,18 +237,18 @@ export const enclaveContract = {
   labelling: labellingCalls,
   labels: enclaveLabelCalls,
   papers: enclavePaperCalls,
-  /** Test runs on the user's own file, which need no governance records. See results/trial.ts. */
+  /** Test runs on the user's own file, which need no governance records. See results/test-run.ts. */
   trials: {
     ...tuningCalls,
     /** Returns three rows of a file, with the suggested text and label columns. */
-    look: invoke(z.object({ path, reading: trialReadingSchema }), trialViewSchema),
+    look: invoke(z.object({ path, reading: testRunReadingSchema }), testRunViewSchema),
     /** Measures the token lengths of the file's texts for the built-in model. */
-    lengths: invoke(trialTextsSchema.extend({ path }), textLengthsSchema),
+    lengths: invoke(testRunTextsSchema.extend({ path }), textLengthsSchema),
     /** Runs the plausibility check on the first rows of a file, and returns their labels as they are understood. */
     check: invoke(fileToCheckSchema.extend({ path }), checkedReadingSchema),
     /** Starts a test run. `isOwned` means that the file was created for this call; it is then moved, and deleted with the test run. */
-    start: invoke(startTrialSchema.extend({ path, isOwned: z.boolean() }), id),
-    onLabels: invoke(labelledTrialSchema, id),
+    start: invoke(startTestRunSchema.extend({ path, isOwned: z.boolean() }), id),
+    onLabels: invoke(labelledTestRunSchema, id),
     /** Starts an import of a test run's file, prefilled with the test run's choices. @throws Failure vault-locked. */
     import: invoke(id, importViewSchema),
   },

@@ -5,7 +5,7 @@ import { invoke, notify } from './contract.ts';
 import { datasetNameSchema } from '../schemas/datasets/dataset.ts';
 import { sampleNames } from '../schemas/datasets/samples.ts';
 import { lengthLimitSchema } from '../schemas/datasets/text-lengths.ts';
-import { startTrialSchema, trialHospitals, tuningNumbers } from '../schemas/results/trial.ts';
+import { startTestRunSchema, testRunHospitals, tuningNumbers } from '../schemas/results/test-run.ts';
 import { recordIdSchema } from '../schemas/datasets/records.ts';
 import { taskSchema } from '../schemas/results/run-events.ts';
 import {
@@ -99,11 +99,11 @@ export const sampleSimulation: SimulationChoice = simulationChoiceSchema.parse({
 });
 
 /** Returns the run settings for a test run on the user's own file, from the few choices that the user makes. */
-export function trialRun(
-  { crossValidates, tuning, ...asked }: Omit<z.infer<typeof startTrialSchema>, 'choice'>,
+export function testRun(
+  { crossValidates, tuning, ...asked }: Omit<z.infer<typeof startTestRunSchema>, 'choice'>,
   task: Task,
 ): ChosenRun {
-  const federation = { hospitals: trialHospitals, rounds: 3, data: 'alike' };
+  const federation = { hospitals: testRunHospitals, rounds: 3, data: 'alike' };
   // With differential privacy only the head is trained, as in the DP-SGD recipe for the built-in encoder.
   const trained = asked.epsilon === null ? {} : { adapter: 'head' };
   return chosenRunSchema.parse({

@@ -1,6 +1,6 @@
 // Names the built-in encoders and chooses between them (docs/decisions/0028-the-clinical-encoder-is-a-lora.md).
 
-import { hasFields, hasOffsets, hasPair, writes, type Task } from '../schemas/tasks/index.ts';
+import { hasFields, hasOffsets, hasPair, isGenerative, type Task } from '../schemas/tasks/index.ts';
 
 export const generalModel = 'minilm-med';
 /** The general model with a LoRA merged in, which separates affirmed findings from denied, hypothetical and relatives' findings. */
@@ -17,7 +17,7 @@ type ScriptFlags = { readonly adapter?: unknown; readonly dora?: unknown; readon
  * @param flags The flags of a command or library call, whose script may expect an adapter for the general encoder. The app passes none.
  */
 export function defaultModel(task: Task, { adapter = 'lora', dora, flower }: ScriptFlags = {}): string {
-  const isClassifier = !(writes(task) || hasPair(task) || hasOffsets(task) || hasFields(task));
+  const isClassifier = !(isGenerative(task) || hasPair(task) || hasOffsets(task) || hasFields(task));
   const canFold = (adapter === 'lora' && dora !== true) || adapter === 'head';
   return isClassifier && canFold && flower === undefined ? clinicalModel : generalModel;
 }

@@ -21,7 +21,7 @@ import { responseColumn } from '../readers/chat-marks.ts';
 import { readRecords } from '../readers/read-records.ts';
 import type { ReadOptions, ReadSummary, ReadControls } from '../readers/source-types.ts';
 import { Failure } from '../../common/base/failure.ts';
-import { hasOffsets, writes, specOf, hasFields, hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { hasOffsets, isGenerative, specOf, hasFields, hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import type { ValueQuestion } from '../../common/schemas/tasks/multi-label/label-values.ts';
 import type { DataNote } from '../../common/i18n/note-words.ts';
 import type { PlausibilityCheck } from '../rows/plausibility.ts';
@@ -198,13 +198,17 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       }
     }
   }
-  const inputOf = (row: UncheckedRow) => [row.first, row.second, writes(task.task) ? row.outcome : null];
+  const inputOf = (row: UncheckedRow) => [row.first, row.second, isGenerative(task.task) ? row.outcome : null];
   const checked = mapInParallel(findingsJob, options.sitePatterns, { items: usableRows(), inputOf, signal });
   for await (const [row, byRules] of checked) {
     const found = [
       await completed(row.first, byRules[0]),
       await completed(row.second, byRules[1]),
-      writes(task.task) ? await completed(row.outcome, byRules[2]) : form ? findInValues(row.outcome, form.form) : [],
+      isGenerative(task.task)
+        ? await completed(row.outcome, byRules[2])
+        : form
+          ? findInValues(row.outcome, form.form)
+          : [],
     ] as const;
     const staged: StagedRow = {
       ...row,

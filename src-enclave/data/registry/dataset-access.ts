@@ -8,7 +8,7 @@ import type { AuditEvent } from '../../common/schemas/datasets/audit-event.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import type { Permission, Retraining } from '../../common/schemas/datasets/records.ts';
-import { trialStudy } from '../../common/schemas/results/trial.ts';
+import { testRunStudy } from '../../common/schemas/results/test-run.ts';
 import { sealGrant } from '../../security/storage/key-grant.ts';
 import { expectNoWordListConflict, releasesCloseTo, type StudyModel } from './close-releases.ts';
 import type { HospitalData } from './hospital-data.ts';
@@ -110,9 +110,9 @@ const budgetCheckIntervalMs = 10_000;
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
 
-/** @param allowsTrials True for the app's own runs. A test run then names `trialStudy` as its study and needs no study record. */
-export function datasetAccess(data: Registry, nowMs: () => number, allowsTrials = false): OpenDatasets {
-  return async (request) => await openDataset(request, data, nowMs, allowsTrials && request.study === trialStudy);
+/** @param allowsTestRuns True for the app's own runs. A test run then names `testRunStudy` as its study and needs no study record. */
+export function datasetAccess(data: Registry, nowMs: () => number, allowsTestRuns = false): OpenDatasets {
+  return async (request) => await openDataset(request, data, nowMs, allowsTestRuns && request.study === testRunStudy);
 }
 
 /**
@@ -128,13 +128,13 @@ async function openDataset(
   request: AccessRequest,
   data: Registry,
   nowMs: () => number,
-  isTrial: boolean,
+  isTestRun: boolean,
 ): Promise<OpenDataset> {
   const { dataset: asked, study, kind, termsHash } = request;
   const { vault, datasets, log } = data;
   const card = findDataset(data, asked);
   const { dataset, version } = card;
-  const question = () => ({ dataset, version, study, atMs: nowMs(), termsHash, isTrial });
+  const question = () => ({ dataset, version, study, atMs: nowMs(), termsHash, isTestRun });
   const ask = () => requirePermission(question(), data);
   const audit = (
     action: AuditEvent['action'],

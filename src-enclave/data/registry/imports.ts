@@ -14,7 +14,7 @@ import { MissedIdentifiers } from '../import/missed-identifiers.ts';
 import { sampleTexts } from '../import/text-sample.ts';
 import { readStaging, type Staged } from '../import/staging.ts';
 import { isSignedOff, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
-import { expectSupport, specOf, writes } from '../../common/schemas/tasks/index.ts';
+import { expectSupport, specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { noFacts, type ImportFacts } from '../../common/schemas/datasets/import-facts.ts';
 import type { ImportForms } from '../../common/schemas/datasets/import-forms.ts';
 import {
@@ -299,7 +299,7 @@ export class Imports {
       rows.push({
         first: (offsets?.shown(outcome, first) ?? first).slice(0, 2000),
         second: second?.slice(0, 2000) ?? null,
-        outcome: (writes(task) ? outcome : labelsIn(outcome).map(defaultMasked).join(', ')).slice(0, 500),
+        outcome: (isGenerative(task) ? outcome : labelsIn(outcome).map(defaultMasked).join(', ')).slice(0, 500),
       });
       if (rows.length === 3) break;
     }

@@ -3,7 +3,7 @@
 
 import { fragmentKind, isValueWord, joinedLabels } from '../rows/label-shapes.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
-import { hasLabelSets, hasOffsets, hasTarget, writes } from '../../common/schemas/tasks/index.ts';
+import { hasLabelSets, hasOffsets, hasTarget, isGenerative } from '../../common/schemas/tasks/index.ts';
 import type { Catalogue } from '../../common/i18n/en/index.ts';
 import { type DataNote, noteOf } from '../../common/i18n/note-words.ts';
 import type { SourceKind } from '../../common/schemas/datasets/source-kinds.ts';
@@ -26,7 +26,7 @@ const tables = ['csv', 'json-lines', 'parquet', 'workbook', 'omop', 'table-folde
 /** A folder of letters can get its labels from a table among them. */
 const labelled = [...tables, 'text-folder', 'fhir-ndjson'] as const;
 
-const hasResponses = ({ task }: Card): boolean => writes(task) && hasTarget(task);
+const hasResponses = ({ task }: Card): boolean => isGenerative(task) && hasTarget(task);
 const hasSpans = ({ task }: Card): boolean => hasOffsets(task);
 /** Labels that people gave in Cloister have not passed through a reader. */
 const readLabels = (card: Card): readonly string[] => ((card.labelled ?? card.toLabel) ? [] : card.labels);

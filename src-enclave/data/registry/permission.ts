@@ -25,7 +25,7 @@ type PermissionQuestion = {
   /** The hash of a federated study's terms. If it is given, only consents for these terms count. */
   readonly termsHash?: string | undefined;
   /** True for a test run in the app, which may use locally assigned labels, forms or responses before any governance record exists. */
-  readonly isTrial?: boolean;
+  readonly isTestRun?: boolean;
 };
 
 type Registry = {
@@ -42,7 +42,7 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
   const unusable = unusableVersion(version);
   if (unusable !== null) return unusable;
   if (
-    question.isTrial === true &&
+    question.isTestRun === true &&
     ((version.card.labelled ?? version.card.form) !== undefined || responds(version.card.task))
   ) {
     const { study } = question;

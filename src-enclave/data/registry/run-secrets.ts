@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasCode } from '../../common/base/failure.ts';
 import { noiseKeyFile } from '../../security/privacy/noise-key.ts';
-import { trialStudy } from '../../common/schemas/results/trial.ts';
+import { testRunStudy } from '../../common/schemas/results/test-run.ts';
 import { removeRunFile } from '../../security/storage/sent-states.ts';
 import type { DatasetRegistry, UsePlace } from './datasets.ts';
 import { permissionFor } from './permission.ts';
@@ -49,7 +49,7 @@ export async function deleteDueSecrets(
 ): Promise<void> {
   const { datasets } = registry;
   for (const { secrets, ...use } of datasets.usesWithSecrets()) {
-    const permission = permissionFor({ ...use, atMs, isTrial: use.study === trialStudy }, registry);
+    const permission = permissionFor({ ...use, atMs, isTestRun: use.study === testRunStudy }, registry);
     const reason = permission.kind === 'refused' ? permission.reason : null;
     const isOver = reason === 'dataset-removed' || reason === 'consent-withdrawn' || reason === 'study-ended';
     if (secrets === 'due' || isOver || datasets.stoppedBy(use.run) !== null) await withdrawSecrets(use, datasets);

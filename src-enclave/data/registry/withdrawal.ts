@@ -15,7 +15,7 @@ import {
   twoVersionsCaution,
   type SignedCertificate,
 } from '../../common/schemas/datasets/records.ts';
-import { trialStudy } from '../../common/schemas/results/trial.ts';
+import { testRunStudy } from '../../common/schemas/results/test-run.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
 import { eraseWithdrawnLabels } from './given-labels.ts';
@@ -156,7 +156,7 @@ export function runsToRetrain(
     .toSorted((one, other) => startOf(one) - startOf(other))
     .flatMap((run) => {
       const { kind, folder, study } = datasets.placeOf(run) ?? { kind: 'join', folder: null, study: null };
-      return kind === 'join' || folder === null || study === trialStudy ? [] : [{ run, kind, folder }];
+      return kind === 'join' || folder === null || study === testRunStudy ? [] : [{ run, kind, folder }];
     });
   if (found.length === 0)
     throw new Failure(

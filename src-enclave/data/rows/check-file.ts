@@ -1,7 +1,7 @@
 // Reads the first rows of a file as training would, so that the app can show how they are understood before anything starts.
 
 import type { CheckedReading } from '../../common/schemas/datasets/plausibility.ts';
-import { maxTrialRows, type FileToCheck } from '../../common/schemas/results/trial.ts';
+import { maxTestRunRows, type FileToCheck } from '../../common/schemas/results/test-run.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import { distinctLabels } from './check-labels.ts';
 import { summariseLabels } from './label-summary.ts';
@@ -24,7 +24,7 @@ export async function checkFile(
       reading: { encoding: reading.encoding ?? undefined, sheet: reading.sheet ?? undefined },
       seed: 0,
       maxCharacters: 0,
-      firstRows: maxTrialRows,
+      firstRows: maxTestRunRows,
     },
     { first: text, second: pair, outcome: answer, person: null },
     null,

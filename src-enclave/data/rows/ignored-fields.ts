@@ -1,7 +1,7 @@
 // Finds the unused columns whose names say that they change what a row means. Most unused columns, such as IDs and dates, are left out on
 // purpose and are not reported.
 
-import { writes, type Task } from '../../common/schemas/tasks/index.ts';
+import { isGenerative, type Task } from '../../common/schemas/tasks/index.ts';
 
 /** Columns that mark a row as not to be used. */
 const exclusion =
@@ -29,9 +29,9 @@ export function ignoredFieldTest(task: Task, used: readonly string[]): (column: 
   return (column) => {
     const name = normalised(column);
     if (names.includes(name)) return false;
-    if (exclusion.test(name) || (writes(task) && attachments.has(name))) return true;
+    if (exclusion.test(name) || (isGenerative(task) && attachments.has(name))) return true;
     // In TRL's preference format, the good response is in `chosen`.
-    if (writes(task) && name === 'chosen') return true;
+    if (isGenerative(task) && name === 'chosen') return true;
     if (names.includes('instruction') && promptParts.has(name)) return true;
     const { stem, place } = inSeries(name);
     return firsts.some((first) => first.stem === stem && place === first.place + 1);

@@ -5,7 +5,14 @@
 import { Failure } from '../../common/base/failure.ts';
 import { numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { isDoubt } from '../../common/schemas/datasets/plausibility.ts';
-import { hasFields, hasLabelSets, hasTarget, specOf, writes, type Task } from '../../common/schemas/tasks/index.ts';
+import {
+  hasFields,
+  hasLabelSets,
+  hasTarget,
+  specOf,
+  isGenerative,
+  type Task,
+} from '../../common/schemas/tasks/index.ts';
 import type { WordCuts } from '../../common/schemas/tasks/spans/span-cell.ts';
 import { noteOf, type CodedNote, type DataNote } from '../../common/i18n/note-words.ts';
 import { ignoredFieldTest } from './ignored-fields.ts';
@@ -185,7 +192,7 @@ export class PlausibilityCheck {
     // A text may be a series of codes, unless entities are to be found in it.
     const unexplained = specOf(this.#task).target.kind === 'spans' ? count : count - series;
     // A prompt may be a calculation or a series of values, but not just an ID.
-    const suspect = writes(this.#task) && hasTarget(this.#task) ? single : unexplained;
+    const suspect = isGenerative(this.#task) && hasTarget(this.#task) ? single : unexplained;
     return [finding('texts-numbers', suspect >= nearlyAll * rows, { count, rows })];
   }
 

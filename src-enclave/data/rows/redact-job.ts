@@ -2,7 +2,7 @@
 
 import type { Job } from '../../common/base/parallel/job.ts';
 import type { Masking } from '../../common/schemas/datasets/masking.ts';
-import { specOf, writes, type Task } from '../../common/schemas/tasks/index.ts';
+import { specOf, isGenerative, type Task } from '../../common/schemas/tasks/index.ts';
 
 type Texts = { readonly first: string; readonly second: string | null; readonly outcome: string };
 
@@ -18,7 +18,9 @@ export const redactJob: Job<{ readonly masking: Masking; readonly task: Task }, 
         return {
           first: text,
           second: second === null ? null : mask(second).text,
-          outcome: writes(task) ? mask(outcome).text : (specOf(task).target.offsets?.moved(outcome, edits) ?? outcome),
+          outcome: isGenerative(task)
+            ? mask(outcome).text
+            : (specOf(task).target.offsets?.moved(outcome, edits) ?? outcome),
         };
       },
     };

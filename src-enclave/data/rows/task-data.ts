@@ -13,7 +13,7 @@ import { splitByHash } from './by-hash.ts';
 import { checkLabels, distinctLabels } from './check-labels.ts';
 import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import type { RowTarget, TargetSpec } from '../../common/schemas/tasks/spec.ts';
-import { hasLabelSets, hasPair, hasTarget, writes, specOf } from '../../common/schemas/tasks/index.ts';
+import { hasLabelSets, hasPair, hasTarget, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import { RowStore, withFields } from '../../security/storage/row-store.ts';
 import { identifierCheckVersion } from '../identifiers/identifier-class.ts';
 import { sha256OfSource } from '../readers/source-digest.ts';
@@ -132,7 +132,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
   const split = await readSplit(options.split);
   const { keepsPeople = true } = options;
   const { target } = specOf(options.task);
-  const given = writes(options.task) ? [] : (options.labels ?? (split.kind === 'fixed' ? split.labels : null));
+  const given = isGenerative(options.task) ? [] : (options.labels ?? (split.kind === 'fixed' ? split.labels : null));
   const labelOf = options.isSimulated === true ? undefined : options.study?.labelOf;
   // The order of a study's labels says nothing about the positions in one hospital's vectors.
   const names = labelOf === undefined ? (given ?? undefined) : undefined;
@@ -170,7 +170,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
     );
   const labels =
     given ?? distinctLabels(options.splitsByHash === true || target.kind !== 'class' ? raws : parts.train, target);
-  if (!writes(options.task)) await checkLabels(options, parts, labels, given !== null);
+  if (!isGenerative(options.task)) await checkLabels(options, parts, labels, given !== null);
   const only = options.study === undefined || target.kind !== 'class' ? [] : distinctLabels(parts.train, target);
   const caution = only.length === 1 && labels.length > 1 ? [await singleLabelNote(only)] : [];
   const isTrained = hasLabelSets(options.task) && options.isForEvaluation !== true;
@@ -255,7 +255,7 @@ function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptio
   return {
     first: text,
     second: hasPair(task) ? needs(pair, 'pair') : null,
-    outcome: !hasTarget(task) ? text : writes(task) ? needs(answer, 'answer') : needs(label, 'label'),
+    outcome: !hasTarget(task) ? text : isGenerative(task) ? needs(answer, 'answer') : needs(label, 'label'),
     person: person ?? null,
   };
 }

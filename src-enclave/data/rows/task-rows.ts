@@ -9,7 +9,7 @@ import { formatIn } from '../../common/i18n/number-format.ts';
 import type { MaskStyle } from '../../common/schemas/datasets/masking.ts';
 import type { DataNote } from '../../common/i18n/note-words.ts';
 import type { Task } from '../../common/schemas/results/run-events.ts';
-import { hasOffsets, writes, specOf, hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { hasOffsets, isGenerative, specOf, hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
 import { redactJob } from './redact-job.ts';
 import { responseColumn } from '../readers/chat-marks.ts';
@@ -98,7 +98,7 @@ export async function readRows(
   const draw = new RowReservoir<Raw>(split === null ? mostRows : null, createRandom(seed, 'rows'));
   const dropped = { withoutText: 0, withoutLabel: 0, outsideSplit: 0 };
   const notes: DataNote[] = [];
-  const hasAnswers = writes(task);
+  const hasAnswers = isGenerative(task);
   const redaction = masks && { masking: maskingFor(options.tableForm?.form, { style: masks }), task };
   const redactor = redaction && hasOffsets(task) ? await redactJob.open(redaction) : null;
   async function* masked(

@@ -74,7 +74,7 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   /** Advances the state machine if it is not waiting for anything. Call it after each `receive`, after `restore` and at each deadline. */
   tick(): CoordinatorStep {
     this.#endIfTooFewRemain();
-    this.goOn();
+    this.advance();
     return this.outbox.take();
   }
 
@@ -136,7 +136,7 @@ export abstract class CommonCoordinator<State extends CoordinatorState = Coordin
   abstract get memory(): NamedTensors | undefined;
 
   protected abstract handle(participant: string, frame: Uint8Array): void;
-  protected abstract goOn(): void;
+  protected abstract advance(): void;
   /** Returns the participants that the current round is waiting for. */
   protected abstract missing(): readonly string[];
 

@@ -73,4 +73,4 @@ export type SteppingPlan = {
  * In synchronous training, `quorum` is the number of hospitals needed to continue without the others, and `deadlineMs` is how long one step
  * waits for missing hospitals. Only `clip` and `mostRows` of `aggregation` are used.
  */
-export type StepCoordinatorOptions = Omit<CoordinatorOptions, 'contributions'> & { readonly stepping: SteppingPlan };
+export type FedSgdCoordinatorOptions = Omit<CoordinatorOptions, 'contributions'> & { readonly stepping: SteppingPlan };

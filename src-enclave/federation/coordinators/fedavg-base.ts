@@ -18,7 +18,7 @@ import { recordSums } from './record-stages.ts';
 
 const averagePrefix = 'average';
 
-export abstract class RoundCoordinator<State extends CoordinatorState> extends LinearCoordinator<State> {
+export abstract class FedAvgBase<State extends CoordinatorState> extends LinearCoordinator<State> {
   protected readonly linearPlan: (LinearPlan & { readonly waitMs: null; readonly allowsTurns: true }) | undefined;
   /** The server optimiser's state between rounds. */
   protected optimiser: NamedTensors = new Map();
@@ -71,7 +71,7 @@ export abstract class RoundCoordinator<State extends CoordinatorState> extends L
     return isStarted && !steering.isPaused && round <= rounds && remainingOf(this.state).length >= quorum;
   }
 
-  protected goOn(): void {
+  protected advance(): void {
     if (!this.canAdvance) return;
     if (this.isTraining) return this.advanceRound();
     if (this.isSumming) return this.advanceSums();

@@ -24,7 +24,7 @@ import { describeRounds } from './coordinator-status.ts';
 import { initialState } from './initial-state.ts';
 import { nextLabels, withLabels, withoutLabels } from './known-labels.ts';
 import { publicationOf } from './outbox.ts';
-import { RoundCoordinator } from './fedavg-base.ts';
+import { FedAvgBase } from './fedavg-base.ts';
 import { readSent } from './decode-participant-frame.ts';
 import { describeOutliers } from './outliers.ts';
 import { awaitedIn, heardFrom, isOverdue } from './office-orders.ts';
@@ -32,7 +32,7 @@ import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf, type ExpectedShape
 import type { NamingTerms } from '../../common/i18n/hospital-names.ts';
 import { adapterIn } from '../../ml/training/linear/published-model.ts';
 
-export class Coordinator extends RoundCoordinator<CoordinatorState> {
+export class FedAvgCoordinator extends FedAvgBase<CoordinatorState> {
   readonly #shapes: ExpectedShapes;
   readonly #isSplit: boolean;
   readonly #contributions: ContributionStore;
@@ -55,7 +55,7 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
       contributions = new Map(kept),
       ...options
     }: Pick<RoundCoordinatorOptions, 'clock' | 'aggregation' | 'contributions' | 'linear' | 'isSplit'>,
-  ): Coordinator {
+  ): FedAvgCoordinator {
     const isWhole =
       adapterHash(adapter) === state.adapterHash &&
       contributions.size === state.receipts.length &&
@@ -64,13 +64,13 @@ export class Coordinator extends RoundCoordinator<CoordinatorState> {
         return tensors !== undefined && receipt.digest === digestOf(receipt.examples, receipt.loss, tensors);
       });
     if (!isWhole) throw damagedSnapshot();
-    const coordinator = new Coordinator({ ...state, ...options, contributions, initialAdapter: adapter });
+    const coordinator = new FedAvgCoordinator({ ...state, ...options, contributions, initialAdapter: adapter });
     coordinator.resumeFrom(state, memory);
     return coordinator;
   }
 
   override receive(participant: string, frame: Uint8Array): CoordinatorStep {
-    this.goOn();
+    this.advance();
     return super.receive(participant, frame);
   }
 

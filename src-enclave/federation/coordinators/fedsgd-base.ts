@@ -10,7 +10,7 @@ import { adapterIn } from '../../ml/training/linear/published-model.ts';
 import { tuningPlan } from '../../ml/training/linear/tuning-plan.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import { LinearCoordinator } from './linear-coordinator.ts';
-import type { StepCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
+import type { FedSgdCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
 import {
   damagedSnapshot,
   remainingOf,
@@ -43,14 +43,12 @@ import { copyOf } from '../shared/tensor-checks.ts';
 
 export type RoundTotals = Pick<CompletedRound, 'hospitals' | 'examples' | 'loss'>;
 
-export abstract class SteppingCoordinator extends LinearCoordinator<
-  CoordinatorState & { readonly stepping: Stepping }
-> {
+export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { readonly stepping: Stepping }> {
   protected readonly linearPlan;
   protected readonly plan: SteppingPlan;
   readonly #optimiser: StepOptimiser;
 
-  constructor(options: StepCoordinatorOptions) {
+  constructor(options: FedSgdCoordinatorOptions) {
     super(options, { ...initialState(options), stepping: initialStepping });
     this.plan = options.stepping;
     this.linearPlan = this.plan.linear && { ...this.plan.linear, waitMs: this.plan.startMs ?? null };
@@ -58,10 +56,10 @@ export abstract class SteppingCoordinator extends LinearCoordinator<
   }
 
   /** Resumes from a snapshot. Participants must join again. @throws Failure run-invalid if the snapshot is damaged. */
-  static restore<Coordinator extends SteppingCoordinator>(
-    this: new (options: StepCoordinatorOptions) => Coordinator,
+  static restore<Coordinator extends FedSgdBase>(
+    this: new (options: FedSgdCoordinatorOptions) => Coordinator,
     { state, adapter, memory }: SavedCoordinator,
-    options: Pick<StepCoordinatorOptions, 'clock' | 'stepping' | 'aggregation'>,
+    options: Pick<FedSgdCoordinatorOptions, 'clock' | 'stepping' | 'aggregation'>,
   ): Coordinator {
     const { stepping } = state;
     if (stepping === undefined || memory === undefined || adapterHash(adapter) !== state.adapterHash)
@@ -110,7 +108,7 @@ export abstract class SteppingCoordinator extends LinearCoordinator<
   /** Returns true if the participant has responded to the current step. */
   protected abstract hasAnswered(participant: string): boolean;
 
-  protected goOn(): void {
+  protected advance(): void {
     const { round, rounds, isStarted, quorum, steering } = this.state;
     if (!isStarted || steering.isPaused || round > rounds || remainingOf(this.state).length < quorum) return;
     if (this.isSumming) return this.advanceSums();

@@ -12,12 +12,12 @@ import { readSent } from './decode-participant-frame.ts';
 import { beginShares, minHospitalsInStep, nextTurn, withRows } from './batch-schedule.ts';
 import { heardFrom } from './office-orders.ts';
 import { withAway } from './adaptive-schedule.ts';
-import { SteppingCoordinator, type RoundTotals } from './fedsgd-base.ts';
+import { FedSgdBase, type RoundTotals } from './fedsgd-base.ts';
 import { hasOnlyFiniteValues, hasShapes, inOrderOf, shapesOf } from '../shared/tensor-checks.ts';
 import type { StatusTerms } from './coordinator-status.ts';
 import { recordSums } from './record-stages.ts';
 
-export class StepCoordinator extends SteppingCoordinator {
+export class FedSgdCoordinator extends FedSgdBase {
   readonly #shapes = shapesOf(this.values);
   readonly #gradients = new Map<string, Gradient>();
 

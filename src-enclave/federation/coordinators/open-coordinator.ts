@@ -3,15 +3,15 @@
 
 import type { RoundCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
 import type { CoordinatorSnapshot, SavedCoordinator } from './coordinator-snapshot.ts';
-import { Coordinator } from './fedavg-coordinator.ts';
-import { MaskedCoordinator } from './secure-fedsgd-coordinator.ts';
-import { StepCoordinator } from './fedsgd-coordinator.ts';
-import type { SteppingCoordinator } from './fedsgd-base.ts';
-import { SumCoordinator } from './secure-fedavg-coordinator.ts';
+import { FedAvgCoordinator } from './fedavg-coordinator.ts';
+import { SecureFedSgdCoordinator } from './secure-fedsgd-coordinator.ts';
+import { FedSgdCoordinator } from './fedsgd-coordinator.ts';
+import type { FedSgdBase } from './fedsgd-base.ts';
+import { SecureFedAvgCoordinator } from './secure-fedavg-coordinator.ts';
 
 /** The interface that all coordinators share. `memory` holds the same tensors as in a snapshot, shared with the coordinator. */
 export type AnyCoordinator = Pick<
-  Coordinator,
+  FedAvgCoordinator,
   'receive' | 'tick' | 'steer' | 'status' | 'awaited' | 'snapshot' | 'state' | 'adapter'
 > &
   Pick<CoordinatorSnapshot, 'memory'>;
@@ -28,16 +28,16 @@ export function openCoordinator(
 ): AnyCoordinator {
   const { clock, aggregation, contributions, isUnattested, linear, isSplit } = options;
   if (stepping !== null) {
-    const Stepping = aggregation?.secure === true ? MaskedCoordinator : StepCoordinator;
+    const Stepping = aggregation?.secure === true ? SecureFedSgdCoordinator : FedSgdCoordinator;
     return saved === null
       ? new Stepping({ ...options, stepping })
-      : Stepping.restore<SteppingCoordinator>(saved, { clock, aggregation, stepping });
+      : Stepping.restore<FedSgdBase>(saved, { clock, aggregation, stepping });
   }
   if (aggregation?.secure === true)
     return saved === null
-      ? new SumCoordinator(options)
-      : SumCoordinator.restore(saved, { clock, aggregation, isUnattested, linear });
+      ? new SecureFedAvgCoordinator(options)
+      : SecureFedAvgCoordinator.restore(saved, { clock, aggregation, isUnattested, linear });
   return saved === null
-    ? new Coordinator(options)
-    : Coordinator.restore(saved, { clock, aggregation, contributions, linear, isSplit });
+    ? new FedAvgCoordinator(options)
+    : FedAvgCoordinator.restore(saved, { clock, aggregation, contributions, linear, isSplit });
 }

@@ -19,7 +19,7 @@ import {
 } from './coordinator-snapshot.ts';
 import { describeSums, type StatusTerms } from './coordinator-status.ts';
 import { initialState } from './initial-state.ts';
-import { RoundCoordinator } from './fedavg-base.ts';
+import { FedAvgBase } from './fedavg-base.ts';
 import { readSent } from './decode-participant-frame.ts';
 import { awaitedIn, heardFrom, isOverdue, openedAt } from './office-orders.ts';
 import { sumTensor, tensorOf, wordsOf } from '../shared/sum-tensor.ts';
@@ -34,7 +34,7 @@ const maskedSum = 'masked sum';
 
 export type SumCoordinatorOptions = Omit<RoundCoordinatorOptions, 'contributions'>;
 
-export class SumCoordinator extends RoundCoordinator<State> {
+export class SecureFedAvgCoordinator extends FedAvgBase<State> {
   /** The hospitals that have trained in the current round and are available for secure aggregation. */
   readonly #ready = new Set<string>();
   #sum: SecureSum | null = null;
@@ -49,13 +49,13 @@ export class SumCoordinator extends RoundCoordinator<State> {
   static restore(
     { state, adapter, memory = new Map() }: Pick<CoordinatorSnapshot, 'state' | 'adapter' | 'memory'>,
     options: Pick<SumCoordinatorOptions, 'clock' | 'aggregation' | 'isUnattested' | 'linear'>,
-  ): SumCoordinator {
+  ): SecureFedAvgCoordinator {
     const { summing, quorum } = state;
     const words = wordsOf(memory.get(maskedSum));
     const closed = summing?.closed ?? null;
     if (summing === undefined || adapterHash(adapter) !== state.adapterHash || (closed !== null && words === null))
       throw damagedSnapshot();
-    const coordinator = new SumCoordinator({ ...state, ...options, initialAdapter: adapter });
+    const coordinator = new SecureFedAvgCoordinator({ ...state, ...options, initialAdapter: adapter });
     coordinator.resumeFrom({ ...state, summing }, new Map([...memory].filter(([name]) => name !== maskedSum)));
     if (closed?.proof !== undefined && words !== null)
       coordinator.#sum = SecureSum.restore(closed, words.slice(), quorum);
@@ -202,7 +202,7 @@ export class SumCoordinator extends RoundCoordinator<State> {
     if (!sum.canProceed()) this.#giveUp(sum);
     else {
       if (sum.stage !== 'agree') this.noteMissed(sum.awaited().filter((id) => awaited.has(id)));
-      sum.goOn();
+      sum.advance();
       this.#change({ closed: sum.closed });
       this.#askNext();
     }

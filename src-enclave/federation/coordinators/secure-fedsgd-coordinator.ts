@@ -13,7 +13,7 @@ import { layoutOfSum, sumId } from '../participants/secure-fedsgd-participant.ts
 import { readSent } from './decode-participant-frame.ts';
 import { heardFrom } from './office-orders.ts';
 import { withAway } from './adaptive-schedule.ts';
-import { SteppingCoordinator, type RoundTotals } from './fedsgd-base.ts';
+import { FedSgdBase, type RoundTotals } from './fedsgd-base.ts';
 import { sumTensor, wordsOf } from '../shared/sum-tensor.ts';
 import { shapesOf } from '../shared/tensor-checks.ts';
 import { recordSums } from './record-stages.ts';
@@ -22,7 +22,7 @@ const emptyPool: Pool = { members: [], rows: 0, labels: [], counted: [], sums: 0
 
 type OpenSum = { readonly id: string; readonly answered: Set<string>; words: Uint32Array | null; isSpent: boolean };
 
-export class MaskedCoordinator extends SteppingCoordinator {
+export class SecureFedSgdCoordinator extends FedSgdBase {
   readonly #layout = layoutOfSum(shapesOf(this.values));
   /** The key of each hospital that has connected since this process started. */
   readonly #keys = new Map<string, Member>();

@@ -119,7 +119,7 @@ export class CountSum {
     if (sum === null) return this.#begin();
     if (sum.awaited().length > 0) return;
     if (sum.stage !== 'open' && sum.canProceed()) {
-      sum.goOn();
+      sum.advance();
       return this.#ask(sum);
     }
     const words = sum.open();

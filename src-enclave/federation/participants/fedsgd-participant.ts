@@ -7,7 +7,7 @@ import { encodeFrame, type Sender } from '../../common/wire/federation-messages.
 import type { Draw } from '../../ml/training/federated/step-gradients.ts';
 import type { MessageOf } from '../coordinators/common-coordinator.ts';
 import type { LinearOptions } from './linear-participant.ts';
-import { MaskedPart, type MaskingOptions } from './secure-fedsgd-participant.ts';
+import { SecureFedSgdParticipant, type MaskingOptions } from './secure-fedsgd-participant.ts';
 import type { ExpectedShapes } from '../shared/tensor-checks.ts';
 
 /**
@@ -57,10 +57,10 @@ type StepTask = {
 
 type Counted = { readonly round: number; readonly examples: number; readonly loss: number };
 
-export class StepPart {
+export class FedSgdParticipant {
   readonly #stepping: Omit<Stepping<unknown>, 'answer'>;
   readonly #sender: Sender;
-  readonly #masked: MaskedPart | null;
+  readonly #masked: SecureFedSgdParticipant | null;
   /**
    * The example count and loss of each step in the current round. The hospital tracks them under secure aggregation, because the server
    * cannot.
@@ -72,7 +72,7 @@ export class StepPart {
     this.#stepping = stepping;
     this.#sender = sender;
     const own = { ...stepping, hasLinearStage: stepping.linear !== undefined };
-    this.#masked = stepping.masking ? new MaskedPart(stepping.masking, sender, own, shapes) : null;
+    this.#masked = stepping.masking ? new SecureFedSgdParticipant(stepping.masking, sender, own, shapes) : null;
   }
 
   get joining(): Pick<MessageOf<'join'>, 'rows' | 'labels' | 'member'> {

@@ -44,7 +44,7 @@ export type LinearOptions<Event> = {
 
 export const isOfValidation = (query: LinearQuery): boolean => 'scoredBy' in query && query.scoredBy === null;
 
-export class LinearPart<Event> {
+export class LinearParticipant<Event> {
   readonly #options: LinearOptions<Event>;
   readonly #sender: Sender;
   readonly #masks: StepMasks;
@@ -62,8 +62,8 @@ export class LinearPart<Event> {
     this.#masks = new StepMasks(owner, 0, key?.seed);
   }
 
-  static async open<Event>(options: LinearOptions<Event>, sender: Sender): Promise<LinearPart<Event>> {
-    return new LinearPart(options, sender, options.keyJournal && (await openLastingKey(options.keyJournal)));
+  static async open<Event>(options: LinearOptions<Event>, sender: Sender): Promise<LinearParticipant<Event>> {
+    return new LinearParticipant(options, sender, options.keyJournal && (await openLastingKey(options.keyJournal)));
   }
 
   get member(): Member {

@@ -15,7 +15,7 @@ import {
 } from '../../common/wire/federation-messages.ts';
 import { FrameError } from '../../common/wire/tensor-frame.ts';
 import { adapterHash } from '../shared/adapter-hash.ts';
-import { LinearPart, type LinearOptions } from './linear-participant.ts';
+import { LinearParticipant, type LinearOptions } from './linear-participant.ts';
 import {
   describeNotice,
   invalid,
@@ -24,8 +24,8 @@ import {
   tooFewRemain,
   warningOf,
 } from './participant-notices.ts';
-import { StepPart, type StepAnswer, type Stepping } from './fedsgd-participant.ts';
-import { SumPart, type SummingOptions } from './secure-participant.ts';
+import { FedSgdParticipant, type StepAnswer, type Stepping } from './fedsgd-participant.ts';
+import { SecureParticipant, type SummingOptions } from './secure-participant.ts';
 import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from '../shared/tensor-checks.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { adapterIn } from '../../ml/training/linear/published-model.ts';
@@ -119,18 +119,18 @@ export function takingPart<TrainingEvent>(
 export class Participant<TrainingEvent> {
   readonly #options: ParticipantOptions<TrainingEvent>;
   #adapter: NamedTensors | null = null;
-  readonly #sumPart: SumPart | null;
-  readonly #stepPart: StepPart | null;
+  readonly #sumPart: SecureParticipant | null;
+  readonly #stepPart: FedSgdParticipant | null;
   readonly #linear: ParticipantOptions<TrainingEvent>['linear'];
-  #linearPart: LinearPart<TrainingEvent> | null = null;
+  #linearPart: LinearParticipant<TrainingEvent> | null = null;
   readonly #sender: Sender;
 
   constructor(options: ParticipantOptions<TrainingEvent>) {
     this.#options = options;
     this.#sender = senderOf(options);
-    this.#sumPart = options.summing === undefined ? null : new SumPart(options.summing, this.#sender);
+    this.#sumPart = options.summing === undefined ? null : new SecureParticipant(options.summing, this.#sender);
     const { train, expectedShapes } = options;
-    this.#stepPart = typeof train === 'function' ? null : new StepPart(train, this.#sender, expectedShapes);
+    this.#stepPart = typeof train === 'function' ? null : new FedSgdParticipant(train, this.#sender, expectedShapes);
     this.#linear = typeof train === 'function' ? options.linear : train.linear;
   }
 
@@ -141,7 +141,7 @@ export class Participant<TrainingEvent> {
    */
   async *run(signal?: AbortSignal): AsyncGenerator<ParticipantEvent<TrainingEvent>, NamedTensors, void> {
     const { id, transport } = this.#options;
-    if (this.#linear) this.#linearPart = await LinearPart.open(this.#linear, this.#sender);
+    if (this.#linear) this.#linearPart = await LinearParticipant.open(this.#linear, this.#sender);
     const joining = { ...this.#stepPart?.joining, ...(this.#linearPart && { linear: this.#linearPart.member }) };
     await transport.send(encodeFrame({ kind: 'join', ...this.#sender, ...joining }, null));
     let waitingFor = 'the coordinator to start a round';

@@ -154,7 +154,7 @@ const passagesIn = ({ readsKeyPassages }: Question): readonly string[] => (reads
 const replacedKeysIn = ({ signers }: Membership): string =>
   [...(signers?.values() ?? [])].flatMap((keys) => keys.slice(1)).join();
 
-export class MaskedPart {
+export class SecureFedSgdParticipant {
   readonly #options: MaskingOptions;
   readonly #sender: Sender;
   readonly #own: Own;

@@ -62,7 +62,7 @@ type Kept = Trained & {
   readonly digest: string;
 };
 
-export class SumPart {
+export class SecureParticipant {
   readonly #options: SummingOptions;
   readonly #sender: Sender;
   #trained: Kept | null = null;

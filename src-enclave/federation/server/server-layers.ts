@@ -7,7 +7,7 @@ import { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
 import { memoryTransport } from '../../security/channel/transport.ts';
-import type { Coordinator } from '../coordinators/fedavg-coordinator.ts';
+import type { FedAvgCoordinator } from '../coordinators/fedavg-coordinator.ts';
 import { Participant, type TrainingResult } from '../participants/participant.ts';
 import { shapesOf } from '../shared/tensor-checks.ts';
 import {
@@ -58,7 +58,7 @@ type ServerLayersOptions = {
   readonly work: ServerLayersWork;
   readonly clock: Clock;
   readonly send: (hospital: string, frame: Uint8Array) => void;
-  readonly rounds: () => Pick<Coordinator, 'state' | 'adapter'>;
+  readonly rounds: () => Pick<FedAvgCoordinator, 'state' | 'adapter'>;
   /** Delivers a frame to the coordinator of the rounds. */
   readonly deliver: (frame: Uint8Array) => void;
   /** Ends the study with its last completed round. */

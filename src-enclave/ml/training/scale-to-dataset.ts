@@ -4,7 +4,7 @@
 
 import type { Task, TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { defaultBatchSize } from '../../common/options/default-hyperparameters.ts';
-import { hasFields, writes, specOf } from '../../common/schemas/tasks/index.ts';
+import { hasFields, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 
 /** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */
 export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
@@ -66,10 +66,10 @@ export function trainingRecipe(
   if (isLong && isOpen('epochs')) epochs = 1;
   halveTo(smallBatch);
   // Generative tasks try the smallest batches before adding epochs.
-  const isGenerative = writes(task) || hasFields(task);
-  if (!isGenerative && !isLong) addPasses();
+  const generates = isGenerative(task) || hasFields(task);
+  if (!generates && !isLong) addPasses();
   if (!isLong) halveTo(smallestBatch);
-  if (isGenerative) addPasses();
+  if (generates) addPasses();
   // If the user chose the batch size, the learning rates are not scaled.
   const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / defaultBatchSize(task))) : 1;
   return {

@@ -5,7 +5,7 @@ import { suggestAnswers } from '../../data/import/suggest.ts';
 import { isSafeToQuote, quoteIfSafe } from '../../data/readers/safe-to-quote.ts';
 import type { ColumnUse } from '../../common/schemas/datasets/dataset.ts';
 import { sourceFacts } from '../../data/registry/source-facts.ts';
-import { writes } from '../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { optionalText } from './read-flags.ts';
 import type { GivenFlags } from './invocation.ts';
 import { shellWord } from './run-to-end.ts';
@@ -30,7 +30,7 @@ async function flagsFor(path: string, given: GivenFlags): Promise<string> {
   const columns = Object.entries(fields?.columns ?? {});
   const columnFor = (use: ColumnUse): string | undefined => columns.find(([, found]) => found === use)?.[0];
   const outcome = columnFor('answer');
-  const isWritten = task !== undefined && writes(task.task);
+  const isWritten = task !== undefined && isGenerative(task.task);
   const named: Readonly<Record<(typeof columnFlags)[number], string | undefined>> = {
     text: columnFor('text'),
     pair: columnFor('pair'),

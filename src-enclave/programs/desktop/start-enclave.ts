@@ -28,7 +28,7 @@ import { wordDetectors } from '../../workflows/runs/word-detectors.ts';
 import { describeCrossing } from '../support/sanitise-errors.ts';
 import { withRunLogging, openActivity, withActivity } from './activity.ts';
 import { createDataService } from './data/data-service.ts';
-import { trialHandlers } from './data/trials.ts';
+import { testRunHandlers } from './data/test-runs.ts';
 import type { EnclavePort } from '../../common/base/enclave-port.ts';
 import { enclaveHandlers, refusingDispatch } from './handlers.ts';
 import { createModelService } from './models/model-service.ts';
@@ -36,7 +36,7 @@ import { adapterOfStudy } from './models/office-adapter.ts';
 import { createModelTrials } from './models/model-trials.ts';
 import { openPads } from './pads.ts';
 import { canContinue, optionsOf } from './runs/choice-options.ts';
-import { removeEndedTrials } from './runs/ended-trials.ts';
+import { removeEndedTestRuns } from './runs/ended-test-runs.ts';
 import { createProgressNotices } from './runs/progress-notices.ts';
 import { createRunExports } from './runs/run-exports.ts';
 import { openRunFiles } from './runs/run-files.ts';
@@ -127,7 +127,7 @@ async function openEnclave(
     detectors: wordDetectors({ dataRoot, cores: surroundings.cores, storeRoot: folders.models }),
     openReader: async () => await openTextReader({ cores: surroundings.cores, storeRoot: folders.models }),
     // The test run is no longer needed once its file is imported. If it is active and cannot be deleted, it expires later.
-    onTrialImported: (run) => void runs.remove(run).catch(() => undefined),
+    onTestRunImported: (run) => void runs.remove(run).catch(() => undefined),
   });
   const files = openRunFiles(folders.runs);
   const note = openActivity(folders.ledger, () => Date.now());
@@ -184,7 +184,7 @@ async function openEnclave(
     nowMs: () => Date.now(),
     paths,
   });
-  const trials = trialHandlers({
+  const trials = testRunHandlers({
     dataRoot,
     nowMs: () => Date.now(),
     runs: () => runs,
@@ -193,7 +193,7 @@ async function openEnclave(
     beginImport: hospital.beginImport,
     openDataset: hospital.openForRun,
   });
-  const removeEnded = async (): Promise<void> => await removeEndedTrials(runs, Date.now());
+  const removeEnded = async (): Promise<void> => await removeEndedTestRuns(runs, Date.now());
   void removeEnded();
   setInterval(() => void removeEnded(), 3_600_000).unref();
   const lookUp = async (run: string | null) => {

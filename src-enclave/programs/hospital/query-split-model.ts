@@ -16,7 +16,7 @@ import type { AnsweringModel } from '../../ml/training/model-session.ts';
 import { frontModel, type Ask } from '../../ml/training/activations/split-answers.ts';
 import { markedUp } from '../../common/schemas/tasks/spans/offsets.ts';
 import { foundSpans } from '../../ml/tasks/spans/index.ts';
-import { hasOffsets, hasPair, writes, hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { hasOffsets, hasPair, isGenerative, hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { softmax } from '../../ml/tasks/single-label/decision.ts';
 import { encodeExamples } from '../../ml/tasks/index.ts';
 import { sigmoid } from '../../ml/model/objectives/label-set.ts';
@@ -113,7 +113,7 @@ async function* answersOf(
   const tokenizer = checkpoint.tokenizer();
   // No parameters are needed here, because the server has the trained ones.
   const parameters = new Float32Array();
-  if (writes(task)) {
+  if (isGenerative(task)) {
     const writer = { session: front, tokenizer, parameters };
     const sampling = { temperature, topP };
     for await (const text of streamAnswer(

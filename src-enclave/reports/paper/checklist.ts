@@ -4,7 +4,7 @@
 import { linearForm } from '../../common/options/reading.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import { linesOf, type Block } from './exhibits.ts';
-import { hasGeneratedText, isGenerative, type PaperFacts } from './facts.ts';
+import { hasGeneratedText, hasGenerativeModel, type PaperFacts } from './facts.ts';
 import { checklists, type Content, type Item, type Part } from './items.ts';
 import type { Wording } from './wording.ts';
 
@@ -32,8 +32,8 @@ function contentOf(facts: PaperFacts, blocks: readonly Block[]): Readonly<Record
 }
 
 export function checklistOf(facts: PaperFacts, { say }: Wording) {
-  const { name, citation, items, development, evaluation } = checklists[isGenerative(facts) ? 'llm' : 'ai'];
-  const topics: Readonly<Record<string, string>> = isGenerative(facts) ? say.llmItems : say.items;
+  const { name, citation, items, development, evaluation } = checklists[hasGenerativeModel(facts) ? 'llm' : 'ai'];
+  const topics: Readonly<Record<string, string>> = hasGenerativeModel(facts) ? say.llmItems : say.items;
   const inapplicable = new Set([
     ...(facts.study?.given ? development : []),
     ...((facts.study?.validators.length ?? 0) > 0 ? [] : evaluation),

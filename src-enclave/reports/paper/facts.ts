@@ -6,7 +6,7 @@ import type { ToLabel } from '../../common/schemas/datasets/labelling.ts';
 import type { Approval, Consent } from '../../common/schemas/datasets/records.ts';
 import type { Reading } from '../../common/options/reading.ts';
 import type { Contender, CountView, Feasibility, Figures } from '../../common/schemas/study/counts.ts';
-import { writes, type Task } from '../../common/schemas/tasks/index.ts';
+import { isGenerative, type Task } from '../../common/schemas/tasks/index.ts';
 import type { Aggregation } from '../../common/wire/aggregation-rule.ts';
 import type { Argument } from '../../common/i18n/sentence.ts';
 import { otherLinearStage } from '../../common/i18n/kept-words.ts';
@@ -106,7 +106,8 @@ export type PaperFacts = {
   readonly version: string;
 };
 
-export const isGenerative = ({ task, reading }: PaperFacts): boolean => writes(task) || reading.extractor !== undefined;
+export const hasGenerativeModel = ({ task, reading }: PaperFacts): boolean =>
+  isGenerative(task) || reading.extractor !== undefined;
 
 /** True if responses were generated for the evaluation, rather than only the perplexity being measured. */
 export const hasGeneratedText = ({ reading, evaluations }: PaperFacts): boolean =>

@@ -3,12 +3,12 @@
 import { isReadWhole } from '../../common/options/reading.ts';
 import type { PaperField } from '../../common/schemas/results/paper.ts';
 import { minShownCount } from '../../common/schemas/study/count-terms.ts';
-import { specOf, writes } from '../../common/schemas/tasks/index.ts';
+import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { aggregationNames, isSecure } from '../../common/wire/aggregation-rule.ts';
 import { minTermPeople } from '../../common/wire/linear-sums.ts';
 import { expectedPrecision } from '../../common/i18n/count-words.ts';
 import { inWords, sentence } from '../../common/i18n/sentence.ts';
-import { hasGeneratedText, isGenerative, type PaperFacts, type Training } from './facts.ts';
+import { hasGeneratedText, hasGenerativeModel, type PaperFacts, type Training } from './facts.ts';
 import { paragraphOf, type Wording } from './wording.ts';
 import { fieldSentence, formWords } from '../../common/i18n/form-words.ts';
 import { sayKept } from '../../common/i18n/kept-words.ts';
@@ -171,16 +171,18 @@ function analysis(facts: PaperFacts, { say: { methods }, language, preciseDurati
   const has = (name: string): boolean => evaluations.some(({ others }) => others.some((one) => one.name === name));
   const isBinned = models.some(({ aurocError }) => aurocError !== undefined);
   return paragraphOf(
-    models.length > 0 && (writes(task) ? methods.textMeasures : methods.wilson),
+    models.length > 0 && (isGenerative(task) ? methods.textMeasures : methods.wilson),
     models.some(({ microF1 }) => microF1 !== undefined) && methods.microF1,
     models.some(({ finding }) => finding !== undefined) && methods.binaryMeasures,
-    has('baseline') && !writes(task) && (reading.form ? formWords[language].methods.linearBaseline : methods.baseline),
+    has('baseline') &&
+      !isGenerative(task) &&
+      (reading.form ? formWords[language].methods.linearBaseline : methods.baseline),
     (has('alone') || has('meanAlone')) && methods.alone,
     evaluations.some(({ hospitals }) => hospitals.length > 1) && methods.pooling,
     isBinned && (study?.groupsScores ? methods.grouped(minShownCount, 2 * minShownCount - 1) : methods.histograms),
     evaluations.some(({ kind }) => kind === 'validation') && methods.unchanged,
     compute &&
-      isGenerative(facts) &&
+      hasGenerativeModel(facts) &&
       methods.compute(preciseDuration(1000 * compute.seconds), compute.machine, compute.threads),
     methods.software(version),
   );

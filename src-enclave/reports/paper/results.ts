@@ -8,7 +8,7 @@ import { calibrationBinCount, maxCurvePoints } from '../../common/schemas/result
 import { suppressSmall } from '../../common/schemas/results/small-counts.ts';
 import { minShownCount } from '../../common/schemas/study/count-terms.ts';
 import type { Figures } from '../../common/schemas/study/counts.ts';
-import { writes } from '../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { drawCurves } from './curve-plots.ts';
 import { curvesOf, type Curves } from './curves.ts';
 import { nameOf, paragraph, type Block, type Exhibits, type Table } from './exhibits.ts';
@@ -63,13 +63,13 @@ function performanceTable({ kind, model, others, hospitals }: Evaluation, where:
   const heading = (name: ModelName): string =>
     name === 'baseline' && facts.reading.form
       ? formWords[wording.language].linearHead
-      : name === 'baseline' && writes(facts.task)
+      : name === 'baseline' && isGenerative(facts.task)
         ? say.models.untrained
         : say.models[name];
   const isSent = kind === 'results' || kind === 'validation';
   const note = paragraphOf(
     ...sayKept(facts.training?.fineTuning, wording.language),
-    !writes(facts.task) && say.notes.intervals,
+    !isGenerative(facts.task) && say.notes.intervals,
     model.finding && say.notes.binary(model.finding.label),
     rows.some((row) => row.includes('–')) && say.notes.missing,
     sayAurocError(model, wording.language),

@@ -9,7 +9,7 @@ import { caseWords } from '../../common/i18n/case-words.ts';
 import type { Measure } from '../../common/schemas/results/metrics.ts';
 import { compareWithLocalOnly, type Comparison } from '../../common/schemas/results/run-finding.ts';
 import { resultNumbers } from '../../common/i18n/finding-words.ts';
-import { writes } from '../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { localOnlyMetrics } from './learning.ts';
 
 type Score = { readonly alone: number | null; readonly together: number | null; readonly pooled: number | null };
@@ -76,7 +76,7 @@ const barStyles = [
 ] as const;
 
 function scoreFormat({ plan, numbers }: RunView): (value: number) => string {
-  return (value) => (writes(plan.data.task) ? numbers.perplexity(value) : numbers.percent(value));
+  return (value) => (isGenerative(plan.data.task) ? numbers.perplexity(value) : numbers.percent(value));
 }
 
 function barsOf(score: Score, format: (value: number) => string): readonly Bar[] {
@@ -92,7 +92,7 @@ export function comparisonCard(view: RunView): Html | null {
   if (mean.alone === null && mean.pooled === null) return null;
   const { numbers } = view;
   const { hospitals: say } = view.say;
-  const isGeneration = writes(view.plan.data.task);
+  const isGeneration = isGenerative(view.plan.data.task);
   const format = scoreFormat(view);
   const scores = view.hospitals.map((hospital) => ({
     name: hospital.id,
@@ -233,7 +233,7 @@ export function hospitalsCard(view: RunView): Html | null {
       numberColumn(say.rounds),
       numberColumn(say.bars.alone),
       numberColumn(say.together),
-      numberColumn(writes(view.plan.data.task) ? say.difference : say.gain),
+      numberColumn(isGenerative(view.plan.data.task) ? say.difference : say.gain),
       numberColumn(say.sent),
       numberColumn(say.received),
     ],

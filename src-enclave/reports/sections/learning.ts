@@ -12,7 +12,7 @@ import { html, nothing, type Html } from '../html-escape.ts';
 import type { EvaluationEvent, EventOf } from '../run-history.ts';
 import { mainTest, measureIn, scoreOf, type RunView } from '../run-view.ts';
 import { card, dataTable, legend, numberColumn, tableUnder, textColumn } from '../tables.ts';
-import { writes } from '../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../common/schemas/tasks/index.ts';
 
 const maxPointsPerLine = 150;
 const maxPointsInAll = 4000;
@@ -95,7 +95,7 @@ function references(view: RunView): readonly ReferenceLine[] {
   const main = mainTest(view);
   const measure = measureIn(view);
   add(say.learning.words, scoreBy(measure, main?.metrics.baseline));
-  if (!writes(view.plan.data.task) && measure === 'accuracy') add(say.learning.guessing, main?.guessing ?? null);
+  if (!isGenerative(view.plan.data.task) && measure === 'accuracy') add(say.learning.guessing, main?.guessing ?? null);
   return lines;
 }
 
@@ -107,7 +107,7 @@ function hasRounds(view: RunView): boolean {
 export function scoreCard(view: RunView): Html | null {
   const { numbers } = view;
   const { learning: say, figures } = view.say;
-  const isGeneration = writes(view.plan.data.task);
+  const isGeneration = isGenerative(view.plan.data.task);
   const measure = measureIn(view);
   const score = (evaluation: EvaluationEvent): number | null => scoreOf(view, evaluation.metrics, measure);
   const shared = evaluationPoints(mainEvaluations(view, null), score);

@@ -9,7 +9,7 @@ import { formatMoment } from '../format.ts';
 import { html, type Html } from '../html-escape.ts';
 import { macroF1OfOccurring } from '../../ml/training/evaluation/confusion.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, sentIn, type RunView } from '../run-view.ts';
-import { writes, specOf } from '../../common/schemas/tasks/index.ts';
+import { isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import { formWords } from '../../common/i18n/form-words.ts';
 import { linearForm } from '../../common/options/reading.ts';
 
@@ -84,7 +84,7 @@ function scoreFigures(view: RunView): readonly KeyFigure[] {
       value: unit === undefined ? figure : `${figure} ${unit}`,
       note: detail,
     }));
-  if (writes(view.plan.data.task)) {
+  if (isGenerative(view.plan.data.task)) {
     if (metrics.perplexity !== undefined)
       figures.push({ name: say.perplexity, value: numbers.perplexity(metrics.perplexity), note: rows });
   } else if (metrics.accuracy !== undefined)
@@ -108,7 +108,7 @@ function pooledFigure(view: RunView): KeyFigure | null {
   if (pooled === null || together === null) return null;
   const { numbers } = view;
   const say = view.say.figures;
-  const isGeneration = writes(view.plan.data.task);
+  const isGeneration = isGenerative(view.plan.data.task);
   const measure = measureIn(view);
   return {
     name: say.pooled,

@@ -9,7 +9,7 @@ import { combinedBy, type RunView } from '../run-view.ts';
 import { card, definitions, type Cell } from '../tables.ts';
 import { optionRows } from '../../common/options/recorded.ts';
 import { inWords } from '../../common/i18n/sentence.ts';
-import { specOf, writes } from '../../common/schemas/tasks/index.ts';
+import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { typeSentence, formWords } from '../../common/i18n/form-words.ts';
 import { sayStages, stageWords } from '../../common/i18n/stage-words.ts';
 
@@ -117,7 +117,7 @@ function trainingGroup(view: RunView): Html {
         // DP-SGD samples people instead of using a fixed batch size, and the privacy card shows those numbers.
         ...(plan.privacy && { batch: null }),
         // A generative model has no separate head.
-        ...(writes(plan.data.task) && { headLearningRate: null }),
+        ...(isGenerative(plan.data.task) && { headLearningRate: null }),
       }),
       [say.norm, say.atMost(numbers.significant(training.maxGradientNorm))],
       [say.shielded, plan.shielding === undefined ? null : say.masks[plan.shielding]],

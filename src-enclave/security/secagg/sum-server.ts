@@ -224,7 +224,7 @@ export class SecureSum {
   }
 
   /** Moves to the next stage with the hospitals that responded in this one. */
-  goOn(): void {
+  advance(): void {
     if (this.#stage === 'open' || !this.canProceed())
       throw new TypeError('secure aggregation is at its last stage, or too few hospitals have responded');
     const answered = this.#asked.filter((id) => this.#answered.has(id));

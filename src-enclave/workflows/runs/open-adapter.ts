@@ -15,7 +15,7 @@ import { publishedClassifier, type PublishedClassifier } from '../../ml/model/he
 import { ModelDefinition } from '../../ml/model/model-definition.ts';
 import { withChangedTensors } from '../../ml/model/weights/changed-store.ts';
 import type { EvaluateOptions } from '../../common/options/run-options.ts';
-import { hasFields, writes, supports } from '../../common/schemas/tasks/index.ts';
+import { hasFields, isGenerative, supports } from '../../common/schemas/tasks/index.ts';
 import { initialParameters, openNamedModel } from './run-model.ts';
 import { describedSidecar } from './fields/described-form.ts';
 import { clinicalModel, generalModel, isBuiltInModel } from '../../common/options/built-in-models.ts';
@@ -114,7 +114,7 @@ export async function openInferenceModel(options: EvaluateChoice): Promise<Infer
   }
   const published =
     task === undefined || supports(task, 'published-classifier') ? publishedClassifier(checkpoint) : null;
-  if (published === null && (task === undefined || writes(task)) && !isEncoder(checkpoint.config)) {
+  if (published === null && (task === undefined || isGenerative(task)) && !isEncoder(checkpoint.config)) {
     const writing = new ModelDefinition(checkpoint.config, untrained, { kind: 'languageModel' });
     return { ...answering(writing), sidecar: null, decision: null, checkpoint, published };
   }

@@ -14,7 +14,7 @@ import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
 import { Trainer, type TrainerOptions, type TrainerSnapshot, type TrainingStep } from '../../ml/training/trainer.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
-import { writes } from '../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import type { Decision } from '../../common/schemas/results/decision.ts';
 import { withUntrainedPerplexity } from './evaluation/perplexity-comparison.ts';
 import { environment } from './folder/environment.ts';
@@ -39,7 +39,7 @@ import { leakageWarnings } from './evaluation/leakage-result.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../../ml/training/resumable-training.ts';
 import { deleteNoiseKeys } from '../../data/registry/run-secrets.ts';
 import { withParents, type Lineage, withFineTuning } from '../../common/schemas/results/provenance.ts';
-import { trialStudy } from '../../common/schemas/results/trial.ts';
+import { testRunStudy } from '../../common/schemas/results/test-run.ts';
 import { isMarkedAsTestRun, readLineage } from './provenance/read-lineage.ts';
 import { trainingOfRun } from './provenance/trainings.ts';
 import { privacySpent } from '../../federation/local/site-noise.ts';
@@ -91,7 +91,7 @@ function lineageOf({ plan, texts }: PreparedRun, options: Options, folder: strin
     run,
     isSample: options.data === null,
     unit: isByPerson(texts.train) ? 'person' : 'row',
-    isTestRun: options.study === trialStudy || isMarkedAsTestRun(folder),
+    isTestRun: options.study === testRunStudy || isMarkedAsTestRun(folder),
   });
   return withParents(training, options.from ? readLineage(options.from) : null);
 }
@@ -180,7 +180,7 @@ export class RunContext {
     // The arithmetic of an automatically chosen GPU is not saved, because the GPU may be gone when the run resumes. A generative task's
     // token limit is saved, because it was derived from this computer's memory.
     const { task, maxTokens, extractor } = prepared.plan.data;
-    const length = writes(task) || extractor ? { maxTokens } : {};
+    const length = isGenerative(task) || extractor ? { maxTokens } : {};
     const pooling = sentencePoolingOf(prepared.definition.head);
     const kept = {
       ...options,

@@ -20,7 +20,7 @@ import {
   type SampleName,
 } from '../../common/schemas/datasets/samples.ts';
 import type { AccessRequest, OpenDataset, OpenDatasets } from '../../data/registry/dataset-access.ts';
-import { writes, hasFields, hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { isGenerative, hasFields, hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { noteOf } from '../../common/i18n/note-words.ts';
 import { loadForms } from '../../data/forms/load-forms.ts';
 import { inForm } from '../../data/forms/in-form.ts';
@@ -143,7 +143,7 @@ export function withLabels(
   labelOf?: ReadonlyMap<string, string>,
 ): TaskDataset {
   const isSame = (labelOf?.size ?? 0) === 0 && isDeepStrictEqual(labels, dataset.labels);
-  if (labels === undefined || writes(dataset.task) || isSame) return dataset;
+  if (labels === undefined || isGenerative(dataset.task) || isSame) return dataset;
   const { names, notes } = matchLabels({
     source: dataset.name,
     found: dataset.labels,

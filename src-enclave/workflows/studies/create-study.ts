@@ -21,7 +21,7 @@ import { expectDpCompatible } from '../runs/plan/plan-dp-sgd.ts';
 import { makeNewFolder } from '../../common/base/new-folder.ts';
 import { beginFrom } from '../runs/plan/earlier-adapter.ts';
 import { chooseReading } from '../runs/plan/choose-reading.ts';
-import { writes, specOf } from '../../common/schemas/tasks/index.ts';
+import { isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import { withPooling } from '../runs/choose-pooling.ts';
 import { prefersMeanPooling } from '../../ml/model/heads/published-classifier.ts';
 import { writeFlowerStudy } from './flower-study.ts';
@@ -61,7 +61,7 @@ export async function resolveStudyRecipe(
   asked: Omit<RecipeOptions, 'reading'> & Pick<Recipe, 'form'>,
 ): Promise<Resolved> {
   const { task, classes } = asked;
-  if (!writes(task) && classes.length < (specOf(task).target.kind === 'class' ? 2 : 1))
+  if (!isGenerative(task) && classes.length < (specOf(task).target.kind === 'class' ? 2 : 1))
     throw new Failure('option-invalid', '--labels is required. List the study’s labels in order, separated by commas.');
   if (classes.length > maxLabels)
     throw new Failure(

@@ -16,7 +16,7 @@ import type { Arithmetic } from '../../common/schemas/results/run-events.ts';
 import { assumedSize } from '../../common/schemas/study/expected-size.ts';
 import type { CostRequest, StudyCost } from '../../common/schemas/study/study-cost.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
-import { writes } from '../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { linearStageIn } from '../../common/wire/linear-sums.ts';
 import { studyTraffic, type Traffic } from '../../ml/recipe/study-traffic.ts';
 import { measurePace, sequenceProducts, type Computer } from '../runs/compute/measure-pace.ts';
@@ -85,15 +85,15 @@ export function studyCost(request: Request, machine: Machine): StudyCost {
   const size = { rows: rows.count, allRows: allRowsIn(terms, rows.count), tokens: tokens.count, validates };
   const work = studyWork(terms, size, config.layers);
   const traffic = trafficOf(terms, size, work, config.hiddenSize);
-  const isGenerative = writes(recipe.task) || recipe.extractor !== undefined;
+  const generates = isGenerative(recipe.task) || recipe.extractor !== undefined;
   const heldRows = rows.count * (validates ? 1 : 1 + 2 * heldOutShare);
   const linear = validates ? undefined : linearStageIn(terms);
 
-  const activations = activationsOf({ ...machine, isGenerative }, work, availableBytes);
+  const activations = activationsOf({ ...machine, isGenerative: generates }, work, availableBytes);
   const passes =
     (work.read + work.trained * (stepCost + activations.recomputed)) * (isShielded(request) ? shieldedFactor : 1);
   const computeSeconds =
-    passes * work.windows * sequenceProducts(config, work.sequence, isGenerative) * pace +
+    passes * work.windows * sequenceProducts(config, work.sequence, generates) * pace +
     heldRows *
       tokens.count *
       (seconds.perToken + (linear ? seconds.perLinearToken + recipe.labels.length * seconds.perLabelToken : 0)) +
@@ -106,7 +106,7 @@ export function studyCost(request: Request, machine: Machine): StudyCost {
     processBytes(config) + rowSpace(sizes, linear ? { ...linear, width: config.hiddenSize } : null).memoryBytes;
   const held = ofProcess + machine.weightBytes[isShielded(request) ? 'int8' : (request.weights ?? 'stored')];
   const longest = recipe.window ?? recipe.maxTokens;
-  const atLimit = held + stepBytes(config, longest, isGenerative ? undefined : 0);
+  const atLimit = held + stepBytes(config, longest, generates ? undefined : 0);
   return {
     rows,
     tokens,

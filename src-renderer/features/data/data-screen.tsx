@@ -12,7 +12,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Loading } from '../frame/loading.tsx';
 import { Unread } from '../frame/unread.tsx';
-import { OwnFileCard } from '../trial/own-file-card.tsx';
+import { OwnFileCard } from '../test-run/own-file-card.tsx';
 import { RegisteredTable } from './registered-table.tsx';
 import { SampleData } from './sample-card.tsx';
 import { VaultUnlock } from './vault-forms.tsx';
@@ -94,7 +94,7 @@ function OpenImport({ view }: { readonly view: ImportView }): ReactElement {
       title={answers.task?.title ?? fileName}
       action={
         <Button size="sm" onPress={() => go({ kind: 'import', id, page: null })}>
-          {t('data.open.goOn')}
+          {t('data.open.proceed')}
         </Button>
       }
     >

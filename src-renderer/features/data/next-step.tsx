@@ -31,7 +31,7 @@ export function NextStep({ entry }: { readonly entry: DatasetEntry }): ReactElem
     );
   if (!isPermitted) return labelled === undefined ? null : <OnwardButtons dataset={dataset} isPrimary />;
   // New and corrected labels are saved as a version first, so that the next step uses them.
-  const goOn = async (place: Place): Promise<void> => {
+  const proceed = async (place: Place): Promise<void> => {
     setPending(place.kind);
     if (!entry.hasNewLabels || (await succeeds(api.labelling.keep({ dataset })))) go(place);
     setPending(null);
@@ -40,7 +40,10 @@ export function NextStep({ entry }: { readonly entry: DatasetEntry }): ReactElem
     <>
       {form && <FillFormsButton dataset={dataset} />}
       {(labelled ?? form) === undefined ? null : (
-        <Button isPending={pending === 'new-study'} onPress={() => void goOn({ kind: 'new-study', from: { dataset } })}>
+        <Button
+          isPending={pending === 'new-study'}
+          onPress={() => void proceed({ kind: 'new-study', from: { dataset } })}
+        >
           {t('labelling.study')}
         </Button>
       )}
@@ -48,7 +51,7 @@ export function NextStep({ entry }: { readonly entry: DatasetEntry }): ReactElem
         variant="primary"
         icon="play"
         isPending={pending === 'new-simulation'}
-        onPress={() => void goOn({ kind: 'new-simulation', dataset })}
+        onPress={() => void proceed({ kind: 'new-simulation', dataset })}
       >
         {t('importing.signed.train')}
       </Button>

@@ -40,7 +40,7 @@ export function VaultUnlock(): ReactElement {
 const formWords = {
   unlock: { title: 'governance.vault.lockedTitle', text: 'governance.vault.locked', button: 'governance.vault.unlock' },
   create: { title: 'governance.vault.newTitle', text: null, button: 'governance.vault.create' },
-  keystore: { title: 'governance.vault.firstTitle', text: 'governance.vault.first', button: 'common.goOn' },
+  keystore: { title: 'governance.vault.firstTitle', text: 'governance.vault.first', button: 'common.proceed' },
 } as const;
 
 type VaultFields = {

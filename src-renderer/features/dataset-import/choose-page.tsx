@@ -12,7 +12,7 @@ import { go } from '../../app/places.ts';
 import { keepImport, useApp } from '../../app/use-app.ts';
 import { useSourceChoice } from '../../app/use-source-choice.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useTrial, type ToBeImported } from '../trial/trial-store.ts';
+import { useTestRun, type ToBeImported } from '../test-run/test-run-store.ts';
 import { ImportFrame } from './import-frame.tsx';
 import { SourceProgress, SourceRefused, SourceTrigger } from './source-choosing.tsx';
 
@@ -32,9 +32,9 @@ export function ChoosePage(): ReactElement {
     go({ kind: 'import', id: begun.id, page: 'source' });
   });
   useEffect(() => {
-    const { toBeImported } = useTrial.getState();
+    const { toBeImported } = useTestRun.getState();
     if (toBeImported === null) return;
-    useTrial.setState({ file: null, toBeImported: null });
+    useTestRun.setState({ file: null, toBeImported: null });
     void attempt(beginChosen(toBeImported));
   }, []);
   return (

@@ -6,11 +6,11 @@ import {
   labellingSplit,
   type ImportAnswers,
   type ImportView,
-  type TrialReading,
+  type TestRunReading,
 } from '../../../src-main/contract/index.ts';
 
 export type QuickStart = {
-  readonly reading: TrialReading;
+  readonly reading: TestRunReading;
   /** What the user is looking for, such as "pleural effusion". */
   readonly description: string;
   readonly labels: readonly string[];

@@ -8,8 +8,8 @@ import {
   suggestRecordId,
   typedLabels,
   type FailureRecord,
-  type TrialReading,
-  type TrialView,
+  type TestRunReading,
+  type TestRunView,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
@@ -23,7 +23,7 @@ import { formatPlace } from '../../app/places.ts';
 import { keepImport, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useVaultFields } from '../data/vault-forms.tsx';
-import { chooseForTrial } from '../trial/trial-store.ts';
+import { chooseForTestRun } from '../test-run/test-run-store.ts';
 import { useNoteWords, useProblemWords } from './problem-words.ts';
 import { quickStartAnswers, type QuickStart } from './quick-start-answers.ts';
 import { RecordIdSelect } from './record-id-select.tsx';
@@ -31,9 +31,9 @@ import { SourceRefused } from './source-choosing.tsx';
 import './import.css';
 
 type QuickStartFormProps = {
-  readonly view: TrialView;
+  readonly view: TestRunView;
   readonly ticket: string;
-  readonly reading: TrialReading;
+  readonly reading: TestRunReading;
   /** The control for choosing another sheet or encoding. */
   readonly readingChoice: ReactNode;
 };
@@ -52,7 +52,7 @@ export async function beginImport(
   keepImport(await api.imports.answer({ id: begun.id, answers: answersOf(quickStart, begun, taken) }));
   // The import has used up the file's handle, so Back must not lead to this form again.
   window.location.replace(formatPlace({ kind: 'import', id: begun.id, page: null }));
-  chooseForTrial(null);
+  chooseForTestRun(null);
 }
 
 export function QuickStartForm({ view, ticket, reading, readingChoice }: QuickStartFormProps): ReactElement {
@@ -156,7 +156,7 @@ export function useKnownName(): string {
 export type Columns = Readonly<Record<'text' | 'person' | 'id', string | null>>;
 
 /** Returns the user's choice of columns where it exists in the sheet that is shown, and otherwise the suggestion. */
-export function columnsOf({ columns, source }: TrialView, chosen: Partial<Columns>): Columns {
+export function columnsOf({ columns, source }: TestRunView, chosen: Partial<Columns>): Columns {
   const columnFor = (use: keyof Columns): string | null => {
     const own = chosen[use];
     if (own === null || (own !== undefined && source.columns.some(({ name }) => name === own))) return own;
@@ -168,7 +168,7 @@ export function columnsOf({ columns, source }: TrialView, chosen: Partial<Column
 }
 
 type ColumnFieldsProps = {
-  readonly view: TrialView;
+  readonly view: TestRunView;
   readonly columns: Columns;
   readonly errors: Partial<Record<keyof Columns, string | undefined>>;
   readonly onChange: (changed: Partial<Columns>) => void;

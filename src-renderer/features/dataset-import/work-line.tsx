@@ -24,7 +24,7 @@ const minProgressForEstimate = 0.03;
 export function WorkLine({ view, label }: WorkLineProps): ReactElement {
   const { t, format } = useTexts();
   const { id, progress, fileName, failure } = view;
-  const goOn = (): void => void attempt(api.imports.answer({ id, answers: {} }));
+  const proceed = (): void => void attempt(api.imports.answer({ id, answers: {} }));
   if (failure !== null) {
     const { title, todo } = describeFailure(t, failure);
     return (
@@ -33,7 +33,7 @@ export function WorkLine({ view, label }: WorkLineProps): ReactElement {
         title={title}
         isAlert
         action={
-          <Button size="sm" onPress={goOn}>
+          <Button size="sm" onPress={proceed}>
             {t('common.tryAgain')}
           </Button>
         }
@@ -46,8 +46,8 @@ export function WorkLine({ view, label }: WorkLineProps): ReactElement {
     return (
       <Note
         action={
-          <Button size="sm" onPress={goOn}>
-            {t('importing.working.goOn')}
+          <Button size="sm" onPress={proceed}>
+            {t('importing.working.proceed')}
           </Button>
         }
       >

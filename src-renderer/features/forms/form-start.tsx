@@ -23,7 +23,7 @@ import {
   type Columns,
 } from '../dataset-import/quick-start-form.tsx';
 import { SourceRefused } from '../dataset-import/source-choosing.tsx';
-import type { OwnSource } from '../trial/trial-store.ts';
+import type { OwnSource } from '../test-run/test-run-store.ts';
 import { fieldProblems, newField, sampleFields, schemaOf, type FieldDraft } from './field-drafts.ts';
 import { FieldEditor } from './field-editor.tsx';
 import { FormFields } from './form-fields.tsx';

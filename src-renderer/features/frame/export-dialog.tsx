@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react';
 import { useState } from 'react';
-import { hasFields, writes, type ExportChoice } from '../../../src-main/contract/index.ts';
+import { hasFields, isGenerative, type ExportChoice } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
@@ -66,11 +66,13 @@ export function ExportFormatDialog({ from, id, onClose }: Exportable & { readonl
         layout="list"
         value={choice}
         onChange={setChoice}
-        options={(task && hasFields(task) ? forForms : task && writes(task) ? forWriting : forLabels).map((own) => ({
-          id: own,
-          title: t(`exporting.${own}.title`),
-          help: t(`exporting.${own}.help`),
-        }))}
+        options={(task && hasFields(task) ? forForms : task && isGenerative(task) ? forWriting : forLabels).map(
+          (own) => ({
+            id: own,
+            title: t(`exporting.${own}.title`),
+            help: t(`exporting.${own}.help`),
+          }),
+        )}
         help={t('exporting.caution')}
       />
     </Dialog>

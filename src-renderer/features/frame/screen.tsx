@@ -41,9 +41,9 @@ const SettingsScreen = lazy(async () => ({
 }));
 const PaperScreen = lazy(async () => ({ default: (await import('../paper/paper-screen.tsx')).PaperScreen }));
 const HelpScreen = lazy(async () => ({ default: (await import('../help/help-screen.tsx')).HelpScreen }));
-const TrialScreen = lazy(async () => ({ default: (await import('../trial/trial-screen.tsx')).TrialScreen }));
-const ImportTrialScreen = lazy(async () => ({
-  default: (await import('../trial/import-trial-screen.tsx')).ImportTrialScreen,
+const TestRunScreen = lazy(async () => ({ default: (await import('../test-run/test-run-screen.tsx')).TestRunScreen }));
+const ImportTestRunScreen = lazy(async () => ({
+  default: (await import('../test-run/import-test-run-screen.tsx')).ImportTestRunScreen,
 }));
 const NewSimulationScreen = lazy(async () => ({
   default: (await import('../new-simulation/new-simulation-screen.tsx')).NewSimulationScreen,
@@ -64,9 +64,9 @@ function screenOf(place: Place): ReactNode {
     case 'new-simulation':
       return <NewSimulationScreen chosen={place.dataset ?? null} key={place.dataset ?? ''} />;
     case 'trial':
-      return <TrialScreen />;
+      return <TestRunScreen />;
     case 'import-trial':
-      return <ImportTrialScreen run={place.run} key={place.run} />;
+      return <ImportTestRunScreen run={place.run} key={place.run} />;
     case 'models':
       return <ModelsScreen />;
     case 'add-model':

@@ -1,7 +1,7 @@
 // The start of "Generate text", on a chosen file or on an imported dataset.
 
 import { useState, type ReactElement } from 'react';
-import { generativeHeldOut, maxTrialRows, minGenerativeRows, responds } from '../../../src-main/contract/index.ts';
+import { generativeHeldOut, maxTestRunRows, minGenerativeRows, responds } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Note } from '../../components/note.tsx';
@@ -11,12 +11,12 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { formatPlace } from '../../app/places.ts';
 import { VaultUnlock } from '../data/vault-forms.tsx';
-import { ColumnPreview } from '../trial/column-preview.tsx';
-import { FileReading, useFileReading } from '../trial/file-reading.tsx';
-import { OwnFileCard } from '../trial/own-file-card.tsx';
-import { responseColumnsOf } from '../trial/trial-columns.ts';
-import { TrialKept } from '../trial/trial-kept.tsx';
-import { chooseForTrial, type OwnSource } from '../trial/trial-store.ts';
+import { ColumnPreview } from '../test-run/column-preview.tsx';
+import { FileReading, useFileReading } from '../test-run/file-reading.tsx';
+import { OwnFileCard } from '../test-run/own-file-card.tsx';
+import { responseColumnsOf } from '../test-run/test-run-columns.ts';
+import { TestRunKept } from '../test-run/test-run-kept.tsx';
+import { chooseForTestRun, type OwnSource } from '../test-run/test-run-store.ts';
 import { TuningCard } from './tuning-card.tsx';
 
 const alone = { kind: 'train', maxTokens: null, epsilon: null, crossValidates: false } as const;
@@ -45,7 +45,7 @@ export function GenerateStart({ source }: { readonly source: OwnSource }): React
           <ColumnPreview view={view} columns={columns} onChange={setColumns} />
           <FileReading {...understood} checked={understood.checked && { ...understood.checked, examples: [] }} />
           {problem === null ? null : <Note tone="caution">{problem}</Note>}
-          {rows === maxTrialRows ? <Note>{t('generate.mostRows', { rows: format.count(rows) })}</Note> : null}
+          {rows === maxTestRunRows ? <Note>{t('generate.mostRows', { rows: format.count(rows) })}</Note> : null}
         </div>
       </Card>
       {problem !== null || understood.failure !== null ? (
@@ -60,7 +60,7 @@ export function GenerateStart({ source }: { readonly source: OwnSource }): React
             onStart={async (tuning) => {
               const choice = { ...texts, mayUse: true } as const;
               await api.trials.start({ ...alone, ticket, choice, tuning, confirmsReading: understood.isConfirmed });
-              chooseForTrial(null);
+              chooseForTestRun(null);
             }}
           >
             {isSample ? null : (
@@ -70,7 +70,7 @@ export function GenerateStart({ source }: { readonly source: OwnSource }): React
             )}
           </TuningCard>
           <p className="t2 sm">
-            <TrialKept /> {t('generate.toExport')}
+            <TestRunKept /> {t('generate.toExport')}
           </p>
         </>
       )}

@@ -14,7 +14,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { startSample } from '../frame/run-commands.ts';
 import { summaryFigures } from '../runs/summary-figures.ts';
-import { OwnFileCard } from '../trial/own-file-card.tsx';
+import { OwnFileCard } from '../test-run/own-file-card.tsx';
 import { AlsoGoingOn } from './other-activity.tsx';
 import { WaitingForYou } from './waiting-card.tsx';
 

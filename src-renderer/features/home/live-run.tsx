@@ -19,7 +19,7 @@ import { resumeRun } from '../frame/run-commands.ts';
 import { anotherModel } from '../generate/another-model.ts';
 import { LossCurves } from '../generate/loss-curves.tsx';
 import { StatesLine } from '../studies/states-line.tsx';
-import { TrialNote } from '../trial/trial-note.tsx';
+import { TestRunNote } from '../test-run/test-run-note.tsx';
 import { RunActions } from './run-actions.tsx';
 import { RunProgress } from './run-progress.tsx';
 import { RunStatusLine } from './run-status-line.tsx';
@@ -129,7 +129,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
         <Note key={message}>{shorterWords(message)}</Note>
       ))}
       <LossCurves record={drawn} />
-      <TrialNote run={summary} />
+      <TestRunNote run={summary} />
       {plan?.federation && <RunPanel record={drawn} />}
       {children}
     </div>

@@ -17,7 +17,7 @@ type OnwardProps = {
 export function OnwardButtons({ dataset, isPrimary, before }: OnwardProps): ReactElement {
   const { t } = useTexts();
   const [pending, setPending] = useState<'study' | 'trial' | null>(null);
-  const goOn = async (to: 'study' | 'trial'): Promise<void> => {
+  const proceed = async (to: 'study' | 'trial'): Promise<void> => {
     await before?.();
     const { version } = await api.labelling.keep({ dataset });
     if (to === 'study') return go({ kind: 'new-study', from: { dataset } });
@@ -26,7 +26,7 @@ export function OnwardButtons({ dataset, isPrimary, before }: OnwardProps): Reac
   };
   const press = (to: 'study' | 'trial') => (): void => {
     setPending(to);
-    void attempt(goOn(to)).then(() => setPending(null));
+    void attempt(proceed(to)).then(() => setPending(null));
   };
   return (
     <>

@@ -39,7 +39,7 @@ export function AgreementTab({ review, view, onLabel }: AgreementTabProps): Reac
               })}
             </p>
             <Button variant="primary" onPress={onLabel}>
-              {t('common.goOn')}
+              {t('common.proceed')}
             </Button>
           </div>
         </Card>

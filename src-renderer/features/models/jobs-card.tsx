@@ -99,7 +99,7 @@ function EndedJob({ job }: { readonly job: Job }): ReactElement {
         title={t('models.jobs.cancelled', { title })}
         action={
           <JobActions job={job}>
-            {isFromHub ? <AgainButton job={job} label={t('models.jobs.goOn')} /> : null}
+            {isFromHub ? <AgainButton job={job} label={t('models.jobs.proceed')} /> : null}
           </JobActions>
         }
       >

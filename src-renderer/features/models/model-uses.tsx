@@ -18,7 +18,7 @@ import { ReviewOffer } from '../forms/review-offer.tsx';
 import { askHowToExport } from '../frame/run-dialogs.tsx';
 import { ChatCard } from '../generate/chat-card.tsx';
 import { StudyOffer } from '../runs/study-offer.tsx';
-import { TrialNote } from '../trial/trial-note.tsx';
+import { TestRunNote } from '../test-run/test-run-note.tsx';
 import { FailureNote } from './failure-text.tsx';
 import { PredictFile } from './predict-file.tsx';
 import { ThresholdCard } from './threshold-card.tsx';
@@ -128,7 +128,7 @@ function TestRunExport({ run }: { readonly run: RunSummary }): ReactElement {
   return (
     <div className="stack">
       <p className="t2">{t(run.trial?.dataset === undefined ? 'results.keep.ofFile' : 'results.keep.ofLabels')}</p>
-      <TrialNote run={run} />
+      <TestRunNote run={run} />
     </div>
   );
 }

@@ -10,7 +10,7 @@ import {
   type FileColumns,
   type PredictionState,
   type TableFormat,
-  type TrialReading,
+  type TestRunReading,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
@@ -26,7 +26,7 @@ import type { TriedChoice } from './tried-choice.ts';
 /** The option value that means "no column". */
 const none = '';
 
-type Looked = { readonly file: ChosenFile; readonly reading: TrialReading; readonly columns: FileColumns };
+type Looked = { readonly file: ChosenFile; readonly reading: TestRunReading; readonly columns: FileColumns };
 
 type PredictFileProps = {
   readonly choice: TriedChoice;

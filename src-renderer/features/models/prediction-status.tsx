@@ -48,7 +48,7 @@ export function PredictionStatus({ prediction, blockedReason }: PredictionStatus
           blockedReason={blockedReason}
           onPress={() => void attempt(api.models.predictOn())}
         >
-          {t('results.cases.goOn')}
+          {t('results.cases.proceed')}
         </Button>
       </div>
     </>

@@ -6,7 +6,7 @@ import {
   isLinearExtractor,
   modelForTask,
   defaultModel,
-  writes,
+  isGenerative,
   type ModelRecord,
   type StudyForm,
 } from '../../../src-main/contract/index.ts';
@@ -15,9 +15,11 @@ type Task = StudyForm['task'];
 type Model = Pick<ModelRecord, 'name' | 'isGenerative'>;
 
 /** Returns what the task needs and the model is not, or undefined if the model fits. */
-export function misfitOf(task: Task, { name, isGenerative }: Model): 'needsGenerative' | 'needsEncoder' | undefined {
-  if (isGenerative) return hasOffsets(task) ? 'needsEncoder' : undefined;
-  return writes(task) || (hasFields(task) && !isLinearExtractor({ task, model: name })) ? 'needsGenerative' : undefined;
+export function misfitOf(task: Task, model: Model): 'needsGenerative' | 'needsEncoder' | undefined {
+  if (model.isGenerative) return hasOffsets(task) ? 'needsEncoder' : undefined;
+  return isGenerative(task) || (hasFields(task) && !isLinearExtractor({ task, model: model.name }))
+    ? 'needsGenerative'
+    : undefined;
 }
 
 /** Keeps a model that the user added if it fits. Otherwise it returns the task's default, or else the first model that fits. */

@@ -15,7 +15,7 @@ import {
   taskSchema,
   typedNames,
   whyRefused,
-  writes,
+  isGenerative,
   type FormProblem,
   type StudyForm,
 } from '../../../src-main/contract/index.ts';
@@ -110,7 +110,7 @@ export function LearnedCard(props: FieldsProps): ReactElement {
             onChange={(extracted) => onChange({ extracted })}
             error={errorOf('extracted')}
           />
-        ) : writes(form.task) ? null : (
+        ) : isGenerative(form.task) ? null : (
           <Labels labels={form.labels} error={props.errorOf('labels')} onChange={onChange} />
         )}
         <div className="study-fields">
@@ -204,7 +204,7 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
         <Checkbox isSelected={form.compareAlone} onChange={(compareAlone) => onChange({ compareAlone })}>
           {t('newStudy.fields.compareAlone')}
         </Checkbox>
-        {writes(form.task) && form.results !== 'none' && (
+        {isGenerative(form.task) && form.results !== 'none' && (
           <TextField
             label={t('newStudy.fields.jsonFields')}
             help={t('newStudy.jsonFieldsHelp')}

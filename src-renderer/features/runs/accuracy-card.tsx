@@ -2,7 +2,7 @@
 // perplexity for a generative model. Reference lines mark the majority-class, local-only and word-count baselines once they are known.
 
 import { memo, useMemo, type ReactElement } from 'react';
-import { caseWords, mainMetrics, scoreBy, writes, type RunRecord } from '../../../src-main/contract/index.ts';
+import { caseWords, mainMetrics, scoreBy, isGenerative, type RunRecord } from '../../../src-main/contract/index.ts';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
 import type { ChartReference } from '../../components/charts/chart-model.ts';
 import { decimalsOf } from '../../components/charts/ticks.ts';
@@ -28,7 +28,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
   const results = useResultWords();
   const { view, onViewChange } = useChartView();
   const { summary, plan, points, version } = record;
-  const isGeneration = summary.task !== null && writes(summary.task);
+  const isGeneration = summary.task !== null && isGenerative(summary.task);
   const measure = measureOfRun(record);
   const metric = isGeneration ? 'perplexity' : measure;
   const all = t('home.accuracy.all');

@@ -21,7 +21,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { LossCurves } from '../generate/loss-curves.tsx';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
 import { useLabelNames } from '../models/use-answer-words.ts';
-import { TrialNote } from '../trial/trial-note.tsx';
+import { TestRunNote } from '../test-run/test-run-note.tsx';
 import { findingTones, finishedLook } from './finished-look.ts';
 import { hospitalRows, worseOff } from './hospital-rows.ts';
 import { rowsOf } from './plan-words.ts';
@@ -91,7 +91,7 @@ export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): Rea
         </Note>
       )}
       <KeyFigures label={t('runs.figures.label')} figures={summaryFigures(summary, record, t, format, results)} />
-      <TrialNote run={summary} />
+      <TestRunNote run={summary} />
       <StudyOffer run={summary} />
       <ModelsCard metrics={metrics} />
       <LossCurves record={record} />

@@ -16,7 +16,7 @@ import {
   resultOfRun,
   sayStages,
   stageWords,
-  writes,
+  isGenerative,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
@@ -142,7 +142,7 @@ function useTrainingItems(plan: RunPlan, { summary }: RunRecord): KeyValueList {
     batch: null,
     learningRate: null,
     seed: null,
-    ...(writes(plan.data.task) && { headLearningRate: null }),
+    ...(isGenerative(plan.data.task) && { headLearningRate: null }),
   };
   const withOptions = (group: 'adapter' | 'training', said: string): string =>
     inWords(clauses(said, optionClauses(group, { ...recipe, ...saidApart })), language);

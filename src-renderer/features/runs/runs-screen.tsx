@@ -10,7 +10,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { startSample } from '../frame/run-commands.ts';
 import { Unread } from '../frame/unread.tsx';
-import { OwnFileCard } from '../trial/own-file-card.tsx';
+import { OwnFileCard } from '../test-run/own-file-card.tsx';
 import { RunsTable } from './runs-table.tsx';
 
 export function RunsScreen(): ReactElement {

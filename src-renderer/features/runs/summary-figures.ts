@@ -8,7 +8,7 @@ import {
   mainMetrics,
   attackAccuracyPercent,
   verdictOn,
-  writes,
+  isGenerative,
   type RunRecord,
   type RunSummary,
 } from '../../../src-main/contract/index.ts';
@@ -72,7 +72,7 @@ function qualityFigure(
         interval: results.interval(intervalOf(accuracy)),
       }),
     };
-  if (run.task !== null && writes(run.task))
+  if (run.task !== null && isGenerative(run.task))
     return {
       id: 'perplexity',
       label: t('runs.figures.perplexity'),

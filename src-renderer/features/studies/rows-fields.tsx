@@ -24,7 +24,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { DatasetNeeds } from '../data/give-permission.tsx';
 import { usePermissionWords } from '../data/permission-verdict.tsx';
 import { termKey } from '../governance/record-facts.ts';
-import { FileReading, studyFile, useFileReading, type FileReadingState } from '../trial/file-reading.tsx';
+import { FileReading, studyFile, useFileReading, type FileReadingState } from '../test-run/file-reading.tsx';
 import { isComplete, suggestColumns } from './columns.ts';
 import { fitOf, type DatasetFit } from './dataset-fit.ts';
 import { ImportOffer } from './import-offer.tsx';

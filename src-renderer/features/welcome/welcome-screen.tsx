@@ -8,7 +8,7 @@ import { formatPlace, type Place } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { startSample } from '../frame/run-commands.ts';
-import { OwnFile } from '../trial/own-file-card.tsx';
+import { OwnFile } from '../test-run/own-file-card.tsx';
 import { CloisterPlan } from './cloister-plan.tsx';
 import './welcome.css';
 

@@ -30,7 +30,7 @@ export const common: Texts<typeof english> = {
   exportAdapter: 'Adapter exportieren …',
   from: 'Herkunft',
   givePermission: 'Erlaubnis erteilen …',
-  goOn: 'Fortfahren',
+  proceed: 'Fortfahren',
   hospital: 'Krankenhaus',
   hospitals: 'Krankenhäuser',
   kind: 'Art',

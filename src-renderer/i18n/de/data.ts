@@ -58,7 +58,7 @@ export const data: Texts<typeof english> = {
     at: 'Import bei Schritt {{number}} von {{steps}} unterbrochen: {{page}}.',
     ready: 'Der Import ist bereit zur Unterschrift.',
     working: '{{file}} wird gelesen: {{percent}}.',
-    goOn: 'Fortsetzen',
+    proceed: 'Fortsetzen',
   },
   states: {
     ready: 'Bereit',

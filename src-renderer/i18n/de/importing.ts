@@ -35,7 +35,7 @@ export const importing: Texts<typeof english> = {
     rows: '{{rows}} Zeilen',
     left: 'noch etwa {{time}}',
     stopped: catalogues.de.prompts.stopped,
-    goOn: 'Fortsetzen',
+    proceed: 'Fortsetzen',
     failed: 'Die Datei konnte nicht gelesen werden.',
   },
   details: {

@@ -59,7 +59,7 @@ export const models: Texts<typeof english> = {
     cancelled: 'Das Hinzufügen von {{title}} wurde abgebrochen.',
     cancelledHub: 'Der bisherige Download bleibt erhalten.',
     failed: '{{title}} wurde nicht hinzugefügt.',
-    goOn: 'Fortsetzen',
+    proceed: 'Fortsetzen',
     anotherName: 'Anderen Namen wählen …',
     dismiss: 'Ausblenden',
     dismissLabel: 'Ausblenden: Meldung zu {{title}}',

@@ -114,7 +114,7 @@ export const results: Texts<typeof english> = {
     rowsOf: '{{done}} von {{rows}} Zeilen',
     stopped: 'Die Vorhersagen für {{file}} sind unvollständig.',
     kept: 'Der Fortschritt ist gespeichert ({{rows}}). Sie können auch später fortsetzen, indem Sie dieselbe Datei und denselben Ordner wählen.',
-    goOn: 'Fortsetzen',
+    proceed: 'Fortsetzen',
     predicted: 'Zeilen',
     found: 'Richtig positiv',
     foundOf: '{{right}} von {{truly}}',

@@ -29,7 +29,7 @@ export const common = defineTexts({
   exportAdapter: 'Export adapter…',
   from: 'Source',
   givePermission: 'Give permission…',
-  goOn: 'Continue',
+  proceed: 'Continue',
   hospital: 'Hospital',
   hospitals: 'Hospitals',
   kind: 'Type',

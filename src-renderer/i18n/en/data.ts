@@ -53,7 +53,7 @@ export const data = defineTexts({
     at: 'Import paused at step {{number}} of {{steps}}: {{page}}.',
     ready: 'The import is ready for your signature.',
     working: 'Reading {{file}}: {{percent}}.',
-    goOn: 'Continue',
+    proceed: 'Continue',
   },
   states: {
     ready: 'Ready',

@@ -31,7 +31,7 @@ export const importing = defineTexts({
     rows: '{{rows}} rows',
     left: 'about {{time}} left',
     stopped: catalogues.en.prompts.stopped,
-    goOn: 'Resume',
+    proceed: 'Resume',
     failed: 'The file could not be read.',
   },
   details: {

@@ -31,7 +31,7 @@ import { privacy } from './privacy.ts';
 import { results } from './results.ts';
 import { runs } from './runs.ts';
 import { settings } from './settings.ts';
-import { trial } from './trial.ts';
+import { trial } from './test-run.ts';
 import { trust } from './trust.ts';
 import { unattended } from './unattended.ts';
 import { waiting } from './waiting.ts';

@@ -58,7 +58,7 @@ export const models = defineTexts({
     cancelled: 'Adding {{title}} was cancelled.',
     cancelledHub: 'The partial download is kept.',
     failed: '{{title}} was not added.',
-    goOn: 'Resume',
+    proceed: 'Resume',
     anotherName: 'Choose another name…',
     dismiss: 'Dismiss',
     dismissLabel: 'Dismiss the message about {{title}}',

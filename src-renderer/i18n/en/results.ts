@@ -108,7 +108,7 @@ export const results = defineTexts({
     rowsOf: '{{done}} of {{rows}} rows',
     stopped: 'The predictions for {{file}} are incomplete.',
     kept: 'Progress is saved ({{rows}}). You can also resume later by choosing the same file and folder.',
-    goOn: 'Resume',
+    proceed: 'Resume',
     predicted: 'Rows',
     found: 'True positives',
     foundOf: '{{right}} of {{truly}}',

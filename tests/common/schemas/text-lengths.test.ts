@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { simulationChoiceSchema, trainingChoiceSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
 import { cutBy, expectedPositivesIfTooFew } from '../../../src-enclave/common/schemas/datasets/text-lengths.ts';
-import { startTrialSchema } from '../../../src-enclave/common/schemas/results/trial.ts';
+import { startTestRunSchema } from '../../../src-enclave/common/schemas/results/test-run.ts';
 
 const lengths = { tokens: [100, 100, 200, 600] };
 
@@ -22,5 +22,5 @@ it('says how many cases the test rows would hold, where a rare finding has too f
 it('sets no limit unless a person does, wherever the app trains', () => {
   expect(simulationChoiceSchema.parse({}).maxTokens).toBeNull();
   expect(trainingChoiceSchema.parse({ kind: 'train' }).maxTokens).toBeNull();
-  expect(startTrialSchema.omit({ choice: true }).parse({})).toMatchObject({ kind: 'train', maxTokens: null });
+  expect(startTestRunSchema.omit({ choice: true }).parse({})).toMatchObject({ kind: 'train', maxTokens: null });
 });

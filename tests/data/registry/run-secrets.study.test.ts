@@ -32,7 +32,7 @@ async function runsWithKeys(how: UseEnd | 'killed' = 'cancelled') {
   const [home, folder] = [temporaryFolder(), temporaryFolder()];
   prepareStore(home);
   const options = { dataRoot: home, keystore: noKeystore, nowMs, paths: [], ...modelsInTest };
-  const service = createDataService({ ...options, emit: () => {}, onTrialImported: () => {} });
+  const service = createDataService({ ...options, emit: () => {}, onTestRunImported: () => {} });
   onTestFinished(service.end);
   await service.vault.unlock(passphrase);
   const data = service.vault.expectOpen();

@@ -84,8 +84,8 @@ async function hospital() {
       }
       return await keepLabels(data, dataset, atMs);
     },
-    permission: (version: number, isTrial = false) =>
-      permissionFor({ dataset, version, study: 'pilot', atMs, isTrial }, data),
+    permission: (version: number, isTestRun = false) =>
+      permissionFor({ dataset, version, study: 'pilot', atMs, isTestRun }, data),
     logged: async () => (await newestEntries(join(home, 'ledger'), null, 100)).flatMap(({ event }) => event ?? []),
   };
 }
@@ -195,7 +195,7 @@ it('stops the use of an unsigned dataset after 90 days, deletes nothing, and res
   const card = await labelled();
   const dueMs = cardToLabel(data, dataset, atMs).createdAtMs + 90 * 24 * 3_600_000;
   const testRun = (time: number) =>
-    permissionFor({ dataset, version: null, study: 'pilot', atMs: time, isTrial: true }, data);
+    permissionFor({ dataset, version: null, study: 'pilot', atMs: time, isTestRun: true }, data);
   expect(testRun(dueMs - 1).kind).toBe('permitted');
   expect(testRun(dueMs)).toMatchObject({ reason: 'sign-off-overdue' });
   expect(() => cardToLabel(data, dataset, dueMs)).toThrow('Its rows and labels are kept');

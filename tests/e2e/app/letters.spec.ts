@@ -41,7 +41,7 @@ async function tryLetters(app: RunningApp): Promise<string> {
   return id;
 }
 
-async function importTrial(app: RunningApp, run: string): Promise<void> {
+async function importTestRun(app: RunningApp, run: string): Promise<void> {
   const { page } = app;
   await page.evaluate((id) => (window.location.hash = `#/runs/${id}`), run);
   await press(app, 'Import as dataset…');
@@ -96,7 +96,7 @@ test(
       async (app) => {
         const { page, api } = app;
         page.setDefaultTimeout(stepMs);
-        await importTrial(app, await tryLetters(app));
+        await importTestRun(app, await tryLetters(app));
         await expect(page.getByRole('heading', { level: 1, name: 'Approval and consent' })).toBeVisible();
         await sign(app);
         const learned = await trainOnLetters(app);

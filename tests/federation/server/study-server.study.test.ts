@@ -5,7 +5,7 @@ import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { adapterHash } from '../../../src-enclave/federation/shared/adapter-hash.ts';
-import { Coordinator } from '../../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
+import { FedAvgCoordinator } from '../../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
 import { collectGarbage } from '../../support/collect-garbage.ts';
 import { simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -100,7 +100,7 @@ describe('a study', () => {
 });
 
 it('holds no adapter in memory that it has on disk', async () => {
-  const received = vi.spyOn(Coordinator.prototype, 'receive');
+  const received = vi.spyOn(FedAvgCoordinator.prototype, 'receive');
   onTestFinished(() => received.mockRestore());
   const server = opened(temporaryFolder());
   const ending = new AbortController();

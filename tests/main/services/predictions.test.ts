@@ -37,10 +37,10 @@ it('keeps a file that was stopped or has failed until its table is whole, and ta
   expect(() => predictions.start({ ...order, ticket })).toThrow('already running for another file');
   predictions.onProgress({ done: 1, of: 2, secondsLeft: null });
   await expect.poll(() => predictions.state).toMatchObject({ state: 'stopped', progress: { done: 1 }, failure: null });
-  predictions.goOn();
+  predictions.proceed();
   await expect.poll(() => predictions.state).toMatchObject({ state: 'failed', failure: { code: 'disk-full' } });
   expect(existsSync(path)).toBe(true);
-  predictions.goOn();
+  predictions.proceed();
   const result = { ...predicted, saved: { ...predicted.saved, download: join(folder, predicted.saved.fileName) } };
   await expect.poll(() => predictions.state).toMatchObject({ state: 'done', failure: null, result });
   expect(asked).toEqual([1, 2, 3].map(() => ({ ...order, path })));

@@ -116,7 +116,7 @@ it('int16 keeps keys and values between tokens, and takes no other batch’s for
     const [one, other] = [open([5, 19, 33], [7]), open([8, 9], [40, 3, 11])];
     const all = [await one.read(null), await other.read(null)];
     for (const [id, texts] of [one, one, one, other, other, other, other, one].entries())
-      all.push(await texts.goOn([id + 3, id === 2 ? null : 20], null));
+      all.push(await texts.advance([id + 3, id === 2 ? null : 20], null));
     return Float32Array.from(all.flatMap((logits) => [...logits]));
   };
   expect(relativeDistance(await logitsOf(true), await logitsOf(false))).toBeLessThan(1e-3);

@@ -50,7 +50,7 @@ describe.each(['float32', 'int16', 'int8'] as const)('in %s', (arithmetic) => {
     const prompts = [7, 0, 3, 9].map((own) => [...tokens(sharedTokens, 1), ...tokens(own, own)]);
     const logitsAfter = async (last: readonly number[]): Promise<readonly Float32Array[]> => {
       const texts = generator.open([...prompts, last], someParameters(definition), { maxNewTokens: 2 });
-      const all = [await texts.read(null), await texts.goOn([9, 10, 11, 12, 13], null)];
+      const all = [await texts.read(null), await texts.advance([9, 10, 11, 12, 13], null)];
       generator.close(texts);
       return all.map((logits) => logits.slice(0, prompts.length * config.vocabSize));
     };

@@ -16,7 +16,7 @@ import {
   pilotStudy,
   prepareStore,
   questionAnswers,
-  trialInTest,
+  testRunInTest,
   writePassphrase,
 } from '../../support/steward.ts';
 import { fakeContext } from './support/fake-context.ts';
@@ -114,7 +114,7 @@ describe('a steward', () => {
     const environment = { CLOISTER_PASSPHRASE_FILE: file('passphrase.txt') };
     const context = fakeContext({ dataRoot: file('home'), environment, nowMs: at });
     expect(
-      await runImport(file('data.csv'), createInvocation('import', {}, false, context), prompter, trialInTest),
+      await runImport(file('data.csv'), createInvocation('import', {}, false, context), prompter, testRunInTest),
     ).toBe(0);
     expect(titles.slice(0, 5)).toEqual([
       'Do the characters and columns look correct?',

@@ -9,7 +9,7 @@ import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts'
 import { write } from '../../data/readers/reading.ts';
 import { shortRows } from '../../support/cli-data.ts';
 import { formattedWorkbook } from '../../support/formatted-workbook.ts';
-import { prepareStore, trialInTest, writePassphrase } from '../../support/steward.ts';
+import { prepareStore, testRunInTest, writePassphrase } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fakeContext } from './support/fake-context.ts';
 
@@ -35,7 +35,7 @@ it.each([
     secret: async () => '',
   };
   const context = fakeContext({ dataRoot, environment: { CLOISTER_PASSPHRASE_FILE: writePassphrase(folder) } });
-  await runImport(data, createInvocation('import', {}, false, context), prompter, trialInTest);
+  await runImport(data, createInvocation('import', {}, false, context), prompter, testRunInTest);
   expect([asked, context.stdout.text]).toEqual([1, expect.stringContaining(`Read ${count} usable rows`)]);
 
   const columns = { text: 'chq', pair: 'faq', label: 'entails', answer: null, labels: null };

@@ -21,7 +21,7 @@ import {
   openStewardData,
   prepareStore,
   questionAnswers,
-  trialInTest,
+  testRunInTest,
   writePassphrase,
 } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -125,7 +125,7 @@ it.each([true, false])('an interactive import shows examples and asks (answer: %
     confirm: async (message) => (message.includes('read correctly') ? isRight : !message.includes('limit the rows')),
     secret: async () => '',
   };
-  const ended = runImport(null, createInvocation('import', { resume: id }, false, context), prompter, trialInTest);
+  const ended = runImport(null, createInvocation('import', { resume: id }, false, context), prompter, testRunInTest);
   expect(await ended.catch((error: Failure) => error.code)).toBe(isRight ? 0 : 'data-invalid');
   expect(context.stdout.text).toContain(
     `${counts}\nExamples as read, with detected identifiers redacted:\n  0 1 7\n    → yes\n`,

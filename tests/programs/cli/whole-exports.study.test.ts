@@ -78,7 +78,7 @@ describe.each([
       nowMs: Date.now,
       paths: [folder, omop],
       ...modelsInTest,
-      onTrialImported: () => {},
+      onTestRunImported: () => {},
     });
     onTestFinished(async () => await service.end());
     const { vault, imports } = service.handlers;

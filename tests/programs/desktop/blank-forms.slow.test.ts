@@ -102,7 +102,7 @@ it('allows only a test run until a steward signs, which signs every version', as
   await save(0);
   await keepForms(data, dataset, Date.now());
   const question = { dataset, version: 2, study: 'pilot', atMs: Date.now() };
-  expect(permissionFor({ ...question, isTrial: true }, data).kind).toBe('permitted');
+  expect(permissionFor({ ...question, isTestRun: true }, data).kind).toBe('permitted');
   expect(permissionFor(question, data)).toMatchObject({ reason: 'dataset-unsigned' });
   await signOff(data, { dataset, name: by, noOtherIdentifiers: true, sample: { read: 0, left: [] } }, Date.now());
   expect(data.datasets.versionsOf(dataset).map(({ card }) => isSignedOff(card))).toEqual([true, true]);

@@ -32,7 +32,7 @@ function open(folder = temporaryFolder(), keystore: Keystore = noKeystore) {
     nowMs,
     paths: [folder],
     ...modelsInTest,
-    onTrialImported: () => {},
+    onTestRunImported: () => {},
   });
   services.push(service);
   /** The next view in which nothing goes on any more. */

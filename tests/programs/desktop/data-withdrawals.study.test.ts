@@ -31,7 +31,7 @@ it('counts a withdrawal before it is done, certifies it, and finds a log that wa
     nowMs,
     paths: [folder],
     ...modelsInTest,
-    onTrialImported: () => {},
+    onTestRunImported: () => {},
   });
   onTestFinished(async () => await service.end());
   const { vault, datasets, withdrawals, audit } = service.handlers;
@@ -127,7 +127,7 @@ it('takes one patient of a folder of Word letters out of every load', async () =
     nowMs,
     paths: [folder],
     ...modelsInTest,
-    onTrialImported: () => {},
+    onTestRunImported: () => {},
   });
   onTestFinished(async () => await service.end());
   const { vault, withdrawals } = service.handlers;

@@ -5,7 +5,7 @@ import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-opt
 import { RunFold } from '../../../src-enclave/programs/desktop/runs/run-fold.ts';
 import { expectedOf } from '../../../src-enclave/programs/desktop/runs/managed-run.ts';
 import { trainingChoiceSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
-import { keptTrialSchema } from '../../../src-enclave/common/schemas/results/trial.ts';
+import { keptTestRunSchema } from '../../../src-enclave/common/schemas/results/test-run.ts';
 import { train } from '../../../src-enclave/workflows/runs/train.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
@@ -21,7 +21,7 @@ async function tried(every: number, chosen: object = {}) {
   );
   writeFileSync(path, ['note,finding', ...lines].join('\n'));
   const columns = { reading: {}, task: 'classification', text: 'note', pair: null, answer: 'finding', mayUse: true };
-  const trial = keptTrialSchema.parse({ path, fileName: 'notes.csv', choice: columns, testShare: 0.4 });
+  const trial = keptTestRunSchema.parse({ path, fileName: 'notes.csv', choice: columns, testShare: 0.4 });
   const model = await writeTinyModel(join(folder, 'tiny'));
   const choice = { ...trainingChoiceSchema.parse({ kind: 'train', model, adapter: 'head', ...chosen }), trial };
   const options = optionsOf(choice, join(folder, 'run'), { cores: 1, modelsFolder: folder });

@@ -7,7 +7,7 @@ import { createDataService } from '../../../src-enclave/programs/desktop/data/da
 import { newestEntries } from '../../../src-enclave/programs/desktop/data/audit-reader.ts';
 import type { DatasetCard } from '../../../src-enclave/common/schemas/datasets/dataset.ts';
 import type { ImportAnswers } from '../../../src-enclave/common/schemas/datasets/import-steps.ts';
-import { trialStudy } from '../../../src-enclave/common/schemas/results/trial.ts';
+import { testRunStudy } from '../../../src-enclave/common/schemas/results/test-run.ts';
 import { makeBackup, restoreBackup } from '../../../src-enclave/data/registry/backup.ts';
 import { GivenLabels } from '../../../src-enclave/data/registry/given-labels.ts';
 import type { HospitalData } from '../../../src-enclave/data/registry/hospital-data.ts';
@@ -34,7 +34,7 @@ const nowMs = (): number => Date.now();
 
 async function serviceIn(home: string) {
   const options = { dataRoot: home, keystore: noKeystore, nowMs, paths: [], ...modelsInTest };
-  const service = createDataService({ ...options, emit: () => {}, onTrialImported: () => {} });
+  const service = createDataService({ ...options, emit: () => {}, onTestRunImported: () => {} });
   onTestFinished(service.end);
   await service.vault.unlock(passphrase);
   return service;
@@ -191,12 +191,12 @@ it('allows a trial without records to the app’s own runs only, and only on lab
   const { path, service, data, labelling, label } = await imported(24);
   await label(12);
   await labelling.keep({ dataset });
-  const asked = { dataset, study: trialStudy, kind: 'train' } as const;
+  const asked = { dataset, study: testRunStudy, kind: 'train' } as const;
   expect((await service.openForRun(asked)).name).toBe('letters@2');
-  await expect(service.open(asked)).rejects.toThrow(`the project ${trialStudy} is not registered`);
+  await expect(service.open(asked)).rejects.toThrow(`the project ${testRunStudy} is not registered`);
   const fields = { columns: { letter: 'text', patient_id: 'answer' }, isModelLabelled: true } as const;
   await importFile(data, path, { ...labellingAnswers(), fields });
-  await expect(service.openForRun(asked)).rejects.toThrow(`the project ${trialStudy} is not registered`);
+  await expect(service.openForRun(asked)).rejects.toThrow(`the project ${testRunStudy} is not registered`);
   expect((await data.datasets.load(dataset, null, new Set())).notes).toMatchObject([{ code: 'model-labelled' }]);
   await expect(importFile(data, path, labellingAnswers('spans'))).rejects.toThrow('cannot-label');
   const twice = labellingAnswers('classification', { labels: ['yes', 'Yes'] });
@@ -219,7 +219,7 @@ it.each([
   await expect(labelling.answer({ dataset, row: 0, state: 'given', labels: [0], by })).rejects.toMatchObject(refusal);
   await expect(labelling.show({ dataset })).rejects.toMatchObject(refusal);
   await expect(labelling.keep({ dataset })).rejects.toMatchObject(refusal);
-  await expect(service.openForRun({ dataset, study: trialStudy, kind: 'train' })).rejects.toMatchObject(refusal);
+  await expect(service.openForRun({ dataset, study: testRunStudy, kind: 'train' })).rejects.toMatchObject(refusal);
   await expect(service.handlers.datasets.lengths({ dataset, model: 'minilm-med' })).rejects.toMatchObject(refusal);
 });
 

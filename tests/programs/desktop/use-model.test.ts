@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { Failure } from '../../../src-enclave/common/base/failure.ts';
 import { adapterOfStudy } from '../../../src-enclave/programs/desktop/models/office-adapter.ts';
 import { rememberOffice } from '../../../src-enclave/workflows/host/known-offices.ts';
-import { trialStudy } from '../../../src-enclave/common/schemas/results/trial.ts';
+import { testRunStudy } from '../../../src-enclave/common/schemas/results/test-run.ts';
 import { datasetAccess } from '../../../src-enclave/data/registry/dataset-access.ts';
 import { DatasetTable } from '../../../src-enclave/data/registry/table/dataset-table.ts';
 import { datasetView } from '../../../src-enclave/data/registry/dataset-view.ts';
@@ -59,7 +59,7 @@ it('yields the unlabelled rows with their numbers in the file, and never those o
 it('keeps a test run only with a permission, and only if nobody has been withdrawn since', async () => {
   const { data, withdrawPatient } = await labelled();
   const folder = temporaryFolder();
-  const used = await datasetAccess(data, nowMs, true)({ dataset, study: trialStudy, kind: 'train' });
+  const used = await datasetAccess(data, nowMs, true)({ dataset, study: testRunStudy, kind: 'train' });
   const run = await used.begin({ run: 'test-run', folder, isResumed: false });
   await used.end('done');
   const write = (name: string, json: object): void => writeFileSync(join(folder, name), JSON.stringify(json));
@@ -72,8 +72,8 @@ it('keeps a test run only with a permission, and only if nobody has been withdra
     ...read('adapter/cloister.json'),
     provenance: { lineage: [training], revealsText: [] },
   });
-  write('options.json', { study: trialStudy });
-  write('plan.json', { data: { fields: { dataset, study: trialStudy } } });
+  write('options.json', { study: testRunStudy });
+  write('plan.json', { data: { fields: { dataset, study: testRunStudy } } });
   const keep = async () => await keepTestRun(data, { folder, dataset, study: 'pilot' }, nowMs);
 
   expect(permittedStudy(data, dataset, nowMs())).toMatchObject({ study: null, permission: { kind: 'refused' } });

@@ -129,7 +129,7 @@ it('deletes the noise key and the seeds of its masks, and still gives no second 
   for (let isOpen = false; !isOpen;) {
     isOpen = sum.stage === 'open';
     for (const member of members) askOne(sum, member, random);
-    if (!isOpen) sum.goOn();
+    if (!isOpen) sum.advance();
   }
   const { hospital, memory } = expectDefined(members[0], 'member');
   const { root } = expectDefined(memory, 'memory');

@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { suggestAnswers } from '../../../src-enclave/data/import/suggest.ts';
 import { currentStep, importAnswersSchema, noFacts, unsignedImporter } from '../../../src-main/contract/index.ts';
 import { quickStartAnswers } from '../../../src-renderer/features/dataset-import/quick-start-answers.ts';
-import { columnsOf, possibleLabelColumns } from '../../../src-renderer/features/trial/trial-columns.ts';
-import { trialView } from '../../support/trial-sample.ts';
+import { columnsOf, possibleLabelColumns } from '../../../src-renderer/features/test-run/test-run-columns.ts';
+import { testRunView } from '../../support/test-run-sample.ts';
 
 const column = (name: string, distinct: number, type: 'text' | 'boolean' | 'date' = 'text') => ({
   name,
@@ -23,7 +23,7 @@ const columns = [
   column('letter', 800),
   column('thrombosis', 2, 'boolean'),
 ];
-const source = { ...trialView.source, columns };
+const source = { ...testRunView.source, columns };
 const suggestions = suggestAnswers(source, 'letters.csv');
 const form = {
   reading: { encoding: null, sheet: null },
@@ -49,7 +49,7 @@ it('never replaces a dataset that has the same name', () => {
 });
 
 it('offers possible label columns without preselecting one', () => {
-  const view = { ...trialView, source, columns: suggestions.fields?.columns ?? {} };
+  const view = { ...testRunView, source, columns: suggestions.fields?.columns ?? {} };
   expect(columnsOf(view).answer).toBeNull();
   expect(possibleLabelColumns(view)).toEqual(['thrombosis', 'hospital']);
   expect(columnsOf(view, 'thrombosis')).toMatchObject({ text: 'letter', answer: 'thrombosis' });

@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { hasLibc } from '../../../src-enclave/security/confinement/libc.ts';
 import { openFileBroker, type FileBroker } from '../../../src-enclave/workflows/host/file-broker.ts';
 import { nodeFork } from '../../../src-enclave/workflows/host/node-fork.ts';
-import { trialReadingSchema } from '../../../src-enclave/common/schemas/results/trial.ts';
+import { testRunReadingSchema } from '../../../src-enclave/common/schemas/results/test-run.ts';
 import { datasetAccess } from '../../../src-enclave/data/registry/dataset-access.ts';
 import { EnclaveSupervisor } from '../../../src-main/services/enclave-supervisor.ts';
 import { builtProgram } from '../../support/built-programs.ts';
@@ -21,7 +21,7 @@ import {
 } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const reading = trialReadingSchema.parse({});
+const reading = testRunReadingSchema.parse({});
 const termsHash = 'a1'.repeat(32);
 
 async function enclaveIn(

@@ -27,7 +27,7 @@ function addUp(members: readonly Member[], lie: Lie, attempt = 1): Uint32Array |
       sum.take(member.hospital.id, answer, part && hidden(part));
     }
     if (sum.stage === 'open') return sum.open();
-    sum.goOn();
+    sum.advance();
   }
 }
 

@@ -28,13 +28,13 @@ it('counts who has sent its part and died, and not who has not sent it', () => {
   for (const stage of ['keys', 'shares'] as const) {
     expect(sum.stage).toBe(stage);
     for (const member of members) askOne(sum, member, random);
-    sum.goOn();
+    sum.advance();
   }
   for (const member of [first, ...others]) askOne(sum, member, random);
   expect(sum.awaited()).toEqual([second.hospital.id]);
-  sum.goOn();
+  sum.advance();
   for (const member of others) askOne(sum, member, random);
-  sum.goOn();
+  sum.advance();
   for (const member of others.slice(0, 2)) askOne(sum, member, random);
   expect(sum.open()).toBeNull();
   askOne(sum, expectDefined(others[2], 'member'), random);
@@ -46,17 +46,17 @@ it('adds up more hospitals than have secrets in common, some of which are missin
   const members = membersOf(70, random, 60);
   const sum = beginSum(members, 60);
   for (const member of members) askOne(sum, member, random);
-  sum.goOn();
+  sum.advance();
   // A day's test sees that each shares with 64 others; all of them take seconds.
   const asked = isSoak ? members : members.slice(0, 1);
   const [question] = asked.map((member) => askOne(sum, member, random));
   expect(question).toMatchObject({ ring: { length: 70 }, neighbours: { length: 65 } });
   if (!isSoak) return;
-  sum.goOn();
+  sum.advance();
   for (const member of members.slice(3)) askOne(sum, member, random);
-  sum.goOn();
+  sum.advance();
   for (const member of members.slice(3, 40)) askOne(sum, member, random);
-  sum.goOn();
+  sum.advance();
   for (const member of members.slice(3, 64)) askOne(sum, member, random);
   expect(sum.open()).toEqual(sumOf(members.slice(3)));
 });
@@ -67,7 +67,7 @@ it('goes round a share that was made up', () => {
   const sum = beginSum(members);
   while (sum.stage !== 'open') {
     for (const member of members) askOne(sum, member, random);
-    sum.goOn();
+    sum.advance();
   }
   const [first, ...honest] = members;
   const liar = expectDefined(first, 'liar');
@@ -93,7 +93,7 @@ describe('a hospital', () => {
       const question = askOne(sum, member, random);
       if (member === own && question !== null) asked.push(question);
     }
-    sum.goOn();
+    sum.advance();
   }
   const [, shares, masked, agree] = asked;
   if (shares?.kind !== 'shares' || masked?.kind !== 'masked' || agree?.kind !== 'agree') throw new Error('questions');

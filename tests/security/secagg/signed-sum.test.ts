@@ -29,7 +29,7 @@ function totalSeen(members: readonly Member[], usualOfOthers: number | null = nu
   const sum = beginSum(members, 4);
   while (sum.stage !== 'masked') {
     for (const member of members) askOne(sum, member, random);
-    sum.goOn();
+    sum.advance();
   }
   const total = new Uint32Array(length);
   for (const [place, { hospital, memory }] of members.entries()) {

@@ -84,7 +84,7 @@ export function randomRound(seed: number): { readonly opened: Uint32Array | null
       return { opened: sum.open(), expected: sumOf(counted) };
     }
     if (!sum.canProceed()) return { opened: null, expected: sumOf(members) };
-    sum.goOn();
+    sum.advance();
     const { closed } = sum;
     // A server that starts again has what is on disk.
     if (closed !== null && random.uniform() < 0.5) sum = SecureSum.restore(structuredClone(closed), sum.sum.slice(), 3);
@@ -101,7 +101,7 @@ export function maskedView(words: Uint32Array, seed: number): Uint32Array {
   const sum = beginSum(members);
   while (sum.stage !== 'masked') {
     for (const member of members) askOne(sum, member, random);
-    sum.goOn();
+    sum.advance();
   }
   const { hospital, memory } = expectDefined(members[0], 'member');
   const question = expectDefined(sum.questionFor(hospital.id), 'question');

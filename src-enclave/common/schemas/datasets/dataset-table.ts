@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { filledValueSchema } from '../results/filled-form.ts';
-import { hasTarget, hasOffsets, writes } from '../tasks/index.ts';
+import { hasTarget, hasOffsets, isGenerative } from '../tasks/index.ts';
 import type { DatasetCard } from './dataset.ts';
 import { listedLabelSchema } from './label-review.ts';
 
@@ -80,5 +80,5 @@ export function valueColumns({
   task,
 }: Pick<DatasetCard, 'form' | 'task'>): readonly { readonly name: string | null; readonly isText: boolean }[] {
   if (form !== undefined) return form.fields.map(({ name, type }) => ({ name, isText: type === 'text' }));
-  return hasTarget(task) ? [{ name: null, isText: writes(task) || hasOffsets(task) }] : [];
+  return hasTarget(task) ? [{ name: null, isText: isGenerative(task) || hasOffsets(task) }] : [];
 }

@@ -9,7 +9,7 @@ import { answerProblem, toLabelSchema } from './labelling.ts';
 import { openDoubts } from './plausibility.ts';
 import { lawfulBases, recordIdSchema } from './records.ts';
 import { taskSchema } from '../results/run-events.ts';
-import { hasFields, hasLabelSets, hasPair, specOf, writes } from '../tasks/index.ts';
+import { hasFields, hasLabelSets, hasPair, specOf, isGenerative } from '../tasks/index.ts';
 import { areListClasses } from '../tasks/multi-label/label-lists.ts';
 import { openQuestions } from '../tasks/multi-label/label-values.ts';
 import { labelValuesSchema } from '../tasks/multi-label/value-schemas.ts';
@@ -248,7 +248,7 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
   if (reading.withoutLabel > read / 2)
     block('answer-empty', { percent: Math.round((100 * reading.withoutLabel) / read) });
   if (reading.rows === 0) block('nothing-left');
-  else if (!writes(task) && !reading.form && answers.fields?.toLabel === undefined) {
+  else if (!isGenerative(task) && !reading.form && answers.fields?.toLabel === undefined) {
     if (reading.labels === null) block('too-many-answers', { most: maxLabels });
     else if (reading.labels.length < (specOf(task).target.kind === 'class' ? 2 : 1)) block('one-answer');
     else if (specOf(task).target.kind === 'class' && areListClasses(reading.labels.map(({ label }) => label)))

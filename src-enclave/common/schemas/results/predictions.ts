@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { savedSchema } from '../../ipc/app-records.ts';
 import { dataNoteSchema } from '../../i18n/note-words.ts';
 import { resultLanguages } from '../../i18n/result-numbers.ts';
-import { trialReadingSchema } from './trial.ts';
+import { testRunReadingSchema } from './test-run.ts';
 import { triedModelSchema } from './tried-models.ts';
 
 const count = z.int().nonnegative();
@@ -51,7 +51,7 @@ export const tableFormats = ['csv', 'xlsx'] as const;
 export type TableFormat = (typeof tableFormats)[number];
 
 export const predictionRequestSchema = z.object({
-  reading: trialReadingSchema,
+  reading: testRunReadingSchema,
   columns: predictedColumnsSchema,
   format: z.enum(tableFormats),
   /** The language of the table's headers and notes. A German CSV uses semicolons and decimal commas. */

@@ -2,7 +2,7 @@
 // test rows. Under terms without this part, hospitals send neither.
 
 import { z } from 'zod';
-import { writes, type Task } from '../tasks/index.ts';
+import { isGenerative, type Task } from '../tasks/index.ts';
 
 /** The id of a study, or of a hospital within a study. */
 export const nameInStudySchema = z
@@ -127,7 +127,9 @@ export function countsProblem(terms: Study): string | null {
       recipe.split?.keepsModel !== undefined &&
       'on test sets require hospitals to receive the model. Remove --keep-model, or remove --results and --validators',
     feasibility && hospitals.length < 2 && 'need at least two hospitals for secure aggregation. Remove --feasibility',
-    counts.jsonFields && !writes(recipe.task) && 'by JSON field need a task that generates text. Remove --json-fields',
+    counts.jsonFields &&
+      !isGenerative(recipe.task) &&
+      'by JSON field need a task that generates text. Remove --json-fields',
     alone &&
       recipe.privacy !== undefined &&
       'from local-only models are not covered by differential privacy and could reveal training data. Remove --compare-alone',

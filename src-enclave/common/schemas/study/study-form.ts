@@ -11,7 +11,7 @@ import { defaultModel } from '../../options/built-in-models.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { schemaFileSchema, formSchema } from '../tasks/fields/form.ts';
 import { isLinearExtractor } from '../tasks/fields/options.ts';
-import { hasFields, specOf, writes } from '../tasks/index.ts';
+import { hasFields, specOf, isGenerative } from '../tasks/index.ts';
 import { defaultAggregation } from '../../wire/aggregation-rule.ts';
 import { expectedSizeSchema, isServerAddress, termsSchema } from './study.ts';
 import { runIdSchema } from '../results/run-record.ts';
@@ -116,7 +116,7 @@ export const typedNames = (typed: string): readonly string[] =>
     .filter((name) => name !== '');
 
 export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =>
-  (writes(task) || hasFields(task) ? [] : labels)
+  (isGenerative(task) || hasFields(task) ? [] : labels)
     .map(({ name, meaning }) => ({ name: name.trim(), meaning: meaning.trim() }))
     .filter(({ name, meaning }) => name !== '' || meaning !== '');
 
@@ -199,7 +199,7 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
     ['purpose', 'missing', form.purpose.trim() === ''],
     ['labels', 'meaningAlone', labels.find(({ name }) => name === '')?.meaning],
     ['labels', 'fewLabels', specOf(task).target.kind === 'class' && names.length < 2],
-    ['labels', 'noLabel', !writes(task) && !hasFields(task) && names.length === 0],
+    ['labels', 'noLabel', !isGenerative(task) && !hasFields(task) && names.length === 0],
     ['labels', 'manyLabels', names.length > maxLabels],
     [
       'labels',
@@ -254,7 +254,7 @@ export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | t
     ...(form.feasibility && { feasibility: true }),
     ...(results !== 'none' && { results }),
     ...(form.compareAlone && { compareAlone: true }),
-    ...(writes(task) && results !== 'none' && jsonFields !== '' && { jsonFields }),
+    ...(isGenerative(task) && results !== 'none' && jsonFields !== '' && { jsonFields }),
     ...(form.hasMasks && method.kind !== 'split' && { secureAggregation: true }),
     ...(epsilon !== null && { epsilon: String(epsilon) }),
     ...((form.serving === 'here' || form.serving === 'simulated') && { simulated: true }),

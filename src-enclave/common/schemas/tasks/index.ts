@@ -49,10 +49,10 @@ export const hasTarget = (task: Task): boolean =>
   specs[task].columns.some((role) => role === 'label' || role === 'answer');
 
 /** True if the task is generative, so that its target is text. The targets of all other tasks consist of labels. */
-export const writes = (task: Task): boolean => specs[task].target.kind === 'text';
+export const isGenerative = (task: Task): boolean => specs[task].target.kind === 'text';
 
 /** True if the model learns to respond to a question or in a conversation. */
-export const responds = (task: Task): boolean => writes(task) && hasTarget(task);
+export const responds = (task: Task): boolean => isGenerative(task) && hasTarget(task);
 
 /** True if the target holds character offsets into the text, so file readers must not alter the text. */
 export const hasOffsets = (task: Task): boolean => specs[task].target.offsets !== undefined;
@@ -64,7 +64,7 @@ export const hasLabelSets = (task: Task): boolean => specs[task].target.kind ===
 export const hasFields = (task: Task): boolean => specs[task].target.kind === 'fields';
 
 export const supports = (task: Task, feature: Feature): boolean =>
-  !specs[task].lacks.includes(feature) && (feature !== 'system-prompt' || writes(task));
+  !specs[task].lacks.includes(feature) && (feature !== 'system-prompt' || isGenerative(task));
 
 /** The error messages for unsupported features that a user can request. Other unsupported features are skipped automatically. */
 const refusals = {

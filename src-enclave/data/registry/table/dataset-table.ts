@@ -14,7 +14,7 @@ import { importerOf, type DatasetCard } from '../../../common/schemas/datasets/d
 import type { ReviewSummary } from '../../../common/schemas/datasets/label-review.ts';
 import type { FieldValue } from '../../../common/schemas/tasks/fields/form.ts';
 import { statedIn, unfilled } from '../../../common/schemas/tasks/fields/index.ts';
-import { hasOffsets, hasTarget, specOf, supports, writes } from '../../../common/schemas/tasks/index.ts';
+import { hasOffsets, hasTarget, specOf, supports, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import type { Span } from '../../../common/schemas/tasks/spans/offsets.ts';
 import { writtenSpans } from '../../../common/schemas/tasks/spans/span-cell.ts';
 import { rowsOf } from '../card-facts.ts';
@@ -55,7 +55,7 @@ function valuesIn({ task, form, identifiers }: DatasetCard, outcome: string, tex
     return form.fields.map(({ name }) => stated.get(name) ?? null);
   }
   if (hasOffsets(task)) return [spansValue(text, writtenSpans(outcome) ?? [])];
-  return [writes(task) ? outcome : labelsValue(specOf(task).target.labelsIn(outcome))];
+  return [isGenerative(task) ? outcome : labelsValue(specOf(task).target.labelsIn(outcome))];
 }
 
 function statusOf(

@@ -8,7 +8,7 @@ import type { ClassificationHead } from '../heads/classification-head.ts';
 import type { HeadConfig, ModelDefinition } from '../model-definition.ts';
 import { tagCount } from '../objectives/token-tags.ts';
 import type { WeightStore } from '../weights/weight-store.ts';
-import { writes, hasLabelSets, type Task } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative, hasLabelSets, type Task } from '../../../common/schemas/tasks/index.ts';
 
 type StoredFacts = {
   readonly task: Task;
@@ -34,7 +34,7 @@ export function headOf(
     /^base_model\.(?:model\.)?(?:classifier|score)\.(?:out_proj\.)?weight$/.test(name),
   )?.[1];
   if (!weight) {
-    if (type === 'SEQ_CLS' || (sidecar && !writes(sidecar.task) && !sidecar.extractor))
+    if (type === 'SEQ_CLS' || (sidecar && !isGenerative(sidecar.task) && !sidecar.extractor))
       throw new Failure(
         'adapter-invalid',
         'The adapter is for classification but has no classification head. Export it again with its head.',

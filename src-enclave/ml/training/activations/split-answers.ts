@@ -133,7 +133,7 @@ export class BackModel {
         case 'write':
           return await this.#write(hospital, question, hidden);
         case 'go-on':
-          return await this.#goOn(hospital, hidden);
+          return await this.#advance(hospital, hidden);
       }
     });
   }
@@ -187,11 +187,11 @@ export class BackModel {
     return this.#next(hospital, writing);
   }
 
-  async #goOn(hospital: string, hidden: Float32Array): Promise<SplitAnswer> {
+  async #advance(hospital: string, hidden: Float32Array): Promise<SplitAnswer> {
     const writing = this.#writings.get(hospital);
     expectPeer(writing !== undefined && writing.last !== null, 'message-unexpected');
     this.#expectRows(hidden, writing.texts.shape[0]);
-    writing.last = writing.choose(await writing.texts.goOn(writing.last, hidden));
+    writing.last = writing.choose(await writing.texts.advance(writing.last, hidden));
     return this.#next(hospital, writing);
   }
 

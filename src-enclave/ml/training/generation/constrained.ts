@@ -96,7 +96,7 @@ async function chooseInBatch(
         logits =
           texts.canFeed && sumBy(counts, (count) => count) >= minWaitingTokens * counts.length
             ? await texts.feed(queues, signal)
-            : await texts.goOn(
+            : await texts.advance(
                 queues.map((queue) => queue.shift() ?? null),
                 null,
                 signal,

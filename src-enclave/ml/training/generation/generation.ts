@@ -99,7 +99,7 @@ export class TextGenerator {
         if (next === null) return;
         yield next;
         if (written + 1 === texts.limit) return;
-        output = await texts.goOn(next, null, signal);
+        output = await texts.advance(next, null, signal);
       }
     } finally {
       this.close(texts);

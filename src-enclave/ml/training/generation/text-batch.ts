@@ -158,7 +158,7 @@ export class TextBatch {
   }
 
   /** Processes one more token for each text, with null for a text that has ended. Returns the same as `read`, with one row per text. */
-  async goOn(
+  async advance(
     next: readonly (number | null)[],
     hidden: Float32Array | null,
     signal?: AbortSignal,

@@ -58,7 +58,7 @@ type DataServiceOptions = {
   readonly measureLengths: MeasureLengths;
   readonly detectors: Detectors;
   readonly openReader: () => Promise<TextReader>;
-  readonly onTrialImported: (run: string) => void;
+  readonly onTestRunImported: (run: string) => void;
 };
 
 /** The maximum number of texts whose length is measured. This is enough to estimate the share that is truncated. */
@@ -87,7 +87,7 @@ export type DataService = {
 };
 
 export function createDataService(options: DataServiceOptions): DataService {
-  const { dataRoot, keystore, emit, nowMs, paths, tryTraining, measureLengths, detectors, onTrialImported } = options;
+  const { dataRoot, keystore, emit, nowMs, paths, tryTraining, measureLengths, detectors, onTestRunImported } = options;
   const changed = (): void => emit('datasets.changed', { atMs: nowMs() });
   const vault = new DataVault({ dataRoot, keystore, nowMs, onChanged: (state) => emit('vault.changed', state) });
   const work = new ImportWork({
@@ -95,7 +95,7 @@ export function createDataService(options: DataServiceOptions): DataService {
     onChanged: (view: ImportView) => emit('imports.changed', view),
     onSigned: (trial) => {
       changed();
-      if (trial !== null) onTrialImported(trial);
+      if (trial !== null) onTestRunImported(trial);
     },
     tryTraining,
     openDetector: detectors.open,
@@ -111,11 +111,11 @@ export function createDataService(options: DataServiceOptions): DataService {
   });
   const labels = createLabelService({ ...options, vault, endLabelling: labelling.end, onChanged: changed });
   const opening =
-    (allowsTrials: boolean): OpenDatasets =>
+    (allowsTestRuns: boolean): OpenDatasets =>
     async (request) => {
       // Asking for the state opens a vault that the keystore protects, in case this is the first call.
       await vault.state();
-      return withChangeNotifications(await datasetAccess(vault.expectOpen(), nowMs, allowsTrials)(request), changed);
+      return withChangeNotifications(await datasetAccess(vault.expectOpen(), nowMs, allowsTestRuns)(request), changed);
     };
   const end = async (): Promise<void> => {
     await Promise.all([work.endAll(), labelling.end(), labels.end()]);

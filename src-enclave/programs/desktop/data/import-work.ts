@@ -147,7 +147,7 @@ export class ImportWork {
       toldAtMs = nowMs();
       onChanged(this.view(before));
     };
-    const goOn = async (): Promise<void> => {
+    const advance = async (): Promise<void> => {
       // Yield until the job is registered, so that a job that ends immediately does not stay in the map.
       await Promise.resolve();
       let after = before;
@@ -159,7 +159,7 @@ export class ImportWork {
       this.#works.delete(id);
       if (!controller.signal.aborted) onChanged(this.view(after));
     };
-    const work: Work = { controller, ended: goOn(), progress: null };
+    const work: Work = { controller, ended: advance(), progress: null };
     this.#works.set(id, work);
     return this.view(before);
   }

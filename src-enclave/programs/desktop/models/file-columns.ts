@@ -7,7 +7,7 @@ import { suggestAnswers } from '../../../data/import/suggest.ts';
 import { readFirst } from '../../../data/readers/read-first.ts';
 import { importAnswerSchemas } from '../../../common/schemas/datasets/import-steps.ts';
 import type { FileColumns } from '../../../common/schemas/results/predictions.ts';
-import type { TrialReading } from '../../../common/schemas/results/trial.ts';
+import type { TestRunReading } from '../../../common/schemas/results/test-run.ts';
 import type { ModelFacts } from '../../../common/schemas/results/tried-models.ts';
 import { sourceFacts } from '../../../data/registry/source-facts.ts';
 import { LabelVotes } from '../../../workflows/runs/predict/new-rows.ts';
@@ -17,7 +17,7 @@ const maxInspectedRows = 500;
 const idName = /(?:^|[\s_.-])(?:id|nr|no|number|key)\.?$|nummer$|^file$/i;
 
 /** @throws Failure from inspecting the file. */
-export async function fileColumns(path: string, reading: TrialReading, model: ModelFacts): Promise<FileColumns> {
+export async function fileColumns(path: string, reading: TestRunReading, model: ModelFacts): Promise<FileColumns> {
   const answer = importAnswerSchemas.source.parse(reading);
   const source = await sourceFacts(path, answer);
   const records = await readFirst(path, readOptionsOf(answer), maxInspectedRows);

@@ -16,7 +16,7 @@ import { shownAnswers } from '../../../workflows/runs/evaluation/generated-examp
 import { textsToAnswer } from '../../../workflows/runs/evaluation/score-generation.ts';
 import { predictTexts } from '../../../workflows/runs/predict/predict-texts.ts';
 import { openChosenData } from '../../../workflows/runs/run-data.ts';
-import { expectSupport, writes } from '../../../common/schemas/tasks/index.ts';
+import { expectSupport, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import type { OpenedModel } from './opened-models.ts';
 import type { TestRows } from '../studies/study-rows.ts';
 
@@ -54,7 +54,7 @@ export async function mistakesOf(
       ids: { kind: 'mistakes', ...(registered === null ? {} : { dataset: registered.card.dataset }) },
       counts: { rows },
     });
-  if (writes(task)) {
+  if (isGenerative(task)) {
     const { checkpoint, session } = model;
     const texts = await textsToAnswer(
       dataset,

@@ -30,10 +30,10 @@ import { openedModels, type OpenedModelsOptions } from './opened-models.ts';
 import { tryCase, wordsOfCase } from './try-it.ts';
 import type { TestRows } from '../studies/study-rows.ts';
 
-type TrialCalls = keyof typeof tryingCalls | keyof typeof formReviewCalls | 'fileColumns' | 'predict' | 'predictRest';
+type TestRunCalls = keyof typeof tryingCalls | keyof typeof formReviewCalls | 'fileColumns' | 'predict' | 'predictRest';
 
 export type ModelTrials = {
-  readonly handlers: Pick<Handlers<EnclaveContract>['models'], TrialCalls | 'chat'>;
+  readonly handlers: Pick<Handlers<EnclaveContract>['models'], TestRunCalls | 'chat'>;
   readonly release: () => Promise<void>;
 };
 

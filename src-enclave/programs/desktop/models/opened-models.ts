@@ -8,7 +8,7 @@ import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import { readDecision } from '../../../ml/model/adapters/decision-file.ts';
 import type { TriedModel } from '../../../common/schemas/results/tried-models.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
-import { writes } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { describedSidecar } from '../../../workflows/runs/fields/described-form.ts';
 import { askedReading, openPredictor, type Predictor } from '../../../workflows/runs/predict/predictor.ts';
 import { readProfile } from '../../../workflows/runs/predict/text-profile.ts';
@@ -72,7 +72,7 @@ async function openDescribed(
   const model = await openSaved({ adapter: null, model: name }, surroundings);
   try {
     const { definition } = model.session;
-    if (!writes(model.task))
+    if (!isGenerative(model.task))
       throw new Failure(
         'model-unsupported',
         `${name} is not a generative model, so it cannot fill a form without training.`,

@@ -2,11 +2,11 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { trialSource, type RunChoice } from './run-files.ts';
+import { testRunSource, type RunChoice } from './run-files.ts';
 import type { FoldedOptions } from '../../../workflows/runs/evaluation/cross-validation.ts';
 import { defaultFolds } from '../../../workflows/runs/plan/expected-work.ts';
 import type { Task } from '../../../common/schemas/results/run-events.ts';
-import { generativeHeldOut, maxTrialRows, type KeptTrial } from '../../../common/schemas/results/trial.ts';
+import { generativeHeldOut, maxTestRunRows, type KeptTestRun } from '../../../common/schemas/results/test-run.ts';
 import {
   resolveRunOptions,
   simulateSchema,
@@ -14,7 +14,7 @@ import {
   type SimulateOptions,
 } from '../../../common/options/run-options.ts';
 import { isShieldedInRounds, simulatesSecurely } from '../../../common/options/combinations/choices.ts';
-import { hasFields, writes } from '../../../common/schemas/tasks/index.ts';
+import { hasFields, isGenerative } from '../../../common/schemas/tasks/index.ts';
 
 export type ChoiceSurroundings = {
   readonly cores: number;
@@ -34,7 +34,7 @@ export function canContinue(folder: string): boolean {
  * Returns the data options of a test run, which reads its file as the command line does. The run keeps only column names, proportions and
  * counts from the file.
  */
-function rowsOf(trial: KeptTrial, folder: string, crossValidates: boolean) {
+function rowsOf(trial: KeptTestRun, folder: string, crossValidates: boolean) {
   const { reading, task, text, pair, answer } = trial.choice;
   // Cross-validation already tests on all rows, so the test set is small and the final model trains on as many rows as possible.
   const test = crossValidates ? 10 : Math.round(100 * trial.testShare);
@@ -43,12 +43,12 @@ function rowsOf(trial: KeptTrial, folder: string, crossValidates: boolean) {
     task,
     text,
     pair,
-    data: trialSource(folder, trial),
-    ...(writes(task)
+    data: testRunSource(folder, trial),
+    ...(isGenerative(task)
       ? { answer, split: `${100 - 2 * generativeHeldOut}/${generativeHeldOut}/${generativeHeldOut}` }
       : { label: answer, split: `${100 - test}/0/${test}`, ignoreCase: true }),
     maskIdentifiers: true,
-    mostRows: maxTrialRows,
+    mostRows: maxTestRunRows,
     // The file was checked when the test run was started, while the user could still answer.
     confirmReading: true,
   };

@@ -3,7 +3,7 @@
 import { isShieldedInRounds } from '../../../common/options/combinations/choices.ts';
 import { isEncoder, type ModelConfig } from '../../../ml/model/config.ts';
 import type { RunEstimateRequest, TimeEstimate } from '../../../common/ipc/run-calls.ts';
-import { writes, supports } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative, supports } from '../../../common/schemas/tasks/index.ts';
 import { paceMeter, tokenProducts, usualComputer } from '../../../workflows/runs/compute/measure-pace.ts';
 import { computingFor } from '../../../workflows/runs/compute/model-computing.ts';
 import { windowFor } from '../../../workflows/runs/plan/choose-reading.ts';
@@ -29,7 +29,7 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, c
   const isPlain = method.kind !== 'split' && !isShieldedInRounds(method) && choice.epsilon === null;
   const isHeadFirst = supports(task, 'head-first') && (isSimulated || choice.epsilon === null);
   const isInOnePiece = choice.maxTokens !== null && choice.maxTokens <= config.maxPositions;
-  const isLong = !writes(task) && !isInOnePiece && tokens > longTokens;
+  const isLong = !isGenerative(task) && !isInOnePiece && tokens > longTokens;
   const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : 1;
   const isReadOnce = choice.epsilon === null ? isHeadFirst && isPlain : isEncoder(config);
   return {

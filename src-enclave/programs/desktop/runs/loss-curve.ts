@@ -3,7 +3,7 @@
 import { sumOf } from '../../../common/base/sums.ts';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { RunRecord } from '../../../common/schemas/results/run-record.ts';
-import { writes } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 
 /** Longer runs are averaged down to about this many points, because every patch carries the whole curve. */
 const maxPoints = 100;
@@ -15,7 +15,7 @@ export class LossCurve {
   readonly #losses: { readonly training: number; validation: number | null }[] = [];
 
   apply(event: RunEvent): void {
-    if (event.kind === 'started') this.#isGenerative = writes(event.plan.data.task);
+    if (event.kind === 'started') this.#isGenerative = isGenerative(event.plan.data.task);
     if (!this.#isGenerative || !('setting' in event) || event.setting !== 'train') return;
     if (event.kind === 'step') {
       this.#steps = event.steps;

@@ -2,7 +2,7 @@
 
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { RunState, RunSummary } from '../../../common/schemas/results/run-record.ts';
-import { trialEndOf } from '../../../common/schemas/results/trial.ts';
+import { testRunEndOf } from '../../../common/schemas/results/test-run.ts';
 import type { RunChoice, RunFiles, StoredRun } from './run-files.ts';
 import { RunFold, type ExpectedRun } from './run-fold.ts';
 
@@ -80,7 +80,8 @@ export function summaryOf({ id, stored, fold }: ManagedRun, state: RunState): Ru
     finishedAtMs: stored.finishedAtMs,
     isResumed: facts.isResumed || stored.starts > 1,
     failure: stored.failure,
-    trial: trial === undefined ? null : { endsAtMs: trialEndOf(stored.createdAtMs), ...('dataset' in trial && trial) },
+    trial:
+      trial === undefined ? null : { endsAtMs: testRunEndOf(stored.createdAtMs), ...('dataset' in trial && trial) },
   };
 }
 

@@ -19,7 +19,11 @@ import {
   runSummarySchema,
   type FailureRecord,
 } from '../../../common/schemas/results/run-record.ts';
-import { keptTrialSchema, labelledTrialSchema, type KeptTrial } from '../../../common/schemas/results/trial.ts';
+import {
+  keptTestRunSchema,
+  labelledTestRunSchema,
+  type KeptTestRun,
+} from '../../../common/schemas/results/test-run.ts';
 import { readEvents } from '../../../reports/read-events.ts';
 import { appFiles } from '../../../workflows/runs/folder/run-folder.ts';
 
@@ -35,8 +39,8 @@ const runFactsSchema = runSummarySchema.omit({
 export type RunFacts = z.infer<typeof runFactsSchema>;
 
 /** The field that marks a test run, on the user's own file or on a dataset without governance records. The renderer cannot set it. */
-const ofTrial = { trial: z.union([keptTrialSchema, labelledTrialSchema]).exactOptional() };
-const runChoiceSchema = z.union([simulationChoiceSchema.extend(ofTrial), trainingChoiceSchema.extend(ofTrial)]);
+const ofTestRun = { trial: z.union([keptTestRunSchema, labelledTestRunSchema]).exactOptional() };
+const runChoiceSchema = z.union([simulationChoiceSchema.extend(ofTestRun), trainingChoiceSchema.extend(ofTestRun)]);
 export type RunChoice = z.infer<typeof runChoiceSchema>;
 
 /** Older versions named the withdrawal that ended a run only in the failure's message, so it is parsed from there. */
@@ -86,7 +90,7 @@ export type RunFiles = {
   events(id: string): Promise<readonly RunEvent[]>;
 };
 
-export function trialSource(folder: string, { path, fileName }: Pick<KeptTrial, 'path' | 'fileName'>): string {
+export function testRunSource(folder: string, { path, fileName }: Pick<KeptTestRun, 'path' | 'fileName'>): string {
   return path ?? join(folder, appFiles.source, fileName);
 }
 

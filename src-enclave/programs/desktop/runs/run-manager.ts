@@ -6,7 +6,7 @@ import { Failure, isAbort } from '../../../common/base/failure.ts';
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { RunPatch, RunRecord, RunState, RunSummary } from '../../../common/schemas/results/run-record.ts';
-import { isTrialOver } from '../../../common/schemas/results/trial.ts';
+import { isTestRunOver } from '../../../common/schemas/results/test-run.ts';
 import { sanitiseFailure } from '../../support/sanitise-errors.ts';
 import {
   managedRun,
@@ -78,7 +78,7 @@ export class RunManager {
     for (const run of manager.#runs.values()) await restoreFacts(run, options.files, options.nowMs());
     manager.#queue = manager
       .list()
-      .filter(({ state, trial }) => state === 'interrupted' && !isTrialOver(trial, options.nowMs()))
+      .filter(({ state, trial }) => state === 'interrupted' && !isTestRunOver(trial, options.nowMs()))
       .map(({ id }) => id)
       .filter((id) => manager.#expect(id).stored.vainStarts < maxStartsWithoutProgress);
     manager.#startNext();

@@ -14,7 +14,7 @@ import { chooseReading } from '../plan/choose-reading.ts';
 import { timeSteps } from '../plan/round-budget.ts';
 import { openPlainEngine } from './run-engine.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
-import { writes } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { encodeExamples } from '../../../ml/tasks/index.ts';
 import { embeddedModels } from '../../../ml/model/built-in.ts';
 
@@ -37,7 +37,7 @@ export function trainingProbe({
       datasetTask: task,
     });
     const { adapter, batch } = options;
-    const checkpoint = writes(task)
+    const checkpoint = isGenerative(task)
       ? await smallestGenerativeModel(storeRoot)
       : await openNamedModel(storeRoot, options.model);
     try {

@@ -26,7 +26,7 @@ import { isOfFormerLetters } from '../provenance/trainings.ts';
 import { openChosenData, type DataControls } from '../run-data.ts';
 import { scoreGeneration, textsToAnswer } from './score-generation.ts';
 import { truncatedTextsMessage } from '../plan/run-warnings.ts';
-import { writes } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { isTokenHead, classesOf } from '../../../ml/model/model-definition.ts';
 import { evaluatorOf } from '../../../ml/tasks/index.ts';
 import { leakageOf, noLeakedRows } from '../../../data/rows/leakage/dataset-leakage.ts';
@@ -98,7 +98,7 @@ export async function* evaluate(
       yield { kind: 'warning', code: 'data-note', message, note };
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
   if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };
-  const isOpen = writes(dataset.task) && (sidecar === null || options.maxTokens !== null);
+  const isOpen = isGenerative(dataset.task) && (sidecar === null || options.maxTokens !== null);
   const reading = withSystem(
     isOpen
       ? chooseReading({ ...options, readsWhole: true, thinking: sidecar?.thinking }, definition)
@@ -106,7 +106,7 @@ export async function* evaluate(
     dataset.task,
     options.system ?? sidecar?.system,
   );
-  if (options.show !== null && !writes(dataset.task))
+  if (options.show !== null && !isGenerative(dataset.task))
     throw new Failure(
       'option-invalid',
       '--show needs a generative model. To see the predicted label of each row, use cloister predict.',

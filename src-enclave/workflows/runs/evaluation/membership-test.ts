@@ -22,7 +22,7 @@ import { chosenOptions } from '../plan/chosen-options.ts';
 import { evaluationBatch } from './evaluated-rows.ts';
 import { trainerOptions } from '../../../ml/recipe/schedule.ts';
 import { prepareRun, type PreparedRun } from '../prepare-run.ts';
-import { expectSupport, writes } from '../../../common/schemas/tasks/index.ts';
+import { expectSupport, isGenerative } from '../../../common/schemas/tasks/index.ts';
 
 export type MembershipTest = {
   readonly attacks: Readonly<Record<'loss' | 'ratio', AttackResult>>;
@@ -79,7 +79,7 @@ async function reference(
   texts: readonly EncodedText[],
   signal: AbortSignal,
 ): Promise<Float32Array> {
-  if (writes(plan.data.task)) return initial;
+  if (isGenerative(plan.data.task)) return initial;
   const perPass = Trainer.stepsPerEpoch(texts.length, 16);
   const epochs = Math.max(1, Math.min(3, Math.floor(maxReferenceSteps / perPass)));
   const options = trainerOptions({ ...recipe, epochs, batch: 16, warmup: 0.06 }, epochs * perPass);

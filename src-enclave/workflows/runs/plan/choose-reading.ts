@@ -6,7 +6,7 @@ import { isClinicalClassifier } from '../../../common/options/built-in-models.ts
 import { maxTextTokens, plainReading, readingOf, type Reading } from '../../../common/options/reading.ts';
 import type { Task } from '../../../common/schemas/results/run-events.ts';
 import { stepMemoryBudget, tokensWithin } from '../../../ml/training/batching/step-memory.ts';
-import { hasFields, expectSupport, specOf, supports, writes } from '../../../common/schemas/tasks/index.ts';
+import { hasFields, expectSupport, specOf, supports, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { isEncoder } from '../../../ml/model/config.ts';
 
 type Model = Pick<ModelDefinition, 'config' | 'virtualTokens'>;
@@ -52,7 +52,7 @@ export function expectMostlyUntruncated(
   cut: number,
   rows: number,
 ): void {
-  if (!writes(task) || maxTokens !== null || 2 * cut <= rows) return;
+  if (!isGenerative(task) || maxTokens !== null || 2 * cut <= rows) return;
   throw new Failure(
     'data-invalid',
     `Most rows are longer than ${reading.maxTokens.toLocaleString('en')} tokens, the limit for a prompt and its response with this model on this computer. Training on truncated rows teaches a model to make up responses. Shorten the texts, or set a limit with --max-tokens.`,
@@ -83,7 +83,7 @@ export function chooseReading(
         }
       : !readsWhole
         ? { maxTokens: maxTokens ?? plainReading.maxTokens }
-        : window === null || writes(task)
+        : window === null || isGenerative(task)
           ? { maxTokens: maxTokens ?? maxGenerativeTokens(model, window, stepBytes), whole: true }
           : forLabels(window, maxTokens, model);
   expectRoom(model, reading);

@@ -5,7 +5,7 @@ import { sumBy, sumOf } from '../../../common/base/sums.ts';
 import { linearForm } from '../../../common/options/reading.ts';
 import { usualAnswers } from '../../../common/schemas/results/generation-metrics.ts';
 import type { StudyTerms } from '../../../common/schemas/study/study.ts';
-import { specOf, supports, writes } from '../../../common/schemas/tasks/index.ts';
+import { specOf, supports, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { isSecure } from '../../../common/wire/aggregation-rule.ts';
 import { linearStageIn } from '../../../common/wire/linear-sums.ts';
 import { steppingOf } from '../../../ml/recipe/schedule.ts';
@@ -48,7 +48,7 @@ export const heldOutShare = 1 / 8;
 const slopedShare = 0.6;
 
 function readingOf({ recipe: { task, maxTokens, window, extractor, form } }: StudyTerms, tokens: number) {
-  const isContinued = extractor !== undefined || (writes(task) && specOf(task).window !== null);
+  const isContinued = extractor !== undefined || (isGenerative(task) && specOf(task).window !== null);
   const read = isContinued ? tokens : Math.min(tokens, maxTokens);
   const longest = window ?? maxTokens;
   const isPooled = read > longest && supports(task, 'head-first');
@@ -82,7 +82,9 @@ function courseOf(terms: StudyTerms, { rows, allRows }: HospitalSize, tuning: Tu
 /** Returns the forward passes of the final test. A generative model is compared with its untrained self. */
 function testing({ recipe: { task, extractor } }: StudyTerms, rows: number): number {
   if (extractor) return responseCost * rows;
-  return rows + (writes(task) ? Math.min(rows, quickCheckRows) + 2 * responseCost * Math.min(rows, usualAnswers) : 0);
+  return (
+    rows + (isGenerative(task) ? Math.min(rows, quickCheckRows) + 2 * responseCost * Math.min(rows, usualAnswers) : 0)
+  );
 }
 
 export function studyWork(terms: StudyTerms, size: HospitalSize, layers: number): StudyWork {
@@ -130,7 +132,8 @@ export function studyWork(terms: StudyTerms, size: HospitalSize, layers: number)
     read: (linear ? 1 : frozenShare) * rows + (isPooled || isHeadOnly ? seen : 0) + validated + testing(terms, heldOut),
     trained: isHeadOnly ? 0 : seen * (isPooled ? slopedShare : 1),
     steps: course.steps,
-    isLengthOpen: steps !== undefined && !recipe.privacy && steps.fitted.includes('epochs') && !writes(recipe.task),
+    isLengthOpen:
+      steps !== undefined && !recipe.privacy && steps.fitted.includes('epochs') && !isGenerative(recipe.task),
   };
 }
 

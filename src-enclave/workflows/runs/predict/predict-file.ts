@@ -18,7 +18,7 @@ import { wordTensors } from '../../../ml/model/adapters/word-file.ts';
 import { readingOf } from '../../../common/options/reading.ts';
 import { defaultBatchSize } from '../../../common/options/default-hyperparameters.ts';
 import { formatCount } from '../../../reports/format.ts';
-import { hasOffsets, writes } from '../../../common/schemas/tasks/index.ts';
+import { hasOffsets, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { charactersOf, labelIn, nameOf, newRows, surveyRows, type NewSource, type Survey } from './new-rows.ts';
 import type { Case } from '../../../ml/tasks/task-kind.ts';
 import { answerCases, readCases, type Prediction } from './predict-texts.ts';
@@ -109,7 +109,7 @@ function fingerprintOf({ model, survey, format, language, isTestRun = false, pat
 }
 
 export const chunkRowsOf = ({ task, extractor }: Predictor): number =>
-  writes(task) ? defaultBatchSize(task) : extractor ? generationBatchSize : maxChunkRows;
+  isGenerative(task) ? defaultBatchSize(task) : extractor ? generationBatchSize : maxChunkRows;
 
 export async function* piecesOf<Row extends Case>(
   rows: AsyncIterable<Row>,

@@ -6,7 +6,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
 import type { Masked } from '../../../data/identifiers/redact-text.ts';
 import { defaultBatchSize } from '../../../common/options/default-hyperparameters.ts';
-import { writes } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { planEvaluation } from '../../../ml/training/batching/batches.ts';
 import { generationBatchSize } from '../../../ml/training/generation/answers.ts';
 import { encodeExamples, kindOf } from '../../../ml/tasks/index.ts';
@@ -28,7 +28,7 @@ function readCase(model: Predictor, given: Case, mask: (text: string) => Masked)
   try {
     const { texts, truncated } = encodeExamples([example], checkpoint.tokenizer(), checkpoint.config, model);
     // A generative model would invent a response if it saw only part of the question.
-    const isInParts = writes(model.task) && texts[0]?.windows !== undefined;
+    const isInParts = isGenerative(model.task) && texts[0]?.windows !== undefined;
     if ((truncated > 0 && model.whole === true) || isInParts) return { kind: 'too-long' };
     const encoded = expectDefined(texts[0], 'text');
     const unlikeTraining = unlikenessOf(model.profile, encoded);
@@ -75,7 +75,7 @@ export async function answerCases(
   const short = read.filter(({ encoded }) => encoded.windows === undefined);
   const long = read.filter(({ encoded }) => encoded.windows !== undefined);
   const answers = new Map<ReadCase, Answer | undefined>();
-  const together = writes(model.task) || model.extractor ? generationBatchSize : defaultBatchSize(model.task);
+  const together = isGenerative(model.task) || model.extractor ? generationBatchSize : defaultBatchSize(model.task);
   for (const batch of [...batchesOf(short, together), ...batchesOf(long, longTextsPerBatch)]) {
     throwIfCancelled(signal);
     const answered = await kindOf(model.task).predict(model, batch, signal);

@@ -16,7 +16,7 @@ import { chooseReading, readingForInference, withSystem } from '../plan/choose-r
 import { computingFor } from '../compute/model-computing.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { openInferenceModel } from '../open-adapter.ts';
-import { hasPair, writes } from '../../../common/schemas/tasks/index.ts';
+import { hasPair, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { classesOf } from '../../../ml/model/model-definition.ts';
 import type { TrainedModel } from '../../../ml/tasks/task-kind.ts';
 import { readProfile } from './text-profile.ts';
@@ -49,7 +49,7 @@ type PredictorChoice = Pick<
  */
 export function askedReading(task: Task, model: Parameters<typeof readingForInference>[0]): Reading {
   const { sidecar: trained, definition } = model;
-  if (!writes(task) || (trained !== null && trained.whole !== true)) return readingForInference(model);
+  if (!isGenerative(task) || (trained !== null && trained.whole !== true)) return readingForInference(model);
   const { maxTokens } = chooseReading({ task, maxTokens: null, readsWhole: true }, definition);
   return readingOf({ ...trained, maxTokens: Math.max(maxTokens, trained?.maxTokens ?? 0), whole: true });
 }

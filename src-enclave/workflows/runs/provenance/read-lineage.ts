@@ -19,7 +19,7 @@ import {
   type Lineage,
 } from '../../../common/schemas/results/provenance.ts';
 import { planSchema } from '../../../common/schemas/results/run-events.ts';
-import { trialStudy } from '../../../common/schemas/results/trial.ts';
+import { testRunStudy } from '../../../common/schemas/results/test-run.ts';
 import { linearFolder } from '../folder/run-adapter.ts';
 import { appFiles } from '../folder/run-folder.ts';
 import { runNameFile } from '../study-permit.ts';
@@ -91,7 +91,7 @@ export function lineageOfRunFolder(run: string, visited: readonly string[] = [])
     run: options.run,
     isSample: !options.data,
     unit: options.data ? (options.person ? 'person' : 'row') : 'unknown',
-    isTestRun: options.study === trialStudy || isMarkedAsTestRun(run),
+    isTestRun: options.study === testRunStudy || isMarkedAsTestRun(run),
   });
   return withParents(training, options.from ? parentAt(options.from, training.from, visited) : null);
 }

@@ -15,7 +15,7 @@ import { decisionFileName } from '../../../ml/model/adapters/decision-file.ts';
 import { hasWordPairs, wordFileName } from '../../../ml/model/adapters/word-file.ts';
 import { readSafetensorsFile } from '../../../ml/model/weights/safetensors-file.ts';
 import { guaranteeOf, type Lineage, type Provenance } from '../../../common/schemas/results/provenance.ts';
-import { writes } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { profileFileName } from '../predict/text-profile.ts';
 
 export type AdapterFacts = AdapterContents & {
@@ -38,7 +38,7 @@ export function adapterFacts(folder: string, lineage: Lineage, isWeightsOnly = f
   const tensorNames = [...readSafetensorsFile(join(folder, weightsFileName)).tensors.keys()];
   const hasClassifier = tensorNames.some((name) => /\.(classifier|score)\./.test(name));
   const contents = {
-    isGenerative: sidecar === null ? !hasClassifier : writes(sidecar.task) || sidecar.extractor !== undefined,
+    isGenerative: sidecar === null ? !hasClassifier : isGenerative(sidecar.task) || sidecar.extractor !== undefined,
     hasEmbeddings: hasEmbeddings(tensorNames),
     hasWords: filesWithoutNoise.includes(wordFileName),
   };

@@ -32,7 +32,7 @@ export function entriesOf(files: EntryFiles, change: Partial<ReportEntries> = {}
 }
 
 /**
- * At each reading of `outblob`, `generation` grows by the next of `writes`. The pipe is replaced before its reader sees its
+ * At each reading of `outblob`, `generation` grows by the next of `isGenerative`. The pipe is replaced before its reader sees its
  * end, so that the next reading meets a new one.
  */
 const kernelScript = `
@@ -44,7 +44,7 @@ for writes in "$@"; do
   rm outblob; mkfifo outblob; exec 3>&-
 done`;
 
-/** The first entry is the trial at the start; the second is written to by somebody else too, where `writes` is above one. */
+/** The first entry is the trial at the start; the second is written to by somebody else too, where `isGenerative` is above one. */
 export function contestedEntries(files: EntryFiles, report: string, writes: readonly number[]): ReportEntries {
   const plain = entriesOf(files);
   let made = 0;

@@ -258,12 +258,12 @@ describe('a report that cannot be had', () => {
     const tsmFolder = temporaryFolder();
     const stuck = (files: EntryFiles): ReportEntries => {
       const plain = entriesOf(files);
-      let isTrial = true;
+      let isTestRun = true;
       return {
         ...plain,
         remove: async (path) => {
-          if (!isTrial) throw new Error('EBUSY');
-          isTrial = false;
+          if (!isTestRun) throw new Error('EBUSY');
+          isTestRun = false;
           await plain.remove(path);
         },
       };

@@ -35,7 +35,7 @@ export async function importByWizard(path: string, answers: ImportAnswers) {
     nowMs: () => Date.now(),
     paths: [path],
     ...modelsInTest,
-    onTrialImported: () => {},
+    onTestRunImported: () => {},
   });
   onTestFinished(async () => await service.end());
   const after = async (action: () => unknown): Promise<ImportView> => {

@@ -5,35 +5,35 @@ import {
   hasPair,
   hasFields,
   responds,
-  writes,
+  isGenerative,
   supports,
   hasLabelSets,
-  type TrialChoice,
-  type TrialView,
+  type TestRunChoice,
+  type TestRunView,
 } from '../../../src-main/contract/index.ts';
 
 export const goals = ['find', 'form', 'generate'] as const;
 export type Goal = (typeof goals)[number];
 
-export function suggestedGoal(view: TrialView): Goal {
+export function suggestedGoal(view: TestRunView): Goal {
   if (hasFields(view.task)) return 'form';
   return responds(view.task) ? 'generate' : 'find';
 }
 
-export type TrialColumns = {
-  readonly task: TrialChoice['task'];
+export type TestRunColumns = {
+  readonly task: TestRunChoice['task'];
   readonly text: string | null;
   readonly pair: string | null;
   readonly answer: string | null;
 };
 
-export const hasLabelColumn = ({ columns }: TrialView): boolean => Object.values(columns).includes('answer');
+export const hasLabelColumn = ({ columns }: TestRunView): boolean => Object.values(columns).includes('answer');
 
-const named = ({ columns }: TrialView, use: string): string | null =>
+const named = ({ columns }: TestRunView, use: string): string | null =>
   Object.entries(columns).find(([, value]) => value === use)?.[0] ?? null;
 
 /** Returns the suggested columns for generating text. A label column is not taken for responses. */
-export function responseColumnsOf(view: TrialView): TrialColumns {
+export function responseColumnsOf(view: TestRunView): TestRunColumns {
   const texts = { text: named(view, 'text'), pair: null };
   return responds(view.task)
     ? { ...texts, task: view.task, answer: named(view, 'answer') }
@@ -45,10 +45,10 @@ export function responseColumnsOf(view: TrialView): TrialColumns {
  * with no label column selected.
  * @param chosen The label column that the user chose, which replaces the suggestion if the file has it.
  */
-export function columnsOf(view: TrialView, chosen: string | null = null): TrialColumns {
+export function columnsOf(view: TestRunView, chosen: string | null = null): TestRunColumns {
   const { task, source } = view;
   const isFinding = supports(task, 'trial') && suggestedGoal(view) === 'find';
-  const suggested: TrialColumns = {
+  const suggested: TestRunColumns = {
     task: isFinding ? task : 'classification',
     text: named(view, 'text'),
     pair: hasPair(task) ? named(view, 'pair') : null,
@@ -59,7 +59,7 @@ export function columnsOf(view: TrialView, chosen: string | null = null): TrialC
 }
 
 /** Returns the columns that a test run could use as labels and that have no other suggested role, starting with yes/no columns. */
-export function possibleLabelColumns(view: TrialView): readonly string[] {
+export function possibleLabelColumns(view: TestRunView): readonly string[] {
   return view.source.columns
     .filter(({ name, type }) => (view.columns[name] ?? 'answer') === 'answer' && type !== 'date')
     .filter(({ name }) => labelColumnProblem(view, columnsOf(view, name)) === null)
@@ -71,7 +71,7 @@ export function possibleLabelColumns(view: TrialView): readonly string[] {
  * Adjusts the task to the chosen label column: entity recognition if it holds spans, multi-label if it holds lists, and otherwise a single
  * label.
  */
-export function withFittingTask({ source }: TrialView, columns: TrialColumns): TrialColumns {
+export function withFittingTask({ source }: TestRunView, columns: TestRunColumns): TestRunColumns {
   const column = source.columns.find(({ name }) => name === columns.answer);
   if (column?.hasSpans) return { ...columns, task: 'spans', pair: null };
   if (column?.listed !== undefined) return { ...columns, task: 'multi-label', pair: null };
@@ -82,11 +82,11 @@ export function withFittingTask({ source }: TrialView, columns: TrialColumns): T
 const maxDistinctLabels = 100;
 
 export function labelColumnProblem(
-  { source, task }: TrialView,
-  { text, pair, answer }: TrialColumns,
+  { source, task }: TestRunView,
+  { text, pair, answer }: TestRunColumns,
 ): 'no-text' | 'no-answer' | 'words' | 'same-column' | 'one-answer' | 'too-many' | null {
   if (text === null) return 'no-text';
-  if (answer === null) return writes(task) ? 'words' : 'no-answer';
+  if (answer === null) return isGenerative(task) ? 'words' : 'no-answer';
   if (answer === text || answer === pair || text === pair) return 'same-column';
   const column = source.columns.find(({ name }) => name === answer);
   if (column === undefined || column.listed !== undefined || column.hasSpans) return null;

@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { readEntries } from '../../../src-enclave/security/ledger/read-chain.ts';
 import { createDataService } from '../../../src-enclave/programs/desktop/data/data-service.ts';
-import { trialHandlers } from '../../../src-enclave/programs/desktop/data/trials.ts';
+import { testRunHandlers } from '../../../src-enclave/programs/desktop/data/test-runs.ts';
 import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
-import { removeEndedTrials } from '../../../src-enclave/programs/desktop/runs/ended-trials.ts';
+import { removeEndedTestRuns } from '../../../src-enclave/programs/desktop/runs/ended-test-runs.ts';
 import { createProgressNotices } from '../../../src-enclave/programs/desktop/runs/progress-notices.ts';
 import { createRunExports } from '../../../src-enclave/programs/desktop/runs/run-exports.ts';
 import { openRunFiles } from '../../../src-enclave/programs/desktop/runs/run-files.ts';
 import { RunManager } from '../../../src-enclave/programs/desktop/runs/run-manager.ts';
 import type { RunSummary } from '../../../src-enclave/common/schemas/results/run-record.ts';
-import { trialDays, type TrialChoice } from '../../../src-enclave/common/schemas/results/trial.ts';
+import { testRunDays, type TestRunChoice } from '../../../src-enclave/common/schemas/results/test-run.ts';
 import { loadChosenData } from '../../../src-enclave/workflows/runs/run-data.ts';
 import { noKeystore } from '../../../src-enclave/security/storage/keystore.ts';
 import { modelsInTest, passphrase } from '../../support/steward.ts';
@@ -41,7 +41,7 @@ async function open(home: string, nowMs = (): number => startMs) {
     nowMs,
     paths: [],
   });
-  await removeEndedTrials(runs, nowMs());
+  await removeEndedTestRuns(runs, nowMs());
   const imported: string[] = [];
   const hospital = createDataService({
     dataRoot: home,
@@ -50,13 +50,13 @@ async function open(home: string, nowMs = (): number => startMs) {
     nowMs,
     paths: [],
     ...modelsInTest,
-    onTrialImported: (run) => imported.push(run),
+    onTestRunImported: (run) => imported.push(run),
   });
   onTestFinished(async () => {
     await runs.prepareToEnd();
     await hospital.end();
   });
-  const trials = trialHandlers({
+  const trials = testRunHandlers({
     dataRoot: home,
     nowMs,
     runs: () => runs,
@@ -79,7 +79,7 @@ async function uploaded(home: string): Promise<string> {
   return path;
 }
 
-const choice: TrialChoice = {
+const choice: TestRunChoice = {
   reading: { encoding: null, sheet: null },
   task: 'classification',
   text: 'text',
@@ -100,7 +100,7 @@ it('shows three masked rows, and runs on masked letters without any record', asy
   expect(JSON.stringify(seen.rows)).not.toContain(patientOf(0));
 
   const { id } = await trials.start({ path, isOwned: true, choice, ...plain, kind: 'simulate', epsilon: 3 });
-  expect(runs.summary(id)).toMatchObject({ trial: { endsAtMs: startMs + trialDays * dayMs } });
+  expect(runs.summary(id)).toMatchObject({ trial: { endsAtMs: startMs + testRunDays * dayMs } });
   expect(existsSync(path)).toBe(false);
   await until(id, 'finished');
   const options = optionsOf(runs.expectIdle(id), files.folder(id), surroundings);
@@ -141,10 +141,10 @@ it('is deleted when its time is over, with the copy of the file, and not a day b
   const { id } = await first.trials.start({ path: await uploaded(home), isOwned: true, choice, ...plain });
   await first.until(id, 'finished');
   await first.runs.prepareToEnd();
-  const later = await open(home, () => startMs + (trialDays - 1) * dayMs);
+  const later = await open(home, () => startMs + (testRunDays - 1) * dayMs);
   expect(later.runs.list().map((run) => run.id)).toEqual([id]);
   await later.runs.prepareToEnd();
-  const over = await open(home, () => startMs + trialDays * dayMs);
+  const over = await open(home, () => startMs + testRunDays * dayMs);
   expect(over.runs.list()).toEqual([]);
   expect(over.removed.map((run) => run.id)).toEqual([id]);
   expect(readdirSync(join(home, 'runs'))).toEqual([]);

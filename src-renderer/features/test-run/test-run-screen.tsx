@@ -2,7 +2,7 @@
 // shows the start of that path. Without a file, each path offers its sample.
 
 import { useState, type ReactElement } from 'react';
-import { encodingOptions, encodings, type ChosenFile, type TrialReading } from '../../../src-main/contract/index.ts';
+import { encodingOptions, encodings, type ChosenFile, type TestRunReading } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -20,17 +20,17 @@ import { Loading } from '../frame/loading.tsx';
 import { GenerateOnDataset, GenerateStart } from '../generate/generate-start.tsx';
 import { FindStart } from './find-start.tsx';
 import { OwnFileCard } from './own-file-card.tsx';
-import { goals, suggestedGoal, type Goal } from './trial-columns.ts';
-import { importInFull, useTrial, type OwnSource } from './trial-store.ts';
-import './trial.css';
+import { goals, suggestedGoal, type Goal } from './test-run-columns.ts';
+import { importInFull, useTestRun, type OwnSource } from './test-run-store.ts';
+import './test-run.css';
 
-export function TrialScreen(): ReactElement {
+export function TestRunScreen(): ReactElement {
   const { t } = useTexts();
-  const file = useTrial((state) => state.file);
-  const goal = useTrial((state) => state.goal ?? 'find');
+  const file = useTestRun((state) => state.file);
+  const goal = useTestRun((state) => state.goal ?? 'find');
   const dataset = usePlace(({ place }) => (place.kind === 'trial' ? place.dataset : undefined));
   if (dataset !== undefined) return <GenerateOnDataset key={dataset} dataset={dataset} />;
-  if (file !== null) return <ChosenTrial key={file.ticket} file={file} isSample={file.isSample === true} />;
+  if (file !== null) return <ChosenTestRun key={file.ticket} file={file} isSample={file.isSample === true} />;
   return (
     <div className="page">
       <PageHeader title={t('trial.tag')} />
@@ -47,7 +47,7 @@ function SampleOffer({ name }: { readonly name: (typeof sampleFor)[Goal] }): Rea
   const { t } = useTexts();
   const open = async (): Promise<void> => {
     const file = await attempt(api.trials.sample({ name }));
-    if (file !== undefined) useTrial.setState({ file: { ...file, isSample: true } });
+    if (file !== undefined) useTestRun.setState({ file: { ...file, isSample: true } });
   };
   return (
     <Card label={t('trial.sample.title')}>
@@ -71,7 +71,7 @@ function GoalChoice({ value }: { readonly value: Goal }): ReactElement {
       label={t('trial.goal.question')}
       value={value}
       // A sample suits only its own goal.
-      onChange={(goal) => useTrial.setState(({ file }) => ({ goal, file: file?.isSample ? null : file }))}
+      onChange={(goal) => useTestRun.setState(({ file }) => ({ goal, file: file?.isSample ? null : file }))}
       options={goals.map((id) => ({ id, title: t(`trial.goal.${id}`), help: t(`trial.goal.${id}Help`) }))}
     />
   );
@@ -79,12 +79,12 @@ function GoalChoice({ value }: { readonly value: Goal }): ReactElement {
 
 const starts = { find: FindStart, form: FormStart, generate: GenerateStart };
 
-const asFound: TrialReading = { encoding: null, sheet: null };
+const asFound: TestRunReading = { encoding: null, sheet: null };
 
-function ChosenTrial({ file, isSample }: { readonly file: ChosenFile; readonly isSample: boolean }): ReactElement {
+function ChosenTestRun({ file, isSample }: { readonly file: ChosenFile; readonly isSample: boolean }): ReactElement {
   const { t } = useTexts();
   const [reading, setReading] = useState(asFound);
-  const chosenGoal = useTrial((state) => state.goal);
+  const chosenGoal = useTestRun((state) => state.goal);
   const { ticket, fileName } = file;
   const { answer: view, failure } = useCallResult(
     async () => await api.trials.look({ ticket, reading }),
@@ -117,7 +117,7 @@ function ChosenTrial({ file, isSample }: { readonly file: ChosenFile; readonly i
 }
 
 type ReadOtherwiseProps = Pick<OwnSource, 'view' | 'reading'> & {
-  readonly onReading: (reading: TrialReading) => void;
+  readonly onReading: (reading: TestRunReading) => void;
 };
 
 /** Lets the user choose another sheet, or another encoding if the characters look wrong. */

@@ -1,6 +1,6 @@
-// The German translation of ../en/trial.ts.
+// The German translation of ../en/test-run.ts.
 
-import type { trial as english } from '../en/trial.ts';
+import type { trial as english } from '../en/test-run.ts';
 import type { Texts } from '../texts.ts';
 
 export const trial: Texts<typeof english> = {

@@ -1,11 +1,11 @@
 // The file of a made-up trial, as it is seen before it starts.
 
 import { noteOf } from '../../src-enclave/common/i18n/note-words.ts';
-import { writes, type CheckedReading, type TrialView } from '../../src-main/contract/index.ts';
+import { isGenerative, type CheckedReading, type TestRunView } from '../../src-main/contract/index.ts';
 
 const column = { type: 'text' as const, filled: 800, distinct: 798, averageCharacters: 640, identifier: null };
 
-export const trialView: TrialView = {
+export const testRunView: TestRunView = {
   source: {
     fileName: 'letters.csv',
     kind: 'csv',
@@ -54,8 +54,8 @@ export const tuningDouble = (data: { readonly generativeModels?: string[] }) => 
 export const numbersDoubt = noteOf('texts-numbers', { count: 800, rows: 800, evidence: 'strong' });
 
 /** The result of checking a made-up file. It has a doubt if its first column holds numbers. */
-export function checkedReadingOf({ source, rows, task }: TrialView): CheckedReading {
-  const labels = writes(task) ? [] : ['cardiology', 'surgery', 'neurology', 'oncology'];
+export function checkedReadingOf({ source, rows, task }: TestRunView): CheckedReading {
+  const labels = isGenerative(task) ? [] : ['cardiology', 'surgery', 'neurology', 'oncology'];
   return {
     rows: 800,
     labels: labels.map((label, place) => ({ label, rows: 320 - 80 * place })),

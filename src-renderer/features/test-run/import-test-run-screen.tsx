@@ -13,7 +13,7 @@ import { VaultUnlock } from '../data/vault-forms.tsx';
 import { SourceRefused } from '../dataset-import/source-choosing.tsx';
 import { Loading } from '../frame/loading.tsx';
 
-export function ImportTrialScreen({ run }: { readonly run: string }): ReactElement {
+export function ImportTestRunScreen({ run }: { readonly run: string }): ReactElement {
   const { t } = useTexts();
   const isOpen = useApp(({ vault }) => vault?.state === 'open');
   const imports = useApp((state) => state.imports);

@@ -4,12 +4,12 @@
 import { useState, type ReactElement } from 'react';
 import {
   samples,
-  trialHospitals,
-  trialRows,
-  trialRun,
+  testRunHospitals,
+  testRunRows,
+  testRun,
   type TextLengths,
-  type TrialReading,
-  type TrialView,
+  type TestRunReading,
+  type TestRunView,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
@@ -36,11 +36,11 @@ import {
   hasLabelColumn,
   possibleLabelColumns,
   withFittingTask,
-  type TrialColumns,
-} from './trial-columns.ts';
-import { TrialKept } from './trial-kept.tsx';
-import { chooseForTrial, type OwnSource } from './trial-store.ts';
-import './trial.css';
+  type TestRunColumns,
+} from './test-run-columns.ts';
+import { TestRunKept } from './test-run-kept.tsx';
+import { chooseForTestRun, type OwnSource } from './test-run-store.ts';
+import './test-run.css';
 
 export function FindStart({ source }: { readonly source: OwnSource }): ReactElement {
   const { t } = useTexts();
@@ -66,13 +66,13 @@ export function FindStart({ source }: { readonly source: OwnSource }): ReactElem
       </Button>
     </span>
   );
-  return <TrialForm {...source} answer={path.answer} readingChoice={readingChoice} />;
+  return <TestRunForm {...source} answer={path.answer} readingChoice={readingChoice} />;
 }
 
 /** What the user chose to do with the file: label it, or start a test run with the labels in the column `answer`. */
 type Path = { readonly kind: 'label' } | { readonly kind: 'trial'; readonly answer: string | null };
 
-type LabelColumnOfferProps = { readonly view: TrialView; readonly onChoose: (column: string | null) => void };
+type LabelColumnOfferProps = { readonly view: TestRunView; readonly onChoose: (column: string | null) => void };
 
 /** Leads to a test run if the labels are in a column whose name does not reveal that. */
 function LabelColumnOffer({ view, onChoose }: LabelColumnOfferProps): ReactElement | null {
@@ -94,12 +94,19 @@ function LabelColumnOffer({ view, onChoose }: LabelColumnOfferProps): ReactEleme
   );
 }
 
-type TrialFormProps = OwnSource & {
+type TestRunFormProps = OwnSource & {
   /** The label column that the user has already chosen, if any. */
   readonly answer: string | null;
 };
 
-function TrialForm({ view, answer: chosen, ticket, reading, readingChoice, isSample }: TrialFormProps): ReactElement {
+function TestRunForm({
+  view,
+  answer: chosen,
+  ticket,
+  reading,
+  readingChoice,
+  isSample,
+}: TestRunFormProps): ReactElement {
   const { t } = useTexts();
   const [columns, setColumns] = useState(() => columnsOf(view, chosen));
   const [mayUse, setMayUse] = useState(isSample);
@@ -114,7 +121,7 @@ function TrialForm({ view, answer: chosen, ticket, reading, readingChoice, isSam
   const isChosen = problem === null && text !== null && answer !== null;
   const understood = useFileReading(isChosen ? { ticket, reading, task, text, pair, answer } : null);
   const { source } = view;
-  const { rows, testShare } = trialRows(source.rowsEstimate);
+  const { rows, testShare } = testRunRows(source.rowsEstimate);
   const heldOut = Math.floor(testShare * rows);
   const folds = useFolds(kind === 'train' && epsilon === null, lengths, heldOut);
   const labels = understood.checked?.labels.map(({ label }) => label) ?? [];
@@ -125,7 +132,7 @@ function TrialForm({ view, answer: chosen, ticket, reading, readingChoice, isSam
     labels: source.columns.find(({ name }) => name === columns.answer)?.distinct ?? 0,
     adapter: 'head',
     noise: kind === 'train' ? 'once' : 'each',
-    hospitals: trialHospitals,
+    hospitals: testRunHospitals,
   } as const;
   const blockedReason =
     problem !== null
@@ -144,7 +151,7 @@ function TrialForm({ view, answer: chosen, ticket, reading, readingChoice, isSam
     );
     setStarting(false);
     if (started === undefined) return;
-    chooseForTrial(null);
+    chooseForTestRun(null);
     go({ kind: 'home' });
   };
   return (
@@ -172,11 +179,11 @@ function TrialForm({ view, answer: chosen, ticket, reading, readingChoice, isSam
             </Button>
           </div>
           <TimeAhead
-            run={{ choice: trialRun(asked, columns.task), task: columns.task, train: rows - heldOut, heldOut }}
+            run={{ choice: testRun(asked, columns.task), task: columns.task, train: rows - heldOut, heldOut }}
             lengths={lengths}
           />
           <p className="t2 sm">
-            <TrialKept />
+            <TestRunKept />
           </p>
         </div>
       </Card>
@@ -208,8 +215,8 @@ function TrialForm({ view, answer: chosen, ticket, reading, readingChoice, isSam
 /** Returns the lengths of the chosen texts, or null until they are measured or if measuring fails. */
 function useLengths(
   ticket: string,
-  reading: TrialReading,
-  { task, text, pair, answer }: TrialColumns,
+  reading: TestRunReading,
+  { task, text, pair, answer }: TestRunColumns,
 ): TextLengths | null {
   return useCallResult(
     async () =>

@@ -9,7 +9,7 @@ import { isLive } from '../../app/run-facts.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { KeepModelButton } from './keep-model-button.tsx';
 
-export function TrialNote({ run }: { readonly run: RunSummary }): ReactElement | null {
+export function TestRunNote({ run }: { readonly run: RunSummary }): ReactElement | null {
   const { t, format } = useTexts();
   if (run.trial === null) return null;
   const until = format.dateOf(run.trial.endsAtMs);

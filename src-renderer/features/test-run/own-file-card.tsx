@@ -7,11 +7,11 @@ import { go } from '../../app/places.ts';
 import { useSourceChoice } from '../../app/use-source-choice.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { SourceProgress, SourceRefused, SourceTrigger } from '../dataset-import/source-choosing.tsx';
-import { chooseForTrial, useTrial } from './trial-store.ts';
-import './trial.css';
+import { chooseForTestRun, useTestRun } from './test-run-store.ts';
+import './test-run.css';
 
 function showSamples(): void {
-  useTrial.setState({ file: null });
+  useTestRun.setState({ file: null });
   go({ kind: 'trial' });
 }
 
@@ -29,7 +29,7 @@ export function OwnFileCard(props: Pick<OwnFileProps, 'offersSample'>): ReactEle
 export function OwnFile({ headingLevel, offersSample = true }: OwnFileProps): ReactElement {
   const { t } = useTexts();
   const choice = useSourceChoice(async (file) => {
-    chooseForTrial(file);
+    chooseForTestRun(file);
     go({ kind: 'trial' });
     await Promise.resolve();
   });

@@ -12,23 +12,23 @@ import { lengthLimitSchema } from '../datasets/text-lengths.ts';
 import { supports } from '../tasks/index.ts';
 
 /** The number of days after which a test run's result, adapter and any copy of its file are deleted. */
-export const trialDays = 30;
+export const testRunDays = 30;
 
-export const trialEndOf = (startedAtMs: number): number => startedAtMs + trialDays * 24 * 3_600_000;
+export const testRunEndOf = (startedAtMs: number): number => startedAtMs + testRunDays * 24 * 3_600_000;
 
-export const isTrialOver = (trial: { readonly endsAtMs: number } | null, nowMs: number): boolean =>
+export const isTestRunOver = (trial: { readonly endsAtMs: number } | null, nowMs: number): boolean =>
   trial !== null && trial.endsAtMs <= nowMs;
 
 /** The maximum number of rows in a test run. More rows would take longer and add little to a first attempt. */
-export const maxTrialRows = 2000;
+export const maxTestRunRows = 2000;
 
 /** The target size of the test set, below which accuracy is unreliable. `maxTestShare` caps it so that enough rows remain for training. */
 const wantedTestRows = 100;
 const maxTestShare = 0.4;
 
 /** Returns how many rows a test run uses and which fraction of them it tests on, given the file's estimated number of rows. */
-export function trialRows(rowsEstimate: number): { readonly rows: number; readonly testShare: number } {
-  const rows = Math.min(Math.max(1, rowsEstimate), maxTrialRows);
+export function testRunRows(rowsEstimate: number): { readonly rows: number; readonly testShare: number } {
+  const rows = Math.min(Math.max(1, rowsEstimate), maxTestRunRows);
   return { rows, testShare: Math.min(maxTestShare, Math.max(0.1, wantedTestRows / rows)) };
 }
 
@@ -49,20 +49,20 @@ const tuningSchema = z.strictObject({ model: z.string().min(1).max(200), ...tuni
 export type Tuning = z.infer<typeof tuningSchema>;
 
 /** The number of virtual hospitals in a test run that is a simulation. */
-export const trialHospitals = 2;
+export const testRunHospitals = 2;
 
 /** Overrides for reading the file. Null values are detected automatically. */
-export const trialReadingSchema = z.strictObject({
+export const testRunReadingSchema = z.strictObject({
   encoding: z.enum(encodings).nullable().default(null),
   sheet: z.string().min(1).max(300).nullable().default(null),
 });
-export type TrialReading = z.infer<typeof trialReadingSchema>;
+export type TestRunReading = z.infer<typeof testRunReadingSchema>;
 
 const column = z.string().min(1).max(300);
 
 /** The choices that the user confirms before a test run. */
-const trialChoiceSchema = z.strictObject({
-  reading: trialReadingSchema,
+const testRunChoiceSchema = z.strictObject({
+  reading: testRunReadingSchema,
   task: taskSchema.refine((task) => supports(task, 'trial')),
   text: column,
   pair: column.nullable(),
@@ -71,15 +71,18 @@ const trialChoiceSchema = z.strictObject({
   mayUse: z.literal(true),
 });
 /** `model` names the generative model whose tokens are counted. */
-export const trialTextsSchema = trialChoiceSchema.omit({ mayUse: true }).extend({ model: z.string().optional() });
-export type TrialChoice = z.infer<typeof trialChoiceSchema>;
+export const testRunTextsSchema = testRunChoiceSchema.omit({ mayUse: true }).extend({ model: z.string().optional() });
+export type TestRunChoice = z.infer<typeof testRunChoiceSchema>;
 
 /** The columns of a file to check before a test run or a study. `labels` are those of the study. */
-export const fileToCheckSchema = trialTextsSchema.extend({ task: taskSchema, labels: z.array(z.string()).optional() });
+export const fileToCheckSchema = testRunTextsSchema.extend({
+  task: taskSchema,
+  labels: z.array(z.string()).optional(),
+});
 export type FileToCheck = z.infer<typeof fileToCheckSchema>;
 
-export const startTrialSchema = z.object({
-  choice: trialChoiceSchema,
+export const startTestRunSchema = z.object({
+  choice: testRunChoiceSchema,
   tuning: tuningSchema.optional(),
   /** True if the user has confirmed the reading despite the plausibility check's doubts. */
   confirmsReading: z.boolean().optional(),
@@ -95,29 +98,29 @@ export const startTrialSchema = z.object({
 });
 
 /** The preview of a file before a test run, with identifiers redacted and texts truncated. */
-export const trialViewSchema = z.object({
+export const testRunViewSchema = z.object({
   source: sourceFactsSchema,
   /** The task and the column roles that Cloister suggests. */
   task: taskSchema,
   columns: z.record(z.string(), columnUseSchema),
   rows: firstRowsSchema,
 });
-export type TrialView = z.infer<typeof trialViewSchema>;
+export type TestRunView = z.infer<typeof testRunViewSchema>;
 
-export const keptTrialSchema = z.strictObject({
+export const keptTestRunSchema = z.strictObject({
   /** The path of the user's file. Null if the run's folder holds a copy. */
   path: z.string().nullable(),
   fileName: z.string(),
-  choice: trialChoiceSchema,
+  choice: testRunChoiceSchema,
   /** The fraction of the rows that is held out as the test set. */
   testShare: z.number().min(0.01).max(0.9),
   /** Only test runs from older versions have this field. It is now stored with the run's other choices. */
   maxTokens: z.int().exactOptional(),
 });
-export type KeptTrial = z.infer<typeof keptTrialSchema>;
+export type KeptTestRun = z.infer<typeof keptTestRunSchema>;
 
 /** Requests a test run on a dataset version that was labelled in Cloister, or that holds responses. */
-export const labelledTrialSchema = z.strictObject({ dataset: datasetNameSchema, tuning: tuningSchema.optional() });
+export const labelledTestRunSchema = z.strictObject({ dataset: datasetNameSchema, tuning: tuningSchema.optional() });
 
 /** The study id that a dataset's list of uses records for a test run, which has no study. */
-export const trialStudy = 'trial-on-this-computer';
+export const testRunStudy = 'trial-on-this-computer';

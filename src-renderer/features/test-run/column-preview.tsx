@@ -1,15 +1,15 @@
 // Lets the user choose the columns of a test run, above their first rows.
 
 import type { ReactElement } from 'react';
-import { hasPair, writes, type TrialView } from '../../../src-main/contract/index.ts';
+import { hasPair, isGenerative, type TestRunView } from '../../../src-main/contract/index.ts';
 import { Select } from '../../components/select.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import type { TrialColumns } from './trial-columns.ts';
+import type { TestRunColumns } from './test-run-columns.ts';
 
 type ColumnPreviewProps = {
-  readonly view: TrialView;
-  readonly columns: TrialColumns;
-  readonly onChange: (columns: TrialColumns) => void;
+  readonly view: TestRunView;
+  readonly columns: TestRunColumns;
+  readonly onChange: (columns: TestRunColumns) => void;
 };
 
 export function ColumnPreview({ view, columns, onChange }: ColumnPreviewProps): ReactElement {
@@ -18,7 +18,9 @@ export function ColumnPreview({ view, columns, onChange }: ColumnPreviewProps): 
   const options = rows.columns.map((id) => ({ id, label: id }));
   const uses = hasPair(columns.task) ? (['text', 'pair', 'answer'] as const) : (['text', 'answer'] as const);
   return (
-    <div className={uses.length === 3 ? 'trial-rows pair' : writes(columns.task) ? 'trial-rows even' : 'trial-rows'}>
+    <div
+      className={uses.length === 3 ? 'trial-rows pair' : isGenerative(columns.task) ? 'trial-rows even' : 'trial-rows'}
+    >
       {uses.map((use) => (
         <Select
           key={use}

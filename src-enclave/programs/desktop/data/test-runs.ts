@@ -16,7 +16,7 @@ import type { Example } from '../../../data/rows/task-data.ts';
 import { openAuditLog } from '../../../security/ledger/audit-log.ts';
 import type { Handlers } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
-import { trainingChoiceSchema, trialRun } from '../../../common/ipc/run-calls.ts';
+import { trainingChoiceSchema, testRun } from '../../../common/ipc/run-calls.ts';
 import {
   importAnswerSchemas,
   type ImportAnswer,
@@ -26,23 +26,23 @@ import type { ImportView } from '../../../common/schemas/datasets/import-view.ts
 import type { TextLengths } from '../../../common/schemas/datasets/text-lengths.ts';
 import {
   minGenerativeRows,
-  trialRows,
-  trialStudy,
-  type KeptTrial,
-  type TrialChoice,
-  type TrialReading,
-} from '../../../common/schemas/results/trial.ts';
+  testRunRows,
+  testRunStudy,
+  type KeptTestRun,
+  type TestRunChoice,
+  type TestRunReading,
+} from '../../../common/schemas/results/test-run.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
 import { sourceFacts } from '../../../data/registry/source-facts.ts';
 import type { MeasureLengths } from '../../../workflows/runs/plan/text-lengths.ts';
-import { writes } from '../../../common/schemas/tasks/index.ts';
+import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { estimateTuning, expectGenerative, generativeModels } from '../runs/estimate-tuning.ts';
-import { trialSource } from '../runs/run-files.ts';
+import { testRunSource } from '../runs/run-files.ts';
 import type { RunManager } from '../runs/run-manager.ts';
 import { defaultModel } from '../../../common/options/built-in-models.ts';
 import { expectFilesAllowed } from '../../../data/registry/registration-rule.ts';
 
-type TrialsOptions = {
+type TestRunsOptions = {
   readonly dataRoot: string;
   readonly nowMs: () => number;
   readonly runs: () => RunManager;
@@ -61,15 +61,15 @@ type TrialsOptions = {
 /** The maximum number of rows read to measure text lengths. This is enough for an estimate, and is quick to read. */
 const maxMeasuredRows = 200;
 
-const readAs = (reading: TrialReading): ImportAnswer<'source'> => importAnswerSchemas.source.parse(reading);
+const readAs = (reading: TestRunReading): ImportAnswer<'source'> => importAnswerSchemas.source.parse(reading);
 
-export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>['trials'] {
+export function testRunHandlers(options: TestRunsOptions): Handlers<EnclaveContract>['trials'] {
   const { dataRoot, nowMs, runs, runFolder, measureLengths, beginImport } = options;
   const log = openAuditLog(dataFolders(dataRoot).ledger, nowMs);
   const storeRoot = dataFolders(dataRoot).models;
   const lengthsOf = async (
     path: string,
-    { reading, task, text, pair, answer }: Omit<TrialChoice, 'mayUse'>,
+    { reading, task, text, pair, answer }: Omit<TestRunChoice, 'mayUse'>,
     model = defaultModel(task),
   ): Promise<TextLengths> => {
     const records = await readFirst(path, readOptionsOf(readAs(reading)), maxMeasuredRows);
@@ -81,7 +81,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
         first,
         second: pair === null ? null : (fields.get(pair) ?? ''),
         label: answers[row] === '' ? null : answers.indexOf(answers[row] ?? ''),
-        answer: writes(task) ? (fields.get(answer) ?? '') : null,
+        answer: isGenerative(task) ? (fields.get(answer) ?? '') : null,
       };
     });
     return await measureLengths(
@@ -115,16 +115,16 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
       expectFilesAllowed();
       const { rowsEstimate, sizeBytes } = await sourceFacts(path, readAs(choice.reading));
       const { notes, rows } = await checkFile(path, choice);
-      if (writes(choice.task) || asked.tuning) {
+      if (isGenerative(choice.task) || asked.tuning) {
         expectTunable(asked, rows);
         await expectGenerative(storeRoot, asked.tuning?.model);
       }
       expectPlausible({ name: basename(path), notes }, confirmsReading, 'confirm this and start again');
-      const trial: KeptTrial = {
+      const trial: KeptTestRun = {
         path: isOwned ? null : path,
         fileName: basename(path),
         choice,
-        testShare: trialRows(rowsEstimate).testShare,
+        testShare: testRunRows(rowsEstimate).testShare,
       };
       await log.append({
         action: 'trial.allowed',
@@ -132,11 +132,11 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
         outcome: 'done',
         counts: { sizeBytes, rowsAbout: rowsEstimate, columns: choice.pair === null ? 2 : 3 },
       });
-      return { id: await runs().start({ ...trialRun(asked, choice.task), trial }, isOwned ? path : null) };
+      return { id: await runs().start({ ...testRun(asked, choice.task), trial }, isOwned ? path : null) };
     },
     onLabels: async ({ tuning, ...asked }) => {
-      const { name: dataset, card } = await options.openDataset({ ...asked, study: trialStudy, kind: 'train' });
-      if (writes(card.task) || tuning) await expectGenerative(storeRoot, tuning?.model);
+      const { name: dataset, card } = await options.openDataset({ ...asked, study: testRunStudy, kind: 'train' });
+      if (isGenerative(card.task) || tuning) await expectGenerative(storeRoot, tuning?.model);
       await log.append({
         action: 'trial.allowed',
         role: 'steward',
@@ -147,7 +147,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
       const choice = trainingChoiceSchema.parse({
         kind: 'train',
         dataset,
-        study: trialStudy,
+        study: testRunStudy,
         model: defaultModel(card.task),
         ...tuning,
       });
@@ -157,7 +157,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
       const { trial } = runs().expectIdle(id);
       if (trial === undefined || 'dataset' in trial)
         throw new Failure('option-invalid', 'This run is not a test run on a file. Import its file on the Data page.');
-      const path = trialSource(runFolder(id), trial);
+      const path = testRunSource(runFolder(id), trial);
       const given = { answers: answersOf(trial, await sourceFacts(path, readAs(trial.choice.reading))), trial: id };
       if (trial.path !== null) return await beginImport(path, { ...given, isOwned: false });
       // The import gets a copy. It may be abandoned, so the test run keeps its own file until the run is deleted.
@@ -176,7 +176,7 @@ export function trialHandlers(options: TrialsOptions): Handlers<EnclaveContract>
 }
 
 /** @throws Failure option-invalid, data-empty. */
-function expectTunable({ kind, epsilon, crossValidates }: Parameters<typeof trialRun>[0], rows: number): void {
+function expectTunable({ kind, epsilon, crossValidates }: Parameters<typeof testRun>[0], rows: number): void {
   if (kind !== 'train' || epsilon !== null || crossValidates)
     throw new Failure(
       'option-invalid',
@@ -191,7 +191,7 @@ function expectTunable({ kind, epsilon, crossValidates }: Parameters<typeof tria
 
 /** Builds import answers from the choices that the user confirmed for the test run, with suggestions for the rest. */
 function answersOf(
-  { choice, fileName }: KeptTrial,
+  { choice, fileName }: KeptTestRun,
   source: Parameters<typeof suggestAnswers>[0],
 ): Required<Pick<ImportAnswers, 'source' | 'task' | 'fields' | 'minimise'>> {
   const suggested = suggestAnswers(source, fileName);

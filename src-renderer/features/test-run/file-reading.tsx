@@ -3,7 +3,7 @@
 import { useState, type ReactElement } from 'react';
 import {
   isDoubt,
-  writes,
+  isGenerative,
   type CheckedReading,
   type ColumnChoice,
   type FailureRecord,
@@ -35,7 +35,7 @@ export function studyFile(
   { text, pair, label, answer }: ColumnChoice,
 ): ChosenColumns | null {
   if (text === null) return null;
-  const target = (writes(task) ? answer : label) ?? text;
+  const target = (isGenerative(task) ? answer : label) ?? text;
   return { ticket, reading: { encoding: null, sheet: null }, task, text, pair, answer: target, labels: [...labels] };
 }
 

@@ -3,37 +3,37 @@
 
 import type { ReactElement } from 'react';
 import { create } from 'zustand';
-import type { ChosenFile, TrialReading, TrialView } from '../../../src-main/contract/index.ts';
+import type { ChosenFile, TestRunReading, TestRunView } from '../../../src-main/contract/index.ts';
 import { go } from '../../app/places.ts';
-import type { Goal } from './trial-columns.ts';
+import type { Goal } from './test-run-columns.ts';
 
 /** A chosen file with its read options, to be handed over to the import wizard. */
-export type ToBeImported = { readonly ticket: string; readonly reading: TrialReading };
+export type ToBeImported = { readonly ticket: string; readonly reading: TestRunReading };
 
 /** A chosen file as each path receives it: with its redacted preview, and the control that selects another sheet or encoding. */
 export type OwnSource = ToBeImported & {
   readonly fileName: string;
   readonly isSample: boolean;
-  readonly view: TrialView;
+  readonly view: TestRunView;
   readonly readingChoice: ReactElement;
 };
 
-type TrialStore = {
+type TestRunStore = {
   readonly file: (ChosenFile & { readonly isSample?: true }) | null;
   /** Null until the user chooses. The file's columns then decide. */
   readonly goal: Goal | null;
   readonly toBeImported: ToBeImported | null;
 };
 
-export const useTrial = create<TrialStore>(() => ({ file: null, goal: null, toBeImported: null }));
+export const useTestRun = create<TestRunStore>(() => ({ file: null, goal: null, toBeImported: null }));
 
 /** A goal that was chosen before the file is kept. A goal for an earlier file is not. */
-export function chooseForTrial(file: ChosenFile | null): void {
-  useTrial.setState((before) => ({ file, goal: before.file === null ? before.goal : null }));
+export function chooseForTestRun(file: ChosenFile | null): void {
+  useTestRun.setState((before) => ({ file, goal: before.file === null ? before.goal : null }));
 }
 
 /** Opens the import wizard, with the file if one was chosen. */
 export function importInFull(source: ToBeImported | null): void {
-  useTrial.setState({ goal: null, toBeImported: source && { ticket: source.ticket, reading: source.reading } });
+  useTestRun.setState({ goal: null, toBeImported: source && { ticket: source.ticket, reading: source.reading } });
   go({ kind: 'import', id: null, page: null });
 }
