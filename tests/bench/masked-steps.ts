@@ -44,10 +44,10 @@ function cpuMs(): number {
 type Cost = { slowestMs: number; allMs: number; up: number; down: number; asked: number };
 
 /** Each call takes one step of 16 rows. */
-function federationOf(count: number, isMasked: boolean): () => Promise<Cost> {
+function federationOf(count: number, usesSecureAggregation: boolean): () => Promise<Cost> {
   const ids = Array.from({ length: count }, (_, place) => `hospital-${place}`);
-  const aggregation = { ...defaultAggregation, ...(isMasked && { secure: true as const }) };
-  const plan = steppingPlan({ task: 'pair', rounds: 1, passes: 100, batch: 16, open: [], isMasked });
+  const aggregation = { ...defaultAggregation, ...(usesSecureAggregation && { secure: true as const }) };
+  const plan = steppingPlan({ task: 'pair', rounds: 1, passes: 100, batch: 16, open: [], usesSecureAggregation });
   const study = { participants: ids, rounds: 1, quorum: 3, planHash, initialAdapter, deadlineMs: null, clock };
   const coordinator = openCoordinator({ ...study, aggregation }, { ...plan, rateOf: () => 2e-3 }, null);
   const terms = { aggregation, hospitals: ids, minimumHospitals: 3 };
@@ -93,9 +93,9 @@ const columns = ['hospitals', 'step', 'a computer each, ms', 'one core for all, 
 print(...columns);
 print(...columns.map(() => '---'));
 for (const count of values.hospitals.split(',').map(Number)) {
-  const ways = [false, true].map((isMasked) => ({
-    isMasked,
-    step: federationOf(count, isMasked),
+  const ways = [false, true].map((usesSecureAggregation) => ({
+    usesSecureAggregation,
+    step: federationOf(count, usesSecureAggregation),
     costs: [] as Cost[],
   }));
   for (let step = -warmSteps; step < steps; step++)
@@ -103,11 +103,11 @@ for (const count of values.hospitals.split(',').map(Number)) {
       const cost = await way.step();
       if (step >= 0) way.costs.push(cost);
     }
-  for (const { isMasked, costs } of ways) {
+  for (const { usesSecureAggregation, costs } of ways) {
     const mean = (name: keyof Cost): number => costs.reduce((sum, cost) => sum + cost[name], 0) / costs.length;
     const times = (['slowestMs', 'allMs'] as const).map((name) => (mean(name) + delayMs).toFixed(0));
     const bytes = (['up', 'down'] as const).map((name) => (mean(name) / mean('asked') / 1000).toFixed(0));
-    print(`${count}`, isMasked ? 'masked' : 'plain', ...times, mean('asked').toFixed(1), bytes.join(', '));
+    print(`${count}`, usesSecureAggregation ? 'masked' : 'plain', ...times, mean('asked').toFixed(1), bytes.join(', '));
   }
 }
 await prepared.dispose();

@@ -1,5 +1,5 @@
 // Measures the time, the traffic and the server's memory of a whole study (letter-study.ts) for several numbers of hospitals, which share
-// the same letters. It prints the table of docs/reference/benchmarks.md.
+// the same letters.
 // Usage: node tests/bench/study-size.ts [--hospitals 4,32] [--threads 1] [--every 1]
 
 import { parseArgs } from 'node:util';

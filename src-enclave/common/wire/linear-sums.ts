@@ -28,7 +28,7 @@ export const isForManyLabels = ({ revision }: Revised): boolean => revision === 
 
 /** The linear models: the encoder's head, naive-Bayes-weighted words, naive-Bayes-weighted character n-grams, and plain TF-IDF of words. */
 export const linearParts = ['head', 'words', 'chars', 'baseline'] as const;
-export type LinearParticipant = (typeof linearParts)[number];
+export type LinearPart = (typeof linearParts)[number];
 
 const kinds = z.array(z.enum(['words', 'chars'])).max(2);
 /** With two classes the models have a single logit, and this is the index of the class that it scores. Null otherwise. */

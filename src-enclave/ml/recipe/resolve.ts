@@ -243,7 +243,7 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
     // Under differential privacy, no hyperparameter is adapted to the row count.
     open: isPrivate ? [] : openNumbers(options),
     isLong,
-    isMasked: isSecure(aggregation),
+    usesSecureAggregation: isSecure(aggregation),
   }).lengthFor(data.rows);
   const isLengthOpen = open.includes('epochs') && (isLong ? linear !== null && !linear.isFinal : restarts !== null);
   return {

@@ -36,7 +36,7 @@ export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
       batch,
       open:
         steps.linear && steps.isLengthOpen && recipe.headFirst?.canExtend ? ['epochs', ...steps.fitted] : steps.fitted,
-      isMasked: isSecure(aggregation),
+      usesSecureAggregation: isSecure(aggregation),
       noisySteps: dpSgd?.steps,
       warmup: warmupOf(recipe),
     }),

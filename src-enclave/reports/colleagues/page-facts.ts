@@ -77,7 +77,7 @@ export type PageFacts = {
   readonly maxTokens: number | null;
   readonly seed: number;
   /** The privacy guarantee of the model. Null without differential privacy, and if the model builds on an earlier adapter. */
-  readonly hiding: { readonly epsilon: number; readonly rightGuesses: number; readonly isByPerson?: boolean } | null;
+  readonly privacy: { readonly epsilon: number; readonly rightGuesses: number; readonly isByPerson?: boolean } | null;
   readonly version: string;
 };
 
@@ -85,17 +85,17 @@ export type PageFacts = {
 export function resultFacts(
   whole: ResultModel,
   { name, sha256 }: Pick<PageFacts['data'], 'name' | 'sha256'>,
-  { hiding, language }: Pick<PageFacts, 'hiding' | 'language'>,
+  { privacy, language }: Pick<PageFacts, 'privacy' | 'language'>,
 ) {
-  const result = hiding === null ? whole : besideEpsilon(whole);
+  const result = privacy === null ? whole : besideEpsilon(whole);
   const { mode, hospitals, rounds, rows, test, localOnly } = result;
   return {
     language,
-    hiding,
+    privacy,
     hospitals: mode !== 'central' && hospitals === 0 ? null : hospitals,
     rounds,
     stages: sayStages(result, language),
-    data: { ...expectDefined(rows, 'rows'), name, sha256: hiding === null ? sha256 : null },
+    data: { ...expectDefined(rows, 'rows'), name, sha256: privacy === null ? sha256 : null },
     metrics: test,
     localOnly,
   } satisfies Partial<PageFacts>;

@@ -65,9 +65,9 @@ function pooledSection({ pooled }: PageFacts): Html | null {
 }
 
 function performanceSection(facts: PageFacts, words: PageWords): Html {
-  const { language, metrics, localOnly, worseOff, hiding } = facts;
+  const { language, metrics, localOnly, worseOff, privacy } = facts;
   const isStudy = facts.kind === 'study';
-  const finding = findingOf({ [isStudy ? 'test' : 'federated']: metrics, localOnly, hiding });
+  const finding = findingOf({ [isStudy ? 'test' : 'federated']: metrics, localOnly, hiding: privacy });
   const [sentence = words.noResult, ...details] = findingLines(finding, language, isStudy ? 'own' : 'each');
   const { rightOf, interval } = resultNumbers(language);
   const groups = (metrics?.groups ?? []).map(({ group, examples, right }) => {

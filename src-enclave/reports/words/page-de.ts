@@ -88,11 +88,11 @@ export const de: PageWords = {
       : takenOut.length === 0
         ? ['Für die verwendeten Daten liegt kein Widerruf vor.']
         : takenOut.map(out),
-  notProved: ({ isSimulated, server, kind, hiding, left }) => [
+  notProved: ({ isSimulated, server, kind, privacy, left }) => [
     'Das Modell wurde nur an Daten getestet, die seinen Trainingsdaten ähneln. Für Patienten anderer Standorte oder Zeiträume kann es schlechter sein.',
-    hiding === null
+    privacy === null
       ? 'Das Modell kann Informationen über einzelne Patienten verraten. Es wurde ohne Differential Privacy trainiert, und Verschlüsselung verhindert das nicht.'
-      : `Differential Privacy (Rauschen beim Training) begrenzt, was das Modell über einzelne Patienten verrät, schließt es aber nicht aus: Wer das Modell hat, kann höchstens in etwa ${count(attackAccuracyPercent(hiding))} von 100 Fällen richtig raten, ob ${hiding.isByPerson === false ? 'eine bestimmte Zeile' : 'eine bestimmte Person'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' Ohne Patienten-ID gilt das je Zeile statt je Person.' : hiding.isByPerson ? '' : ' Wer mehrere Zeilen hat, ist schwächer geschützt.'}`,
+      : `Differential Privacy (Rauschen beim Training) begrenzt, was das Modell über einzelne Patienten verrät, schließt es aber nicht aus: Wer das Modell hat, kann höchstens in etwa ${count(attackAccuracyPercent(privacy))} von 100 Fällen richtig raten, ob ${privacy.isByPerson === false ? 'eine bestimmte Zeile' : 'eine bestimmte Person'} in den Daten war; ein Münzwurf trifft in 50 (ε ${epsilon(privacy.epsilon)}).${privacy.isByPerson === undefined ? ' Ohne Patienten-ID gilt das je Zeile statt je Person.' : privacy.isByPerson ? '' : ' Wer mehrere Zeilen hat, ist schwächer geschützt.'}`,
     ...(isSimulated
       ? [
           kind === 'study'

@@ -86,11 +86,11 @@ export const en: PageWords = {
       : takenOut.length === 0
         ? ['None of the data used has been withdrawn.']
         : takenOut.map(out),
-  notProved: ({ isSimulated, server, kind, hiding, left }) => [
+  notProved: ({ isSimulated, server, kind, privacy, left }) => [
     'The model was tested only on data similar to its training data. It may perform worse for patients from other sites or periods.',
-    hiding === null
+    privacy === null
       ? 'The model may reveal information about individual patients. It was trained without differential privacy, and encryption does not prevent this.'
-      : `Differential privacy (random noise added during training) limits, but does not eliminate, what the model reveals about individual patients: an attacker who has the model and guesses whether a given ${hiding.isByPerson === false ? 'row' : 'person'} was in the data is right at most about ${count(attackAccuracyPercent(hiding))} times in 100; a coin is right 50 times (ε ${epsilon(hiding.epsilon)}).${hiding.isByPerson === undefined ? ' If the data has no patient ID, this applies to each row rather than each person.' : hiding.isByPerson ? '' : ' A person with several rows is less protected.'}`,
+      : `Differential privacy (random noise added during training) limits, but does not eliminate, what the model reveals about individual patients: an attacker who has the model and guesses whether a given ${privacy.isByPerson === false ? 'row' : 'person'} was in the data is right at most about ${count(attackAccuracyPercent(privacy))} times in 100; a coin is right 50 times (ε ${epsilon(privacy.epsilon)}).${privacy.isByPerson === undefined ? ' If the data has no patient ID, this applies to each row rather than each person.' : privacy.isByPerson ? '' : ' A person with several rows is less protected.'}`,
     ...(isSimulated
       ? [
           kind === 'study'

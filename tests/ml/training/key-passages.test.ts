@@ -60,14 +60,17 @@ it.each([
 it.each([
   [false, { batch: 8, passes: 2, steps: 50 }],
   [true, { batch: 16, passes: 3, steps: 38 }],
-])('gives letters a third epoch only with the larger batches of secure aggregation (%s)', (isMasked, length) => {
-  const plan = steppingPlan({
-    task: 'classification',
-    rounds: 3,
-    passes: 3,
-    batch: 16,
-    open: ['batch', 'epochs'],
-    isMasked,
-  });
-  expect(plan.lengthFor(400, { rounds: 2, isLong: true, maxPasses: 2 })).toMatchObject(length);
-});
+])(
+  'gives letters a third epoch only with the larger batches of secure aggregation (%s)',
+  (usesSecureAggregation, length) => {
+    const plan = steppingPlan({
+      task: 'classification',
+      rounds: 3,
+      passes: 3,
+      batch: 16,
+      open: ['batch', 'epochs'],
+      usesSecureAggregation,
+    });
+    expect(plan.lengthFor(400, { rounds: 2, isLong: true, maxPasses: 2 })).toMatchObject(length);
+  },
+);

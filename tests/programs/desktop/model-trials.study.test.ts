@@ -31,7 +31,7 @@ it('tries what a study has learned', async () => {
     files,
     runs: () => runs,
     surroundings: { cores: 1, modelsFolder: join(home, 'models') },
-    studyAdapter: async () => await Promise.resolve({ folder: adapter, isMasked: true }),
+    studyAdapter: async () => await Promise.resolve({ folder: adapter, isRedacted: true }),
     openDataset: async () => await Promise.reject(new TypeError('no dataset')),
     studyRows: async () => await Promise.reject(new TypeError('no rows')),
     studyDataset: async () => await Promise.resolve(null),

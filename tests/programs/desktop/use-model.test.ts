@@ -102,6 +102,6 @@ it('uses the study office’s final model if this computer has none as a hospita
   writeFileSync(join(office, 'results', 'study-ended.json'), JSON.stringify(view));
   await rememberOffice(home, office);
   const none = async () => await Promise.reject(new Failure('study-invalid', 'There is no such study.'));
-  expect(await adapterOfStudy(home, view?.study ?? '', none)).toEqual({ folder, isMasked: true });
+  expect(await adapterOfStudy(home, view?.study ?? '', none)).toEqual({ folder, isRedacted: true });
   await expect(adapterOfStudy(home, 'another', none)).rejects.toMatchObject({ code: 'study-invalid' });
 });

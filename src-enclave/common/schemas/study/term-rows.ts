@@ -54,7 +54,7 @@ const validatorTopics: ReadonlySet<TermRow['topic']> = new Set([
 export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, reader: Reader = {}): readonly TermRow[] {
   const { hospitals, model, recipe, flower, aggregation } = terms;
   const { split } = recipe;
-  const isMasked = isSecure(aggregation);
+  const usesSecureAggregation = isSecure(aggregation);
   const discloser = { ...reader, hasNoise: privacy !== undefined };
   const disclosed: Rows = [
     ...describeDisclosures(terms, discloser).map(({ stage, says }) => [stage, says] as const),
@@ -98,7 +98,7 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
       'office',
       !flower &&
         sentence(split?.keepsModel ? 'terms.officeCounts' : 'terms.officeGets', {
-          whose: sentence(isMasked ? 'terms.allGave' : 'terms.eachGave'),
+          whose: sentence(usesSecureAggregation ? 'terms.allGave' : 'terms.eachGave'),
         }),
     ],
     ['caution', terms.minimumHospitals === 1 && hospitals.length > 1 && sentence('terms.alone')],

@@ -25,7 +25,7 @@ type ToTrain = {
   readonly isLong?: boolean;
   readonly warmup?: number | undefined;
   /** True if the study uses secure aggregation. */
-  readonly isMasked?: boolean;
+  readonly usesSecureAggregation?: boolean;
   /** The number of DP-SGD steps in all rounds, which does not depend on the rows. Undefined without differential privacy. */
   readonly noisySteps?: number | undefined;
 };
@@ -54,11 +54,11 @@ export function steppingPlan({
   batch: given,
   open,
   isLong = false,
-  isMasked = false,
+  usesSecureAggregation = false,
   noisySteps,
   warmup = warmupFraction,
 }: ToTrain) {
-  const minBatchRows = isMasked ? minRowsInSum : minBatch;
+  const minBatchRows = usesSecureAggregation ? minRowsInSum : minBatch;
   return {
     leastRows: minRowsPerHospital,
     warmupFraction: warmup,
@@ -68,10 +68,11 @@ export function steppingPlan({
         return { batch: given, passes, steps: Math.floor(noisySteps / rounds), rateShare: 1 };
       const rates = { learningRate: 1, headLearningRate: 1 };
       const recipe = trainingRecipe(
-        { batch: isMasked ? Math.max(given, minBatchRows) : given, epochs: passes, ...rates },
+        { batch: usesSecureAggregation ? Math.max(given, minBatchRows) : given, epochs: passes, ...rates },
         { rows, task, open, isLong: known.isLong, minBatchRows },
       );
-      const maxPasses = isMasked && known.maxPasses === passesOverLongTexts.min ? minSecurePasses : known.maxPasses;
+      const maxPasses =
+        usesSecureAggregation && known.maxPasses === passesOverLongTexts.min ? minSecurePasses : known.maxPasses;
       const { batch, epochs } = withPasses(recipe, task, rows, open.includes('epochs') ? maxPasses : undefined);
       const steps = Math.ceil((epochs * Math.ceil(rows / batch)) / known.rounds);
       return { batch, passes: epochs, steps, rateShare: recipe.learningRate };

@@ -4,7 +4,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensor } from '../../../common/base/named-tensors.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
-import type { LinearParticipant } from '../../../common/wire/linear-sums.ts';
+import type { LinearPart } from '../../../common/wire/linear-sums.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { reader } from './fit-vocabulary.ts';
 import { histogramOf } from './histograms.ts';
@@ -18,7 +18,7 @@ export type HeldOut = {
   /** The label prior of each output. */
   readonly prior: Float64Array;
   /** The linear models that score the training rows out of fold. Null if the held-out rows are the validation set. */
-  readonly scoredBy: readonly LinearParticipant[] | null;
+  readonly scoredBy: readonly LinearPart[] | null;
   readonly tensors: readonly (readonly [string, NamedTensor])[];
 };
 

@@ -6,7 +6,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import { timesByLabel, type TermWeights, type WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
-import type { LinearParticipant } from '../../../common/wire/linear-sums.ts';
+import type { LinearPart } from '../../../common/wire/linear-sums.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { fitBlends, fitDecisions, type Blend, type HeldOut } from './fit-blend.ts';
 import { fitParts } from './fit-parts.ts';
@@ -158,7 +158,7 @@ function outOfFold({ outputs, counts, parts }: FittedParts) {
   const tensors = parts.flatMap((part) => part.tensors);
   const heldOut: HeldOut = { outputs, prior, scoredBy: parts.map(({ name }) => name), tensors };
   /** Returns the blend that averages the logits of the named linear models and adds the given fraction of the log label prior. */
-  const meanOf = (names: readonly LinearParticipant[], share: number): Blend =>
+  const meanOf = (names: readonly LinearPart[], share: number): Blend =>
     Float64Array.from([
       ...parts.flatMap(({ name }) => Array.from(prior, () => (names.includes(name) ? 1 / names.length : 0))),
       ...prior.map((value) => share * value),
@@ -207,8 +207,8 @@ function* extractorStage(form: Form, adapter: NamedTensors, recipe: ExtractorTer
 export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsWords: boolean): Fit<LinearStage> {
   if (task.form !== undefined) return yield* extractorStage(task.form, initial, task);
   const [, width = 0] = task.headTensors.map((name) => initial.get(name)?.shape).find((one) => one?.length === 2) ?? [];
-  const blended: readonly LinearParticipant[] = countsWords ? ['head', 'words', 'chars'] : ['head'];
-  const parts: readonly LinearParticipant[] = countsWords ? [...blended, 'baseline'] : blended;
+  const blended: readonly LinearPart[] = countsWords ? ['head', 'words', 'chars'] : ['head'];
+  const parts: readonly LinearPart[] = countsWords ? [...blended, 'baseline'] : blended;
   const fitted = yield* fitParts({
     ...partsOptions(task),
     parts,

@@ -3,12 +3,7 @@
 import { vectorOf, type NamedTensor } from '../../../common/base/named-tensors.ts';
 import type { TermWeights } from '../../model/heads/word-head.ts';
 import { findingLabel } from '../../../common/schemas/results/decision.ts';
-import {
-  isForManyLabels,
-  minTermPeople,
-  type LinearParticipant,
-  type Revised,
-} from '../../../common/wire/linear-sums.ts';
+import { isForManyLabels, minTermPeople, type LinearPart, type Revised } from '../../../common/wire/linear-sums.ts';
 import { fitVocabularies, reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { balancedWeights } from './label-prior.ts';
 import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs.ts';
@@ -30,14 +25,14 @@ export const settings = {
 const fewEvaluations = 14;
 
 export const evaluationLimit =
-  (part: LinearParticipant, { hasFewSums }: Pace) =>
+  (part: LinearPart, { hasFewSums }: Pace) =>
   (): number =>
     Math.min(hasFewSums?.() ? fewEvaluations : Infinity, settings[part].maxEvaluations);
 
 /** A finding's few terms carry the whole norm of a row, so they need a stronger penalty than the dense word models of release 0.2.0. */
 const sparsePenalty = 3;
 
-export function penaltyOf(part: LinearParticipant, outputs: Outputs, { revision }: Revised): number {
+export function penaltyOf(part: LinearPart, outputs: Outputs, { revision }: Revised): number {
   // A softmax spreads a difference of logits over two weights, which halves its penalty.
   if (isSoftmax(outputs)) return 2 * settings[part].penalty;
   return revision && (part === 'words' || part === 'chars') ? sparsePenalty : settings[part].penalty;
@@ -45,7 +40,7 @@ export function penaltyOf(part: LinearParticipant, outputs: Outputs, { revision 
 
 export type PartsOptions = LabelSpace &
   Pace & {
-    readonly parts: readonly LinearParticipant[];
+    readonly parts: readonly LinearPart[];
     /** The length of the encoder's vectors, or 0 without a head. */
     readonly width: number;
     /** The names of the classes. With two classes they help to decide which one is the finding. */
@@ -69,7 +64,7 @@ export type RowCounts = {
 };
 
 export type FittedPart = {
-  readonly name: LinearParticipant;
+  readonly name: LinearPart;
   /** The vocabulary of a word-count model, or null for the head on the encoder's vectors. */
   readonly vocabulary: KindVocabulary | null;
   /** The model fitted on all rows, with the shape [features + 1, outputs]. Its logits assume balanced labels. */
@@ -105,7 +100,7 @@ export type RowFacts = Pick<FittedParts, 'outputs' | 'counts'> & {
   readonly headRescaling: (count: number) => Rescaling;
 };
 
-export const kindOf = (part: LinearParticipant) => (part === 'baseline' ? 'words' : part);
+export const kindOf = (part: LinearPart) => (part === 'baseline' ? 'words' : part);
 
 export function* describeRows(options: PartsOptions): Fit<RowFacts> {
   const { classes, isMultiLabel, width, labels: names = [], minPeople = minTermPeople } = options;

@@ -11,7 +11,7 @@ import { listInParallel, mapInParallel, sumInParallel } from '../../../common/ba
 import { wordHeadOf } from '../../model/adapters/word-file.ts';
 import type { SparseRow, TermKind } from '../../model/heads/word-head.ts';
 import { isForManyLabels, isOfExtractor } from '../../../common/wire/linear-sums.ts';
-import type { LinearParticipant, LinearQuery, Revised } from '../../../common/wire/linear-sums.ts';
+import type { LinearPart, LinearQuery, Revised } from '../../../common/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { windowCount } from '../batching/windows.ts';
 import { countLabels } from '../collapse-detection.ts';
@@ -281,7 +281,7 @@ export class LinearSite {
       : { narrow: blends.map((blend) => histogramSums(outputs, rows, blend)) };
   }
 
-  async scoreOutOfFold(outputs: Outputs, parts: readonly LinearParticipant[], tensors: NamedTensors) {
+  async scoreOutOfFold(outputs: Outputs, parts: readonly LinearPart[], tensors: NamedTensors) {
     if (this.#many) return await this.#many.scores(parts, tensors);
     const count = outputCount(outputs);
     const models = await Promise.all(parts.map((part) => this.#model(part, tensors, count)));
@@ -310,7 +310,7 @@ export class LinearSite {
     });
   }
 
-  async #model(part: LinearParticipant, tensors: NamedTensors, count: number) {
+  async #model(part: LinearPart, tensors: NamedTensors, count: number) {
     const { rows, width } = await this.#features(part, tensors);
     const { values: matrix } = tensorIn(tensors, `${part}/weights`);
     const weights: PartWeights = { matrix, columns: matrix.length / (width + 1) };
@@ -320,7 +320,7 @@ export class LinearSite {
 
   /** Returns the windows of each training row as features. */
   async #features(
-    part: LinearParticipant,
+    part: LinearPart,
     tensors: NamedTensors,
   ): Promise<{ readonly rows: LazyList<readonly SparseRow[]>; readonly width: number }> {
     const { train, encoder } = this.#options;

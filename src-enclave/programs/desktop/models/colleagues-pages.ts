@@ -80,8 +80,8 @@ export function pageOfRun(
   const kind = summary.trial !== null ? 'trial' : data.fields['dataset'] === undefined ? 'sample' : 'own';
   const named = (list: readonly string[]): string[] =>
     kind === 'sample' ? list.map((label) => sampleWords[language][label] ?? label) : [...list];
-  const hiding = plan.adapter.from === undefined ? summary.hiding : null;
-  const facts = resultFacts(resultOfRun(plan, summary), data, { hiding, language });
+  const privacy = plan.adapter.from === undefined ? summary.hiding : null;
+  const facts = resultFacts(resultOfRun(plan, summary), data, { privacy, language });
   return renderColleaguesPage({
     ...modelFactsOf(plan),
     ...facts,
@@ -140,7 +140,7 @@ export function pageOfStudy(
   const wanted = strictest(recipe.privacy, own);
   const count = mainCount(progress.counts.toReversed());
   // No privacy guarantee is stated if the study started from an earlier adapter, because a hospital does not know how that was trained.
-  const hiding =
+  const privacy =
     wanted === null || recipe.from !== undefined
       ? null
       : {
@@ -150,7 +150,7 @@ export function pageOfStudy(
         };
   const name = agreement.registered?.dataset ?? agreement.fileName ?? sampleName[language];
   return renderColleaguesPage({
-    ...resultFacts(resultOfHospital(study, progress), { name, sha256: null }, { hiding, language }),
+    ...resultFacts(resultOfHospital(study, progress), { name, sha256: null }, { privacy, language }),
     confusion: progress.confusion,
     server: proofs.at(-1) ?? null,
     finishedAtMs: progress.phase === 'finished' ? progress.phaseSinceMs : null,

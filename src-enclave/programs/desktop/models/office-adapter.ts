@@ -41,6 +41,6 @@ export async function adapterOfStudy(
       : null;
     if (folder === null) throw error;
     // The office's copy does not record how the hospitals redacted their texts, so the default redaction is applied.
-    return { folder, isMasked: true };
+    return { folder, isRedacted: true };
   }
 }

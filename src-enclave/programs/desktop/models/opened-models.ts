@@ -143,7 +143,7 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
     return await cached(JSON.stringify([from, id, roundsDone, decision]), async () =>
       adapter === null
         ? await ofRun(id)
-        : await openSaved({ adapter: adapter.folder, model: null, maskIdentifiers: adapter.isMasked }, surroundings),
+        : await openSaved({ adapter: adapter.folder, model: null, maskIdentifiers: adapter.isRedacted }, surroundings),
     );
   };
   return {

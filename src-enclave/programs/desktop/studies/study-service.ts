@@ -40,10 +40,10 @@ type Calls = Handlers<EnclaveContract>['studies'];
 type ChosenTable = Extract<Parameters<Calls['agree']>[0]['data'], { path: string }>;
 
 /**
- * A study's latest aggregated adapter. `isMasked` is true if it was trained on a registered dataset, whose texts are redacted; adapters of
+ * A study's latest aggregated adapter. `isRedacted` is true if it was trained on a registered dataset, whose texts are redacted; adapters of
  * earlier versions do not record this themselves.
  */
-export type StudyAdapter = { readonly folder: string; readonly isMasked: boolean };
+export type StudyAdapter = { readonly folder: string; readonly isRedacted: boolean };
 
 export type StudyService = {
   readonly handlers: Omit<Calls, 'page' | 'cost'>;
@@ -86,7 +86,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
   const adapter = async (id: string): Promise<StudyAdapter> => {
     const { terms, agreement } = await recordOf(id);
     const folder = adapterFolderIn(studyFolder(dataRoot, id), terms.isSimulated);
-    if (existsSync(folder)) return { folder, isMasked: agreement !== null && agreement.registered !== null };
+    if (existsSync(folder)) return { folder, isRedacted: agreement !== null && agreement.registered !== null };
     const isKept = terms.recipe.split?.keepsModel === true;
     const why = isKept
       ? 'Under this study’s terms the model stays on the server'

@@ -5,7 +5,7 @@
 import { expectDefined } from '../../../../common/base/expect.ts';
 import { vectorOf, type NamedTensor } from '../../../../common/base/named-tensors.ts';
 import { sumBy } from '../../../../common/base/sums.ts';
-import type { LinearParticipant } from '../../../../common/wire/linear-sums.ts';
+import type { LinearPart } from '../../../../common/wire/linear-sums.ts';
 import { withCounting } from '../fit-ratios.ts';
 import { reader, type KindVocabulary } from '../fit-vocabulary.ts';
 import { inLockstep, minimise, type Evaluation, type Position } from '../lbfgs.ts';
@@ -29,7 +29,7 @@ type Part = Pick<FittedPart, 'name' | 'vocabulary' | 'tensors'> & {
 };
 
 function wordPart(
-  name: LinearParticipant,
+  name: LinearPart,
   vocabulary: KindVocabulary,
   selections: readonly Selection[],
   units: NamedTensor,

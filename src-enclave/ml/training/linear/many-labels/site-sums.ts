@@ -8,7 +8,7 @@ import { sumInParallel, type JobControls } from '../../../../common/base/paralle
 import type { IntegerSums, Job } from '../../../../common/base/parallel/job.ts';
 import { sumBy } from '../../../../common/base/sums.ts';
 import { areStarts, arePlaces, type SparseRow, type TermKind } from '../../../model/heads/word-head.ts';
-import type { LinearParticipant } from '../../../../common/wire/linear-sums.ts';
+import type { LinearPart } from '../../../../common/wire/linear-sums.ts';
 import { crossEntropy, isSoftmax, type Outputs } from '../outputs.ts';
 import { malformed, tensorIn } from '../request-tensors.ts';
 import { blendSums, histogramSums, type ScoredRow, type SiteRow } from '../site-gradients.ts';
@@ -22,7 +22,7 @@ type Site = {
   /** The training rows, grouped by person. `index` is a row's place among the features. */
   readonly people: readonly (readonly (SiteRow & { readonly index: number })[])[];
   readonly features: (
-    part: LinearParticipant,
+    part: LinearPart,
     tensors: NamedTensors,
   ) => Promise<{ readonly rows: Pick<(readonly SparseRow[])[], 'at'>; readonly width: number }>;
   /** Maps items, with pauses for the event loop. */
@@ -178,7 +178,7 @@ export class ManyLabelSums {
   }
 
   /** Returns the loss of each search and the gradient of each column. */
-  async gradients(parts: readonly LinearParticipant[], tensors: NamedTensors): Promise<Sums> {
+  async gradients(parts: readonly LinearPart[], tensors: NamedTensors): Promise<Sums> {
     const { outputs, progress } = this.#site;
     const labelWeights = tensorIn(tensors, 'labelWeights', 2 * outputs.classes).values;
     const [wide, narrow]: [Float64Array[], Int32Array[]] = [[], []];
@@ -200,7 +200,7 @@ export class ManyLabelSums {
   }
 
   /** Scores the rows out of fold, a few at a time, and returns the gradient or the histograms of each blend. */
-  async blends(kind: 'blend' | 'histogram', parts: readonly LinearParticipant[], tensors: NamedTensors): Promise<Sums> {
+  async blends(kind: 'blend' | 'histogram', parts: readonly LinearPart[], tensors: NamedTensors): Promise<Sums> {
     const { outputs, progress } = this.#site;
     const { values: coefficients } = tensorIn(tensors, 'coefficients');
     const all = await Promise.all(parts.map((part) => this.#models(part, tensors)));
@@ -219,7 +219,7 @@ export class ManyLabelSums {
   }
 
   /** Returns each row's logits under the models of its fold, with the shape [parts, labels]. It is meant for a sample of rows. */
-  async scores(parts: readonly LinearParticipant[], tensors: NamedTensors): Promise<ScoredRow[]> {
+  async scores(parts: readonly LinearPart[], tensors: NamedTensors): Promise<ScoredRow[]> {
     const { outputs, each } = this.#site;
     const scored: ScoredRow[] = [];
     for (const [at, part] of parts.entries()) {
@@ -237,7 +237,7 @@ export class ManyLabelSums {
     return scored;
   }
 
-  async #models(part: LinearParticipant, tensors: NamedTensors) {
+  async #models(part: LinearPart, tensors: NamedTensors) {
     const count = this.#site.outputs.classes;
     const { rows, width } = await this.#site.features(part, tensors);
     const weights = tensorIn(tensors, `${part}/weights`).values;
