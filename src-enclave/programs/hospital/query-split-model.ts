@@ -17,7 +17,7 @@ import { frontModel, type Ask } from '../../ml/training/activations/split-answer
 import { markedUp } from '../../common/schemas/tasks/spans/offsets.ts';
 import { foundSpans } from '../../ml/tasks/spans/index.ts';
 import { hasOffsets, hasPair, isGenerative, hasLabelSets } from '../../common/schemas/tasks/index.ts';
-import { softmax } from '../../ml/tasks/single-label/decision.ts';
+import { softmax } from '../../common/base/softmax.ts';
 import { encodeExamples } from '../../ml/tasks/index.ts';
 import { sigmoid } from '../../ml/model/objectives/label-set.ts';
 import { gateWithoutRows } from './disclosure-gate.ts';

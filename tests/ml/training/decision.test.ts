@@ -4,7 +4,8 @@ import {
   findingLabel,
   pointAtSensitivity,
 } from '../../../src-enclave/common/schemas/results/decision.ts';
-import { decide, fitDecision, softmax } from '../../../src-enclave/ml/tasks/single-label/decision.ts';
+import { softmax } from '../../../src-enclave/common/base/softmax.ts';
+import { decide, fitDecision } from '../../../src-enclave/ml/tasks/single-label/decision.ts';
 import { scoredRows } from '../../support/scored-rows.ts';
 
 const labels = ['no', 'yes'];

@@ -16,7 +16,7 @@ import {
 import { classOf, classTarget } from '../../../src-enclave/ml/model/objectives/objective.ts';
 import { addTo } from '../../../src-enclave/security/secagg/masks.ts';
 import { evaluatorOf } from '../../../src-enclave/ml/tasks/index.ts';
-import { softmax } from '../../../src-enclave/ml/tasks/single-label/decision.ts';
+import { softmax } from '../../../src-enclave/common/base/softmax.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { foldsOf } from '../../../src-enclave/ml/training/evaluation/folds.ts';
 import { canImprove, chooseAgain, chooseModel } from '../../../src-enclave/ml/training/linear/choose-model.ts';

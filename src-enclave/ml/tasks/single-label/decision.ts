@@ -2,6 +2,7 @@
 // 1706.04599) or, for a rare finding, Platt scaling with smoothed targets (Platt 1999) and the threshold with the best F1. The functions
 // are pure and deterministic. Never fit on rows that the model was trained on, or on the test set.
 
+import { softmax } from '../../../common/base/softmax.ts';
 import { sigmoid } from '../../model/objectives/label-set.ts';
 import { sumBy, sumOf } from '../../../common/base/sums.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
@@ -33,14 +34,6 @@ const priorPrecision = 0.5;
 const thresholdsTried = 400;
 
 const at = (values: ArrayLike<number>, index: number): number => expectDefined(values[index], 'logit');
-
-export function softmax(logits: ArrayLike<number>): Float64Array {
-  const values = Float64Array.from(logits);
-  const largest = values.reduce((m, x) => Math.max(m, x), -Infinity);
-  const exponentials = values.map((x) => Math.exp(x - largest));
-  const total = exponentials.reduce((sum, x) => sum + x, 0);
-  return exponentials.map((x) => x / total);
-}
 
 /** Returns the probabilities and the predicted label for one text. Without a decision, these are the softmax and the most likely label. */
 export function decide(logits: ArrayLike<number>, decision: Decision | null): Decided {

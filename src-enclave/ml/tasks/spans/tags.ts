@@ -1,7 +1,7 @@
 // Converts between spans and one tag per word in the IOB2 scheme (Tjong Kim Sang and Veenstra 1999). Tag 0 is O. Label n has the tag 2n + 1
 // for the first word of a span (B), and 2n + 2 for its other words (I).
 
-import { softmax } from '../single-label/decision.ts';
+import { softmax } from '../../../common/base/softmax.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 
 /** A span whose `label` is an index into the labels. `start` and `end` are offsets in characters or in words, depending on the caller. */

@@ -2,6 +2,7 @@
 // reads one sentence at a time in int16, so that a result depends neither on a run's options nor on the other letters.
 
 import { expectDefined } from '../../../common/base/expect.ts';
+import { softmax } from '../../../common/base/softmax.ts';
 import { sumBy } from '../../../common/base/sums.ts';
 import { WasmExecutor } from '../../engine/wasm/wasm-executor.ts';
 import type { LoraConfig } from '../../model/adapters/lora.ts';
@@ -35,12 +36,6 @@ const shape = { batchSize: 1, virtualTokens: 0, padTokenId: 0, head };
 
 /** Of a longer sentence, the model reads the opening, which often governs a list, and a window that moves in steps. In word pieces. */
 const [maxPieces, opening, minAfter, windowStep] = [45, 8, 10, 8];
-
-function softmax(logits: readonly number[]): readonly number[] {
-  const highest = Math.max(...logits);
-  const total = sumBy(logits, (logit) => Math.exp(logit - highest));
-  return logits.map((logit) => Math.exp(logit - highest) / total);
-}
 
 const likeliest = <Name>(names: readonly Name[], scores: readonly number[]): Name =>
   expectDefined(names[scores.indexOf(Math.max(...scores))], 'class');
@@ -93,9 +88,8 @@ export class AssertionModel {
     const logits = known.get(ids.join()) ?? (await this.#logits(ids, parameters));
     known.set(ids.join(), logits);
     const rows = Array.from({ length }, (_, at) => 1 + left.length - skipped + at);
-    const probabilities = softmax(
-      assertions.map((_, at) => sumBy(rows, (row) => logits[row * classes + at] ?? 0) / length),
-    );
+    const means = assertions.map((_, at) => sumBy(rows, (row) => logits[row * classes + at] ?? 0) / length);
+    const probabilities = [...softmax(means)];
     const language = likeliest(languages, [...logits.subarray(assertions.length, classes)]);
     return { assertion: likeliest(assertions, probabilities), probabilities, language };
   }
