@@ -4,23 +4,29 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
+import { examplesSection, helpPartsOf, type HelpParts } from '../src-enclave/programs/cli/command-help.ts';
+import { withAlias } from '../src-enclave/programs/cli/flag-aliases.ts';
 import { jsonFlag, type Flag } from '../src-enclave/programs/cli/flags.ts';
 import { programNotes } from '../src-enclave/programs/cli/help-texts.ts';
 import { descriptionOf, type CommandText } from '../src-enclave/programs/cli/program-parts.ts';
-import { commands } from '../src-enclave/programs/cli/program.ts';
+import { commandsByRole } from '../src-enclave/programs/cli/program.ts';
 
 export const referencePath = join(import.meta.dirname, '../docs/reference/cli.md');
 
-/** Flags that an earlier command already describes are replaced by a link if a group has at least this many of them. */
-const minLinkedFlags = 3;
-
 /** A command with its full name, such as `cloister model add`. */
-type NamedCommand = { readonly name: string; readonly depth: number; readonly text: CommandText };
+type NamedCommand = {
+  readonly name: string;
+  readonly depth: number;
+  readonly text: CommandText;
+  readonly help: HelpParts;
+};
 
-const flatten = (texts: readonly CommandText[], parent = 'cloister', depth = 0): NamedCommand[] =>
+const flatten = (texts: readonly CommandText[], parent?: NamedCommand): NamedCommand[] =>
   texts.flatMap((text) => {
-    const name = `${parent} ${text.name}`;
-    return [{ name, depth, text }, ...flatten(text.commands ?? [], name, depth + 1)];
+    const name = `${parent?.name ?? 'cloister'} ${text.name}`;
+    const help = helpPartsOf(name.replace('cloister ', ''), text.examples, parent?.text.examples);
+    const command = { name, depth: parent === undefined ? 0 : parent.depth + 1, text, help };
+    return [command, ...flatten(text.commands ?? [], command)];
   });
 
 /** Escapes help text for Markdown, and sets the flags that it mentions as code. */
@@ -43,62 +49,56 @@ function groupsOf({ flags = [] }: CommandText): Map<string, Flag[]> {
   return groups;
 }
 
-/**
- * Describes one group of flags.
- * @param describedBy Maps each flag, including its description and default, to the first command that describes it. It is updated.
- */
-function groupBlocks(name: string, flags: readonly Flag[], describedBy: Map<string, string>): string[] {
-  const keyOf = (flag: Flag): string => flag.join('\n');
-  const links: string[] = [];
-  const linked = new Set<Flag>();
-  for (const earlier of new Set(flags.flatMap((flag) => describedBy.get(keyOf(flag)) ?? []))) {
-    const shared = flags.filter((flag) => describedBy.get(keyOf(flag)) === earlier);
-    if (shared.length < minLinkedFlags) continue;
-    for (const flag of shared) linked.add(flag);
-    links.push(`As for ${link(earlier)}: ${shared.map(([syntax]) => code(syntax.replace(/ .*/, ''))).join(', ')}.`);
-  }
-  const own = flags.filter((flag) => !linked.has(flag));
-  for (const flag of own) if (!describedBy.has(keyOf(flag))) describedBy.set(keyOf(flag), name);
-  const rows = own.map(([syntax, description, otherwise = '']) => [code(syntax), prose(description), prose(otherwise)]);
-  return [...links, ...table(['flag', 'description', 'default'], rows)];
-}
-
-function commandBlocks({ name, depth, text }: NamedCommand, describedBy: Map<string, string>): string[] {
+function commandBlocks({ name, depth, text, help }: NamedCommand): string[] {
   const positional = Object.entries(text.arguments ?? {});
   const usage = [name, ...positional.map(([syntax]) => syntax), text.run === undefined ? '<command>' : '[flags]'];
   return [
-    `${'#'.repeat(depth + 2)} ${name}`,
+    `${'#'.repeat(depth + 3)} ${name}`,
     prose(descriptionOf(text)),
-    fenced(usage.join(' ')),
+    // The examples of a command that only groups subcommands appear with those subcommands.
+    fenced([usage.join(' '), ...examplesSection(text.run === undefined ? [] : help.examples)].join('\n\n')),
     ...table(
       ['argument', 'description'],
       positional.map(([syntax, description]) => [code(syntax), prose(description)]),
     ),
     ...[...groupsOf(text)].flatMap(([heading, flags]) => [
       `**${prose(heading)}**`,
-      ...groupBlocks(name, flags, describedBy),
+      ...table(
+        ['flag', 'description', 'default'],
+        flags.map(([syntax, description, otherwise = '']) => [
+          code(withAlias(syntax)),
+          prose(description),
+          prose(otherwise),
+        ]),
+      ),
     ]),
-    ...(text.examples === undefined ? [] : [fenced(text.examples)]),
+    ...(help.notes === '' ? [] : [fenced(help.notes)]),
   ];
 }
 
-export const allCommands: readonly NamedCommand[] = flatten(commands);
+export const allCommands: readonly NamedCommand[] = commandsByRole.flatMap(({ commands }) => flatten(commands));
 
 /** Returns the text of docs/reference/cli.md, formatted as `npm run check` expects it. */
 export async function cliReference(): Promise<string> {
-  const describedBy = new Map<string, string>();
   const blocks = [
     '# Command-line reference',
     '<!-- Do not edit this page. Change the help texts in src-enclave, and run `npm run docs:cli`. -->',
     'This reference lists every command and flag of `cloister`. It is generated from the same tables as `--help`.',
-    'Every command takes `--help` and `--json`. With `--json` it prints one JSON object per line, and the last line is the result or the error. `cloister --version` prints the version.',
-    ...table(
-      ['command', 'summary'],
-      allCommands.filter(({ depth }) => depth === 0).map(({ name, text }) => [link(name), prose(text.summary)]),
-    ),
+    'Every command takes `--help` and `--json`, and `-h` shows only the common flags of a command that has many. With `--json` it prints one JSON object per line, and the last line is the result or the error. `cloister --version` prints the version.',
+    'A flag that is listed with two names accepts either. Error messages and JSON output use the first name.',
+    ...commandsByRole.flatMap(({ heading, commands }) => [
+      `**${heading}**`,
+      ...table(
+        ['command', 'summary'],
+        commands.map(({ name, summary }) => [link(`cloister ${name}`), prose(summary)]),
+      ),
+    ]),
     '## Exit codes and environment',
     fenced(programNotes),
-    ...allCommands.flatMap((command) => commandBlocks(command, describedBy)),
+    ...commandsByRole.flatMap(({ heading, commands }) => [
+      `## ${heading}`,
+      ...flatten(commands).flatMap(commandBlocks),
+    ]),
   ];
   return await format(blocks.join('\n\n'), { ...(await resolveConfig(referencePath)), filepath: referencePath });
 }

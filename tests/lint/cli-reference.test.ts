@@ -16,12 +16,12 @@ it('docs/reference/cli.md is up to date', async () => {
   expect(page, 'Run `npm run docs:cli`.').toBe(await cliReference());
 });
 
-it('names every flag in the section of its command', () => {
+it('describes every flag in the section of its command', () => {
   const sections = page.split(/^#+ /m);
   const missing = runnable.flatMap(({ name, flags }) => {
     const section = sections.find((text) => text.startsWith(`${name}\n`)) ?? '';
     return flags
-      .filter((flag) => flag !== '--json' && !section.includes(`\`${flag}\``) && !section.includes(`\`${flag} `))
+      .filter((flag) => flag !== '--json' && !new RegExp(`^\\| \`${flag}[\` ,]`, 'm').test(section))
       .map((flag) => `${name} ${flag}`);
   });
   expect(missing).toEqual([]);

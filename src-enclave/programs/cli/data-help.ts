@@ -16,6 +16,8 @@ Examples:
   $ cloister dataset verify discharge-letters
       verify the stored rows against their hash
   $ cloister dataset export discharge-letters --out table.xlsx
+  $ cloister dataset privacy discharge-letters
+  $ cloister dataset remove discharge-letters
   $ cloister train --dataset discharge-letters --study pilot
 `;
 
@@ -24,6 +26,7 @@ Examples:
   $ cloister record add --from study.json
       add a project, ethics approval, data-use agreement or consent (see docs/guides/datasets.md)
   $ cloister record list
+  $ cloister record show letters-v1-pilot
   $ cloister record export letters-v1-pilot --fhir --out consent.fhir.json
 `;
 
@@ -31,6 +34,8 @@ export const consentExamples = `
 Examples:
   $ cloister consent check --dataset discharge-letters --study pilot
       exit with code 0 if the use is permitted, or print the reason and exit with code 4
+  $ cloister consent add --from consent.json
+  $ cloister consent list
   $ cloister consent withdraw --keys people.txt
       read one patient ID per line from a file, because other programs can see command lines
   $ cloister consent withdraw --keys people.txt --require-match --yes
@@ -47,4 +52,11 @@ Examples:
   $ cloister vault status
   $ cloister vault passphrase --passphrase-file old.txt
       prompt for the new passphrase
+  $ cloister vault backup /media/stick/backup
+  $ cloister vault restore /media/stick/backup
+`;
+
+export const egressExamples = `
+Examples:
+  $ cloister egress
 `;

@@ -15,7 +15,14 @@ import {
   tableFlags,
   withdrawFlags,
 } from './data-flags.ts';
-import { consentExamples, datasetExamples, importExamples, recordExamples, vaultExamples } from './data-help.ts';
+import {
+  consentExamples,
+  datasetExamples,
+  egressExamples,
+  importExamples,
+  recordExamples,
+  vaultExamples,
+} from './data-help.ts';
 import { output } from './flags.ts';
 import { actions, type CommandText } from './program-parts.ts';
 
@@ -162,6 +169,7 @@ export const dataCommands: readonly CommandText[] = [
     description:
       'Shows how much data each study has sent from this computer, as counted separately by the enclave and the network relay.',
     flags: [output],
+    examples: egressExamples,
     run: async (asked) => await (await import('./egress-command.ts')).runEgressCommand(asked),
   },
 ];

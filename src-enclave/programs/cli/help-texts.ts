@@ -1,9 +1,35 @@
-// Holds the prose of `--help`: the examples for each command and the general notes. It contains only plain text.
+// Holds the contents of the help: the groups of commands, the common flags, the examples and the general notes. It contains only plain data.
+
+/** The groups in which the help and the reference list the commands. Every command must be in exactly one. */
+export const roles: Readonly<Record<string, readonly string[]>> = {
+  'Training on one computer': ['simulate', 'train', 'evaluate', 'model'],
+  'Using a trained model': ['predict', 'answer', 'generate', 'threshold', 'export'],
+  'Managing a hospital’s data': ['import', 'dataset', 'record', 'consent', 'vault'],
+  'Taking part in a study as a hospital': ['join', 'ask', 'leave', 'egress', 'accelerator'],
+  'Running a study office': ['study', 'invite', 'office', 'policy', 'pad'],
+  'Operating a server': ['serve', 'place', 'tpm-key', 'flower-steps'],
+  'Checks and diagnostics': ['status', 'doctor', 'verify', 'audit', 'bench'],
+};
+
+const flags = (names: string): readonly string[] => names.split(' ').map((name) => `--${name}`);
+
+/** The flags that `-h` lists. The other commands have so few flags that it lists all of them. */
+export const commonFlags = {
+  simulate: flags('data sample task text label model together hospitals compare secure-aggregation epsilon out resume'),
+  train: flags('data task text pair label person model adapter epochs batch epsilon out resume'),
+  evaluate: flags('data task text pair label split dataset study adapter model part json'),
+  predict: flags('adapter model data sheet text pair id label out language resume overwrite'),
+  study: flags(
+    'title office purpose hospitals task labels model together secure-aggregation epsilon simulated server policy',
+  ),
+  join: flags('approve resume estimate data text pair label person dataset sign hours threads'),
+};
 
 export const programNotes = `
 Examples:
   $ cloister simulate                        simulate four hospitals on sample data
-  $ cloister simulate --help                 list all flags of a command
+  $ cloister train -h                        show an example and the common flags of a command
+  $ cloister train --help                    show all examples and flags of a command
 
 Exit codes:
   0    success
@@ -57,6 +83,19 @@ Examples:
       evaluate on every row of a file
 `;
 
+export const answerExamples = `
+Examples:
+  $ cloister answer --adapter runs/mine
+      then enter a line such as ["The patient fell at night."]
+`;
+
+export const benchExamples = `
+Examples:
+  $ cloister bench --runs 5
+  $ cloister bench shielded --batch-size 8 --max-tokens 64
+  $ cloister bench writing --model smollm2.gguf
+`;
+
 export const generateExamples = `
 Examples:
   $ cloister generate "What helps against gout?" --adapter runs/answers
@@ -75,6 +114,8 @@ Examples:
   $ cloister model suggest
       find models for other languages or for text generation
   $ cloister model list
+  $ cloister model info smollm2
+  $ cloister model remove smollm2
   $ cloister simulate --model smollm2 --data qa.jsonl --task generation --text question --answer answer
 `;
 
@@ -94,6 +135,7 @@ Examples:
       create books/study/a for this machine and books/study/b for the other
   $ cloister pad split books/study /media/stick
       move side b to a USB drive and overwrite the original
+  $ cloister pad inspect books/study/a
   $ cloister pad status books/study/a
   $ cloister pad burn books/study/a
 `;
@@ -119,6 +161,8 @@ Examples:
       export one FHIR R5 AuditEvent per line; a log that fails verification is not exported
   $ cloister audit retain --years 10 --yes
       remove log files older than 10 years; a signed entry records the removal
+  $ cloister audit privacy runs/mine
+      test whether the run's model reveals which texts it was trained on
 
 Exit codes:
   0    the log is intact
@@ -130,11 +174,11 @@ export const studyExamples = `
 Examples:
   $ cloister study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch --simulated
       create a simulated study with two hospitals, the built-in model and the sample's labels
-  $ cloister study pilots/pairs … --hospitals ash,birch,cedar --together steps --secure-aggregation
+  $ cloister study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --simulated --mode steps --secure-aggregation
       the server sees only the sum of all gradients; with --epsilon, each hospital adds part of the noise
-  $ cloister study pilots/pairs … --server wss://study.example.org --policy policy.json
+  $ cloister study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch --task pair --labels no,yes --server wss://study.example.org --policy policy.json
       also create the invitations and the server file in pilots/pairs/send
-  $ cloister study pilots/pairs … --hospitals ash,birch,cedar --server wss://study.example.org --unattested
+  $ cloister study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --task pair --labels no,yes --server wss://study.example.org --unattested
       create a real study for an ordinary server that is not attested
 `;
 
@@ -193,8 +237,13 @@ Examples:
   $ cloister office follow pilots/pairs
       follow the study until it ends, saving each round's adapter in pilots/pairs/results
   $ cloister office show pilots/pairs
+  $ cloister office result pilots/pairs
   $ cloister office without pilots/pairs --hospital cedar
   $ cloister office wait pilots/pairs --minutes 90
+  $ cloister office pause pilots/pairs
+  $ cloister office resume pilots/pairs
+  $ cloister office end pilots/pairs
+  $ cloister office free pilots/pairs --hospital ash
   $ cloister office policy pilots/pairs --policy newer.json
 `;
 

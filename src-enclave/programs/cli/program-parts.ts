@@ -1,10 +1,12 @@
 // Describes commands as data and registers them with commander. It stays lightweight: the module that implements a command is loaded when
 // the command runs.
 
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { createInvocation, type Invocation, type GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
+import { configureCommandHelp, helpPartsOf } from './command-help.ts';
 import type { ExitCode } from './exit-codes.ts';
+import { aliasOf, explainAliases, resolveAliases } from './flag-aliases.ts';
 import type { FlagGroup } from './flags.ts';
 
 export type OnExit = (exitCode: ExitCode) => void;
@@ -17,6 +19,9 @@ export type CommandText = {
   /** The long description. Defaults to the summary, written as a sentence. */
   readonly description?: string;
   readonly flags?: readonly FlagGroup[];
+  /** The flags that `-h` lists, for a command that has too many to read at a glance. */
+  readonly commonFlags?: readonly string[];
+  /** The examples, followed by any notes. A subcommand without this text shows its parent's examples for it. */
   readonly examples?: string;
   /** Runs the command. Returning no exit code means success. Absent if the command only groups subcommands. */
   readonly run?: (asked: Invocation, ...values: readonly (string | undefined)[]) => Promise<ExitCode | void>;
@@ -52,6 +57,7 @@ export function addCommands(
   texts: readonly CommandText[],
   context: CliContext,
   onExit: OnExit,
+  parentExamples?: string,
 ): Command {
   for (const text of texts) {
     const { name, summary, flags = [], examples, run, commands } = text;
@@ -60,17 +66,23 @@ export function addCommands(
     for (const [argument, description] of Object.entries(text.arguments ?? {})) command.argument(argument, description);
     for (const [heading, ...group] of flags) {
       command.optionsGroup(heading);
-      for (const [flag, description, otherwise] of group)
+      for (const [flag, description, otherwise] of group) {
         command.option(flag, otherwise === undefined ? description : `${description} (default: ${otherwise})`);
+        const alias = aliasOf(flag);
+        // The help shows an alias on the line of its flag.
+        if (alias !== null) command.addOption(new Option(alias).hideHelp());
+      }
     }
-    if (examples !== undefined) command.addHelpText('after', examples);
+    const words = wordsOf(command);
+    configureCommandHelp(command, words, helpPartsOf(words, examples, parentExamples), text.commonFlags);
     if (run !== undefined)
       command.action(async () => {
         const isJson = command.getOptionValue('json') === true;
-        const exitCode = await run(
-          createInvocation(wordsOf(command), givenFlags(command), isJson, context),
-          ...command.args,
-        );
+        const typed = givenFlags(command);
+        const invocation = createInvocation(words, resolveAliases(typed), isJson, context);
+        const exitCode = await run(invocation, ...command.args).catch((error: unknown) => {
+          throw explainAliases(error, typed);
+        });
         if (exitCode !== undefined) onExit(exitCode);
       });
     if (commands !== undefined)
@@ -80,6 +92,7 @@ export function addCommands(
         commands,
         context,
         onExit,
+        examples,
       );
   }
   return parent;

@@ -30,13 +30,17 @@ import {
 } from './flags.ts';
 import {
   acceleratorExamples,
+  answerExamples,
   auditExamples,
+  benchExamples,
+  commonFlags,
   doctorExamples,
   evaluateExamples,
   generateExamples,
   modelExamples,
   padExamples,
   programNotes,
+  roles,
   simulateExamples,
   trainExamples,
   verifyExamples,
@@ -77,7 +81,6 @@ export function createProgram(context: CliContext, onExit: OnExit): Command {
     .description('Fine-tune a medical language model across hospitals without sharing patient records.')
     .version(context.version, '--version', 'print the version')
     .helpOption('-h, --help', 'print help')
-    .helpCommand('help [command]', 'print help for a command')
     .addHelpText('after', programNotes)
     .enablePositionalOptions()
     .exitOverride()
@@ -89,7 +92,9 @@ export function createProgram(context: CliContext, onExit: OnExit): Command {
       getOutHelpWidth: () => context.stdout.columns ?? 100,
       getErrHelpWidth: () => context.stderr.columns ?? 100,
     });
-  return addCommands(program, commands, context, onExit);
+  for (const role of commandsByRole)
+    addCommands(program.commandsGroup(`${role.heading}:`), role.commands, context, onExit);
+  return program.helpCommand('help [command]', 'print help for a command');
 }
 
 const model =
@@ -192,7 +197,6 @@ const auditCommands: readonly CommandText[] = [
   ),
 ];
 
-/** All commands, in the order of the help. docs/reference/cli.md is generated from them. */
 export const commands: readonly CommandText[] = [
   {
     name: 'simulate',
@@ -200,6 +204,7 @@ export const commands: readonly CommandText[] = [
     description:
       'Fine-tunes an adapter across virtual hospitals on this machine, and compares federated with local-only training.',
     flags: simulateFlags,
+    commonFlags: commonFlags.simulate,
     examples: simulateExamples,
     run: async (asked) => await (await import('./run-commands.ts')).runCommands.simulate(asked),
   },
@@ -208,6 +213,7 @@ export const commands: readonly CommandText[] = [
     summary: 'train an adapter on one dataset',
     description: 'Fine-tunes an adapter on one dataset and evaluates it on the test set.',
     flags: trainFlags,
+    commonFlags: commonFlags.train,
     examples: trainExamples,
     run: async (asked) => await (await import('./run-commands.ts')).runCommands.train(asked),
   },
@@ -216,6 +222,7 @@ export const commands: readonly CommandText[] = [
     summary: 'evaluate an adapter',
     description: 'Evaluates an adapter on held-out data.',
     flags: evaluateFlags,
+    commonFlags: commonFlags.evaluate,
     examples: evaluateExamples,
     run: async (asked) => await (await import('./run-commands.ts')).runCommands.evaluate(asked),
   },
@@ -225,6 +232,7 @@ export const commands: readonly CommandText[] = [
     description:
       'Writes a table with each row’s predicted label, probabilities and most influential passage, or its generated text.',
     flags: predictFlags,
+    commonFlags: commonFlags.predict,
     examples: predictExamples,
     run: async (asked) => await (await import('./predict-command.ts')).runPredict(asked),
   },
@@ -234,6 +242,7 @@ export const commands: readonly CommandText[] = [
     description:
       'Reads one JSON array of texts per line from standard input, and prints one line of predictions for each.',
     flags: answerFlags,
+    examples: answerExamples,
     run: async (asked) => await (await import('./answer-command.ts')).runAnswer(asked),
   },
   {
@@ -309,6 +318,7 @@ export const commands: readonly CommandText[] = [
     description:
       'Measures the time and memory of a training step, and compares them with PyTorch + PEFT if those are installed.',
     flags: benchFlags,
+    examples: benchExamples,
     run: async (asked) => await (await import('./step-bench-command.ts')).benchSteps(asked),
     commands: [
       {
@@ -338,6 +348,12 @@ export const commands: readonly CommandText[] = [
   },
   ...studyCommands,
 ];
+
+/** All commands, grouped and ordered as in the help. docs/reference/cli.md is generated from them. */
+export const commandsByRole = Object.entries(roles).map(([heading, names]) => ({
+  heading,
+  commands: names.flatMap((name) => commands.filter((command) => command.name === name)),
+}));
 
 /** Detects `--json` in the raw arguments, for errors that occur before a command has been parsed. */
 function wantsJson(argv: readonly string[]): boolean {

@@ -5,6 +5,7 @@ import { officeCommands } from './office-flags.ts';
 import { inviteFlags, joinFlags, leaveFlags, placeFreeFlags, serveFlags, askFlags } from './study-flags.ts';
 import {
   askExamples,
+  commonFlags,
   flowerStepsExamples,
   inviteExamples,
   joinExamples,
@@ -27,6 +28,7 @@ export const studyCommands: readonly CommandText[] = [
     summary: 'create a study',
     description: 'Creates a study with its terms and its initial adapter.',
     flags: studyFlags,
+    commonFlags: commonFlags.study,
     examples: studyExamples,
     run: async (asked, folder = '') => await (await import('./study-commands.ts')).makeStudy(folder, asked),
   },
@@ -69,6 +71,7 @@ export const studyCommands: readonly CommandText[] = [
     description:
       'Shows a study’s terms for approval, checks the server against the attestation policy, and trains on this hospital’s data.',
     flags: joinFlags,
+    commonFlags: commonFlags.join,
     examples: joinExamples,
     run: async (asked, file = '') => await (await import('./join-command.ts')).joinStudy(file, asked),
   },

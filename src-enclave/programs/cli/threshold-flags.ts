@@ -16,6 +16,6 @@ export const thresholdExamples = `
 Examples:
   $ cloister threshold --adapter runs/delirium
       show the current threshold, and how other thresholds perform on held-out rows
-  $ cloister threshold --adapter runs/delirium --find 95
+  $ cloister threshold --adapter runs/delirium --sensitivity 95
       aim for 95% sensitivity, at the cost of more false positives; saved with the model
 `;

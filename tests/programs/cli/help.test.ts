@@ -1,6 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
+import { allCommands } from '../../../build/cli-reference.ts';
+import { resolveAliases, withAlias } from '../../../src-enclave/programs/cli/flag-aliases.ts';
 import {
   evaluateFlags,
   type FlagGroup,
@@ -11,10 +14,25 @@ import {
   generateFlags,
   predictFlags,
 } from '../../../src-enclave/programs/cli/flags.ts';
-import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
+import { commonFlags, roles } from '../../../src-enclave/programs/cli/help-texts.ts';
+import {
+  parseEvaluateOptions,
+  parseSimulateOptions,
+  parseTrainOptions,
+} from '../../../src-enclave/programs/cli/parse-options.ts';
+import { commands, createProgram, runProgram } from '../../../src-enclave/programs/cli/program.ts';
+import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
 import { fakeContext } from './support/fake-context.ts';
 
 const flagsOf = (groups: readonly FlagGroup[]) => groups.flatMap(([, ...own]) => own);
+
+async function helpOf(words: string): Promise<string> {
+  const context = fakeContext();
+  expect(await runProgram(words.split(' '), context)).toBe(0);
+  return context.stdout.text;
+}
+
+const listedFlags = (help: string): string[] => help.match(/(?<=^ {2})--[\w-]+/gm) ?? [];
 
 describe('help', () => {
   it.each([
@@ -28,23 +46,67 @@ describe('help', () => {
   ])('of %s lists its flags', async (command, groups) => {
     const context = fakeContext();
     expect(await runProgram([...command.split(' '), '--help'], context)).toBe(0);
-    for (const [flag] of flagsOf(groups)) expect(context.stdout.text).toContain(`  ${flag}  `);
+    for (const [flag] of flagsOf(groups)) expect(context.stdout.text).toContain(`  ${withAlias(flag)}  `);
   });
 
-  it.each(['simulate', 'train', 'evaluate', 'predict', 'generate', 'model', 'verify', 'pad'])(
-    'of %s has examples',
-    async (command) => {
-      const context = fakeContext();
-      await runProgram([command, '--help'], context);
-      expect(context.stdout.text).toMatch(new RegExp(`Examples:\\n  \\$ cloister ${command}`));
-    },
-  );
+  it.each(allCommands)('of $name has an example, and -h stays short', async ({ name }) => {
+    const words = name.replace('cloister ', '');
+    const [short, full] = [await helpOf(`${words} -h`), await helpOf(`${words} --help`)];
+    for (const help of [short, full]) expect(help).toContain(`Examples:\n  $ ${name}`);
+    expect(listedFlags(short).length).toBeLessThanOrEqual(14);
+  });
+
+  it.each(Object.entries(commonFlags))('of %s lists only the common flags with -h', async (command, flags) => {
+    const [short, full] = [await helpOf(`${command} -h`), await helpOf(`${command} --help`)];
+    expect(listedFlags(short).toSorted()).toEqual(flags.toSorted());
+    expect(short).toContain(`cloister ${command} --help shows all`);
+    expect(full.indexOf('Examples:')).toBeLessThan(full.indexOf('\n  --'));
+    expect(await helpOf(`help ${command}`)).toBe(full);
+  });
+
+  it('of the program lists every command under exactly one role', async () => {
+    expect(Object.values(roles).flat().toSorted()).toEqual(commands.map(({ name }) => name).toSorted());
+    const help = await helpOf('--help');
+    for (const [heading, names] of Object.entries(roles)) expect(help).toContain(`${heading}:\n  ${names[0]} `);
+  });
 
   it('of the program tells the exit codes', async () => {
     const context = fakeContext();
     await runProgram(['--help'], context);
     for (const code of ['0', '1', '2', '3', '4', '130'])
       expect(context.stdout.text).toMatch(new RegExp(`^  ${code} `, 'm'));
+  });
+});
+
+describe('an example in the help', () => {
+  const lines = allCommands.flatMap(({ text }) => text.examples?.match(/(?<=^ {2}\$ cloister ).*/gm) ?? []);
+  const schemas = new Map<string, (...given: Parameters<typeof planStudy>) => unknown>([
+    ['simulate', parseSimulateOptions],
+    ['train', parseTrainOptions],
+    ['evaluate', parseEvaluateOptions],
+    ['study', planStudy],
+  ]);
+
+  it.each([...new Set(lines)])('parses: %s', async (line) => {
+    const context = fakeContext();
+    const parsed: string[] = [];
+    const replaceActions = (command: Command): void => {
+      if (command.options.length > 0)
+        command.action(async () => {
+          const typed = Object.entries(command.opts()).filter(([name]) => command.getOptionValueSource(name) === 'cli');
+          await schemas.get(command.name())?.(resolveAliases(Object.fromEntries(typed)), context);
+          parsed.push(command.name());
+        });
+      for (const child of command.commands) replaceActions(child);
+    };
+    const program = createProgram(context, () => undefined);
+    for (const command of program.commands) replaceActions(command);
+    const words = line.replace(/ > .*/, '').match(/"[^"]*"|\S+/g) ?? [];
+    await program.parseAsync(
+      words.map((word) => word.replaceAll('"', '')),
+      { from: 'user' },
+    );
+    expect(parsed).toHaveLength(1);
   });
 });
 
