@@ -1,5 +1,5 @@
 // Measures how far the pooled AUROC of grouped scores lies from the exact one, and how often its interval contains the true AUROC, on
-// simulated scores (docs/guides/pooled-results.md). Run it with: node tests/bench/pooled-auroc.ts
+// simulated scores (docs/reference/accuracy.md). Run it with: node tests/bench/pooled-auroc.ts
 
 import { createRandom, type Random } from '../../src-enclave/common/base/random.ts';
 import { meanOf, sumOf } from '../../src-enclave/common/base/sums.ts';

@@ -17,7 +17,7 @@ export function unattestedAdvice(terms: StudyTerms): readonly string[] {
       ? []
       : [
           `Recommended: create this study with --epsilon ${epsilon}. Only differential privacy bounds what a dishonest server learns about a patient from training.`,
-          `It lowered accuracy by 8 to 21 points in benchmarks with 500 to 1,000 patients, and costs more in rounds (docs/explanations/privacy.md). ${inWords(sizeSentence(run, null))} To measure the cost on your data, use cloister simulate --epsilon ${epsilon}.`,
+          `It lowered accuracy by 8 to 21 points in benchmarks with 500 to 1,000 patients, and costs more in rounds (docs/reference/accuracy.md). ${inWords(sizeSentence(run, null))} To measure the cost on your data, use cloister simulate --epsilon ${epsilon}.`,
         ]),
   ];
 }

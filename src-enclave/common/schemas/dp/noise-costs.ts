@@ -1,5 +1,5 @@
 // Estimates the accuracy that differential privacy will cost, before a run starts or a study is agreed to. It interpolates between measured
-// runs with and without DP-SGD (tests/bench/private-accuracy.ts; the table is in docs/explanations/privacy.md). Runs are compared by their signal: the
+// runs with and without DP-SGD (tests/bench/private-accuracy.ts). Runs are compared by their signal: the
 // number of people in a sum divided by the noise multiplier of one Gaussian mechanism with the same ε, so twice as many people tolerate
 // twice the noise.
 
@@ -23,7 +23,7 @@ const measured = [
 /** The minimum useful signal. Below it, runs ended near the majority-class baseline or lost half of their accuracy. */
 const minSignal = 200;
 /**
- * The minimum signal for one label: the number of people who have it, times `signalOf`. Below it, the binary tasks in docs/explanations/privacy.md
+ * The minimum signal for one label: the number of people who have it, times `signalOf`. Below it, the measured binary tasks
  * found few or no positives.
  */
 const minPositiveSignal = 50;

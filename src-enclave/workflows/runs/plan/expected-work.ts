@@ -41,7 +41,7 @@ export const stepCost = 2.5;
 const fitCost = 0.3;
 /** The assumed cost of generating one test response token by token, in forward passes over its row. */
 export const responseCost = 4;
-/** How many times longer a shielded step takes than a plain one (docs/explanations/shielding.md). */
+/** How many times longer a shielded step takes than a plain one (docs/reference/benchmarks.md). */
 export const shieldedFactor = 5;
 /** The assumed share of a classifier's window that is filled. A passage takes at most half of it, and ends with a sentence. */
 export const windowFill = 0.4;
