@@ -19,7 +19,7 @@ async function writeBill({ appOutDir, outDir, electronPlatformName, arch, packag
     ...archivedPackages(join(packager.getResourcesDir(appOutDir), 'app.asar')),
     ...(electronPlatformName === 'win32' ? [packageId(await readFile(join(root, windowsNode, 'package.json')))] : []),
   ];
-  const bill = billOfMaterials(root, shipped, packager.info.framework.version);
+  const bill = billOfMaterials(root, shipped, packager.info.framework.version, electronPlatformName);
   const name = `cloister-${packager.appInfo.version}-${packager.platform.buildConfigurationKey}-${Arch[arch]}.cdx.json`;
   await writeFile(join(outDir, name), `${JSON.stringify(bill, null, 2)}\n`);
 }

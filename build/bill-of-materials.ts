@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { extractFile, listPackage, statFile } from '@electron/asar';
 import { z } from 'zod';
 import { sha256Hex } from '../src-enclave/common/base/digest.ts';
+import { windowsParts } from './windows-parts.ts';
 
 /** The file in `dist` in which the build lists the packages that its bundles contain. */
 export const bundledListName = 'bundled-packages.json';
@@ -42,11 +43,27 @@ export function archivedPackages(archive: string): readonly string[] {
     .map((path) => packageId(extractFile(archive, path)));
 }
 
+/** Lists the programs and libraries of a platform's app that are not npm packages of their own. */
+export function platformComponents(platform: string): readonly object[] {
+  return (platform === 'win32' ? windowsParts : []).map(({ type, name, version, files, licence }) => ({
+    type,
+    name,
+    version,
+    description: `Installed as ${files.join(' and ')}.`,
+    licenses: [{ license: licence }],
+  }));
+}
+
 /**
  * @param shipped NAME@VERSION of every package in the app.
  * @throws Error if package-lock.json lacks one of them.
  */
-export function billOfMaterials(root: string, shipped: readonly string[], electronVersion: string): object {
+export function billOfMaterials(
+  root: string,
+  shipped: readonly string[],
+  electronVersion: string,
+  platform: string,
+): object {
   const printed = execSync('npm sbom --sbom-format cyclonedx --package-lock-only --include dev --include optional', {
     cwd: root,
     encoding: 'utf8',
@@ -88,6 +105,6 @@ export function billOfMaterials(root: string, shipped: readonly string[], electr
       timestamp: new Date().toISOString(),
       component: { ...metadata.component, type: 'application', name: 'cloister' },
     },
-    components: [electron, ...models, ...packages],
+    components: [electron, ...platformComponents(platform), ...models, ...packages],
   };
 }
