@@ -1,0 +1,66 @@
+// The pictures in the guides, which `npm run pictures:guides` writes to docs/pictures. Each shows a scenario of the contract's double,
+// so all data, results and responses are made up.
+
+import type { Locator, Page } from '@playwright/test';
+import { scenarios, type Scenario } from '../support/app-scenarios.ts';
+
+export type Picture = Scenario & {
+  /** Height of the window in CSS pixels, if the screen needs another than the default. */
+  readonly height?: number;
+  /** Brings the opened scenario into the state that the picture shows. */
+  readonly prepare?: (page: Page) => Promise<void>;
+  /** The part of the window that the picture shows, if not the whole. */
+  readonly part?: (page: Page) => Locator;
+};
+
+/** @throws Error if no scenario has the name `scenarioName`. */
+function picture(name: string, scenarioName: string, changes: Partial<Picture> = {}): Picture {
+  const scenario = scenarios.find((one) => one.name === scenarioName);
+  if (scenario === undefined) throw new Error(`The picture ${name} needs the scenario ${scenarioName}.`);
+  return { ...scenario, name, ...changes };
+}
+
+const card = (title: string) => (page: Page) =>
+  page.locator('section.card', { has: page.getByRole('heading', { name: title, exact: true }) });
+
+async function chat(page: Page): Promise<void> {
+  // The double gives both models the same one-word response.
+  await page.route('**/call/models.chat', async (route) => {
+    const isBase = route.request().postData()?.includes('"side":"base"') === true;
+    const response = isBase ? 'Metformin is a medicine for diabetes.' : '{"drug":"metformin","dose":"500 mg"}';
+    const value = { response, isCut: false, read: 'We started [name] on metformin, 500 mg.' };
+    await route.fulfill({ json: { ok: true, value } });
+  });
+  await page.getByRole('textbox', { name: 'Message' }).fill('We started Jane Example on metformin, 500 mg.');
+  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  await page.getByRole('log').and(page.locator('[aria-busy="false"]')).waitFor();
+}
+
+async function describeStudy(page: Page): Promise<void> {
+  const texts = {
+    Title: 'Discharge-note triage',
+    'Study office': 'Northfield General',
+    Purpose: 'To find the discharge notes that a physician should read on the same day.',
+    'Definition of label 1': 'Can wait for the next visit',
+    'Definition of label 2': 'A physician should read it today',
+  };
+  for (const [name, text] of Object.entries(texts)) await page.getByRole('textbox', { name, exact: true }).fill(text);
+}
+
+const chatRun = picture('chat', 'run-writes');
+
+export const guidePictures: readonly Picture[] = [
+  picture('importing', 'import-fields'),
+  picture('labelling', 'labelling'),
+  picture('dataset-table', 'labels', { height: 625 }),
+  picture('reviewing-labels', 'labels-mistakes'),
+  picture('reviewing-forms', 'forms-review', { height: 960 }),
+  { ...chatRun, place: chatRun.place.replace('runs', 'try'), prepare: chat, part: card('Chat') },
+  picture('predictions', 'try-file-done', { height: 780 }),
+  picture('export', 'run-export', { part: (page) => page.getByRole('dialog') }),
+  picture('journal-report', 'paper-office'),
+  picture('new-study', 'study-like-run', { prepare: describeStudy }),
+  picture('study-approval', 'study-invited-signed', { height: 1500, part: (page) => page.getByRole('tabpanel') }),
+  picture('training-hours', 'study-hours', { height: 1000, part: card('Training hours') }),
+  picture('members-code', 'unattested-compare'),
+];
