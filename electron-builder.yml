@@ -65,12 +65,15 @@ electronFuses:
   # Flipping them breaks the signature, without which Apple silicon starts nothing; a build with a certificate is signed after.
   resetAdHocDarwinSignature: true
 
+# The maintainer and the home page, which the Debian package requires, come from build/publisher.ts.
 linux:
   target: [AppImage, deb]
   category: Science
   synopsis: Fine-tune a medical language model together; no record leaves
-  maintainer: The Cloister authors <cloister@example.org>
   syncDesktopName: true
+appImage:
+  # By default, the menu entry would start the app with --no-sandbox.
+  executableArgs: []
 
 win:
   target: { target: nsis, arch: x64 }
@@ -90,7 +93,8 @@ mac:
   target:
     - { target: dmg, arch: arm64 }
     - { target: zip, arch: arm64 }
-  minimumSystemVersion: '13.0'
+  # ONNX Runtime's binaries require this version.
+  minimumSystemVersion: '14.0'
   category: public.app-category.medical
   hardenedRuntime: true
   gatekeeperAssess: false

@@ -2,7 +2,8 @@
 // `npm run package -- --linux dir`. Where CLOISTER_ELECTRON_DIST (or ELECTRON_OVERRIDE_DIST_PATH) names the folder of an
 // Electron runtime, that one is packed and nothing is downloaded. Where CLOISTER_RELEASE_KEY names an Ed25519 private key
 // (PEM), its public half goes into the package, and what describes the release is signed. Where CLOISTER_VC_REDIST names
-// Microsoft's vc_redist.x64.exe, the Windows installer brings it. See docs/guides/deploying.md.
+// Microsoft's vc_redist.x64.exe, the Windows installer brings it. CLOISTER_MAINTAINER (`Name <address>`) and CLOISTER_HOMEPAGE
+// name whoever makes the release; without them, no Debian package is made. See docs/guides/deploying.md.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -12,6 +13,7 @@ import { productVersion } from '../src-enclave/common/base/assets.ts';
 import { isBuildFresh } from '../src-main/start/freshness.ts';
 import { writeChecksums } from './checksums.ts';
 import { distFolder, rootFolder } from './configs.ts';
+import { readPublisher } from './publisher.ts';
 import { publicKeyOf, readSigningKey, signReleases } from './sign-releases.ts';
 
 const runtimeFolder = process.env['CLOISTER_ELECTRON_DIST'] ?? process.env['ELECTRON_OVERRIDE_DIST_PATH'] ?? '';
@@ -35,13 +37,22 @@ function runtimeArguments(): readonly string[] {
 const redistributable = process.env['CLOISTER_VC_REDIST'];
 if (redistributable !== undefined && !(isAbsolute(redistributable) && existsSync(redistributable)))
   throw new Error('CLOISTER_VC_REDIST must be the whole path of a file.');
+const publisher = readPublisher(process.env);
+if (!publisher.isComplete && process.platform === 'linux')
+  process.stdout.write('No Debian package can be made unless CLOISTER_MAINTAINER and CLOISTER_HOMEPAGE are set.\n');
 const key = keyPath === '' ? null : readSigningKey(keyPath);
 if (!isBuildFresh(rootFolder)) runNode(join(import.meta.dirname, 'build.ts'), []);
 const packedKey = join(distFolder, 'release-key.pem');
 if (key === null) rmSync(packedKey, { force: true });
 else writeFileSync(packedKey, publicKeyOf(key));
 const builder = dirname(createRequire(import.meta.url).resolve('electron-builder/package.json'));
-runNode(join(builder, 'cli.js'), ['--publish', 'never', ...runtimeArguments(), ...process.argv.slice(2)]);
+runNode(join(builder, 'cli.js'), [
+  '--publish',
+  'never',
+  ...runtimeArguments(),
+  ...publisher.args,
+  ...process.argv.slice(2),
+]);
 const releaseFolder = outputFolder ?? join(rootFolder, 'dist-app');
 if (key !== null) for (const name of signReleases(releaseFolder, key)) process.stdout.write(`Signed ${name}\n`);
 writeChecksums(releaseFolder, productVersion());
