@@ -9,7 +9,7 @@ export type BundledPackages = {
 };
 
 /** The folder of the installed package that a module belongs to; null for our own. */
-function packageFolder(moduleId: string): string | null {
+export function packageFolder(moduleId: string): string | null {
   const path = moduleId.replace(/^\0/, '').replaceAll('\\', '/');
   return /^.*\/node_modules\/(?:@[^/]+\/)?[^/?]+(?=\/)/.exec(path)?.[0] ?? null;
 }

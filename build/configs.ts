@@ -3,7 +3,7 @@
 
 import { dirname, join } from 'node:path';
 import react from '@vitejs/plugin-react';
-import type { InlineConfig, Plugin } from 'vite';
+import { mergeConfig, type InlineConfig, type Plugin } from 'vite';
 import { releaseDigestOf } from '../src-enclave/common/base/release.ts';
 
 export const rootFolder = dirname(import.meta.dirname);
@@ -67,6 +67,7 @@ const enclavePrograms = {
   hospital: 'src-enclave/programs/hospital/hospital-process.ts',
   accelerator: 'src-enclave/programs/support/accelerator-process.ts',
   office: 'src-enclave/programs/office/office-process.ts',
+  'office-link': 'src-enclave/programs/office/office-link-process.ts',
   marks: 'src-enclave/programs/support/marks-process.ts',
   probe: 'src-enclave/programs/support/probe-process.ts',
   'document-worker': 'src-enclave/data/readers/document-worker.ts',
@@ -76,6 +77,10 @@ const enclavePrograms = {
   'wasm-helper': 'src-enclave/ml/engine/wasm/run/helper.ts',
   'ring-worker': 'src-enclave/ml/engine/shielded/ring-worker.ts',
 };
+
+type Program = keyof typeof enclavePrograms;
+const entriesOf = (...names: readonly Program[]) =>
+  Object.fromEntries(names.map((name) => [name, enclavePrograms[name]]));
 
 export function enclaveConfig(plugin: Plugin): InlineConfig {
   return nodeConfig(enclavePrograms, 'es', plugin);
@@ -87,6 +92,60 @@ export function commandConfig(others: Readonly<Record<string, string>>, folder: 
     name: 'none',
   });
   return { ...config, build: { ...config.build, outDir: folder } };
+}
+
+/** The server's bundle has programs/server/without-text.ts in place of these modules. */
+const textReaders = [
+  'identifiers/default-redaction.ts',
+  'import/findings-job.ts',
+  'rows/redact-job.ts',
+  'fields/fill-form.ts',
+  'fields/generative.ts',
+  'fields/site-sums.ts',
+];
+
+const withoutText: Plugin = {
+  name: 'without-text',
+  enforce: 'pre',
+  async resolveId(specifier) {
+    if (!textReaders.some((path) => specifier.endsWith(`/${path}`))) return null;
+    return await this.resolve(join(rootFolder, 'src-enclave/programs/server/without-text.ts'));
+  },
+};
+
+/**
+ * The bundle of a bootable image, whose init process starts `cloister.js`. For a server that is a program which can only serve, and for an
+ * attested hospital it is the whole command line.
+ */
+export function imageConfig(party: 'server' | 'hospital', folder: string): InlineConfig {
+  const init = 'src-enclave/programs/server/image/guest/init.ts';
+  const server = {
+    ...entriesOf('row-worker', 'onnx-worker'),
+    cloister: 'src-enclave/programs/server/server-process.ts',
+    init,
+  };
+  const config = party === 'server' ? nodeConfig(server, 'es', withoutText) : commandConfig({ init }, folder);
+  const rolldownOptions = {
+    // These comments would name where the sources lie, and the order of imports would go by where a linked node_modules does.
+    experimental: { attachDebugInfo: 'none' },
+    // A server imports statically what the command line loads on demand.
+    checks: { ineffectiveDynamicImport: false },
+  };
+  return mergeConfig(config, { resolve: { preserveSymlinks: true }, build: { outDir: folder, rolldownOptions } });
+}
+
+/** A hospital's process with its workers, or the office's process. The app's programs share chunks, so this is built only for inspection. */
+export function partyConfig(party: 'hospital' | 'office'): InlineConfig {
+  const workers = entriesOf(
+    'document-worker',
+    'row-worker',
+    'onnx-worker',
+    'wasm-worker',
+    'wasm-helper',
+    'ring-worker',
+  );
+  const entries = party === 'hospital' ? { ...entriesOf('hospital'), ...workers } : entriesOf('office-link');
+  return { ...nodeConfig(entries, 'es', { name: 'none' }), logLevel: 'error' };
 }
 
 /** A sandboxed preload must be one CommonJS file. */

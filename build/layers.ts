@@ -30,8 +30,12 @@ const layers: readonly (readonly string[])[] = [
   ['workflows/runs'],
   ['workflows/studies', 'workflows/export'],
   ['workflows/simulation'],
-  ['programs/support', 'programs/bench', 'programs/server'],
-  ['programs/{hospital,office,desktop,cli}'],
+  ['programs/support', 'programs/bench'],
+  ['programs/hospital'],
+  // The server's entry point runs `cloister serve`, and `cloister policy` measures the server's image.
+  ['programs/{server,cli}'],
+  ['programs/office'],
+  ['programs/desktop'],
   // This folder holds only the former path of the command line.
   ['cli'],
 ];

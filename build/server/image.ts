@@ -15,7 +15,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { build, mergeConfig } from 'vite';
+import { build } from 'vite';
 import { sha256Hex } from '../../src-enclave/common/base/digest.ts';
 import { Failure, orFail } from '../../src-enclave/common/base/failure.ts';
 import { ownRelease } from '../../src-enclave/common/base/release.ts';
@@ -23,7 +23,7 @@ import type { GivenFlags } from '../../src-enclave/programs/cli/invocation.ts';
 import { snpFlags } from '../../src-enclave/programs/cli/image-flags.ts';
 import { describeImage, measure, snpMachineOf } from '../../src-enclave/programs/cli/policy-command.ts';
 import { makeImage, readImage } from '../../src-enclave/programs/server/image/unified-image.ts';
-import { commandConfig } from '../configs.ts';
+import { imageConfig } from '../configs.ts';
 import { bootDisk } from './boot-disk.ts';
 import { makeInitrd } from './initrd.ts';
 
@@ -47,13 +47,6 @@ function download(folder: string): void {
     mkdirSync(folder, { recursive: true });
     execFileSync('apt-get', ['download', '-qq', kernel ?? kernelLine, ...otherPackages], { cwd: folder });
   });
-}
-
-async function bundle(folder: string): Promise<void> {
-  const config = commandConfig({ init: 'src-enclave/programs/server/image/guest/init.ts' }, folder);
-  // These comments would name where the sources lie, and the order of imports would go by where a linked node_modules does.
-  const rolldownOptions = { experimental: { attachDebugInfo: 'none' } };
-  await build(mergeConfig(config, { resolve: { preserveSymlinks: true }, build: { rolldownOptions } }));
 }
 
 async function buildImage(out: string, given: GivenFlags, work: string): Promise<readonly string[]> {
@@ -84,7 +77,7 @@ async function buildImage(out: string, given: GivenFlags, work: string): Promise
   };
   const kernel = readFileSync(join(debian, find('boot/vmlinuz-*')));
   const stub = readFileSync(join(debian, find('linuxx64.efi.stub')));
-  await bundle(join(work, 'bundle'));
+  await build(imageConfig(given['hospital'] === true ? 'hospital' : 'server', join(work, 'bundle')));
   const initrd = makeInitrd(join(work, 'bundle'), debian, find);
   const program = makeImage(stub, { release: ownRelease(), kernel, commandLine, initrd });
   const measured = measure(readImage(program, 'the image'), snp);
@@ -106,6 +99,7 @@ async function buildImage(out: string, given: GivenFlags, work: string): Promise
 
 const command = new Command('npm run image --')
   .argument('<folder>', 'where the image goes')
+  .option('--hospital', 'build the image for attested hospitals (default: the smaller image that only runs a server)')
   .option('--packages <dir>', 'the Debian packages of an earlier build (default: downloads them into FOLDER/packages)');
 for (const [flag, description] of snpFlags) command.option(flag, description);
 const [out = ''] = command.parse().args;

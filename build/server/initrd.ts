@@ -1,4 +1,4 @@
-// The file system of the image: Node, the bundled command line, the libraries that they load and the drivers. It is a list, not a
+// The file system of the image: Node, the bundled programs, the libraries that they load and the drivers. It is a list, not a
 // distribution: no shell, no login and no package manager is in it. Owner, times and order are fixed, so equal files give equal bits.
 
 import { execFileSync } from 'node:child_process';

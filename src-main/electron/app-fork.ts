@@ -7,14 +7,15 @@ import { enclaveProgram } from '../../src-enclave/common/base/enclave-program.ts
 import type { Fork } from '../../src-enclave/workflows/host/enclave-process.ts';
 import { programFork } from '../../src-enclave/workflows/host/node-fork.ts';
 
-const holdingRecords: ReadonlySet<string> = new Set(['enclave.js', 'hospital.js']);
+/** These programs hold patient records or a study office's key. */
+const holdingSecrets: ReadonlySet<string> = new Set(['enclave.js', 'hospital.js', 'office-link.js']);
 
 export function appFork(utilityFork: Fork, appProgram = process.execPath): Fork {
   const program = join(dirname(appProgram), enclaveProgram);
   if (!existsSync(program)) return utilityFork;
   const ownFork = programFork(program);
   return (options) => {
-    if (!holdingRecords.has(basename(options.modulePath))) return utilityFork(options);
+    if (!holdingSecrets.has(basename(options.modulePath))) return utilityFork(options);
     // Plain Node cannot read from an asar archive, so it gets the unpacked copy.
     const modulePath = options.modulePath.replace(/app\.asar(?=[\\/]dist[\\/][^\\/]+$)/, 'app.asar.unpacked');
     return ownFork({ ...options, modulePath });

@@ -8,6 +8,7 @@ const root = resolve(import.meta.dirname, '../..');
 const entries = [
   'src-enclave/programs/desktop/client-enclave.ts',
   'src-enclave/programs/hospital/hospital-process.ts',
+  'src-enclave/programs/office/office-link-process.ts',
   'src-enclave/programs/support/marks-process.ts',
   'src-enclave/programs/support/row-worker.ts',
   'src-enclave/ml/engine/onnx/worker.ts',
@@ -32,6 +33,10 @@ const ofBoth = [
 ];
 const connecting: Readonly<Record<string, readonly string[]>> = {
   'src-enclave/programs/desktop/client-enclave.ts': ofBoth,
+  // The office opens the study's model with the hospitals' code, but is never given an accelerator.
+  'src-enclave/programs/office/office-link-process.ts': [
+    'src-enclave/ml/engine/shielded/accelerator.ts imports node:net',
+  ],
   'src-enclave/programs/support/marks-process.ts': tryingConfinement,
   // HTTP and TLS of a study on Flower run over the relay's pipe; they open no socket (docs/guides/flower.md).
   'src-enclave/programs/hospital/hospital-process.ts': [
@@ -84,7 +89,7 @@ describe.each(graphs)('%s', (process, graph) => {
       imports.filter((name) => forbidden.test(name)).map((name) => `${relative(root, file)} imports ${name}`),
     );
     expect(graph.size).toBeGreaterThan(3);
-    expect(uses.toSorted()).toEqual(connecting[process] ?? []);
+    expect(uses.toSorted()).toEqual((connecting[process] ?? []).toSorted());
   });
 
   it('calls no global that opens connections', () => {

@@ -13,6 +13,7 @@ import type { Retraining } from '../schemas/datasets/records.ts';
 import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } from '../schemas/results/run-events.ts';
 import { samples } from '../schemas/datasets/samples.ts';
 import { specOf } from '../schemas/tasks/index.ts';
+import { usualThreads } from './threads.ts';
 import { commandOptions } from './commands.ts';
 import { checkConflicts, expectCombinable, impliesRounds, ruleOf } from './conflicts.ts';
 import { schemaOf } from './option-schemas.ts';
@@ -57,7 +58,7 @@ type Resolved<Choices, Fields extends keyof Choices> = Readonly<
     isOfFormerLetters?: true;
   }
 >;
-export const usualThreads = (cores: number): number => Math.max(1, Math.min(cores, 256));
+export { usualThreads };
 
 type Dependent = 'task' | 'alpha' | 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'threads';
 

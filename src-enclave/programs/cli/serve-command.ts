@@ -4,16 +4,22 @@
 import { pino } from 'pino';
 import { Failure } from '../../common/base/failure.ts';
 import { formatHostPort, type HostPort } from '../../common/base/host-port.ts';
-import { usualThreads } from '../../common/options/run-options.ts';
+import { usualThreads } from '../../common/options/threads.ts';
 import { listeningAddress, serveStudy } from '../../federation/server/serve-study.ts';
 import { logLevels } from '../../federation/server/server-log.ts';
 import { readNamedFile, readStudyFiles, type StudyFiles } from '../../federation/server/study-files.ts';
+import type { CliContext } from './cli-context.ts';
 import type { Invocation, GivenFlags } from './invocation.ts';
 import { providerOptionsOf } from './evidence-flags.ts';
 import { requiredAddress, requiredText, optionalText } from './read-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { keepAwake } from './keep-awake.ts';
 import { withLocalTimes } from '../../reports/local-time.ts';
+
+/** The part of an invocation that serving needs. The server's image provides it without the rest of the command line. */
+export type ServeInvocation = Pick<Invocation, 'given' | 'tell' | 'print'> & {
+  readonly context: Pick<CliContext, 'stderr' | 'interrupts' | 'exitNow' | 'cores' | 'storeRoot'>;
+};
 
 function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
   if (optionalText(given, 'listen') !== null || server === null) return requiredAddress(given, 'listen');
@@ -25,7 +31,7 @@ function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
  * @param file The file that the study office made for the operator. If null, `--study` names that file or the study's folder.
  * @throws Failure.
  */
-export async function serve(file: string | null, { given, context, tell, print }: Invocation): Promise<void> {
+export async function serve(file: string | null, { given, context, tell, print }: ServeInvocation): Promise<void> {
   const study = file ?? requiredText(given, 'study');
   const files = readStudyFiles(study);
   const policy = optionalText(given, 'policy');

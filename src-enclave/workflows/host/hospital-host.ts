@@ -1,5 +1,5 @@
 // Starts a hospital's enclave process and acts as its relay. It forwards encrypted messages to and from the network, and handles
-// turn-taking and events. It sees no patient records, keys or adapters.
+// turn-taking and events. It sees no patient records, keys or adapters. A study office's job runs in its own program behind the same relay.
 
 import { fileURLToPath } from 'node:url';
 import { expectDefined } from '../../common/base/expect.ts';
@@ -36,6 +36,9 @@ import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 
 const endMs = 10_000;
 const ownProgram = fileURLToPath(ownModule(import.meta.url, '../../programs/hospital/hospital-process.ts', 'hospital'));
+const officeProgram = fileURLToPath(
+  ownModule(import.meta.url, '../../programs/office/office-link-process.ts', 'office-link'),
+);
 
 /**
  * Makes glibc return large blocks to the system immediately, instead of keeping what a training step has freed. This halves the memory that
@@ -141,7 +144,7 @@ function librarySettings(job: HospitalProcessOptions['job']): Readonly<Record<st
 export function startHospital(options: HospitalProcessOptions): HospitalProcess {
   const { job, onEvent = () => {}, onBytes = () => {}, onOutput = () => {}, proxyOf } = options;
   const child = (options.fork ?? nodeFork)({
-    modulePath: options.modulePath ?? ownProgram,
+    modulePath: options.modulePath ?? ('isOffice' in job ? officeProgram : ownProgram),
     args: [],
     environment: {
       ...scrubbedEnvironment(process.env),

@@ -29,7 +29,7 @@ import { padCalls, type PadCalls } from './office-pads.ts';
 import { OfficeServer } from './office-server.ts';
 
 type OfficeRunsOptions = {
-  readonly shell: Pick<Shell, 'fork' | 'hospitalModule' | 'proxyOf' | 'chooseSaveFolder'>;
+  readonly shell: Pick<Shell, 'fork' | 'proxyOf' | 'chooseSaveFolder'>;
   readonly dataRoot: string;
   readonly onChanged: (record: OfficeRecord) => void;
   readonly onRemoved: (id: string) => void;
@@ -324,7 +324,6 @@ export class OfficeRuns {
         order,
       },
       fork: shell.fork,
-      modulePath: shell.hospitalModule,
       ...(shell.proxyOf === null ? {} : { proxyOf: shell.proxyOf }),
       onOffice: (news) => {
         if (news.kind === 'study') ({ host } = new URL(news.study.server));
