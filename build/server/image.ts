@@ -77,7 +77,7 @@ async function buildImage(out: string, given: GivenFlags, work: string): Promise
   };
   const kernel = readFileSync(join(debian, find('boot/vmlinuz-*')));
   const stub = readFileSync(join(debian, find('linuxx64.efi.stub')));
-  await build(imageConfig(given['hospital'] === true ? 'hospital' : 'server', join(work, 'bundle')));
+  await build(imageConfig(given['server'] === true ? 'server' : 'hospital', join(work, 'bundle')));
   const initrd = makeInitrd(join(work, 'bundle'), debian, find);
   const program = makeImage(stub, { release: ownRelease(), kernel, commandLine, initrd });
   const measured = measure(readImage(program, 'the image'), snp);
@@ -99,7 +99,7 @@ async function buildImage(out: string, given: GivenFlags, work: string): Promise
 
 const command = new Command('npm run image --')
   .argument('<folder>', 'where the image goes')
-  .option('--hospital', 'build the image for attested hospitals (default: the smaller image that only runs a server)')
+  .option('--server', 'build the small image that only runs a server (default: the full image, which hospitals need)')
   .option('--packages <dir>', 'the Debian packages of an earlier build (default: downloads them into FOLDER/packages)');
 for (const [flag, description] of snpFlags) command.option(flag, description);
 const [out = ''] = command.parse().args;

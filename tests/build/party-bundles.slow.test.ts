@@ -115,7 +115,7 @@ describe('the server’s bundle', () => {
   });
 
   it.each([
-    [['join', 'ash.cloister-study'], /^error: This image can only run a server.*--hospital/],
+    [['join', 'ash.cloister-study'], /^error: This image can only run a server.*without --server/],
     [['serve', 'small.cloister-server', '--pads=pads'], /^error: Unknown option '--pads'/],
     [['serve', 'missing.cloister-server'], /^error: .*missing\.cloister-server/],
   ])('refuses %j with the exit code that prevents a restart', (args, message) => {

@@ -29,7 +29,7 @@ function readArguments(): { readonly file: string; readonly given: ServeInvocati
   if (command !== 'serve')
     throw new Failure(
       'option-invalid',
-      'This image can only run a server. To join a study, use an image that was built with npm run image -- FOLDER --hospital.',
+      'This image can only run a server. To join a study, use an image that was built without --server.',
     );
   const text = { type: 'string' } as const;
   const options = { listen: text, metrics: text, state: text, evidence: text, collateral: { ...text, multiple: true } };

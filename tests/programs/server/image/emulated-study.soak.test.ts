@@ -74,7 +74,7 @@ it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study
   for (const name of ['assets', 'build', 'src-enclave', 'package.json', 'tsconfig.json', 'LICENSE', 'NOTICE'])
     cpSync(join(root, name), join(elsewhere, name), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(elsewhere, 'node_modules'));
-  await run('umask 077; TZ=Asia/Tokyo npm run image -- again --packages ../image/packages', elsewhere);
+  await run('umask 077; TZ=Asia/Tokyo npm run image -- again --server --packages ../image/packages', elsewhere);
   expect(await sha256OfFile(join(elsewhere, 'again/cloister.img'))).toBe(image.sha256);
 });
 
