@@ -3,7 +3,7 @@
 // Electron runtime, that one is packed and nothing is downloaded. Where CLOISTER_RELEASE_KEY names an Ed25519 private key
 // (PEM), its public half goes into the package, and what describes the release is signed. Where CLOISTER_VC_REDIST names
 // Microsoft's vc_redist.x64.exe, the Windows installer brings it. CLOISTER_MAINTAINER (`Name <address>`) and CLOISTER_HOMEPAGE
-// name whoever makes the release; without them, no Debian package is made. See docs/guides/deploying.md.
+// name whoever makes the release; without them, the package names placeholders. See docs/guides/deploying.md.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -38,8 +38,8 @@ const redistributable = process.env['CLOISTER_VC_REDIST'];
 if (redistributable !== undefined && !(isAbsolute(redistributable) && existsSync(redistributable)))
   throw new Error('CLOISTER_VC_REDIST must be the whole path of a file.');
 const publisher = readPublisher(process.env);
-if (!publisher.isComplete && process.platform === 'linux')
-  process.stdout.write('No Debian package can be made unless CLOISTER_MAINTAINER and CLOISTER_HOMEPAGE are set.\n');
+if (!publisher.isComplete)
+  process.stdout.write('Warning: set CLOISTER_MAINTAINER and CLOISTER_HOMEPAGE, or the package names placeholders.\n');
 const key = keyPath === '' ? null : readSigningKey(keyPath);
 if (!isBuildFresh(rootFolder)) runNode(join(import.meta.dirname, 'build.ts'), []);
 const packedKey = join(distFolder, 'release-key.pem');

@@ -5,7 +5,7 @@ import { z } from 'zod';
 export type Publisher = {
   /** Arguments for electron-builder. */
   readonly args: readonly string[];
-  /** False if the maintainer or the home page is missing. A Debian package requires both. */
+  /** False if the maintainer or the home page is a placeholder. */
   readonly isComplete: boolean;
 };
 
@@ -17,10 +17,10 @@ export function readPublisher(environment: NodeJS.ProcessEnv): Publisher {
   if (homepage !== '' && (/\s/.test(homepage) || !z.url({ protocol: /^https?$/ }).safeParse(homepage).success))
     throw new Error('CLOISTER_HOMEPAGE must be an address that starts with https:// or http://.');
   const isComplete = maintainer !== '' && homepage !== '';
+  // A Debian package requires both fields, and earlier scripts build one without setting them.
   const args = [
-    ...(maintainer === '' ? [] : [`-c.linux.maintainer=${maintainer}`]),
-    ...(homepage === '' ? [] : [`-c.extraMetadata.homepage=${homepage}`]),
-    ...(isComplete ? [] : ['-c.linux.target=AppImage']),
+    `-c.linux.maintainer=${maintainer || 'The Cloister authors <cloister@example.org>'}`,
+    `-c.extraMetadata.homepage=${homepage || 'https://example.org/cloister'}`,
   ];
   return { args, isComplete };
 }

@@ -9,7 +9,7 @@ const read = (path: string): Buffer => readFileSync(join(import.meta.dirname, '.
 const config = String(read('electron-builder.yml'));
 const maker = { CLOISTER_MAINTAINER: 'Ash Hospital IT <it@ash.example>', CLOISTER_HOMEPAGE: 'https://ash.example/it' };
 
-it('the maintainer and the home page come from the environment, and the repository has no placeholder', () => {
+it('the maintainer and the home page come from the environment, and not from the configuration', () => {
   expect(readPublisher(maker)).toEqual({
     args: ['-c.linux.maintainer=Ash Hospital IT <it@ash.example>', '-c.extraMetadata.homepage=https://ash.example/it'],
     isComplete: true,
@@ -18,10 +18,10 @@ it('the maintainer and the home page come from the environment, and the reposito
 });
 
 it.each([{}, { ...maker, CLOISTER_HOMEPAGE: '' }, { ...maker, CLOISTER_MAINTAINER: '' }])(
-  'the Debian package is left out with %j',
+  'a placeholder is used and reported with %j',
   (environment) => {
     const { args, isComplete } = readPublisher(environment);
-    expect([args.at(-1), isComplete]).toEqual(['-c.linux.target=AppImage', false]);
+    expect([args.join(' '), isComplete]).toEqual([expect.stringContaining('example.org'), false]);
   },
 );
 
