@@ -366,9 +366,7 @@ export const studyOptions = {
   validators: text('<a,b,…>', 'additional hospitals that do not train, and validate the final model on all their rows'),
   validate: text('<adapter>', 'run a validation study without training, in which all hospitals evaluate this adapter'),
   closed: toggle('prevent the study office from adding hospitals later'),
-  attestedHospitals: toggle(
-    'admit only hospitals that pass attestation with the measured image (docs/guides/server.md)',
-  ),
+  attestedHospitals: toggle('admit only attested hospitals that run the measured image (docs/guides/server.md)'),
   channel: protectionOptions.channel,
   licence: text('<text>', 'licence of the model', { otherwise: 'Apache-2.0 for the built-in model' }),
   simulated: toggle('use simulated attestation, which does not verify the server; for testing only'),
