@@ -43,17 +43,20 @@ function at(code: string, language: Language): string | null {
   return typeof found === 'string' ? found : null;
 }
 
+const pluralOf = (args: Sentence['args']): string => (args?.['count'] === 1 ? 'one' : 'other');
+
+const filled = (words: string, args: Sentence['args'], language: Language): string =>
+  words.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, style?: string) =>
+    inWords(args?.[name], language, style),
+  );
+
 /**
  * Renders a code that is built from data, such as that of a note or a check. Returns null if the catalogue lacks the code, as it may for
  * one from a newer version.
  */
 export function wordsFor(code: string, args: Sentence['args'] = {}, language: Language = 'en'): string | null {
-  const words = at(code, language) ?? at(`${code}_${args['count'] === 1 ? 'one' : 'other'}`, language);
-  return (
-    words?.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, style?: string) =>
-      inWords(args[name], language, style),
-    ) ?? null
-  );
+  const words = at(code, language) ?? at(`${code}_${pluralOf(args)}`, language);
+  return words === null ? null : filled(words, args, language);
 }
 
 /** Renders a message or an argument as text. Arguments are never parsed as templates, so user-supplied text stays literal. */
@@ -82,23 +85,38 @@ type Worded<Part> = {
     : Worded<Part[Key]>;
 };
 
-function worded(tree: Tree, path: string, language: Language): unknown {
+/** The type of a translation: it has the keys of the English section. */
+export type Translation<Part> = {
+  readonly [Key in keyof Part]: Part[Key] extends string ? string : Translation<Part[Key]>;
+};
+
+function worded(tree: Tree, language: Language): unknown {
   const entries = Object.entries(tree).map(([key, words]) => {
     const stem = key.replace(/_(?:one|other)$/, '');
-    if (typeof words !== 'string') return [key, worded(words, `${path}.${key}`, language)];
+    if (typeof words !== 'string') return [key, worded(words, language)];
     if (stem === key && !words.includes('{{')) return [key, words];
-    return [stem, (args: Sentence['args']) => wordsFor(`${path}.${stem}`, args, language)];
+    const say = (args: Sentence['args']): string => {
+      const form = tree[stem] ?? tree[`${stem}_${pluralOf(args)}`];
+      return filled(typeof form === 'string' ? form : words, args, language);
+    };
+    return [stem, say];
   });
   return Object.fromEntries(entries);
 }
 
 /**
- * Returns a section of the catalogue in each language, in which a message with placeholders is a function of its arguments. The section
- * must be declared `as const` so that the compiler can check those arguments.
+ * Returns a section in which each message with placeholders is a function of its arguments. `Part` is the type of the English section,
+ * which must be declared `as const` so that the compiler can check those arguments. The section need not be listed in the catalogue's
+ * index, and is then bundled only with the code that imports it.
  */
+export const wordsIn = <Part>(section: Translation<Part> & Tree, language: Language): Worded<Part> =>
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion
+  worded(section, language) as Worded<Part>;
+
+/** Returns a section that the catalogue's index lists, in each language and in the form that `wordsIn` gives it. */
 export function wordsOf<Part extends keyof Catalogue>(part: Part): Readonly<Record<Language, Worded<Catalogue[Part]>>> {
   const trees: Readonly<Record<Language, Readonly<Record<keyof Catalogue, Tree>>>> = catalogues;
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
-  const of = (language: Language) => worded(trees[language][part], part, language) as Worded<Catalogue[Part]>;
+  const of = (language: Language) => worded(trees[language][part], language) as Worded<Catalogue[Part]>;
   return { en: of('en'), de: of('de') };
 }
