@@ -4,7 +4,7 @@
 import { availableParallelism } from 'node:os';
 import { createSerialQueue } from '../../src-enclave/common/base/serial-queue.ts';
 import { probeGpu } from '../../src-enclave/workflows/host/probes.ts';
-import { usualThreads } from '../../src-enclave/common/options/run-options.ts';
+import { usualThreads } from '../../src-enclave/common/options/threads.ts';
 import type { Shell } from './shell.ts';
 
 export function gpuProbe(

@@ -58,7 +58,6 @@ type Resolved<Choices, Fields extends keyof Choices> = Readonly<
     isOfFormerLetters?: true;
   }
 >;
-export { usualThreads };
 
 type Dependent = 'task' | 'alpha' | 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'threads';
 

@@ -10,7 +10,7 @@ import type { HospitalEvent } from '../../common/schemas/study/hospital-events.t
 import { confirmationCode } from '../../common/schemas/study/key-code.ts';
 import { rowsUsed } from '../../common/schemas/study/rows-used.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
-import { usualThreads } from '../../common/options/run-options.ts';
+import { usualThreads } from '../../common/options/threads.ts';
 import { outsideHoursCode } from '../../common/schemas/study/training-hours.ts';
 import { eventsOfFolder } from '../../security/storage/study-events.ts';
 import { formatBytes, plural } from '../../reports/format.ts';

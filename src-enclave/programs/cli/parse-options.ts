@@ -16,9 +16,9 @@ import {
   simulateSchema,
   type TrainOptions,
   trainSchema,
-  usualThreads,
 } from '../../common/options/run-options.ts';
 import { defaultModel } from '../../common/options/built-in-models.ts';
+import { usualThreads } from '../../common/options/threads.ts';
 import { withDemoDefaults } from './demo-defaults.ts';
 
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask'>;

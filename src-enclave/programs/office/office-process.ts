@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { asFailure, Failure } from '../../common/base/failure.ts';
 import { openParentPort } from '../../common/base/enclave-port.ts';
 import { guardRows } from '../../security/confinement/row-guard.ts';
-import { usualThreads } from '../../common/options/run-options.ts';
+import { usualThreads } from '../../common/options/threads.ts';
 import {
   officeFolders,
   officeWorkSchema,

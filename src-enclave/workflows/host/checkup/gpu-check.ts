@@ -15,7 +15,7 @@ import {
   type GpuTest,
 } from '../../../ml/engine/gpu-probe-result.ts';
 import { gpuName } from '../../../common/options/gpu-providers.ts';
-import { usualThreads } from '../../../common/options/run-options.ts';
+import { usualThreads } from '../../../common/options/threads.ts';
 import { testGpus, type ProbeOptions } from '../probes.ts';
 import { caution, fine, makeCheck, type Check, type Finding } from './check.ts';
 

@@ -6,7 +6,7 @@ import { isEncoder, type ModelConfig } from '../../../ml/model/config.ts';
 import { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { classTarget } from '../../../ml/model/objectives/objective.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
-import { usualThreads } from '../../../common/options/run-options.ts';
+import { usualThreads } from '../../../common/options/threads.ts';
 import { adapterOptions } from '../../../common/options/table.ts';
 import { layerWeights } from '../../../ml/training/batching/step-memory.ts';
 import { initialParameters, openNamedModel } from '../run-model.ts';
