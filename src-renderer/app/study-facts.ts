@@ -20,12 +20,12 @@ const trainingPhases: ReadonlySet<StudyView['progress']['phase']> = new Set([
   'sending-states',
 ]);
 
-/** Returns true if this computer is training for the study rather than waiting for others or validating. */
+/** Returns true if this computer is computing for the study rather than waiting for others, unless it only validates. */
 export const isTrainingHere = ({ isRunning, isComparing, progress, validates }: StudyView): boolean =>
   isRunning &&
   !validates &&
   progress.link.failure?.code !== outsideHoursCode &&
-  (isComparing || trainingPhases.has(progress.phase));
+  (isComparing || progress.work !== undefined || trainingPhases.has(progress.phase));
 
 /**
  * Returns the study to feature on the home page: an ongoing one, or else one that finished since the app was launched. Returns null if

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { startHospital } from '../../src-enclave/workflows/host/hospital-host.ts';
 import { nodeFork } from '../../src-enclave/workflows/host/node-fork.ts';
-import type { HospitalEvent } from '../../src-enclave/common/schemas/study/hospital-events.ts';
+import type { HospitalEvent, WorkEvent } from '../../src-enclave/common/schemas/study/hospital-events.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { cliHere } from '../support/cli-here.ts';
 import { startServer } from '../support/federation/server-process.ts';
@@ -100,7 +100,7 @@ const movableClock = `
     globalThis[timer.name] = (call, ms, ...rest) => timer(call, ms === 1000 ? 2 : ms, ...rest);`;
 
 /** Runs a study in which ash's hours end at the first event of each of these kinds. */
-async function pausedAt(study: StudyOnDisk, kinds: readonly HospitalEvent['kind'][]) {
+async function pausedAt(study: StudyOnDisk, kinds: readonly (HospitalEvent['kind'] | WorkEvent['activity'])[]) {
   const [url, left, adapters] = [await served(study), new Set(kinds), new Set<string>()];
   const hours = { from: inHours(-1), until: inHours(1), hasWeekends: false, timeZone: 'UTC' };
   const preload = `--import=data:text/javascript,${encodeURIComponent(movableClock)}`;
@@ -114,7 +114,7 @@ async function pausedAt(study: StudyOnDisk, kinds: readonly HospitalEvent['kind'
         if (event.kind === 'finished') adapters.add(event.adapterHash);
         if (name !== 'ash' || hospital.processId === null) return;
         if (event.kind === 'offline' && event.code === 'outside-hours') pauses++;
-        else if (isClosed || !left.delete(event.kind)) return;
+        else if (isClosed || !left.delete(event.kind === 'working' ? event.activity : event.kind)) return;
         isClosed = !isClosed;
         process.kill(hospital.processId, 'SIGUSR2');
       },
@@ -151,7 +151,7 @@ it.skipIf(process.platform === 'win32').each<[string, StudyChanges]>([
   const study = await makeStudyOnDisk(temporaryFolder(), { rounds: 3, ...changes });
   const { adapters } = await pausedAt(study, []);
   expect(adapters).toHaveLength(1);
-  expect(await pausedAt(study, ['verified', 'linear-sum', 'step'])).toEqual({
+  expect(await pausedAt(study, ['verified', 'fittingLinear', 'step'])).toEqual({
     adapters,
     pauses: changes.steps ? 3 : 2,
   });

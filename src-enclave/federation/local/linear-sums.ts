@@ -5,7 +5,7 @@ import { expectDefined } from '../../common/base/expect.ts';
 import type { Journal } from '../../common/base/journal.ts';
 import { isOfValidation, type LinearOptions } from '../participants/linear-participant.ts';
 import { sumRule, type SumTerms } from '../../common/schemas/study/contributors.ts';
-import type { LinearProgress } from '../../common/schemas/study/hospital-events.ts';
+import type { WorkEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { LinearTerms } from '../../common/wire/linear-sums.ts';
 import type { Membership } from '../../common/wire/masked-steps.ts';
 import { linearRows } from '../../ml/recipe/linear-rows.ts';
@@ -32,7 +32,7 @@ export type LinearHost<Event> = {
   readonly status: (message: string) => Iterable<Event>;
   /** Warns the user of labels that seem to be swapped. Without it, the labels are not checked. */
   readonly onSwapped?: (labels: readonly number[]) => Iterable<Event>;
-  readonly onProgress?: ((event: LinearProgress) => void) | undefined;
+  readonly onProgress?: ((event: WorkEvent) => void) | undefined;
 };
 
 type Surroundings = {
@@ -55,7 +55,6 @@ export function linearSums<Event>(
   let site: LinearSite | null = null;
   let check: ReturnType<typeof labelCheck> | undefined;
   let sums = 0;
-  const onRead = (done: number, texts: number): void => onProgress?.({ kind: 'texts-read', done, texts });
   let fingerprint: Promise<string> | null = null;
   const fingerprintRows = async (): Promise<string> => {
     const hash = createHash('sha256');
@@ -92,11 +91,16 @@ export function linearSums<Event>(
         site = new LinearSite({ ...model, train, validation, termKey, revision: terms.revision });
         check = onSwapped && labelCheck({ ...model, train, revision: terms.revision });
       }
+      // Sums over the validation rows do not fit the linear models: they choose between models, also after later rounds.
+      const work: WorkEvent = isOfValidation(question.query)
+        ? { kind: 'working', activity: 'choosingModel' }
+        : { kind: 'working', activity: 'fittingLinear', done: ++sums };
+      const onRead = (done: number, total: number): void =>
+        onProgress?.(done < total ? { kind: 'working', activity: 'readingTexts', done, total } : work);
+      onProgress?.(work);
       const contribution = await site.contribute(question, { signal, onRead }, takes);
       const swapped = (await check?.(question)) ?? [];
       if (onSwapped && swapped.length > 0) yield* onSwapped(swapped);
-      // Sums over the validation rows do not fit the linear models: they choose between models, also after later rounds.
-      if (!isOfValidation(question.query)) onProgress?.({ kind: 'linear-sum', sums: ++sums });
       return contribution;
     },
   };

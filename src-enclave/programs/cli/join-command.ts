@@ -144,8 +144,7 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
       return event.step === event.steps
         ? `Trained the local-only model for ${plural(event.steps, 'step', 'steps')}.`
         : null;
-    case 'texts-read':
-    case 'linear-sum':
+    case 'working':
       return null;
     case 'compared':
       return describeCompared(event);
@@ -214,7 +213,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const show = (event: HospitalEvent, atMs: number): void => {
     if (atMs >= startedMs) asked.say(progress(event, atMs));
     // These events serve only the progress lines, and are not part of the `--json` output.
-    if (event.kind === 'texts-read' || event.kind === 'linear-sum') return;
+    if (event.kind === 'working') return;
     heard.push(event);
     if (event.kind === 'finished') last = event;
     const isPast = atMs < startedMs && transientEventKinds.has(event.kind);

@@ -23,11 +23,11 @@ function workOf(event: HospitalEvent): Work | null {
     const title = `${event.doing === 'compute' ? 'Computing' : 'Sending'} hidden states`;
     return { title, unit: 'part', done: event.done, total: event.parts };
   }
-  if (event.kind === 'texts-read')
-    return { title: 'Reading texts with the model', unit: 'text', done: event.done, total: event.texts };
-  if (event.kind === 'linear-sum')
-    return { title: 'Fitting the linear models', unit: 'sum', done: event.sums, total: null };
-  return null;
+  if (event.kind !== 'working' || event.done === undefined) return null;
+  const { activity, done, total = null } = event;
+  return activity === 'readingTexts'
+    ? { title: 'Reading texts with the model', unit: 'text', done, total }
+    : { title: 'Fitting the linear models', unit: 'sum', done, total };
 }
 
 /** Returns a function that takes each live event with its time, and returns a progress line if one is due. */
@@ -35,6 +35,9 @@ export function createJoinProgress(): (event: HospitalEvent, atMs: number) => st
   /** The state at the last line, or at the start of the current work. The remaining time is estimated from the rate since then. */
   let last: (Work & { readonly atMs: number }) | null = null;
   return (event, atMs) => {
+    const activity = event.kind === 'working' && event.activity;
+    if (activity === 'testing') return 'Evaluating the final model on this computer.';
+    if (activity === 'trainingLocalOnly') return 'Training and testing a local-only model for comparison.';
     const work = workOf(event);
     if (work === null) return null;
     const { title, unit, done, total } = work;

@@ -74,6 +74,7 @@ export async function runHospital(job: HospitalJob, surroundings: HospitalSurrou
 }
 
 class HospitalRun {
+  readonly #opened: Opened;
   readonly #job: HospitalJob;
   readonly #surroundings: HospitalSurroundings;
   readonly #folder: HospitalFolder;
@@ -91,13 +92,14 @@ class HospitalRun {
 
   constructor(opened: Opened, surroundings: HospitalSurroundings) {
     const { invitation, job, folder, model } = opened;
+    this.#opened = opened;
     this.#invitation = invitation;
     this.#job = job;
     this.#surroundings = surroundings;
     this.#folder = folder;
     this.#model = model;
     this.#status = new HospitalStatusFile(folder.path, invitation);
-    this.#result = new HospitalResult(opened, surroundings);
+    this.#result = new HospitalResult(opened, { ...surroundings, emit: this.#show });
     this.#gate = gateOf(opened, surroundings);
     this.#counts = new HospitalCounts(opened, this.#gate);
     this.#exchangeKeys = keyExchanger({ ...opened, show: (view) => this.#emit({ kind: 'members', ...view }) });
@@ -111,10 +113,9 @@ class HospitalRun {
       this.#counts.hear(event);
       this.#surroundings.emit(event, atMs);
     }
-    const opened = { invitation: this.#invitation, job: this.#job, folder: this.#folder, model: this.#model };
     if (this.#job.evaluatesShared)
-      for (const event of [...describeRows(opened), ...this.#counts.warnings()]) await this.#emit(event);
-    for await (const event of checkPadSupply(opened)) await this.#emit(event);
+      for (const event of [...describeRows(this.#opened), ...this.#counts.warnings()]) await this.#emit(event);
+    for await (const event of checkPadSupply(this.#opened)) await this.#emit(event);
     if (validates) {
       const { round, tensors } = await this.#runWithReconnect(modelToValidate);
       this.#gate.published = { round, adapterHash: adapterHash(tensors) };
@@ -150,7 +151,7 @@ class HospitalRun {
       onWaiting: ({ participation, ...note }) => {
         if (participation) this.#recorded = { participation };
         // A validator waits only for the final model, so it is not shown what each step is waiting for.
-        else if (!this.#invitation.validates) this.#show({ kind: 'waiting', ...note }, Date.now());
+        else if (!this.#invitation.validates) this.#show({ kind: 'waiting', ...note });
       },
       takePart,
     });
@@ -183,7 +184,6 @@ class HospitalRun {
     hasFarewell: boolean,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors, void> {
     const { hospital, terms } = this.#invitation;
-    const show = (event: HospitalEvent): void => this.#surroundings.emit(event, Date.now());
     const participant = new Participant<LocalEvent>({
       hasFarewell,
       id: hospital,
@@ -197,23 +197,18 @@ class HospitalRun {
               this.#model,
               { hospital, terms, membership },
               this.#folder,
-              show,
+              this.#show,
               this.#gate.onMemberRows,
             ),
           }
-        : this.#roundParts(show, membership)),
+        : this.#roundParts(membership)),
     });
     return participant.run(signal);
   }
 
-  #roundParts(show: (event: HospitalEvent) => void, membership: Credentials['membership']) {
+  #roundParts(membership: Credentials['membership']) {
     const { definition, train, inputsSha256, frozen } = this.#model;
-    const site = hospitalSite({
-      invitation: this.#invitation,
-      job: this.#job,
-      model: this.#model,
-      folder: this.#folder.path,
-    });
+    const site = hospitalSite({ ...this.#opened, folder: this.#folder.path });
     const runRound = journalledRound<LocalEvent>(
       {
         layout: definition.layout,
@@ -227,7 +222,7 @@ class HospitalRun {
         after: (round, session, parameters) => this.#evaluateOwn(round, session, parameters),
       },
     );
-    const linear = linearHostOf(this.#model, this.#invitation.terms, this.#folder, show);
+    const linear = linearHostOf(this.#model, this.#invitation.terms, this.#folder, this.#show);
     return roundParts(site, definition.layout, runRound, { frozen, linear, membership });
   }
 
@@ -331,6 +326,7 @@ class HospitalRun {
     const { validation, evaluator } = this.#model;
     const texts = evenlySpread(validation, this.#job.ownRows);
     if (this.#job.ownRows === 0 || texts.length === 0) return;
+    this.#show({ kind: 'working', activity: 'validating' });
     const { signal } = this.#surroundings;
     const evaluation = await evaluateModel(session, texts, evaluator, parameters, evaluationBatch, signal);
     yield { kind: 'evaluation', round, isShared: false, split: 'validation', ...evaluation };
@@ -391,8 +387,9 @@ class HospitalRun {
     if (event.kind === 'evaluation') for (const warning of this.#result.takeWarnings()) await this.#emit(warning);
   }
 
-  #show(event: HospitalEvent, atMs: number): void {
+  /** Reports an event to the parent process and the status file, without storing it. */
+  readonly #show = (event: HospitalEvent, atMs = Date.now()): void => {
     this.#surroundings.emit(event, atMs);
     this.#status.apply(event, atMs);
-  }
+  };
 }

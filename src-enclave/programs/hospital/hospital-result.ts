@@ -16,7 +16,7 @@ import { readDecision } from '../../ml/model/adapters/decision-file.ts';
 import { plusWords } from '../../ml/model/heads/word-head.ts';
 import { withoutDetails } from '../../common/schemas/results/case-figures.ts';
 import { asTrained, type Decision } from '../../common/schemas/results/decision.ts';
-import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
+import type { HospitalEvent, WorkEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { Contender } from '../../common/schemas/study/counts.ts';
 import { evaluationBatch } from '../../workflows/runs/evaluation/evaluated-rows.ts';
 import { savePublishedModel } from '../../workflows/runs/folder/run-adapter.ts';
@@ -57,6 +57,10 @@ export class HospitalResult {
     this.#opened = opened;
     this.#surroundings = surroundings;
     this.folder = adapterFolderIn(opened.folder.path, opened.invitation.terms.isSimulated);
+  }
+
+  #begin(activity: WorkEvent['activity']): void {
+    this.#surroundings.emit({ kind: 'working', activity }, Date.now());
   }
 
   #judgeOf({ words, isComplete }: PublishedModel): Judge {
@@ -118,6 +122,7 @@ export class HospitalResult {
 
   /** Evaluates a round's published model on this hospital's validation set. */
   async validate(tensors: NamedTensors): Promise<Evaluation> {
+    this.#begin('validating');
     const published = this.#unpack(tensors);
     const { parameters, decision } = published;
     const judged = await this.#judgeOf(published)(parameters, this.#opened.model.validation, decision);
@@ -160,6 +165,7 @@ export class HospitalResult {
   async saveAndTest(adapter: NamedTensors): Promise<TestedResult | null> {
     const { invitation, job, model } = this.#opened;
     const { counts } = invitation.terms;
+    if (job.evaluatesShared) this.#begin('testing');
     if (counts?.given !== undefined) return await this.#testGiven(adapter);
     const published = this.#unpack(adapter);
     const [{ parameters, decision: shared }, judge] = [published, this.#judgeOf(published)];

@@ -14,7 +14,7 @@ import { scheduleOf } from '../../ml/training/dp/dp-recipe.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { privacySpent } from '../../federation/local/site-noise.ts';
 import type { LinearHost } from '../../federation/local/linear-sums.ts';
-import type { HospitalEvent, LinearProgress } from '../../common/schemas/study/hospital-events.ts';
+import type { HospitalEvent, WorkEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { Site } from '../../federation/local/trainer.ts';
 import { linearStageIn } from '../../common/wire/linear-sums.ts';
@@ -104,7 +104,7 @@ export function linearHostOf(
   { heldOut }: Pick<HospitalModel, 'heldOut'>,
   terms: StudyTerms,
   folder: Pick<HospitalFolder, 'linear' | 'linearKey'>,
-  onProgress?: (event: LinearProgress) => void,
+  onProgress?: (event: WorkEvent) => void,
 ): LinearHost<Extract<HospitalEvent, { kind: 'status' | 'warning' }>> | undefined {
   const stage = linearStageIn(terms);
   return (

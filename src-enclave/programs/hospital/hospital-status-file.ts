@@ -7,7 +7,7 @@ import { statusFileName, statusFileText } from '../../common/ipc/status-file.ts'
 import { noProgress, withEvent } from '../../common/schemas/study/study-progress.ts';
 import { describeStanding, type StudyPlace } from './hospital-status.ts';
 
-/** The minimum interval between updates caused by training steps. */
+/** The minimum interval between updates caused by training steps and other progress. */
 const stepsEveryMs = 5000;
 
 /** Events that do not advance the rounds, and therefore do not clear the last status message, such as a notice from the study office. */
@@ -41,10 +41,12 @@ export class HospitalStatusFile {
   }
 
   apply(event: HospitalEvent, atMs: number): void {
+    const activity = this.#progress.work?.activity;
     this.#progress = withEvent(this.#progress, { event, atMs }, true);
     if (event.kind === 'status') this.#lastMessage = event.message;
     else if (!backgroundEventKinds.has(event.kind)) this.#lastMessage = null;
-    if (event.kind === 'step' && Date.now() - this.#lastMs < stepsEveryMs) return;
+    const isProgress = ['step', 'alone-step', 'working'].includes(event.kind);
+    if (isProgress && activity === this.#progress.work?.activity && Date.now() - this.#lastMs < stepsEveryMs) return;
     this.#lastMs = Date.now();
     const text = statusFileText(process.pid, new Date(), {
       role: 'hospital',

@@ -17,13 +17,23 @@ import { hospitalNameIn, withHospitalNames } from '../../common/i18n/hospital-na
 
 export type StudyPlace = Pick<InvitationBody, 'hospital' | 'terms'>;
 
+const activities = {
+  readingTexts: 'reading its texts with the model',
+  fittingLinear: 'fitting the linear models with the other hospitals',
+  choosingModel: 'comparing models on the validation sets with the other hospitals',
+  validating: 'evaluating the model on its validation set',
+  testing: 'evaluating the final model',
+  trainingLocalOnly: 'training and testing a local-only model for comparison',
+};
+
 export function describeStanding(progress: StudyProgress, { hospital: id, terms }: StudyPlace): string {
-  const { link, phase, phaseSinceMs, round, step, steps, deadlineMs, waiting, counts } = withHospitalNames(
+  const { link, phase, phaseSinceMs, round, step, steps, deadlineMs, waiting, counts, work } = withHospitalNames(
     terms,
     progress,
   );
   const hospital = hospitalNameIn(terms, id);
   if (phase === 'finished') return `${allRoundsAreComplete(round, terms.rounds)}; ${hospital} has finished.`;
+  if (work !== undefined) return `${hospital} has been ${activities[work.activity]} since ${isoTime(work.sinceMs)}.`;
   const isTogether = terms.steps !== undefined;
   const hasTrained = phase === 'training' && !isTogether && steps > 0 && step === steps;
   // Local computation continues without a connection.

@@ -149,6 +149,7 @@ export async function evaluateLocalOnly(
   { invitation, folder, model }: Opened,
   { emit, signal }: Surroundings,
 ): Promise<Judgement> {
+  emit({ kind: 'working', activity: 'trainingLocalOnly' }, Date.now());
   const own = localOnlyFolder(folder.path);
   await mkdir(own, { recursive: true, mode: 0o700 });
   const running = trainAndEvaluateLocalOnly(invitation, model, await openJournal(own, 'training'), signal);

@@ -4,7 +4,7 @@
 import { expectDefined } from '../../common/base/expect.ts';
 import type { MaskingOptions } from '../../federation/participants/secure-fedsgd-participant.ts';
 import type { Stepping } from '../../federation/participants/fedsgd-participant.ts';
-import type { HospitalEvent, LinearProgress } from '../../common/schemas/study/hospital-events.ts';
+import type { HospitalEvent, WorkEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { InvitationBody } from '../../common/schemas/study/study.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { HospitalModel } from './hospital-model.ts';
@@ -17,7 +17,7 @@ export function stepAnswers(
   model: Pick<HospitalModel, 'train' | 'heldOut' | 'definition' | 'session' | 'frozen'>,
   invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'membership'>,
   folder: Pick<HospitalFolder, 'path' | 'sums' | 'linear' | 'samplingSecret'>,
-  onProgress?: (event: LinearProgress) => void,
+  onProgress?: (event: WorkEvent) => void,
   onMemberRows?: MaskingOptions['onMemberRows'],
 ): Stepping<StepEvent> {
   const { train, session, frozen } = model;

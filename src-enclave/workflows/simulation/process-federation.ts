@@ -351,8 +351,7 @@ export class ProcessFederation {
       case 'counts-sent':
       case 'members':
       case 'alone-step':
-      case 'texts-read':
-      case 'linear-sum':
+      case 'working':
       case 'compared':
     }
     this.#hooks?.onEvent(this, hospital, event);

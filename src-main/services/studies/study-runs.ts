@@ -319,7 +319,6 @@ export class StudyRuns {
   }
 
   #handleEvent(study: Study, event: HospitalEvent, atMs: number, isLive: boolean): void {
-    if (event.kind === 'texts-read' || event.kind === 'linear-sum') return; // Only `cloister join` shows these.
     const before = study.progress;
     study.progress = withEvent(before, { event, atMs }, isLive);
     if (isLive) {

@@ -131,7 +131,13 @@ function offline({ progress, terms }: StudyView, nowMs: number): StudyStatus {
 
 function connected(study: StudyView, nowMs: number): StudyStatus {
   const { progress, terms } = study;
-  const { phase, phaseSinceMs, round, step, steps, lastReportMs, waiting } = progress;
+  const { phase, phaseSinceMs, round, step, steps, lastReportMs, waiting, work } = progress;
+  if (work !== undefined)
+    return {
+      tone: 'onTime',
+      first: say(work.activity, { done: count(work.done ?? 0), total: count(work.total ?? 0) }),
+      second: [preparedSince(work.sinceMs, nowMs)],
+    };
   const since = { since: time(phaseSinceMs), sofar: duration(nowMs - phaseSinceMs) };
   const place = { round: count(round), rounds: count(terms.rounds) };
   if (waiting !== null && phase !== 'computing-states' && phase !== 'sending-states') {

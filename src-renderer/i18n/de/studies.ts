@@ -279,6 +279,12 @@ export const studies: Texts<typeof english> = {
     quiet: 'Der Trainingsprozess antwortet seit {{silent}} nicht.',
     quietNext:
       'Letzte Antwort: {{heard}}. Es geht kein Fortschritt verloren; das Training wird ab dem letzten Schritt fortgesetzt.',
+    readingTexts: 'Das Modell liest Texte auf diesem Computer: Text {{done}} von {{total}}.',
+    fittingLinear: 'Die linearen Modelle werden mit den anderen Krankenhäusern angepasst.',
+    choosingModel: 'Die Modelle werden mit den anderen Krankenhäusern auf den Validierungsdaten verglichen.',
+    validating: 'Das Modell wird auf dem Validierungsdatensatz dieses Krankenhauses ausgewertet.',
+    testing: 'Das fertige Modell wird auf diesem Computer ausgewertet.',
+    trainingLocalOnly: 'Zum Vergleich wird ein Modell nur mit den Daten dieses Krankenhauses trainiert und getestet.',
     computingStates: 'Die zu sendenden Hidden States werden berechnet: Teil {{step}} von {{steps}}.',
     sendingStates: 'Verschlüsselte Hidden States werden an den Server gesendet: Teil {{step}} von {{steps}}.',
     serverTraining:

@@ -266,6 +266,12 @@ export const studies = defineTexts({
     noDeadline: 'There is no deadline: the round ends when all hospitals have contributed.',
     quiet: 'The training process has not responded for {{silent}}.',
     quietNext: 'Last response: {{heard}}. No progress is lost, because training resumes from the last step.',
+    readingTexts: 'Reading texts with the model on this computer: text {{done}} of {{total}}.',
+    fittingLinear: 'Fitting the linear models with the other hospitals.',
+    choosingModel: 'Comparing models on the validation sets with the other hospitals.',
+    validating: 'Evaluating the model on this hospital’s validation set.',
+    testing: 'Evaluating the final model on this computer.',
+    trainingLocalOnly: 'Training and testing a model on this hospital’s data only, for comparison.',
     computingStates: 'Computing the hidden states to send: part {{step}} of {{steps}}.',
     sendingStates: 'Sending encrypted hidden states to the server: part {{step}} of {{steps}}.',
     serverTraining:

@@ -31,9 +31,17 @@ describe('the progress lines of join', () => {
     ]);
   });
 
+  it('announce the computations after the last round at once', () => {
+    const activities = ['validating', 'testing', 'trainingLocalOnly'] as const;
+    expect(linesOf(activities.map((activity) => ({ kind: 'working', activity })))).toEqual([
+      expect.stringMatching(/^Evaluating the final model/),
+      expect.stringMatching(/local-only model/),
+    ]);
+  });
+
   it.each<[RegExp, (done: number) => HospitalEvent]>([
-    [/text 11 of 20 /, (done) => ({ kind: 'texts-read', done, texts: 20 })],
-    [/linear models, sum 11\.$/, (sums) => ({ kind: 'linear-sum', sums })],
+    [/text 11 of 20 /, (done) => ({ kind: 'working', activity: 'readingTexts', done, total: 20 })],
+    [/linear models, sum 11\.$/, (done) => ({ kind: 'working', activity: 'fittingLinear', done })],
     [/server .* step 11 of 20 /, (at) => ({ kind: 'server-step', round: 1, step: at, steps: 20, ...numbers })],
     [/local-only .* step 11 of 20 /, (at) => ({ kind: 'alone-step', step: at, steps: 20 })],
     [

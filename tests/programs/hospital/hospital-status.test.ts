@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { HospitalStatusFile } from '../../../src-enclave/programs/hospital/hospital-status-file.ts';
-import type { HospitalEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
+import type { HospitalEvent, WorkEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import { statusFileName, statusFileSchema } from '../../../src-enclave/common/ipc/status-file.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
@@ -83,6 +83,25 @@ it.each<[string, readonly HospitalEvent[]]>([
   ],
 ])('%s', async (sentence, events) => {
   expect(await sentenceAfter(events)).toBe(sentence);
+});
+
+const working = (activity: WorkEvent['activity']): HospitalEvent => ({ kind: 'working', activity });
+const lastStep = { kind: 'step', round: 1, step: 4, steps: 4, ...numbers } as const;
+
+it.each<[RegExp, readonly HospitalEvent[]]>([
+  [/reading its texts/, [working('fittingLinear'), working('readingTexts')]],
+  [/fitting the linear models/, [working('fittingLinear'), waiting(), warning, { ...verified, isAgain: true }]],
+  [/waiting for birch/, [working('fittingLinear'), waiting('birch')]],
+  [/fitting the linear models/, [working('fittingLinear'), waiting('birch'), working('fittingLinear')]],
+  [/step 1 of 4: ash has been training/, [working('choosingModel'), { ...lastStep, step: 1 }]],
+  [/evaluating the model/, [announced, lastStep, working('validating')]],
+  [/evaluating the model/, [published, working('validating'), waiting('birch')]],
+  [/waiting since/, [working('choosingModel'), published]],
+  [/offline/, [working('fittingLinear'), offline]],
+  [/evaluating the final model/, [published, waiting('birch'), working('testing')]],
+  [/local-only model/, [published, working('trainingLocalOnly'), { kind: 'alone-step', step: 1, steps: 2 }, warning]],
+])('names a computation until it ends: %s', async (sentence, events) => {
+  expect(await sentenceAfter([connecting, verified, ...events])).toMatch(sentence);
 });
 
 it('tells of work in common where hospitals train step by step', async () => {

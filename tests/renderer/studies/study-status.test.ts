@@ -2,6 +2,7 @@
 // shown more open than it is.
 
 import { describe, expect, it } from 'vitest';
+import { workSchema } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import type { StudyView } from '../../../src-main/contract/index.ts';
 import {
   chosenStudy,
@@ -66,6 +67,11 @@ describe('the status of a study', () => {
       ['serverSilent', 'waitingResult', 'waitingResultNext', 'closesAt'],
     ],
     ['computing what is sent', during({ phase: 'computing-states' }), ['onTime', 'computingStates', 'preparingSince']],
+    ...workSchema.shape.activity.options.map((activity): [string, StudyView, readonly string[]] => [
+      activity,
+      during({ phase: 'waiting-round', lastReportMs: 0, work: { activity, sinceMs: nowMs } }),
+      ['onTime', activity, 'preparingSince'],
+    ]),
     ['sending it', during({ phase: 'sending-states' }), ['onTime', 'sendingStates', 'preparingSince']],
     ['trained elsewhere', during({ phase: 'server-training' }), ['onTime', 'serverTraining', 'preparingSince']],
     ['between rounds', during({ phase: 'waiting-round' }), ['serverSilent', 'waitingRound', 'waitingRoundNext']],

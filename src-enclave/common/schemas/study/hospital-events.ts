@@ -31,6 +31,13 @@ export const serverProofSchema = z.object({
 });
 export type ServerProof = z.infer<typeof serverProofSchema>;
 
+/** A hospital's computation that has no training steps to report. `done` and `total` count texts, or the sums on this connection. */
+export const workSchema = z.object({
+  activity: z.enum(['readingTexts', 'fittingLinear', 'choosingModel', 'validating', 'testing', 'trainingLocalOnly']),
+  done: z.int().positive().optional(),
+  total: z.int().positive().optional(),
+});
+
 export const hospitalEventSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('connecting'), server: z.string() }),
   z.object({ kind: z.literal('verified'), proof: serverProofSchema, isAgain: z.boolean() }),
@@ -122,10 +129,8 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
     folder: z.string().nullable(),
     participation,
   }),
-  /** In the linear stage: how many texts the frozen model has read. This event is not stored. */
-  z.object({ kind: z.literal('texts-read'), done: z.int().positive(), texts: z.int().positive() }),
-  /** In the linear stage: how many sums this hospital has computed on the current connection. This event is not stored. */
-  z.object({ kind: z.literal('linear-sum'), sums: z.int().positive() }),
+  /** A computation has begun or advanced. It lasts until the next event of the study (study-progress.ts). This event is not stored. */
+  workSchema.extend({ kind: z.literal('working') }),
   /** One step of the local-only training that follows the study for comparison. This event is not stored. */
   z.object({ kind: z.literal('alone-step'), step: z.int().positive(), steps: z.int().positive() }),
   /**
@@ -140,7 +145,7 @@ export const hospitalEventSchema = z.discriminatedUnion('kind', [
   }),
 ]);
 export type HospitalEvent = z.infer<typeof hospitalEventSchema>;
-export type LinearProgress = Extract<HospitalEvent, { kind: 'texts-read' | 'linear-sum' }>;
+export type WorkEvent = Extract<HospitalEvent, { kind: 'working' }>;
 
 /** An event with its time. Events from older versions were stored without a time. */
 export const timedEventSchema = z.object({ event: hospitalEventSchema, atMs: z.number() });

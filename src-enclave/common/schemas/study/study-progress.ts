@@ -3,7 +3,7 @@
 // connection.
 
 import { withConfusion } from '../results/case-figures.ts';
-import type { TimedEvent } from './hospital-events.ts';
+import type { HospitalEvent, TimedEvent } from './hospital-events.ts';
 import type { StudyProgress, StudyRound } from './study-record.ts';
 import { wasInRound } from '../results/stage-record.ts';
 
@@ -46,6 +46,7 @@ export function unlinked(progress: StudyProgress, nowMs: number, phase: 'idle' |
     lastReportMs: nowMs,
     deadlineMs: null,
     waiting: null,
+    work: undefined,
     step: 0,
     steps: 0,
     states: null,
@@ -55,7 +56,18 @@ export function unlinked(progress: StudyProgress, nowMs: number, phase: 'idle' |
 
 export function withEvent(progress: StudyProgress, timed: TimedEvent, isLive: boolean): StudyProgress {
   const told = withHistory(progress, timed);
-  return isLive ? withLiveState({ ...told, lastReportMs: timed.atMs }, timed) : told;
+  if (!isLive) return told;
+  const work = told.work && outlasts(told.work, timed.event) ? told.work : undefined;
+  return withLiveState({ ...told, work, lastReportMs: timed.atMs }, timed);
+}
+
+/**
+ * Returns true if a computation continues after an event. A hospital does one thing at a time, so only its progress, its warnings and what
+ * arrives in the background leave it running. The server sends a wait note about a sum only to hospitals that have contributed to it.
+ */
+function outlasts({ activity }: NonNullable<StudyProgress['work']>, event: HospitalEvent): boolean {
+  if (event.kind === 'waiting') return event.hospitals.length === 0 || activity === 'validating';
+  return event.kind === 'verified' ? event.isAgain : ['working', 'alone-step', 'warning'].includes(event.kind);
 }
 
 function withRound(progress: StudyProgress, round: number, change: Partial<StudyRound>): StudyProgress {
@@ -147,8 +159,7 @@ function withHistory(progress: StudyProgress, { event, atMs }: TimedEvent): Stud
     case 'server-step':
     case 'counts-sent':
     case 'alone-step':
-    case 'texts-read':
-    case 'linear-sum':
+    case 'working':
     case 'status':
     case 'waiting':
       return progress;
@@ -226,6 +237,11 @@ function withLiveState(progress: StudyProgress, { event, atMs }: TimedEvent): St
     }
     case 'alone-step':
       return { ...progress, aloneStep: { step: event.step, steps: event.steps } };
+    case 'working': {
+      const { kind: _kind, ...work } = event;
+      const sinceMs = progress.work?.activity === work.activity ? progress.work.sinceMs : atMs;
+      return { ...progress, work: { ...work, sinceMs } };
+    }
     case 'waiting': {
       const { kind: _kind, late, ...note } = event;
       return { ...progress, ...(late && { late }), waiting: note.hospitals.length === 0 ? null : note };
@@ -240,8 +256,6 @@ function withLiveState(progress: StudyProgress, { event, atMs }: TimedEvent): St
     case 'finished':
     case 'count':
     case 'counts-sent':
-    case 'texts-read':
-    case 'linear-sum':
     case 'members':
     case 'left':
     case 'compared':

@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import { parseHostPort } from '../../base/host-port.ts';
 import { datasetNameSchema } from '../datasets/dataset.ts';
-import { serverProofSchema } from './hospital-events.ts';
+import { serverProofSchema, workSchema } from './hospital-events.ts';
 import { recordIdSchema } from '../datasets/records.ts';
 import { confusionSchema, metricsSchema, statesSchema } from '../results/run-events.ts';
 import { failureSchema } from '../results/run-record.ts';
@@ -179,6 +179,8 @@ const studyProgressSchema = z.object({
     'finished',
   ]),
   phaseSinceMs: timeMs,
+  /** The computation that is in progress, if any. A status shows it instead of the phase. */
+  work: workSchema.extend({ sinceMs: timeMs }).optional(),
   lastReportMs: timeMs,
   rounds: z.array(studyRoundSchema),
   /** This hospital's part in the server's stage record, once the server has sent it. */

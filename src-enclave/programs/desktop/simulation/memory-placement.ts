@@ -109,8 +109,7 @@ export class MemoryPlacement implements Placement {
   async #takePart(name: string, hospital: VirtualHospital, signal: AbortSignal): Promise<void> {
     const onNews = (event: HospitalEvent): void => {
       this.#watch.hear(name, event);
-      if (event.kind === 'linear-sum' || event.kind === 'texts-read' || event.kind === 'states')
-        this.#context.onHeartbeat?.();
+      if (event.kind === 'working' || event.kind === 'states') this.#context.onHeartbeat?.();
     };
     for (;;) {
       const forgeries = this.#forgeries;
