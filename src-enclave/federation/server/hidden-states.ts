@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
+import type { SplitExamples } from '../local/linear-course.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
 import {
   nameOfSealed,
@@ -14,18 +15,13 @@ import {
 } from '../../security/storage/sealed-records.ts';
 import { areWithin, partAboutSchema, textsBehindCut, type CutLimits } from '../../ml/training/activations/cut-parts.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
-import { readingWindows, type CutStates } from '../../ml/training/activations/cut-states.ts';
+import { readingWindows } from '../../ml/training/activations/cut-states.ts';
 import { decodeStates, type StateFormat } from '../../ml/training/activations/state-bytes.ts';
 
 export type Offer = { readonly key: Uint8Array; readonly parts: readonly string[] };
 
-/** Training examples without their input tokens, together with access to their hidden states. */
-export type CutExamples = {
+export type CutExamples = SplitExamples & {
   readonly counts: ReadonlyMap<string, number>;
-  readonly texts: readonly EncodedText[];
-  /** The examples for evaluation. */
-  readonly heldOut: readonly EncodedText[];
-  readonly states: CutStates;
   /**
    * The key for the DP-SGD noise, which is a hash of all contributing hospitals' keys. No hospital can compute it without the others' keys.
    * It is never written to disk, and it is the same after a restart.

@@ -17,8 +17,7 @@ import type { HospitalEvent } from '../../common/schemas/study/hospital-events.t
 import { encodeTensorFrame } from '../../common/wire/tensor-frame.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import type { InvitationBody, StudyRecipe, WaitNote } from '../../common/schemas/study/study.ts';
-import { evaluationBatch } from '../../workflows/runs/evaluation/evaluated-rows.ts';
-import { evaluateModel, evenlySpread } from '../../ml/training/evaluation/evaluation.ts';
+import { evaluationBatch, evaluateModel, evenlySpread } from '../../ml/training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
 import { numberPeople } from '../../ml/training/activations/cut-parts.ts';
 import { hiddenStatesFolder, removeParts } from '../../security/storage/sent-states.ts';

@@ -18,14 +18,18 @@ import { withoutDetails } from '../../common/schemas/results/case-figures.ts';
 import { asTrained, type Decision } from '../../common/schemas/results/decision.ts';
 import type { HospitalEvent, WorkEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { Contender } from '../../common/schemas/study/counts.ts';
-import { evaluationBatch } from '../../workflows/runs/evaluation/evaluated-rows.ts';
 import { savePublishedModel } from '../../workflows/runs/folder/run-adapter.ts';
 import { withParents, type Lineage, withFineTuning } from '../../common/schemas/results/provenance.ts';
 import { isByPerson } from '../../workflows/runs/plan/plan-dp-sgd.ts';
 import { trainingOfStudy } from '../../workflows/runs/provenance/trainings.ts';
 import { runOfStudy } from '../../workflows/runs/study-permit.ts';
 import { profileOf, writeProfile } from '../../workflows/runs/predict/text-profile.ts';
-import { judgeModel, type Evaluation, type Judgement } from '../../ml/training/evaluation/evaluation.ts';
+import {
+  evaluationBatch,
+  judgeModel,
+  type Evaluation,
+  type Judgement,
+} from '../../ml/training/evaluation/evaluation.ts';
 import type { CompleteModel } from '../../ml/training/linear/fit-linear.ts';
 import { unpackModel, type PublishedModel, fineTuningIn } from '../../ml/training/linear/published-model.ts';
 import { localOnlyFolder, evaluateLocalOnly, evaluateSavedAdapter } from './local-only-comparison.ts';

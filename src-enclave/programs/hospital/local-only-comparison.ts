@@ -13,63 +13,21 @@ import { asTrained, type Decision } from '../../common/schemas/results/decision.
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import { linearForm, isReadWhole } from '../../common/options/reading.ts';
-import { trainingNumberSchema } from '../../common/schemas/results/run-events.ts';
 import type { InvitationBody } from '../../common/schemas/study/study.ts';
-import { defaultHyperparameters, withTuningRate } from '../../common/options/default-hyperparameters.ts';
-import { evaluationBatch } from '../../workflows/runs/evaluation/evaluated-rows.ts';
+import { localTuning, recipeInStudy } from '../../federation/local/local-only.ts';
 import { openAdapter } from '../../workflows/runs/open-adapter.ts';
-import { trainerOptions } from '../../ml/recipe/schedule.ts';
-import { judgeModel, type Judgement } from '../../ml/training/evaluation/evaluation.ts';
-import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
+import { evaluationBatch, judgeModel, type Judgement } from '../../ml/training/evaluation/evaluation.ts';
 import { revisionFor } from '../../common/wire/linear-sums.ts';
 import { FrozenModel, hasLinearHead } from '../../ml/training/head-first/frozen-model.ts';
-import { learnHeadFirst, type Tune } from '../../ml/training/head-first/head-first.ts';
+import { learnHeadFirst } from '../../ml/training/head-first/head-first.ts';
 import { ModelSession } from '../../ml/training/model-session.ts';
-import { trainingRecipe, warmupFraction, withPasses } from '../../ml/training/scale-to-dataset.ts';
 import { besideShared } from '../../ml/training/evaluation/paired.ts';
-import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
-import { areLong } from '../../ml/training/batching/windows.ts';
 import { classOf } from '../../ml/model/objectives/objective.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { journalledRound } from './round-training.ts';
 import { answersOf, ownDecision, type Judge } from './shared-result.ts';
 import { adapterFolderIn, whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { fitAtSite } from '../../ml/training/fields/fit-at-site.ts';
-
-/**
- * Returns the trainer options for local-only training on `rows` rows, with the duration and learning rates of the terms. A study in rounds
- * (trained by the hospitals or by the server) gives the same total number of epochs. A synchronous study gives its recipe, fitted to the
- * number of rows.
- * @param usual If given, the default recipe of `cloister train` is used instead.
- */
-export function localOnlyOptions(
-  { terms, hospital }: Pick<InvitationBody, 'terms' | 'hospital'>,
-  rows: number,
-  usual: {
-    readonly isLong: boolean;
-    readonly maxPasses?: number | undefined;
-    readonly hasRandomHead?: boolean | undefined;
-  } | null = null,
-): TrainerOptions {
-  const { recipe, rounds, steps, hospitals } = terms;
-  const { task, learningRate, headLearningRate } = recipe;
-  const rates = { learningRate, headLearningRate };
-  const plain = defaultHyperparameters(recipe);
-  const defaults = usual?.hasRandomHead ? plain : withTuningRate(plain, { ...recipe, model: terms.model.name });
-  const numbers = usual
-    ? withPasses(
-        trainingRecipe(defaults, { ...usual, rows, task, open: trainingNumberSchema.options }),
-        task,
-        rows,
-        usual.maxPasses,
-      )
-    : steps === undefined
-      ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
-      : trainingRecipe({ ...rates, batch: recipe.batch, epochs: steps.passes }, { rows, task, open: steps.fitted });
-  const total = numbers.epochs * Trainer.stepsPerEpoch(rows, numbers.batch);
-  const warmup = steps === undefined && !usual ? 0 : warmupFraction;
-  return trainerOptions({ warmup, ...recipe, ...numbers }, total, hospitals.indexOf(hospital));
-}
 
 /**
  * Trains the local-only model and evaluates it on the test set. It trains as `cloister train` would if the terms read whole texts and the
@@ -85,36 +43,13 @@ async function* trainAndEvaluateLocalOnly(
   const [{ layout }, form, { judgeLinear }] = [definition, linearForm(invitation.terms.recipe), model.evaluator];
   if (form && judgeLinear) return await judgeLinear(await fitAtSite(form, train, { signal }), test, { signal });
   const isHeadFirst = isReadWhole(invitation.terms.recipe) && hasLinearHead(definition);
-  const tune: Tune<HospitalEvent> = async function* (
-    texts,
-    start,
-    labelOffsets,
-    { maxPasses, passagesBy, hasRandomHead } = {},
-  ) {
-    const options = {
-      ...localOnlyOptions(
-        invitation,
-        texts.length,
-        isHeadFirst ? { isLong: areLong(texts), maxPasses, hasRandomHead } : null,
-      ),
-      ...(labelOffsets && { roundRules: { labelOffsets } }),
-      passagesBy,
-    };
+  const tune = localTuning(recipeInStudy(invitation, isHeadFirst), (texts, options, start) => {
     const runRound = journalledRound<HospitalEvent>(
       { layout, texts, inputsSha256, journal, withSession: (work) => work(model.session()) },
-      {
-        step: (_round, { step, steps }) => ({ kind: 'alone-step', step, steps }),
-        after: async function* () {
-          yield* [];
-        },
-      },
+      { step: (_round, { step, steps }) => ({ kind: 'alone-step', step, steps }) },
     );
-    const trained = yield* runRound(
-      { round: 1, adapter: splitParameters(layout, start), options, spent: null },
-      signal,
-    );
-    return trained?.parameters ?? start;
-  };
+    return runRound({ round: 1, adapter: splitParameters(layout, start), options, spent: null }, signal);
+  });
   const initial = await model.initial();
   if (!isHeadFirst) {
     const values = yield* tune(train, initial, null);

@@ -45,7 +45,7 @@ export function journalledRound<Event>(
   options: RoundTrainingOptions,
   events: {
     readonly step: (round: number, step: TimedStep) => Event;
-    readonly after: (
+    readonly after?: (
       round: number,
       session: ModelSession,
       parameters: Float32Array,
@@ -69,7 +69,7 @@ export function journalledRound<Event>(
         return 'continue';
       };
       yield* trainResumably(trainer, { isDue: () => true, write }, tell, signal);
-      yield* events.after(round, session, trainer.parameters);
+      if (events.after) yield* events.after(round, session, trainer.parameters);
       return trainer;
     });
   };

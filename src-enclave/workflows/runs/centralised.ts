@@ -7,12 +7,11 @@ import { bytesOfStates } from '../../ml/training/activations/cut-parts.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { learnAsBefore } from '../../ml/training/head-first/earlier/learn.ts';
 import { learnHeadFirst, type Learned, type Tune } from '../../ml/training/head-first/head-first.ts';
-import { withPasses, type TrainingNumbers } from '../../ml/training/scale-to-dataset.ts';
-import { Trainer } from '../../ml/training/trainer.ts';
+import type { TrainingNumbers } from '../../ml/training/scale-to-dataset.ts';
+import { localTuning } from '../../federation/local/local-only.ts';
 import { reportLinearModel } from './linear-result.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import type { RunContext } from './run-context.ts';
-import { trainerOptions } from '../../ml/recipe/schedule.ts';
 import { plannedRecipe } from '../../common/schemas/results/run-events.ts';
 import type { TimedStep } from '../../ml/training/resumable-training.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
@@ -55,24 +54,18 @@ type Training = {
   readonly toEvent: (step: TimedStep) => RunEvent | null;
 };
 
-/** Returns a function that fine-tunes for all epochs, without validation, restarts or early stopping. */
+/** Returns a function that fine-tunes with the run's settings and journal. */
 export function plainTuning(context: RunContext, { name, stream, numbers, toEvent }: Training): Tune<RunEvent> {
-  return async function* (texts, initial, labelOffsets, { maxPasses, passagesBy, hasRandomHead } = {}) {
-    const { plan } = context.prepared;
-    const given = withStartRate(numbers(texts), context.options, hasRandomHead);
-    const own = withPasses(given, plan.data.task, texts.length, maxPasses);
-    const steps = own.epochs * Trainer.stepsPerEpoch(texts.length, own.batch);
-    const options = trainerOptions({ ...plannedRecipe(plan), ...own }, steps, stream);
-    const rules = labelOffsets && { roundRules: { labelOffsets } };
-    const trainer = yield* context.train(
-      { name, isRound: false },
-      texts,
-      { ...options, ...rules, passagesBy },
-      { initial },
-      toEvent,
-    );
-    return trainer.parameters;
-  };
+  const { plan } = context.prepared;
+  return localTuning(
+    {
+      ...plannedRecipe(plan),
+      task: plan.data.task,
+      stream,
+      numbers: (texts, hasRandomHead) => withStartRate(numbers(texts), context.options, hasRandomHead),
+    },
+    (texts, options, initial) => context.train({ name, isRound: false }, texts, options, { initial }, toEvent),
+  );
 }
 
 /** Fits the linear extractor, which leaves the adapter as it is. The fit is deterministic, so a resumed run repeats it. */

@@ -5,7 +5,7 @@
 import { expectDefined } from '../../common/base/expect.ts';
 import type { RunEvent, Setting } from '../../common/schemas/results/run-events.ts';
 import type { SimulateOptions } from '../../common/options/run-options.ts';
-import { defaultHyperparameters, withTuningRate } from '../../common/options/default-hyperparameters.ts';
+import { numbersInSimulation } from '../../federation/local/local-only.ts';
 import { remarks } from '../../common/i18n/en/findings.ts';
 import { localOnlyTestRows } from '../runs/evaluation/evaluated-rows.ts';
 import { trainingHospitals } from '../runs/plan/planned-steps.ts';
@@ -15,11 +15,8 @@ import type { EvaluatedRows } from '../runs/evaluation/run-evaluator.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { evenlySpread } from '../../ml/training/evaluation/evaluation.ts';
 import { besideShared } from '../../ml/training/evaluation/paired.ts';
-import { trainingRecipe, type TrainingNumbers } from '../../ml/training/scale-to-dataset.ts';
 import { Trainer } from '../../ml/training/trainer.ts';
-import { areLong } from '../../ml/training/batching/windows.ts';
 import { evaluationEvent } from './measured.ts';
-import { isTuningChosen } from '../../ml/recipe/schedule.ts';
 import type { TimedStep } from '../../ml/training/resumable-training.ts';
 import { linearForm } from '../../common/options/reading.ts';
 
@@ -46,25 +43,12 @@ async function* trainAndTest(
   const name = hospital === null ? setting : `${setting} ${hospital}`;
   const toEvent = (step: TimedStep): RunEvent | null =>
     step.step <= alreadyReportedSteps ? null : { kind: 'step', setting, hospital, round: null, ...step };
-  const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
-  if (plan.training.headFirst === undefined) {
-    const tune = plainTuning(context, { name, stream, numbers: () => ofFederation, toEvent });
-    return await context.testOther({ parameters: yield* tune(rows.train, initial, null) }, limit);
-  }
-  // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
-  const arePassesOpen = options.together === 'steps' || (options.dpSgd ?? plan.federation?.split?.linear) !== undefined;
-  const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
-  const usual = withTuningRate(defaultHyperparameters(options), options);
-  const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
-  const numbers = (own: readonly EncodedText[]): TrainingNumbers =>
-    trainingRecipe(given, { rows: own.length, task: plan.data.task, open, isLong: areLong(own) });
+  const { numbers, isTuningAsked } = numbersInSimulation(options, plan);
   const tune = plainTuning(context, { name, stream, numbers, toEvent });
+  if (plan.training.headFirst === undefined)
+    return await context.testOther({ parameters: yield* tune(rows.train, initial, null) }, limit);
   yield* readOnce(context, [...rows.train, ...rows.validation, ...evenlySpread(texts.test, limit)]);
-  const learned = yield* trainCentralised(context, {
-    ...rows,
-    tune,
-    isTuningAsked: isTuningChosen({ ...options, open }),
-  });
+  const learned = yield* trainCentralised(context, { ...rows, tune, isTuningAsked });
   return await context.testOther(learned, limit);
 }
 

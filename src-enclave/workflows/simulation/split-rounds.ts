@@ -17,8 +17,7 @@ import { serverLayersId } from '../../federation/server/server-layers.ts';
 import { cutLimits } from '../../ml/training/activations/cut-parts.ts';
 import { validationShare } from '../../federation/local/linear-sums.ts';
 import { journalEvery } from '../runs/run-context.ts';
-import { SplitTrainer } from '../runs/split/split-trainer.ts';
-import { journalPace } from '../../ml/training/resumable-training.ts';
+import { SplitTrainer } from '../../federation/local/split-trainer.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { dpSgdOptions, privacySpent } from '../../federation/local/site-noise.ts';
@@ -52,7 +51,7 @@ export const splitRounds: RunRounds = async function* (context, { batch, rounds 
         { round, published },
         {
           saved: state.progress?.party === name ? state.progress : null,
-          isDue: journalPace(journalEvery),
+          every: journalEvery,
           write: async (snapshot) => {
             state.progress = { party: name, snapshot };
             await context.journal();

@@ -15,6 +15,8 @@ import { classesOf, type HeadConfig } from '../../model/model-definition.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { ProgressOptions } from '../linear/site.ts';
 
+export const evaluationBatch = 16;
+
 export type Evaluation = { readonly metrics: Metrics; readonly confusion: Confusion | null };
 
 /** The prediction for one text: the predicted class or, if a text can have several labels or spans, the counts of matches. */

@@ -1,6 +1,5 @@
-// The batch size for evaluation, and the limits on how many rows are evaluated.
+// The limits on how many rows are evaluated.
 
-export const evaluationBatch = 16;
 /** The number of validation rows for quick checks, such as of a hospital's local model in every round. It is enough to follow progress. */
 export const quickCheckRows = 64;
 /**

@@ -19,7 +19,7 @@ import { labelledCount } from '../../../ml/training/batching/collate.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
 import { Trainer } from '../../../ml/training/trainer.ts';
 import { chosenOptions } from '../plan/chosen-options.ts';
-import { evaluationBatch } from './evaluated-rows.ts';
+import { evaluationBatch } from '../../../ml/training/evaluation/evaluation.ts';
 import { trainerOptions } from '../../../ml/recipe/schedule.ts';
 import { prepareRun, type PreparedRun } from '../prepare-run.ts';
 import { expectSupport, isGenerative } from '../../../common/schemas/tasks/index.ts';

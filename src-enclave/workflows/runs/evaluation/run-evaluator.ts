@@ -6,6 +6,7 @@ import { withoutDetails } from '../../../common/schemas/results/case-figures.ts'
 import { withholdBaseline } from '../../../common/schemas/results/withheld-baseline.ts';
 import { withBaseline } from '../../../ml/training/evaluation/baseline.ts';
 import {
+  evaluationBatch,
   evenlySpread,
   judgeModel,
   type Evaluation,
@@ -13,7 +14,6 @@ import {
   type Prediction,
 } from '../../../ml/training/evaluation/evaluation.ts';
 import type { Learned } from '../../../ml/training/head-first/head-first.ts';
-import { evaluationBatch } from './evaluated-rows.ts';
 import { scoreGeneration } from './score-generation.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';

@@ -15,7 +15,8 @@ import { batchInStudy } from '../../../ml/training/batching/fitting-batch.ts';
 import { windowsAtOnce } from '../../../ml/training/batching/window-steps.ts';
 import { hasManyWindows } from '../../../ml/training/batching/windows.ts';
 import { tuningPlan, type TuningPlan } from '../../../ml/training/linear/tuning-plan.ts';
-import { evaluationBatch, quickCheckRows } from '../evaluation/evaluated-rows.ts';
+import { quickCheckRows } from '../evaluation/evaluated-rows.ts';
+import { evaluationBatch } from '../../../ml/training/evaluation/evaluation.ts';
 import { keyWindows, responseCost, stepCost, windowFill } from './expected-work.ts';
 
 export type HospitalSize = {

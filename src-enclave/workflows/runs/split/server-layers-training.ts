@@ -16,10 +16,7 @@ import { unpackModel } from '../../../ml/training/linear/published-model.ts';
 import { readTrainingPosition, writeTrainingPosition } from '../../../ml/training/training-position.ts';
 import { recipeOfTerms } from '../../../ml/recipe/stored.ts';
 import { defineModel, openNamedModel } from '../run-model.ts';
-import { journalPace } from '../../../ml/training/resumable-training.ts';
-import { SplitTrainer } from './split-trainer.ts';
-
-const journalEvery = 20;
+import { SplitTrainer } from '../../../federation/local/split-trainer.ts';
 
 type BackSurroundings = { readonly storeRoot: string; readonly threads: number; readonly folder: string };
 
@@ -71,7 +68,7 @@ export async function openServerLayers(
             lossSince: found.lossSince ?? 0,
             isStale: found.inputs !== inputs,
           },
-          isDue: journalPace(journalEvery),
+          every: 20,
           write: (snapshot, lossSince) =>
             journal.write([writeTrainingPosition({ round, base: terms.initialAdapter, inputs, lossSince }, snapshot)]),
         },

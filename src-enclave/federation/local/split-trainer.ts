@@ -2,27 +2,24 @@
 // rounds, as in centralised training. Only its state is journalled: the linear stage is deterministic, so it is fitted again after a
 // restart, and the result is bit-identical.
 
-import type { NamedTensors } from '../../../common/base/named-tensors.ts';
-import type { Executor } from '../../../ml/engine/executor.ts';
-import { flatParameters, splitParameters } from '../../../ml/engine/parameter-layout.ts';
-import type { TrainingResult } from '../../../federation/participants/participant.ts';
-import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
-import type { Recipe } from '../../../ml/recipe/recipe.ts';
-import { trainerNumbers, trainerOptions } from '../../../ml/recipe/schedule.ts';
-import type { CutExamples } from '../../../federation/server/hidden-states.ts';
-import type { ServerLayersStep } from '../../../federation/server/server-layers.ts';
-import { evaluatorOf } from '../../../ml/tasks/index.ts';
-import { batchInStudy } from '../../../ml/training/batching/fitting-batch.ts';
-import type { DpSgdOptions } from '../../../ml/training/dp/dp-sgd.ts';
-import { evaluateModel, type Evaluation } from '../../../ml/training/evaluation/evaluation.ts';
-import { startFromHead } from '../../../ml/training/head-first/fit-head.ts';
-import { FrozenModel } from '../../../ml/training/head-first/frozen-model.ts';
-import type { ProgressOptions } from '../../../ml/training/linear/site.ts';
-import { ModelSession } from '../../../ml/training/model-session.ts';
-import { trainResumably, type Next, type TimedStep } from '../../../ml/training/resumable-training.ts';
-import { Trainer, type TrainerSnapshot } from '../../../ml/training/trainer.ts';
-import { evaluationBatch } from '../evaluation/evaluated-rows.ts';
-import { linearCourse, type Course } from './linear-course.ts';
+import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import type { Executor } from '../../ml/engine/executor.ts';
+import { flatParameters, splitParameters } from '../../ml/engine/parameter-layout.ts';
+import type { TrainingResult } from '../participants/participant.ts';
+import type { ModelDefinition } from '../../ml/model/model-definition.ts';
+import type { Recipe } from '../../ml/recipe/recipe.ts';
+import { trainerNumbers, trainerOptions } from '../../ml/recipe/schedule.ts';
+import { evaluatorOf } from '../../ml/tasks/index.ts';
+import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
+import type { DpSgdOptions } from '../../ml/training/dp/dp-sgd.ts';
+import { evaluateModel, evaluationBatch, type Evaluation } from '../../ml/training/evaluation/evaluation.ts';
+import { startFromHead } from '../../ml/training/head-first/fit-head.ts';
+import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
+import type { ProgressOptions } from '../../ml/training/linear/site.ts';
+import { ModelSession } from '../../ml/training/model-session.ts';
+import { journalPace, trainResumably, type Next, type TimedStep } from '../../ml/training/resumable-training.ts';
+import { Trainer, type TrainerSnapshot } from '../../ml/training/trainer.ts';
+import { linearCourse, type Course, type SplitExamples } from './linear-course.ts';
 
 type SplitTraining = {
   readonly definition: ModelDefinition;
@@ -31,7 +28,7 @@ type SplitTraining = {
   readonly rounds: number;
   /** The parameters before the first round. */
   readonly initial: Float32Array;
-  readonly examples: CutExamples;
+  readonly examples: SplitExamples;
   /** The DP-SGD settings, whose `steps` cover all rounds. Null without differential privacy. */
   readonly privacy: DpSgdOptions | null;
 };
@@ -46,12 +43,13 @@ type SavedTraining = {
 
 type SplitJournal = {
   readonly saved: SavedTraining | null;
-  readonly isDue: (step: number) => boolean;
+  /** The maximum number of steps between two snapshots. */
+  readonly every: number;
   readonly write: (snapshot: TrainerSnapshot, lossSince: number) => Promise<unknown>;
 };
 
 /** A finished step. `step` and `steps` count within the round; `before` and `ahead` are the steps of earlier and later rounds. */
-type SplitStep = ServerLayersStep & Readonly<Record<'before' | 'ahead' | 'roundPasses', number>>;
+type SplitStep = TimedStep & Readonly<Record<'before' | 'ahead' | 'roundPasses', number>>;
 
 /** Returns the course without a linear stage: every round takes equally many steps and publishes the bare adapter. */
 function plainCourse(session: ModelSession, training: SplitTraining): Course {
@@ -95,7 +93,7 @@ export class SplitTrainer {
    */
   async *round<Event>(
     { round, published }: { readonly round: number; readonly published: NamedTensors },
-    { saved, isDue, write }: SplitJournal,
+    { saved, every, write }: SplitJournal,
     tell: (step: SplitStep) => AsyncIterable<Event> | Iterable<Event>,
     progress: ProgressOptions,
   ): AsyncGenerator<Event, TrainingResult, void> {
@@ -124,7 +122,8 @@ export class SplitTrainer {
     };
     // The loss is not protected by differential privacy, so it is neither stored nor published.
     const save = (snapshot: TrainerSnapshot) => write({ ...snapshot, ...(privacy && { lossSum: 0 }) }, lossSince);
-    if (start.step < end) yield* trainResumably(trainer, { isDue, write: save }, afterStep, progress.signal);
+    if (start.step < end)
+      yield* trainResumably(trainer, { isDue: journalPace(every), write: save }, afterStep, progress.signal);
     return {
       adapter: await course.publish(splitParameters(definition.layout, trainer.parameters), progress),
       examples: examples.texts.length,

@@ -2,28 +2,37 @@
 // linear stage as one site. Each round's adapter is combined with that stage, never with an earlier round's model, so published word
 // weights always come from the current rows (docs/decisions/0031-a-split-server-is-one-site.md).
 
-import type { NamedTensors } from '../../../common/base/named-tensors.ts';
-import { flatParameters, splitParameters } from '../../../ml/engine/parameter-layout.ts';
-import type { TrainingResult } from '../../../federation/participants/participant.ts';
-import { withoutDetails } from '../../../common/schemas/results/case-figures.ts';
-import type { SplitLinear } from '../../../common/schemas/results/run-events.ts';
-import type { Recipe } from '../../../ml/recipe/recipe.ts';
-import { linearRows } from '../../../ml/recipe/linear-rows.ts';
-import { trainerNumbers, trainerOptions } from '../../../ml/recipe/schedule.ts';
-import { splitNumbers } from '../../../ml/recipe/split.ts';
-import type { CutExamples } from '../../../federation/server/hidden-states.ts';
-import { evaluatorOf } from '../../../ml/tasks/index.ts';
-import { areLong } from '../../../ml/training/batching/windows.ts';
-import type { Evaluation } from '../../../ml/training/evaluation/evaluation.ts';
-import type { FrozenModel } from '../../../ml/training/head-first/frozen-model.ts';
-import { asLearned } from '../../../ml/training/head-first/head-first.ts';
-import { chooseModel } from '../../../ml/training/linear/choose-model.ts';
-import { fitLinearStage } from '../../../ml/training/linear/fit-linear.ts';
-import { mixOf, priorOffsets } from '../../../ml/training/linear/label-prior.ts';
-import { historyAfter, packModel, unpackModel } from '../../../ml/training/linear/published-model.ts';
-import { LinearSite, type ProgressOptions } from '../../../ml/training/linear/site.ts';
-import { passesOverLongTexts, tuningPlan } from '../../../ml/training/linear/tuning-plan.ts';
-import { Trainer, type TrainerOptions } from '../../../ml/training/trainer.ts';
+import type { NamedTensors } from '../../common/base/named-tensors.ts';
+import { flatParameters, splitParameters } from '../../ml/engine/parameter-layout.ts';
+import type { TrainingResult } from '../participants/participant.ts';
+import { withoutDetails } from '../../common/schemas/results/case-figures.ts';
+import type { SplitLinear } from '../../common/schemas/results/run-events.ts';
+import type { Recipe } from '../../ml/recipe/recipe.ts';
+import { linearRows } from '../../ml/recipe/linear-rows.ts';
+import { trainerNumbers, trainerOptions } from '../../ml/recipe/schedule.ts';
+import { splitNumbers } from '../../ml/recipe/split.ts';
+import { evaluatorOf } from '../../ml/tasks/index.ts';
+import type { CutStates } from '../../ml/training/activations/cut-states.ts';
+import type { EncodedText } from '../../ml/training/batching/encode.ts';
+import { areLong } from '../../ml/training/batching/windows.ts';
+import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
+import type { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
+import { asLearned } from '../../ml/training/head-first/head-first.ts';
+import { chooseModel } from '../../ml/training/linear/choose-model.ts';
+import { fitLinearStage } from '../../ml/training/linear/fit-linear.ts';
+import { mixOf, priorOffsets } from '../../ml/training/linear/label-prior.ts';
+import { historyAfter, packModel, unpackModel } from '../../ml/training/linear/published-model.ts';
+import { LinearSite, type ProgressOptions } from '../../ml/training/linear/site.ts';
+import { passesOverLongTexts, tuningPlan } from '../../ml/training/linear/tuning-plan.ts';
+import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
+
+/** Training examples without their input tokens, together with access to their hidden states. */
+export type SplitExamples = {
+  readonly texts: readonly EncodedText[];
+  /** The examples for evaluation. */
+  readonly heldOut: readonly EncodedText[];
+  readonly states: CutStates;
+};
 
 /** How one set of examples is trained, and what is published. */
 export type Course = {
@@ -42,7 +51,7 @@ type ToFit = {
   readonly recipe: Recipe;
   readonly linear: SplitLinear;
   readonly rounds: number;
-  readonly examples: CutExamples;
+  readonly examples: SplitExamples;
 };
 
 /** Fits the linear stage, and plans fine-tuning from its result. @throws Failure cancelled, engine-failed. */

@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
+import { localTuning, recipeInStudy } from '../../../src-enclave/federation/local/local-only.ts';
+import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
+import { sampleTerms } from '../../support/federation/sample-terms.ts';
+
+const text: EncodedText = { ids: new Int32Array(4), typeIds: new Int32Array(4), target: 0 };
+
+/** Returns the options that birch's local-only model is trained with. */
+async function optionsOf(terms: StudyTerms, rows: number, isHeadFirst = false) {
+  const tune = localTuning(recipeInStudy({ terms, hospital: 'birch' }, isHeadFirst), async function* (_, options) {
+    yield await Promise.resolve(options);
+    return null;
+  });
+  const texts = Array.from({ length: rows }, () => text);
+  const [options] = await Array.fromAsync(tune(texts, new Float32Array(), null));
+  return options;
+}
+
+it('trains for as many epochs as all rounds of the study', async () => {
+  const terms = sampleTerms({ rounds: 5 });
+  const options = await optionsOf({ ...terms, recipe: { ...terms.recipe, epochs: 2 } }, 64);
+  expect(options).toMatchObject({ epochs: 10, batchSize: 16, stream: 1, schedule: { totalSteps: 40, warmupSteps: 0 } });
+});
+
+it('fits the recipe of a synchronous study to the rows of the hospital', async () => {
+  const steps = { leastRows: 4, passes: 3, fitted: ['batch', 'epochs', 'learningRate'] as const, rates: {} };
+  const terms = sampleTerms({ steps: { ...steps, fitted: [...steps.fitted] } });
+  const few = await optionsOf(terms, 96);
+  expect(few).toMatchObject({ epochs: 16, batchSize: 4 });
+  expect(few?.learningRate).toBeLessThan(terms.recipe.learningRate);
+  expect(await optionsOf(terms, 10_000)).toMatchObject({ epochs: 3, batchSize: 16 });
+});
+
+it('uses the defaults of train after a linear stage, whatever the study’s length', async () => {
+  const options = await optionsOf(sampleTerms({ rounds: 9 }), 10_000, true);
+  expect(options).toMatchObject({ epochs: 3, batchSize: 16, headLearningRate: 5e-3 });
+});
