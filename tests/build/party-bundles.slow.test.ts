@@ -46,9 +46,9 @@ const permitted = {
     paths: names(
       'federation/coordinators/ federation/server/ programs/server/ data/rows/conversation.ts reports/format.ts reports/local-time.ts',
       'workflows/runs/split/ workflows/runs/run-model.ts workflows/runs/choose-pooling.ts',
-      ...names('serve-command evidence-flags read-flags invocation interrupts keep-awake report-error exit-codes').map(
-        (name) => `programs/cli/${name}.ts`,
-      ),
+      ...names(
+        'serve-command evidence-flags read-flags invocation interrupts keep-awake report-error exit-codes own-process',
+      ).map((name) => `programs/cli/${name}.ts`),
     ),
     packages: names(
       'ws prom-client bintrees tdigest @opentelemetry/api',

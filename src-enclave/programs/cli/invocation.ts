@@ -9,11 +9,11 @@ export type GivenFlags = Readonly<Record<string, unknown>>;
 /** Human-readable output. Null means that nothing is printed. */
 type Lines = string | readonly string[] | null;
 
-export type Invocation = {
+export type Invocation<Context = CliContext> = {
   readonly given: GivenFlags;
   /** True if the output is JSON for a program (`--json`). */
   readonly isJson: boolean;
-  readonly context: CliContext;
+  readonly context: Context;
   /** Prints human-readable lines. Prints nothing with `--json`. */
   readonly say: (lines: Lines) => void;
   /** Reports an event, as one JSON object with `--json` and as human-readable lines otherwise. */
@@ -23,7 +23,12 @@ export type Invocation = {
 };
 
 /** @param command The command's full name, such as `dataset list`. */
-export function createInvocation(command: string, given: GivenFlags, isJson: boolean, context: CliContext): Invocation {
+export function createInvocation<Context extends Pick<CliContext, 'stdout'>>(
+  command: string,
+  given: GivenFlags,
+  isJson: boolean,
+  context: Context,
+): Invocation<Context> {
   const say: Invocation['say'] = (lines) => {
     if (!isJson) for (const line of [lines ?? []].flat()) context.stdout.write(`${printable(line)}\n`);
   };

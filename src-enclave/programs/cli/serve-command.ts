@@ -17,9 +17,7 @@ import { keepAwake } from './keep-awake.ts';
 import { withLocalTimes } from '../../reports/local-time.ts';
 
 /** The part of an invocation that serving needs. The server's image provides it without the rest of the command line. */
-export type ServeInvocation = Pick<Invocation, 'given' | 'tell' | 'print'> & {
-  readonly context: Pick<CliContext, 'stderr' | 'interrupts' | 'exitNow' | 'cores' | 'storeRoot'>;
-};
+export type ServeInvocation = Invocation<Pick<CliContext, 'stderr' | 'interrupts' | 'exitNow' | 'cores' | 'storeRoot'>>;
 
 function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
   if (optionalText(given, 'listen') !== null || server === null) return requiredAddress(given, 'listen');
