@@ -5,7 +5,7 @@ import { imageConfig, partyConfig, stagingFolder } from './configs.ts';
 
 const bundles = {
   'server image': imageConfig('server', stagingFolder),
-  'hospital image': imageConfig('hospital', stagingFolder),
+  'full image': imageConfig('full', stagingFolder),
   'hospital process': partyConfig('hospital'),
   'office process': partyConfig('office'),
 };

@@ -114,17 +114,17 @@ const withoutText: Plugin = {
 };
 
 /**
- * The bundle of a bootable image, whose init process starts `cloister.js`. For a server that is a program which can only serve, and for an
- * attested hospital it is the whole command line.
+ * The bundle of a bootable image, whose init process starts `cloister.js`. In the server image that is a program which can only serve. In
+ * the full image it is the whole command line, which can serve or join a study.
  */
-export function imageConfig(party: 'server' | 'hospital', folder: string): InlineConfig {
+export function imageConfig(kind: 'server' | 'full', folder: string): InlineConfig {
   const init = 'src-enclave/programs/server/image/guest/init.ts';
   const server = {
     ...entriesOf('row-worker', 'onnx-worker'),
     cloister: 'src-enclave/programs/server/server-process.ts',
     init,
   };
-  const config = party === 'server' ? nodeConfig(server, 'es', withoutText) : commandConfig({ init }, folder);
+  const config = kind === 'server' ? nodeConfig(server, 'es', withoutText) : commandConfig({ init }, folder);
   const rolldownOptions = {
     // These comments would name where the sources lie, and the order of imports would go by where a linked node_modules does.
     experimental: { attachDebugInfo: 'none' },

@@ -77,7 +77,7 @@ async function buildImage(out: string, given: GivenFlags, work: string): Promise
   };
   const kernel = readFileSync(join(debian, find('boot/vmlinuz-*')));
   const stub = readFileSync(join(debian, find('linuxx64.efi.stub')));
-  await build(imageConfig(given['server'] === true ? 'server' : 'hospital', join(work, 'bundle')));
+  await build(imageConfig(given['server'] === true ? 'server' : 'full', join(work, 'bundle')));
   const initrd = makeInitrd(join(work, 'bundle'), debian, find);
   const program = makeImage(stub, { release: ownRelease(), kernel, commandLine, initrd });
   const measured = measure(readImage(program, 'the image'), snp);
