@@ -4,7 +4,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
-import { examplesSection, helpPartsOf, type HelpParts } from '../src-enclave/programs/cli/command-help.ts';
+import { examplesFor, examplesSection, type Examples } from '../src-enclave/programs/cli/command-help.ts';
 import { withAlias } from '../src-enclave/programs/cli/flag-aliases.ts';
 import { jsonFlag, type Flag } from '../src-enclave/programs/cli/flags.ts';
 import { programNotes } from '../src-enclave/programs/cli/help-texts.ts';
@@ -18,14 +18,14 @@ type NamedCommand = {
   readonly name: string;
   readonly depth: number;
   readonly text: CommandText;
-  readonly help: HelpParts;
+  readonly examples: Examples;
 };
 
 const flatten = (texts: readonly CommandText[], parent?: NamedCommand): NamedCommand[] =>
   texts.flatMap((text) => {
     const name = `${parent?.name ?? 'cloister'} ${text.name}`;
-    const help = helpPartsOf(name.replace('cloister ', ''), text.examples, parent?.text.examples);
-    const command = { name, depth: parent === undefined ? 0 : parent.depth + 1, text, help };
+    const examples = text.examples ?? examplesFor(name.replace('cloister ', ''), parent?.text.examples);
+    const command = { name, depth: parent === undefined ? 0 : parent.depth + 1, text, examples };
     return [command, ...flatten(text.commands ?? [], command)];
   });
 
@@ -49,14 +49,14 @@ function groupsOf({ flags = [] }: CommandText): Map<string, Flag[]> {
   return groups;
 }
 
-function commandBlocks({ name, depth, text, help }: NamedCommand): string[] {
+function commandBlocks({ name, depth, text, examples }: NamedCommand): string[] {
   const positional = Object.entries(text.arguments ?? {});
   const usage = [name, ...positional.map(([syntax]) => syntax), text.run === undefined ? '<command>' : '[flags]'];
   return [
     `${'#'.repeat(depth + 3)} ${name}`,
     prose(descriptionOf(text)),
     // The examples of a command that only groups subcommands appear with those subcommands.
-    fenced([usage.join(' '), ...examplesSection(text.run === undefined ? [] : help.examples)].join('\n\n')),
+    fenced([usage.join(' '), ...examplesSection(text.run === undefined ? [] : examples)].join('\n\n')),
     ...table(
       ['argument', 'description'],
       positional.map(([syntax, description]) => [code(syntax), prose(description)]),
@@ -72,7 +72,7 @@ function commandBlocks({ name, depth, text, help }: NamedCommand): string[] {
         ]),
       ),
     ]),
-    ...(help.notes === '' ? [] : [fenced(help.notes)]),
+    ...(text.notes === undefined ? [] : [fenced(text.notes)]),
   ];
 }
 

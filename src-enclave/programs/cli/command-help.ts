@@ -3,41 +3,29 @@
 import { Help, type Command } from 'commander';
 import { withAlias } from './flag-aliases.ts';
 
-export type HelpParts = {
-  /** Each example is a `$ cloister …` line, optionally followed by an indented explanation. */
-  readonly examples: readonly string[];
-  /** The text after the examples, such as exit codes. It may be empty. */
-  readonly notes: string;
-};
+/** Each example has the arguments that follow `cloister`, and may have an explanation. */
+export type Examples = readonly (readonly [line: string, explanation?: string])[];
 
-const examplePattern = /^ {2}\$ .*(?:\n {6}\S.*)*/gm;
+/** Selects the examples that run one command, such as `model add`. */
+export const examplesFor = (name: string, examples: Examples = []): Examples =>
+  examples.filter(([line]) => `${line} `.startsWith(`${name} `));
 
-/**
- * Divides a command's help text into examples and notes. A subcommand without a text of its own takes its examples from its parent's.
- * @param name The command's name without the program's name, such as `model add`.
- */
-export function helpPartsOf(name: string, own: string | undefined, parents = ''): HelpParts {
-  const all = (own ?? parents).match(examplePattern) ?? [];
-  if (own !== undefined)
-    return { examples: all, notes: own.replace('Examples:', '').replace(examplePattern, '').trim() };
-  return { examples: all.filter((example) => new RegExp(`^ {2}\\$ cloister ${name}(?!\\S)`).test(example)), notes: '' };
+export function examplesSection(examples: Examples): string[] {
+  const lines = examples.map(
+    ([line, explanation]) => `  $ cloister ${line}${explanation ? `\n      ${explanation}` : ''}`,
+  );
+  return lines.length === 0 ? [] : [['Examples:', ...lines].join('\n')];
 }
-
-export const examplesSection = (examples: readonly string[]): string[] =>
-  examples.length === 0 ? [] : [['Examples:', ...examples].join('\n')];
 
 /** Commander treats both spellings as one option, but leaves the typed one among the command's arguments. */
 const wantsShortHelp = ({ args }: Command): boolean => args.includes('-h') && !args.includes('--help');
 
-/**
- * @param name The command's name without the program's name.
- * @param common The flags that `-h` lists. If it is absent, `-h` prints the same as `--help`.
- */
+/** `name` omits the program's name. Without `commonFlags`, `-h` prints the same as `--help`. */
 export function configureCommandHelp(
   command: Command,
   name: string,
-  { examples, notes }: HelpParts,
-  common: readonly string[] | undefined,
+  examples: Examples,
+  { notes = '', commonFlags: common }: { readonly notes?: string; readonly commonFlags?: readonly string[] },
 ): void {
   const isShort = (): boolean => common !== undefined && wantsShortHelp(command);
   const standard = new Help();

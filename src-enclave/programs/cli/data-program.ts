@@ -24,7 +24,7 @@ import {
   vaultExamples,
 } from './data-help.ts';
 import { output } from './flags.ts';
-import { actions, type CommandText } from './program-parts.ts';
+import { actions, type CommandText, type TopCommand } from './program-parts.ts';
 
 const aDataset = { '<name>': 'name of the dataset' };
 const aRecord = { '<id>': 'ID of the record' };
@@ -121,9 +121,10 @@ const vaultCommands: readonly CommandText[] = [
   ),
 ];
 
-export const dataCommands: readonly CommandText[] = [
+export const dataCommands: readonly TopCommand[] = [
   {
     name: 'import',
+    role: 'data',
     arguments: { '[source]': 'CSV, TSV, JSONL, Parquet or FHIR NDJSON file, OMOP folder, or folder of text files' },
     summary: 'import and de-identify a dataset',
     description: 'Reads exported data, checks it for identifiers, and registers it as a dataset on this computer.',
@@ -136,6 +137,7 @@ export const dataCommands: readonly CommandText[] = [
   },
   {
     name: 'dataset',
+    role: 'data',
     summary: 'list, show, verify and remove datasets',
     description: 'Manages the datasets on this computer, and shows their contents and permitted uses.',
     examples: datasetExamples,
@@ -143,6 +145,7 @@ export const dataCommands: readonly CommandText[] = [
   },
   {
     name: 'record',
+    role: 'data',
     summary: 'manage records of projects, ethics approvals, agreements and consents',
     description: 'Manages the governance records that permit the use of a dataset.',
     examples: recordExamples,
@@ -150,6 +153,7 @@ export const dataCommands: readonly CommandText[] = [
   },
   {
     name: 'consent',
+    role: 'data',
     summary: 'check, add and withdraw consent',
     description: 'Manages what a dataset may be used for, and withdraws patients or datasets from use.',
     examples: consentExamples,
@@ -157,6 +161,7 @@ export const dataCommands: readonly CommandText[] = [
   },
   {
     name: 'vault',
+    role: 'data',
     summary: 'manage the encrypted storage for datasets and records',
     description:
       'Manages the encrypted storage for datasets and records. Its key is protected by the system keystore or a passphrase.',
@@ -165,6 +170,7 @@ export const dataCommands: readonly CommandText[] = [
   },
   {
     name: 'egress',
+    role: 'hospital',
     summary: 'show what studies have sent from this computer',
     description:
       'Shows how much data each study has sent from this computer, as counted separately by the enclave and the network relay.',

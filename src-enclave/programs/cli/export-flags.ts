@@ -1,5 +1,6 @@
 // Defines the flags and help examples of `cloister export`.
 
+import type { Examples } from './command-help.ts';
 import { type FlagGroup, jsonFlag, passphraseFlag } from './flags.ts';
 
 export const exportFlags: readonly FlagGroup[] = [
@@ -24,10 +25,13 @@ export const exportFlags: readonly FlagGroup[] = [
   ['Output:', ['--out <path>', 'new folder or .gguf file to write'], jsonFlag],
 ];
 
-export const exportExamples = `
-Examples:
-  $ cloister export runs/notes --format gguf --precision q8_0 --out notes
-      export a GGUF file for llama-server, with a Modelfile for ollama create
-  $ cloister export runs/delirium --format onnx --out delirium
-      export a classifier for ONNX Runtime, with a script that reproduces Cloister’s predictions
-`;
+export const exportExamples: Examples = [
+  [
+    'export runs/notes --format gguf --precision q8_0 --out notes',
+    'export a GGUF file for llama-server, with a Modelfile for ollama create',
+  ],
+  [
+    'export runs/delirium --format onnx --out delirium',
+    'export a classifier for ONNX Runtime, with a script that reproduces Cloister’s predictions',
+  ],
+];

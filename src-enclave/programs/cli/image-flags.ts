@@ -1,7 +1,7 @@
 // Declares the commands for the measured server image (`policy` and `tpm-key`), and the flags that describe an attested machine.
 
 import { output, type Flag } from './flags.ts';
-import type { CommandText } from './program-parts.ts';
+import type { TopCommand } from './program-parts.ts';
 
 export const tpmFlag: Flag = ['--tpm <device>', 'TPM device, or the Unix socket of a TPM emulator', '/dev/tpmrm0'];
 
@@ -11,9 +11,10 @@ export const snpFlags: readonly Flag[] = [
   ['--vcpu-type <name>', 'QEMU CPU model: EPYC-v4, EPYC-Milan, EPYC-Genoa or EPYC-Turin'],
 ];
 
-export const imageCommands: readonly CommandText[] = [
+export const imageCommands: readonly TopCommand[] = [
   {
     name: 'policy',
+    role: 'office',
     arguments: { '<image...>': 'cloister.efi, or the folder created by npm run image' },
     summary: 'create and sign an attestation policy for a server image',
     flags: [
@@ -38,13 +39,13 @@ export const imageCommands: readonly CommandText[] = [
       ],
       output,
     ],
-    examples: `
-Examples:
-  $ cloister policy image --tpm-key 5d1c… --sign signer.pem
-      accept this image on the machine with this TPM
-  $ cloister policy image --snp-firmware OVMF.amdsev.fd --vcpus 4 --vcpu-type EPYC-Genoa --rules rules.json --sign signer.pem
-      accept this image in any SEV-SNP guest with this firmware and these CPUs
-`,
+    examples: [
+      ['policy image --tpm-key 5d1c… --sign signer.pem', 'accept this image on the machine with this TPM'],
+      [
+        'policy image --snp-firmware OVMF.amdsev.fd --vcpus 4 --vcpu-type EPYC-Genoa --rules rules.json --sign signer.pem',
+        'accept this image in any SEV-SNP guest with this firmware and these CPUs',
+      ],
+    ],
     run: async (asked, ...images) =>
       await (
         await import('./policy-command.ts')
@@ -55,13 +56,10 @@ Examples:
   },
   {
     name: 'tpm-key',
+    role: 'server',
     summary: 'print this machine’s TPM key hash for use in a policy',
     flags: [['Options:', tpmFlag], output],
-    examples: `
-Examples:
-  $ cloister tpm-key
-      run this on the machine with the TPM; the image also prints the hash on its console
-`,
+    examples: [['tpm-key', 'run this on the machine with the TPM; the image also prints the hash on its console']],
     run: async (asked) => await (await import('./policy-command.ts')).printTpmKey(asked),
   },
 ];

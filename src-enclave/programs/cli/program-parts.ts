@@ -4,10 +4,11 @@
 import { Option, type Command } from 'commander';
 import { createInvocation, type Invocation, type GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
-import { configureCommandHelp, helpPartsOf } from './command-help.ts';
+import { configureCommandHelp, examplesFor, type Examples } from './command-help.ts';
 import type { ExitCode } from './exit-codes.ts';
 import { aliasOf, explainAliases, resolveAliases } from './flag-aliases.ts';
 import type { FlagGroup } from './flags.ts';
+import type { roles } from './help-texts.ts';
 
 export type OnExit = (exitCode: ExitCode) => void;
 
@@ -21,12 +22,16 @@ export type CommandText = {
   readonly flags?: readonly FlagGroup[];
   /** The flags that `-h` lists, for a command that has too many to read at a glance. */
   readonly commonFlags?: readonly string[];
-  /** The examples, followed by any notes. A subcommand without this text shows its parent's examples for it. */
-  readonly examples?: string;
+  /** A subcommand without examples shows those of its parent that run it. */
+  readonly examples?: Examples;
+  /** The text at the end of `--help`, such as exit codes. */
+  readonly notes?: string;
   /** Runs the command. Returning no exit code means success. Absent if the command only groups subcommands. */
   readonly run?: (asked: Invocation, ...values: readonly (string | undefined)[]) => Promise<ExitCode | void>;
   readonly commands?: readonly CommandText[];
 };
+
+export type TopCommand = CommandText & { readonly role: keyof typeof roles };
 
 export const descriptionOf = ({ summary, description }: CommandText): string =>
   description ?? `${summary[0]?.toUpperCase()}${summary.slice(1)}.`;
@@ -57,7 +62,7 @@ export function addCommands(
   texts: readonly CommandText[],
   context: CliContext,
   onExit: OnExit,
-  parentExamples?: string,
+  parentExamples?: Examples,
 ): Command {
   for (const text of texts) {
     const { name, summary, flags = [], examples, run, commands } = text;
@@ -74,7 +79,7 @@ export function addCommands(
       }
     }
     const words = wordsOf(command);
-    configureCommandHelp(command, words, helpPartsOf(words, examples, parentExamples), text.commonFlags);
+    configureCommandHelp(command, words, examples ?? examplesFor(words, parentExamples), text);
     if (run !== undefined)
       command.action(async () => {
         const isJson = command.getOptionValue('json') === true;

@@ -32,9 +32,11 @@ import {
   acceleratorExamples,
   answerExamples,
   auditExamples,
+  auditNotes,
   benchExamples,
   commonFlags,
   doctorExamples,
+  doctorNotes,
   evaluateExamples,
   generateExamples,
   modelExamples,
@@ -50,8 +52,7 @@ import type { ModelAction } from './model-commands.ts';
 import type { PadRequest } from './pad-commands.ts';
 import { dataCommands } from './data-program.ts';
 import type { Invocation } from './invocation.ts';
-import { actions, addCommands, type CommandText, type OnExit } from './program-parts.ts';
-import { imageCommands } from './image-flags.ts';
+import { actions, addCommands, type CommandText, type TopCommand, type OnExit } from './program-parts.ts';
 import { reportError } from './report-error.ts';
 import { studyCommands } from './study-program.ts';
 import { thresholdExamples, thresholdFlags } from './threshold-flags.ts';
@@ -197,9 +198,11 @@ const auditCommands: readonly CommandText[] = [
   ),
 ];
 
-export const commands: readonly CommandText[] = [
+/** The help lists the commands of each role in this order. */
+const commands: readonly TopCommand[] = [
   {
     name: 'simulate',
+    role: 'training',
     summary: 'simulate federated training with virtual hospitals',
     description:
       'Fine-tunes an adapter across virtual hospitals on this machine, and compares federated with local-only training.',
@@ -210,6 +213,7 @@ export const commands: readonly CommandText[] = [
   },
   {
     name: 'train',
+    role: 'training',
     summary: 'train an adapter on one dataset',
     description: 'Fine-tunes an adapter on one dataset and evaluates it on the test set.',
     flags: trainFlags,
@@ -219,6 +223,7 @@ export const commands: readonly CommandText[] = [
   },
   {
     name: 'evaluate',
+    role: 'training',
     summary: 'evaluate an adapter',
     description: 'Evaluates an adapter on held-out data.',
     flags: evaluateFlags,
@@ -228,6 +233,7 @@ export const commands: readonly CommandText[] = [
   },
   {
     name: 'predict',
+    role: 'using',
     summary: 'make predictions for a file of new texts',
     description:
       'Writes a table with each row’s predicted label, probabilities and most influential passage, or its generated text.',
@@ -238,6 +244,7 @@ export const commands: readonly CommandText[] = [
   },
   {
     name: 'answer',
+    role: 'using',
     summary: 'serve predictions over standard input and output',
     description:
       'Reads one JSON array of texts per line from standard input, and prints one line of predictions for each.',
@@ -246,7 +253,19 @@ export const commands: readonly CommandText[] = [
     run: async (asked) => await (await import('./answer-command.ts')).runAnswer(asked),
   },
   {
+    name: 'generate',
+    role: 'using',
+    arguments: { '<question>': 'the prompt, in quotes' },
+    summary: 'generate text with an adapter',
+    description: 'Generates a response with an adapter that was trained with --task generation.',
+    flags: generateFlags,
+    examples: generateExamples,
+    notes: 'Generated text is not medical advice.',
+    run: async (asked, question = '') => await (await import('./generate-command.ts')).runGenerate(question, asked),
+  },
+  {
     name: 'threshold',
+    role: 'using',
     summary: 'show or change a binary classifier’s decision threshold',
     description: 'Shows or changes the probability at which a binary classifier predicts the positive label.',
     flags: thresholdFlags,
@@ -254,16 +273,8 @@ export const commands: readonly CommandText[] = [
     run: async (asked) => await (await import('./threshold-command.ts')).runThreshold(asked),
   },
   {
-    name: 'generate',
-    arguments: { '<question>': 'the prompt, in quotes' },
-    summary: 'generate text with an adapter',
-    description: 'Generates a response with an adapter that was trained with --task generation.',
-    flags: generateFlags,
-    examples: generateExamples,
-    run: async (asked, question = '') => await (await import('./generate-command.ts')).runGenerate(question, asked),
-  },
-  {
     name: 'export',
+    role: 'using',
     arguments: { '[adapter]': 'run, study or adapter folder' },
     summary: 'export a model for llama.cpp, Ollama, transformers or ONNX Runtime',
     flags: exportFlags,
@@ -272,13 +283,28 @@ export const commands: readonly CommandText[] = [
   },
   {
     name: 'model',
+    role: 'training',
     summary: 'add, list, inspect and remove base models',
     description: 'Manages the base models on this machine: the built-in model and any that you add.',
     examples: modelExamples,
     commands: modelCommands,
   },
+  ...studyCommands,
+  ...dataCommands,
+  {
+    name: 'doctor',
+    role: 'checks',
+    summary: 'diagnose this computer and its connection to a server',
+    description:
+      'Checks this computer and its connection to a server without changing anything, and suggests fixes for your IT help desk.',
+    flags: doctorFlags,
+    examples: doctorExamples,
+    notes: doctorNotes,
+    run: async (asked) => await (await import('./doctor-command.ts')).runDoctor(asked),
+  },
   {
     name: 'verify',
+    role: 'checks',
     arguments: { '<evidence>': 'quote, report, attestation document, token or Rekor log entry' },
     summary: 'verify attestation evidence',
     description: 'Verifies hardware attestation evidence offline, and shows the result of each check.',
@@ -286,34 +312,27 @@ export const commands: readonly CommandText[] = [
     examples: verifyExamples,
     run: async (asked, file = '') => await (await import('./verify-command.ts')).verifyEvidence(file, asked),
   },
-  ...imageCommands,
   {
     name: 'pad',
+    role: 'office',
     summary: 'manage one-time pad books',
     description: 'Manages pad books: supplies of one-time pads that two machines share, delivered by hand on a drive.',
     examples: padExamples,
     commands: padCommands,
   },
-  ...dataCommands,
   {
     name: 'audit',
+    role: 'checks',
     summary: 'verify, show and export the audit log',
     description:
       'Works with this computer’s audit log, which records who did what. It contains IDs, counts and hashes, but no patient text.',
     examples: auditExamples,
+    notes: auditNotes,
     commands: auditCommands,
   },
   {
-    name: 'doctor',
-    summary: 'diagnose this computer and its connection to a server',
-    description:
-      'Checks this computer and its connection to a server without changing anything, and suggests fixes for your IT help desk.',
-    flags: doctorFlags,
-    examples: doctorExamples,
-    run: async (asked) => await (await import('./doctor-command.ts')).runDoctor(asked),
-  },
-  {
     name: 'bench',
+    role: 'checks',
     summary: 'benchmark training against PyTorch + PEFT',
     description:
       'Measures the time and memory of a training step, and compares them with PyTorch + PEFT if those are installed.',
@@ -339,6 +358,7 @@ export const commands: readonly CommandText[] = [
   },
   {
     name: 'accelerator',
+    role: 'hospital',
     summary: 'run an accelerator for shielded training on other computers',
     description:
       'Multiplies matrices for shielded training on other computers. The accelerator sees only public weights and values hidden by one-time pads, so it need not be trusted.',
@@ -346,13 +366,12 @@ export const commands: readonly CommandText[] = [
     examples: acceleratorExamples,
     run: async (asked) => await (await import('./accelerator-command.ts')).runAccelerator(asked),
   },
-  ...studyCommands,
 ];
 
 /** All commands, grouped and ordered as in the help. docs/reference/cli.md is generated from them. */
-export const commandsByRole = Object.entries(roles).map(([heading, names]) => ({
+export const commandsByRole = Object.entries(roles).map(([role, heading]) => ({
   heading,
-  commands: names.flatMap((name) => commands.filter((command) => command.name === name)),
+  commands: commands.filter((command) => command.role === role),
 }));
 
 /** Detects `--json` in the raw arguments, for errors that occur before a command has been parsed. */

@@ -16,14 +16,16 @@ import {
   statusExamples,
   studyExamples,
 } from './help-texts.ts';
-import { actions, type CommandText } from './program-parts.ts';
+import { imageCommands } from './image-flags.ts';
+import { actions, type TopCommand } from './program-parts.ts';
 
 const aServer = { '<state>': 'state folder of cloister serve' };
 const joined = { '<invitation>': 'invitation file that this hospital joined with' };
 
-export const studyCommands: readonly CommandText[] = [
+export const studyCommands: readonly TopCommand[] = [
   {
     name: 'study',
+    role: 'office',
     arguments: { '<folder>': 'folder to create' },
     summary: 'create a study',
     description: 'Creates a study with its terms and its initial adapter.',
@@ -34,6 +36,7 @@ export const studyCommands: readonly CommandText[] = [
   },
   {
     name: 'invite',
+    role: 'office',
     summary: 'invite a hospital to a study',
     description: 'Creates an invitation for one hospital, signed by the study office.',
     flags: inviteFlags,
@@ -42,6 +45,7 @@ export const studyCommands: readonly CommandText[] = [
   },
   {
     name: 'serve',
+    role: 'server',
     arguments: { '[file]': 'server file from the study office, with all settings except the state folder' },
     summary: 'run a study’s server',
     description:
@@ -51,21 +55,8 @@ export const studyCommands: readonly CommandText[] = [
     run: async (asked, file) => await (await import('./serve-command.ts')).serve(file ?? null, asked),
   },
   {
-    name: 'flower-steps',
-    arguments: {
-      '<study>': 'the “flower” folder of a study with synchronous training',
-      '<out>': 'output folder for each round’s adapter and the state',
-    },
-    summary: 'coordinate synchronous training with secure aggregation for a Flower app',
-    description:
-      'Coordinates synchronous training for a study on Flower. The Flower app starts this command and exchanges JSON lines with it.',
-    flags: [output],
-    examples: flowerStepsExamples,
-    run: async (asked, study = '', out = '') =>
-      await (await import('./flower-steps-command.ts')).flowerSteps(study, out, asked),
-  },
-  {
     name: 'join',
+    role: 'hospital',
     arguments: { '<invitation>': 'invitation file from the study office' },
     summary: 'join a study as a hospital',
     description:
@@ -77,6 +68,7 @@ export const studyCommands: readonly CommandText[] = [
   },
   {
     name: 'ask',
+    role: 'hospital',
     arguments: { ...joined, '<question>': 'the input text, in quotes' },
     summary: 'query a model that stays on a study’s server',
     description: 'Queries the model of a split study that was created with --keep-model.',
@@ -87,6 +79,7 @@ export const studyCommands: readonly CommandText[] = [
   },
   {
     name: 'leave',
+    role: 'hospital',
     arguments: joined,
     summary: 'leave a study',
     description: 'Removes this hospital from a study and notifies the server.',
@@ -96,6 +89,7 @@ export const studyCommands: readonly CommandText[] = [
   },
   {
     name: 'place',
+    role: 'server',
     summary: 'list and free hospitals’ places in a study',
     description:
       'Manages the hospitals’ places in a study. A place is bound to the computer that joins with it. Stop the server first.',
@@ -110,6 +104,7 @@ export const studyCommands: readonly CommandText[] = [
   },
   {
     name: 'office',
+    role: 'office',
     summary: 'monitor and manage a running study, and download its results',
     description:
       'Sends the study office’s requests to a running server, authenticated with the key in the study folder.',
@@ -120,8 +115,25 @@ export const studyCommands: readonly CommandText[] = [
         await (await import('./office-command.ts')).runOfficeCommand(action, folder, asked),
     ),
   },
+  ...imageCommands,
+  {
+    name: 'flower-steps',
+    role: 'server',
+    arguments: {
+      '<study>': 'the “flower” folder of a study with synchronous training',
+      '<out>': 'output folder for each round’s adapter and the state',
+    },
+    summary: 'coordinate synchronous training with secure aggregation for a Flower app',
+    description:
+      'Coordinates synchronous training for a study on Flower. The Flower app starts this command and exchanges JSON lines with it.',
+    flags: [output],
+    examples: flowerStepsExamples,
+    run: async (asked, study = '', out = '') =>
+      await (await import('./flower-steps-command.ts')).flowerSteps(study, out, asked),
+  },
   {
     name: 'status',
+    role: 'checks',
     arguments: { '<state>': 'state folder of cloister serve or join' },
     summary: 'show the status of a server or hospital',
     description: 'Shows what a server or hospital is waiting for, since when, and what will happen at the deadline.',

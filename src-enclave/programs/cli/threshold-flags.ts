@@ -1,5 +1,6 @@
 // Defines the flags and help examples of `cloister threshold`.
 
+import type { Examples } from './command-help.ts';
 import { output, type FlagGroup } from './flags.ts';
 
 export const thresholdFlags: readonly FlagGroup[] = [
@@ -12,10 +13,13 @@ export const thresholdFlags: readonly FlagGroup[] = [
   output,
 ];
 
-export const thresholdExamples = `
-Examples:
-  $ cloister threshold --adapter runs/delirium
-      show the current threshold, and how other thresholds perform on held-out rows
-  $ cloister threshold --adapter runs/delirium --sensitivity 95
-      aim for 95% sensitivity, at the cost of more false positives; saved with the model
-`;
+export const thresholdExamples: Examples = [
+  [
+    'threshold --adapter runs/delirium',
+    'show the current threshold, and how other thresholds perform on held-out rows',
+  ],
+  [
+    'threshold --adapter runs/delirium --sensitivity 95',
+    'aim for 95% sensitivity, at the cost of more false positives; saved with the model',
+  ],
+];

@@ -14,13 +14,13 @@ import {
   generateFlags,
   predictFlags,
 } from '../../../src-enclave/programs/cli/flags.ts';
-import { commonFlags, roles } from '../../../src-enclave/programs/cli/help-texts.ts';
+import { commonFlags } from '../../../src-enclave/programs/cli/help-texts.ts';
 import {
   parseEvaluateOptions,
   parseSimulateOptions,
   parseTrainOptions,
 } from '../../../src-enclave/programs/cli/parse-options.ts';
-import { commands, createProgram, runProgram } from '../../../src-enclave/programs/cli/program.ts';
+import { commandsByRole, createProgram, runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
 import { fakeContext } from './support/fake-context.ts';
 
@@ -64,10 +64,12 @@ describe('help', () => {
     expect(await helpOf(`help ${command}`)).toBe(full);
   });
 
-  it('of the program lists every command under exactly one role', async () => {
-    expect(Object.values(roles).flat().toSorted()).toEqual(commands.map(({ name }) => name).toSorted());
+  it('of the program lists every command under its role', async () => {
     const help = await helpOf('--help');
-    for (const [heading, names] of Object.entries(roles)) expect(help).toContain(`${heading}:\n  ${names[0]} `);
+    for (const { heading, commands } of commandsByRole) {
+      const section = help.split('\n\n').find((text) => text.startsWith(`${heading}:\n`));
+      expect(section?.match(/(?<=^ {2})(?!help )[\w-]+/gm)).toEqual(commands.map(({ name }) => name));
+    }
   });
 
   it('of the program tells the exit codes', async () => {
@@ -79,7 +81,7 @@ describe('help', () => {
 });
 
 describe('an example in the help', () => {
-  const lines = allCommands.flatMap(({ text }) => text.examples?.match(/(?<=^ {2}\$ cloister ).*/gm) ?? []);
+  const lines = allCommands.flatMap(({ text }) => text.examples?.map(([line]) => line) ?? []);
   const schemas = new Map<string, (...given: Parameters<typeof planStudy>) => unknown>([
     ['simulate', parseSimulateOptions],
     ['train', parseTrainOptions],
