@@ -14,6 +14,7 @@ export { auditRoles, auditScales, type AuditRole } from '../../src-enclave/commo
 export * from '../../src-enclave/common/ipc/contract.ts';
 export * from '../../src-enclave/common/schemas/datasets/data-view.ts';
 export * from '../../src-enclave/common/schemas/datasets/dataset.ts';
+export * from '../../src-enclave/common/schemas/datasets/small-cells.ts';
 export { dayOf } from '../../src-enclave/common/schemas/datasets/days.ts';
 export * from '../../src-enclave/common/schemas/datasets/duo.ts';
 export * from '../../src-enclave/common/schemas/datasets/joining.ts';

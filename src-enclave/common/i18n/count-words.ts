@@ -13,6 +13,7 @@ import { isGuessing } from '../schemas/results/run-finding.ts';
 import { needsAllHospitals } from '../schemas/study/contributors.ts';
 import { minShownCount } from '../schemas/study/count-terms.ts';
 import {
+  countStatus,
   otherContenders,
   type Contender,
   type CountView,
@@ -49,13 +50,8 @@ export type WordedCount = {
   readonly notes: readonly string[];
 };
 
-/** Returns a sentence on the status of a count, without any figures. */
-export function sayCountStatus({ topic, state, awaited, training }: CountView, language: ResultLanguage): string {
-  const say = words[language];
-  if (training === 'called-off') return say.calledOff;
-  if (state === 'open') return awaited.length === 0 ? say.adding : say.waits[topic]({ names: awaited });
-  return training === 'held' ? say.held : state === 'later' ? say.later : state === 'done' ? say.done : say.tooFew;
-}
+export const sayCountStatus = (count: CountView, language: ResultLanguage): string =>
+  inWords(countStatus(count), language);
 
 type Described = Omit<WordedCount, 'title'>;
 const given = (notes: readonly (string | false | null | undefined)[]): string[] =>

@@ -4,7 +4,8 @@
 import type { RefusalCode } from '../wire/federation-messages.ts';
 import type { OfficeRefusal } from '../schemas/study/office.ts';
 import type { ResultLanguage } from './result-numbers.ts';
-import { inWords, sentence, wordsFor } from './sentence.ts';
+import { sentence, wordsFor } from './sentence.ts';
+import { inServerWords } from './server-words.ts';
 
 /** Returns the sentence for a refusal. For an unknown code from a newer server, it returns the server's own wording. */
 export function sayRefusal(
@@ -15,4 +16,4 @@ export function sayRefusal(
 }
 
 export const refusalReason = (code: RefusalCode, round: number): string =>
-  inWords(sentence(`refusals.${code}`, { round: String(round) }));
+  inServerWords(sentence(`refusals.${code}`, { round: String(round) }));

@@ -1,10 +1,9 @@
-// Renders translatable messages. Code builds a message as `{ code, args }`, and the catalogues in en/ and de/ hold its text. The syntax is
-// i18next's, as in the app's own texts: `{{name}}`, `{{name, format}}` with a format from this file, and plural keys ending in `_one` and
-// `_other`, which the argument `count` selects.
+// Translatable messages. Code builds a message as `{ code, args }`, the catalogues in en/ and de/ hold its text, and render.ts describes
+// their syntax. Code that a server runs renders its messages with server-words.ts, which keeps these catalogues out of the server's bundle.
 
 import { de } from './de/index.ts';
 import { en, type Catalogue } from './en/index.ts';
-import { formatIn, type Format } from './number-format.ts';
+import { filled, pluralOf, render, renderCode, type Tree } from './render.ts';
 
 type Stem<Key> = Key extends `${infer Both}_${'one' | 'other'}` ? Both : Key;
 type Codes<Part> = {
@@ -23,57 +22,21 @@ export const clauses = (...parts: readonly Argument[]): Sentence => sentence('va
 /** Joins parts with full stops. */
 export const sentences = (...parts: readonly Argument[]): Sentence => sentence('values.sentences', { parts });
 
-type Tree = { readonly [key: string]: string | Tree };
 export const catalogues = { en, de };
 type Language = keyof typeof catalogues;
 
-const numberFormats: Readonly<Record<string, (value: number, format: Format) => string>> = {
-  bytes: (value, { bytes }) => bytes(value),
-  epsilon: (value, { epsilon }) => epsilon(value),
-  setting: (value, { significant }) => significant(value),
-  share: (value, { percent }) => percent(value, Number.isInteger(Math.round(1000 * value) / 10) ? 0 : 1),
-  ms: (value, { duration }) => duration(value),
-  seconds: (value, { duration }) => duration(1000 * value),
-};
-const separators: Readonly<Record<string, string>> = { clauses: '; ', sentences: '. ' };
-
-function at(code: string, language: Language): string | null {
-  let found: string | Tree | undefined = catalogues[language];
-  for (const key of code.split('.')) found = typeof found === 'object' ? found[key] : undefined;
-  return typeof found === 'string' ? found : null;
-}
-
-const pluralOf = (args: Sentence['args']): string => (args?.['count'] === 1 ? 'one' : 'other');
-
-const filled = (words: string, args: Sentence['args'], language: Language): string =>
-  words.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, style?: string) =>
-    inWords(args?.[name], language, style),
-  );
+const textsIn = (language: Language) => ({ catalogue: catalogues[language], language });
 
 /**
  * Renders a code that is built from data, such as that of a note or a check. Returns null if the catalogue lacks the code, as it may for
  * one from a newer version.
  */
-export function wordsFor(code: string, args: Sentence['args'] = {}, language: Language = 'en'): string | null {
-  const words = at(code, language) ?? at(`${code}_${pluralOf(args)}`, language);
-  return words === null ? null : filled(words, args, language);
-}
+export const wordsFor = (code: string, args: Sentence['args'] = {}, language: Language = 'en'): string | null =>
+  renderCode(code, args, textsIn(language));
 
 /** Renders a message or an argument as text. Arguments are never parsed as templates, so user-supplied text stays literal. */
-export function inWords(said: Argument, language: Language = 'en', style = ''): string {
-  const format = formatIn(language);
-  if (typeof said === 'string') return said;
-  if (typeof said === 'number')
-    return (
-      numberFormats[style]?.(said, format) ?? (Number.isInteger(said) ? format.count(said) : format.significant(said))
-    );
-  if (!said) return '';
-  if (!('code' in said)) {
-    const items = said.map((item) => inWords(item, language)).filter((item) => item !== '');
-    return style === 'list' ? format.list(items) : items.join(separators[style] ?? ', ');
-  }
-  return wordsFor(said.code, said.args, language) ?? said.code;
-}
+export const inWords = (said: Argument, language: Language = 'en', style = ''): string =>
+  render(said, textsIn(language), style);
 
 type Names<Text> = Text extends `${string}{{${infer Name}}}${infer Rest}`
   ? (Name extends `${infer Bare},${string}` ? Bare : Name) | Names<Rest>
@@ -97,7 +60,7 @@ function worded(tree: Tree, language: Language): unknown {
     if (stem === key && !words.includes('{{')) return [key, words];
     const say = (args: Sentence['args']): string => {
       const form = tree[stem] ?? tree[`${stem}_${pluralOf(args)}`];
-      return filled(typeof form === 'string' ? form : words, args, language);
+      return filled(typeof form === 'string' ? form : words, args, textsIn(language));
     };
     return [stem, say];
   });

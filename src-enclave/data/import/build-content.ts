@@ -4,7 +4,8 @@
 
 import { canonicalJson } from '../../common/base/digest.ts';
 import { createRandom } from '../../common/base/random.ts';
-import { minCellSize, type DatasetRow, type DatasetStatistics } from '../../common/schemas/datasets/dataset.ts';
+import type { DatasetRow, DatasetStatistics } from '../../common/schemas/datasets/dataset.ts';
+import { minCellSize } from '../../common/schemas/datasets/small-cells.ts';
 import type { ReadingFacts, SplitFacts } from '../../common/schemas/datasets/import-facts.ts';
 import type { ImportAnswer } from '../../common/schemas/datasets/import-steps.ts';
 import type { ContentStore } from '../../security/storage/content-store.ts';

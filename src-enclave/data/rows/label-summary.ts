@@ -1,7 +1,7 @@
 // Summarises the labels as they were understood, so that the user can compare them with the file before training. A summary names rows by
 // their number and holds none of their text.
 
-import { minCellSize } from '../../common/schemas/datasets/dataset.ts';
+import { minCellSize } from '../../common/schemas/datasets/small-cells.ts';
 import type { LabelSummary } from '../../common/schemas/datasets/plausibility.ts';
 import { formatIn } from '../../common/i18n/number-format.ts';
 import type { Example } from './task-data.ts';

@@ -5,7 +5,8 @@ import { ownLatenessSentence } from '../../common/schemas/study/lateness.ts';
 import { leftSentence, shortageSentences, type Shortage } from '../../common/schemas/study/shortage.ts';
 import type { WaitNote } from '../../common/schemas/study/study.ts';
 import type { SumQuestion } from '../../common/wire/secure-sum.ts';
-import { inWords, sentences } from '../../common/i18n/sentence.ts';
+import { sentences } from '../../common/i18n/sentence.ts';
+import { inServerWords } from '../../common/i18n/server-words.ts';
 import { hasModel, linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf, shortageOf } from './office-orders.ts';
 import { membersOf, tuningRounds } from './adaptive-schedule.ts';
@@ -22,7 +23,7 @@ export const allRoundsAreComplete = (rounds: number, planned = rounds): string =
       : `All ${rounds} rounds are complete`;
 
 export const describeShortage = (shortage: Shortage): string =>
-  `${inWords(sentences(...shortageSentences(shortage)))}.`;
+  `${inServerWords(sentences(...shortageSentences(shortage)))}.`;
 
 export const waitsForAll = 'the study needs every hospital, so it keeps waiting';
 
@@ -222,11 +223,11 @@ export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNot
 /** Turns the server's notice about late, awaited or departed hospitals into sentences. Returns null if it only says that a wait is over. */
 export function describeWaitNote(note: WaitNote, terms?: SumTerms): string | null {
   const { hospitals, shortage, left = [], late } = note;
-  const own = late ? [`${late.state === 'back' ? '' : 'warning: '}${inWords(ownLatenessSentence(late))}.`] : [];
+  const own = late ? [`${late.state === 'back' ? '' : 'warning: '}${inServerWords(ownLatenessSentence(late))}.`] : [];
   if (shortage) return [...own, describeShortage(shortage)].join(' ');
   const said = [
     ...own,
-    ...(left.length > 0 ? [`${inWords(leftSentence(left))}.`] : []),
+    ...(left.length > 0 ? [`${inServerWords(leftSentence(left))}.`] : []),
     ...(hospitals.length > 0 ? [`Waiting ${describeWait(note, terms)}`] : []),
   ];
   return said.join(' ') || null;

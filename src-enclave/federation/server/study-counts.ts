@@ -10,7 +10,7 @@ import { CountSum, keptSumSchema, unopened } from '../counts/count-sum.ts';
 import { sumTensor, wordsOf } from '../shared/sum-tensor.ts';
 import { minContributors } from '../../common/schemas/study/contributors.ts';
 import { countTopics, namedFor, resultsWaitSeconds, type CountTopic } from '../../common/schemas/study/count-terms.ts';
-import { isCalledOff, pendingCount, type CountView } from '../../common/schemas/study/counts.ts';
+import { countStatus, isCalledOff, pendingCount, type CountView } from '../../common/schemas/study/counts.ts';
 import type { KeyGroup } from '../../common/schemas/study/members.ts';
 import type { OfficeOrder, OfficeView } from '../../common/schemas/study/office.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
@@ -20,7 +20,7 @@ import {
   isCountFrame,
   type CountMessage,
 } from '../../common/wire/count-messages.ts';
-import { sayCountStatus } from '../../common/i18n/count-words.ts';
+import { inServerWords } from '../../common/i18n/server-words.ts';
 import type { DurableRounds } from './durable-rounds.ts';
 import type { StudyDatabase } from './study-database.ts';
 import { withHospitalNames } from '../../common/i18n/hospital-names.ts';
@@ -147,7 +147,7 @@ export class StudyCounts {
     const views = this.views();
     const isOver = isCalledOff(views) || this.#options.terms.counts?.given !== undefined;
     const count = pendingCount(views) ?? (isOver ? views[0] : undefined);
-    return count === undefined ? null : sayCountStatus(withHospitalNames(this.#options.terms, count), 'en');
+    return count === undefined ? null : inServerWords(countStatus(withHospitalNames(this.#options.terms, count)));
   }
 
   /** Adds the counts to the office's view of the rounds. */

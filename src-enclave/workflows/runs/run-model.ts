@@ -16,7 +16,7 @@ import type { TextTokenizer } from '../../ml/model/tokenizer/text-tokenizer.ts';
 import type { Task, Split } from '../../common/schemas/results/run-events.ts';
 import type { SimulateOptions, WeightsChoice } from '../../common/options/run-options.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
-import { choosePooling } from './choose-pooling.ts';
+import { choosePooling } from '../../ml/model/heads/declared-pooling.ts';
 import { kindOf } from '../../ml/tasks/index.ts';
 import type { SharedOptions } from '../../ml/recipe/recipe.ts';
 import { embeddedModels } from '../../ml/model/built-in.ts';
@@ -61,8 +61,8 @@ type AdapterChoices = Pick<
   readonly dora?: boolean | undefined;
   readonly biases?: boolean | undefined;
   readonly readsMean?: boolean | undefined;
+  /** Here `auto` means the pooling that the model declares. A run that continues from an adapter calls `withPooling` first. */
   readonly pooling?: SharedOptions['pooling'] | undefined;
-  readonly from?: string | null | undefined;
 };
 
 /** What is trained besides the adapter, and how many lower layers stay frozen. */
@@ -156,8 +156,7 @@ export function defineModel(
   const { config, weights } = checkpoint;
   const cut = split?.cut ?? keptLayers ?? 0;
   const adapter = adapterConfig(choices, config, cut);
-  const pooling =
-    choices.pooling === 'auto' ? choosePooling(checkpoint, choices.from ?? null) : (choices.pooling ?? null);
+  const pooling = choices.pooling === 'auto' ? choosePooling(checkpoint) : (choices.pooling ?? null);
   const head = published ?? kindOf(task).head(checkpoint, classes, { pooling, readsMean: choices.readsMean === true });
   const plain = new ModelDefinition(config, adapter, head);
   if (sparse === undefined) return plain;

@@ -1,5 +1,5 @@
 // Schemas for a registered dataset. Its card holds names, counts, hashes and decisions, but never the content of a row. Counts of groups
-// with fewer than ten rows are suppressed as null (see `minCellSize`).
+// with fewer than ten rows are suppressed as null (see small-cells.ts).
 
 import { z } from 'zod';
 import { dataNoteSchema } from '../../i18n/note-words.ts';
@@ -11,9 +11,6 @@ import { maxLabels } from '../tasks/max-labels.ts';
 const count = z.int().nonnegative();
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const line = z.string().trim().min(1).max(300);
-
-/** The threshold for small-cell suppression: the count of a smaller group is never reported. */
-export const minCellSize = 10;
 
 /** Increase this when the file readers' output changes for the same file. registry/misreadings.ts lists the faults of earlier versions. */
 export const readersVersion = 5;

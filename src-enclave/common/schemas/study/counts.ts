@@ -1,6 +1,7 @@
 // The results of summing the hospitals' counts, as the server reports them: the totals, and the metrics derived from them.
 
 import { z } from 'zod';
+import { sentence, type Sentence } from '../../i18n/sentence.ts';
 import { metricsSchema } from '../results/metrics.ts';
 import { countTopics } from './count-terms.ts';
 import type { LinearTerms } from '../../wire/linear-sums.ts';
@@ -75,6 +76,15 @@ export const countViewSchema = z.object({
   byHospital: z.array(z.object({ hospital: z.string(), pooled: pooledSchema })),
 });
 export type CountView = z.infer<typeof countViewSchema>;
+
+/** Returns a sentence on the status of a count, without any figures. */
+export function countStatus({ topic, state, awaited, training }: CountView): Sentence {
+  if (training === 'called-off') return sentence('counts.calledOff');
+  if (state === 'open')
+    return sentence(awaited.length === 0 ? 'counts.adding' : `counts.waits.${topic}`, { names: awaited });
+  if (training === 'held') return sentence('counts.held');
+  return sentence(state === 'later' || state === 'done' ? `counts.${state}` : 'counts.tooFew');
+}
 
 /**
  * Returns the first collection of counts, such as feasibility or test results, that is still waiting for hospitals or for the study

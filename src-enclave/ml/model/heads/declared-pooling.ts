@@ -10,6 +10,7 @@ import { modulesFile, poolingFolder } from '../../../common/base/pooling-files.t
 import type { SentencePooling } from '../../../common/options/pooling.ts';
 import type { Checkpoint } from '../checkpoint.ts';
 import { isEncoder } from '../config.ts';
+import { defaultPooling } from './published-classifier.ts';
 
 type DeclaredPooling = {
   /** Null if the model declares no pooling or an unsupported one. */
@@ -68,3 +69,9 @@ export function declaredPooling({ path, kind, config }: Pick<Checkpoint, 'path' 
   if (modes === 'cls' || modes === 'mean') return { pooling: modes === 'cls' ? 'first' : 'mean', ignored };
   return fallBack(modes === undefined ? 'Pooling/config.json' : `Pooling: ${modes}`, ...ignored);
 }
+
+/** Returns the pooling to record for a new head, which is the declared one unless another is given. Null stands for the default pooling. */
+export const choosePooling = (
+  checkpoint: Checkpoint,
+  pooling = declaredPooling(checkpoint).pooling,
+): SentencePooling | null => (pooling === defaultPooling(checkpoint, true) ? null : pooling);

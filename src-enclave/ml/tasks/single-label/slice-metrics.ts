@@ -1,6 +1,6 @@
 // Computes accuracy on subsets of the predictions: on those made with high confidence, and within each group of rows.
 
-import { minCellSize } from '../../../common/schemas/datasets/dataset.ts';
+import { minCellSize } from '../../../common/schemas/datasets/small-cells.ts';
 import type { Metrics } from '../../../common/schemas/results/run-events.ts';
 import { confidentThreshold } from '../../../common/schemas/results/confidence-intervals.ts';
 

@@ -18,6 +18,7 @@ import { ModelSession } from '../../../ml/training/model-session.ts';
 import { expectRoom } from '../plan/choose-reading.ts';
 import { chooseArithmetic } from './model-computing.ts';
 import { createShieldedExecutor } from './shielded-engine.ts';
+import { withPooling } from '../choose-pooling.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
 import { kindOf } from '../../../ml/tasks/index.ts';
 
@@ -74,7 +75,7 @@ export async function measureShieldedCosts(
   const tokens = options.maxTokens ?? plainReading.maxTokens;
   const checkpoint = await openNamedModel(storeRoot, model, options.weights);
   const task = checkpoint.config.modelType === 'bert' ? 'pair' : 'generation';
-  const definition = defineModel(checkpoint, options, { task, classes: 2 });
+  const definition = defineModel(checkpoint, withPooling(checkpoint, options), { task, classes: 2 });
   expectRoom(definition, { maxTokens: tokens });
   const arithmetic = options.arithmetic === 'auto' ? await chooseArithmetic(checkpoint, options) : options.arithmetic;
   const host = await start(kinds.includes('two-accelerators') ? 2 : 1, threads);

@@ -21,6 +21,7 @@ import { unpackModel } from '../../../ml/training/linear/published-model.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
 import { chosenOptions } from '../plan/chosen-options.ts';
 import type { AdapterOrigin } from './run-adapter.ts';
+import { withPooling } from '../choose-pooling.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../run-model.ts';
 import { decodeRunState } from './run-state.ts';
 import { sparseOf } from '../../../ml/recipe/recipe.ts';
@@ -91,9 +92,11 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       shared === null
         ? loadAdapter(join(folder, 'adapter'), checkpoint.config, checkpoint.weights)
         : {
-            definition: defineModel(checkpoint, options, { task, classes: labels.length, ...base }).withWords(
-              shared.words,
-            ),
+            definition: defineModel(checkpoint, withPooling(checkpoint, options), {
+              task,
+              classes: labels.length,
+              ...base,
+            }).withWords(shared.words),
             parameters: shared.adapter,
           };
     executor = createExecutor(

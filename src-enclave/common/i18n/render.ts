@@ -1,0 +1,51 @@
+// Fills the templates of a catalogue with a message's arguments. The syntax is i18next's, as in the app's own texts: `{{name}}`,
+// `{{name, format}}` with a format from this file, and plural keys ending in `_one` and `_other`, which the argument `count` selects.
+
+import { formatIn, type Format } from './number-format.ts';
+import type { ResultLanguage } from './result-numbers.ts';
+import type { Argument, Sentence } from './sentence.ts';
+
+export type Tree = { readonly [key: string]: string | Tree };
+type Texts = { readonly catalogue: Tree; readonly language: ResultLanguage };
+
+const numberFormats: Readonly<Record<string, (value: number, format: Format) => string>> = {
+  bytes: (value, { bytes }) => bytes(value),
+  epsilon: (value, { epsilon }) => epsilon(value),
+  setting: (value, { significant }) => significant(value),
+  share: (value, { percent }) => percent(value, Number.isInteger(Math.round(1000 * value) / 10) ? 0 : 1),
+  ms: (value, { duration }) => duration(value),
+  seconds: (value, { duration }) => duration(1000 * value),
+};
+const separators: Readonly<Record<string, string>> = { clauses: '; ', sentences: '. ' };
+
+function at(code: string, catalogue: Tree): string | null {
+  let found: string | Tree | undefined = catalogue;
+  for (const key of code.split('.')) found = typeof found === 'object' ? found[key] : undefined;
+  return typeof found === 'string' ? found : null;
+}
+
+export const pluralOf = (args: Sentence['args']): string => (args?.['count'] === 1 ? 'one' : 'other');
+
+export const filled = (words: string, args: Sentence['args'], texts: Texts): string =>
+  words.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, style?: string) => render(args?.[name], texts, style));
+
+/** Returns null if the catalogue lacks the code. */
+export function renderCode(code: string, args: Sentence['args'], texts: Texts): string | null {
+  const words = at(code, texts.catalogue) ?? at(`${code}_${pluralOf(args)}`, texts.catalogue);
+  return words === null ? null : filled(words, args, texts);
+}
+
+export function render(said: Argument, texts: Texts, style = ''): string {
+  const format = formatIn(texts.language);
+  if (typeof said === 'string') return said;
+  if (typeof said === 'number')
+    return (
+      numberFormats[style]?.(said, format) ?? (Number.isInteger(said) ? format.count(said) : format.significant(said))
+    );
+  if (!said) return '';
+  if (!('code' in said)) {
+    const items = said.map((item) => render(item, texts)).filter((item) => item !== '');
+    return style === 'list' ? format.list(items) : items.join(separators[style] ?? ', ');
+  }
+  return renderCode(said.code, said.args, texts) ?? said.code;
+}
