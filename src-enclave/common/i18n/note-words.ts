@@ -1,18 +1,12 @@
 // The notes that arise from reading a hospital's data. A note is a code with arguments, and its text is in en/notes.ts and de/notes.ts.
 
-import { z } from 'zod';
+import type { z } from 'zod';
+import type { codedNoteSchema, dataNoteSchema } from '../schemas/datasets/notes.ts';
 import { formatIn } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
 import { wordsFor } from './sentence.ts';
 
-export const codedNoteSchema = z.object({
-  code: z.string(),
-  /** The arguments are counts and the names of files, columns and labels, never record text. */
-  args: z.record(z.string(), z.union([z.string(), z.number()])).default({}),
-});
 export type CodedNote = Readonly<z.infer<typeof codedNoteSchema>>;
-/** A note with a preformatted English `message` for the terminal. */
-export const dataNoteSchema = codedNoteSchema.extend({ message: z.string() });
 export type DataNote = Readonly<z.infer<typeof dataNoteSchema>>;
 
 /** Returns a note's text, or null for an unknown code from a newer version of Cloister. */

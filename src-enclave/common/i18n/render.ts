@@ -3,7 +3,7 @@
 
 import { formatIn, type Format } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
-import type { Argument, Sentence } from './sentence.ts';
+import type { Argument, Sentence } from './message.ts';
 
 export type Tree = { readonly [key: string]: string | Tree };
 type Texts = { readonly catalogue: Tree; readonly language: ResultLanguage };

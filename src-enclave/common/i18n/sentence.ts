@@ -1,26 +1,12 @@
-// Translatable messages. Code builds a message as `{ code, args }`, the catalogues in en/ and de/ hold its text, and render.ts describes
-// their syntax. Code that a server runs renders its messages with server-words.ts, which keeps these catalogues out of the server's bundle.
+// Renders translatable messages (message.ts) from the catalogues in en/ and de/, whose syntax render.ts describes. Code that a server runs
+// must import message.ts and server-words.ts instead of this file, which loads both catalogues.
 
 import { de } from './de/index.ts';
 import { en, type Catalogue } from './en/index.ts';
+import type { Argument, Sentence, Stem } from './message.ts';
 import { filled, pluralOf, render, renderCode, type Tree } from './render.ts';
 
-type Stem<Key> = Key extends `${infer Both}_${'one' | 'other'}` ? Both : Key;
-type Codes<Part> = {
-  [Key in keyof Part & string]: Part[Key] extends string ? Stem<Key> : `${Key}.${Codes<Part[Key]>}`;
-}[keyof Part & string];
-export type Code = Codes<Catalogue>;
-
-/** An argument of a message. A list is joined with commas unless a format says otherwise, and false or null items are left out. */
-export type Argument = string | number | false | null | undefined | Sentence | readonly Argument[];
-export type Sentence = { readonly code: Code; readonly args?: Readonly<Record<string, Argument>> };
-
-export const sentence = (code: Code, args: Sentence['args'] = {}): Sentence => ({ code, args });
-
-/** Joins parts with semicolons. */
-export const clauses = (...parts: readonly Argument[]): Sentence => sentence('values.clauses', { parts });
-/** Joins parts with full stops. */
-export const sentences = (...parts: readonly Argument[]): Sentence => sentence('values.sentences', { parts });
+export { clauses, sentence, sentences, type Argument, type Code, type Sentence } from './message.ts';
 
 export const catalogues = { en, de };
 type Language = keyof typeof catalogues;

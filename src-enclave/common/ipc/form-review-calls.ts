@@ -7,7 +7,7 @@ import { labellerSchema } from '../schemas/datasets/labelling.ts';
 import { filledValueSchema } from '../schemas/results/filled-form.ts';
 import { triedModelSchema } from '../schemas/results/tried-models.ts';
 import { formSchema, schemaFileSchema } from '../schemas/tasks/fields/form.ts';
-import { dataNoteSchema } from '../i18n/note-words.ts';
+import { dataNoteSchema } from '../schemas/datasets/notes.ts';
 import { modelNameSchema } from './app-records.ts';
 import { invoke } from './contract.ts';
 

@@ -2,7 +2,7 @@
 // `recorded` property of the entries in table.ts.
 
 import { z } from 'zod';
-import { sentence, type Sentence, clauses } from '../i18n/sentence.ts';
+import { sentence, type Sentence, clauses } from '../i18n/message.ts';
 import type { Option, PlainValue, Shape } from './option.ts';
 import { adapterOptions, trainingOptions } from './table.ts';
 

@@ -5,7 +5,7 @@ import { ownLatenessSentence } from '../../common/schemas/study/lateness.ts';
 import { leftSentence, shortageSentences, type Shortage } from '../../common/schemas/study/shortage.ts';
 import type { WaitNote } from '../../common/schemas/study/study.ts';
 import type { SumQuestion } from '../../common/wire/secure-sum.ts';
-import { sentences } from '../../common/i18n/sentence.ts';
+import { sentences } from '../../common/i18n/message.ts';
 import { inServerWords } from '../../common/i18n/server-words.ts';
 import { hasModel, linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf, shortageOf } from './office-orders.ts';

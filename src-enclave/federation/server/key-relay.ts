@@ -14,7 +14,7 @@ import {
   type SecretBox,
 } from '../../common/wire/key-messages.ts';
 import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
-import { sentence } from '../../common/i18n/sentence.ts';
+import { sentence } from '../../common/i18n/message.ts';
 import { inServerWords } from '../../common/i18n/server-words.ts';
 import type { DurableRounds } from './durable-rounds.ts';
 import type { StudyCounts } from './study-counts.ts';

@@ -29,7 +29,7 @@ import { expectMemory, longRunMessage } from '../../workflows/runs/plan/resource
 import { textsSha256, type EncodedText } from '../../ml/training/batching/encode.ts';
 import { openSession } from '../../ml/training/activations/activation-cache.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
-import { promptNotes } from '../../ml/tasks/generation/reasoning.ts';
+import { promptNotes } from '../../ml/tasks/generation/prompt-notes.ts';
 import { evaluatorOf } from '../../ml/tasks/index.ts';
 import type { Evaluator } from '../../ml/training/evaluation/evaluation.ts';
 import { validationShare } from '../../federation/local/linear-sums.ts';

@@ -30,7 +30,7 @@ import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
 import { supports } from '../../common/schemas/tasks/index.ts';
 import type { Evaluator } from '../../ml/training/evaluation/evaluation.ts';
 import { expectRowSpace, sizesOf } from './plan/row-space.ts';
-import { promptNotes, reasoningLeftOut } from '../../ml/tasks/generation/reasoning.ts';
+import { promptNotes, reasoningLeftOut } from '../../ml/tasks/generation/prompt-notes.ts';
 import { evaluatorOf } from '../../ml/tasks/index.ts';
 import { chooseReading, expectMostlyUntruncated } from './plan/choose-reading.ts';
 import { unprotectedLabelsNote } from './plan/dp-labels.ts';

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { refusalCodeSchema } from '../../../src-enclave/common/wire/federation-messages.ts';
-import { refusalReason, sayRefusal } from '../../../src-enclave/common/i18n/refusal-words.ts';
+import { sayRefusal } from '../../../src-enclave/common/i18n/refusal-words.ts';
+import { refusalReason } from '../../../src-enclave/common/i18n/server-words.ts';
 
 it('says why something was refused in the language of the window, whatever the server wrote', () => {
   for (const code of refusalCodeSchema.options) {

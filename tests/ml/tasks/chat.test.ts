@@ -6,7 +6,7 @@ import { nextToken } from '../../../src-enclave/ml/model/objectives/next-token.t
 import { tokenizerFromJson } from '../../../src-enclave/ml/model/tokenizer/load.ts';
 import type { Reading } from '../../../src-enclave/common/options/reading.ts';
 import { encodeAnswer, encodeConversation, encodePlainText } from '../../../src-enclave/ml/tasks/generation/encode.ts';
-import { promptNotes } from '../../../src-enclave/ml/tasks/generation/reasoning.ts';
+import { promptNotes } from '../../../src-enclave/ml/tasks/generation/prompt-notes.ts';
 import type { FreshText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { chatTemplates as templates } from '../../support/chat-templates.ts';
 import { goldenJson } from '../../support/golden.ts';

@@ -2,7 +2,7 @@
 // with fewer than ten rows are suppressed as null (see small-cells.ts).
 
 import { z } from 'zod';
-import { dataNoteSchema } from '../../i18n/note-words.ts';
+import { dataNoteSchema } from './notes.ts';
 import { labelledSchema, toLabelSchema } from './labelling.ts';
 import { taskSchema } from '../results/run-events.ts';
 import { formSchema } from '../tasks/fields/form.ts';

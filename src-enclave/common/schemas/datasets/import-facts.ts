@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import { singlyDecidedSchema } from './dataset.ts';
 import { valueQuestionSchema } from '../tasks/multi-label/value-schemas.ts';
-import { dataNoteSchema } from '../../i18n/note-words.ts';
+import { dataNoteSchema } from './notes.ts';
 import { formSchema } from '../tasks/fields/form.ts';
 
 const count = z.int().nonnegative();

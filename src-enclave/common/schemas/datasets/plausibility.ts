@@ -3,7 +3,8 @@
 
 import { z } from 'zod';
 import type { ImportFacts } from './import-facts.ts';
-import { dataNoteSchema, type DataNote } from '../../i18n/note-words.ts';
+import type { DataNote } from '../../i18n/note-words.ts';
+import { dataNoteSchema } from './notes.ts';
 
 export const isDoubt = ({ args }: DataNote): boolean => args['evidence'] === 'strong';
 

@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { savedSchema } from '../../ipc/app-records.ts';
-import { dataNoteSchema } from '../../i18n/note-words.ts';
+import { dataNoteSchema } from '../datasets/notes.ts';
 import { resultLanguages } from '../../i18n/result-numbers.ts';
 import { testRunReadingSchema } from './test-run.ts';
 import { triedModelSchema } from './tried-models.ts';

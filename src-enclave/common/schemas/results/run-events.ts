@@ -9,7 +9,7 @@ import { maskingSchema } from '../datasets/masking.ts';
 
 import { aggregationSchema } from '../../wire/aggregation-rule.ts';
 import { confusionSchema, epochScoreSchema, metricsSchema } from './metrics.ts';
-import { codedNoteSchema } from '../../i18n/note-words.ts';
+import { codedNoteSchema } from '../datasets/notes.ts';
 import { privacySummarySchema, plannedPrivacySchema } from '../dp/dp-plan.ts';
 import { shownAnswerSchema } from './generation-metrics.ts';
 import { runLinksSchema } from './run-links.ts';

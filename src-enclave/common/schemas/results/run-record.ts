@@ -2,7 +2,7 @@
 // settings and metrics, never record text or adapter values. Times are in milliseconds since 1970 UTC.
 
 import { z } from 'zod';
-import { codedNoteSchema } from '../../i18n/note-words.ts';
+import { codedNoteSchema } from '../datasets/notes.ts';
 import { privacySummarySchema } from '../dp/dp-plan.ts';
 import {
   adapterKindSchema,

@@ -1,7 +1,7 @@
 // The results of summing the hospitals' counts, as the server reports them: the totals, and the metrics derived from them.
 
 import { z } from 'zod';
-import { sentence, type Sentence } from '../../i18n/sentence.ts';
+import { sentence, type Sentence } from '../../i18n/message.ts';
 import { metricsSchema } from '../results/metrics.ts';
 import { countTopics } from './count-terms.ts';
 import type { LinearTerms } from '../../wire/linear-sums.ts';

@@ -1,7 +1,7 @@
 // Describes a hospital that a study has continued without at a deadline, for the hospital itself and for the study office.
 
 import { z } from 'zod';
-import { sentence, sentences, type Sentence } from '../../i18n/sentence.ts';
+import { sentence, sentences, type Sentence } from '../../i18n/message.ts';
 
 /** Where deadlines follow measured times, a hospital that is more than this many times slower than the median one does not extend them. */
 export const maxSlowdown = 20;

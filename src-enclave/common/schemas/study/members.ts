@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { hospitalNameIn } from '../../i18n/hospital-names.ts';
-import { sentence, type Sentence } from '../../i18n/sentence.ts';
+import { sentence, type Sentence } from '../../i18n/message.ts';
 import { minContributors, sumRule, type SumRule } from './contributors.ts';
 import { countsAlone, namedFor } from './count-terms.ts';
 import type { StudyTerms } from './study.ts';

@@ -2,7 +2,7 @@
 // study office and the hospitals all use these sentences.
 
 import { z } from 'zod';
-import { sentence, sentences, type Sentence } from '../../i18n/sentence.ts';
+import { sentence, sentences, type Sentence } from '../../i18n/message.ts';
 
 const names = z.array(z.string().max(128));
 

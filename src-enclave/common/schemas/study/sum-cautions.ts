@@ -5,7 +5,7 @@ import type { WantedPrivacy } from '../dp/dp-plan.ts';
 import { specOf } from '../tasks/index.ts';
 import { isSecure } from '../../wire/aggregation-rule.ts';
 import { minRowsInSum } from '../../wire/masked-steps.ts';
-import { sentence, type Sentence } from '../../i18n/sentence.ts';
+import { sentence, type Sentence } from '../../i18n/message.ts';
 import { isUnattestedAndNeedsAll, minContributors, needsAllHospitals } from './contributors.ts';
 import { countsAlone, minTestRows, minShownCount as smallest } from './count-terms.ts';
 import type { StudyTerms } from './study.ts';

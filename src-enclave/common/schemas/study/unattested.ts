@@ -6,7 +6,7 @@ import { trainsEmbeddings } from '../../options/recorded.ts';
 import { isSecure, minHospitalsInSum, type Aggregation } from '../../wire/aggregation-rule.ts';
 import type { CountTerms } from './count-terms.ts';
 import { linearStageIn } from '../../wire/linear-sums.ts';
-import { sentence, type Sentence } from '../../i18n/sentence.ts';
+import { sentence, type Sentence } from '../../i18n/message.ts';
 
 /** What an invitation has in place of an attestation policy if its server is not attested, as on Flower. */
 export const noPolicy = '{}';

@@ -3,8 +3,6 @@
 import type { Message } from '../../../data/rows/conversation.ts';
 import type { ReasoningFormat } from '../../model/tokenizer/reasoning-format.ts';
 import type { Reading } from '../../../common/options/reading.ts';
-import { noteOf, type DataNote } from '../../../common/i18n/note-words.ts';
-import type { EncodedText } from '../../training/batching/encode.ts';
 
 /** Separates the reasoning that a response begins with. The opening tag is missing if it was part of the prompt, as with DeepSeek-R1. */
 function separated(turn: Message): Message {
@@ -45,22 +43,4 @@ export function withReasoning(
     return response;
   });
   return { messages, block, leftOut };
-}
-
-export const reasoningLeftOut = (texts: readonly EncodedText[]): number =>
-  texts.reduce((sum, text) => sum + (text.reasoningLeftOut ?? 0), 0);
-
-/** Returns notes on the reasoning and the system prompts in the training rows that the trained model does not keep. */
-export function promptNotes(texts: readonly EncodedText[], { thinking, system }: Reading): readonly DataNote[] {
-  const [count, withSystem] = [reasoningLeftOut(texts), texts.filter(({ hasOwnSystem }) => hasOwnSystem).length];
-  const reasoning =
-    thinking === true
-      ? noteOf('reasoning-earlier-turns', { count })
-      : noteOf('reasoning-left-out', { count }, 'To train on it, start the run or create the study with --thinking.');
-  return [
-    ...(count === 0 ? [] : [reasoning]),
-    ...(withSystem === 0 || system !== undefined
-      ? []
-      : [noteOf('system-not-saved', { count: withSystem }, 'To save a default system prompt, pass --system.')]),
-  ];
 }
