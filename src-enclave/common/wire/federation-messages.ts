@@ -8,7 +8,7 @@ import { keyMessageSchema } from './key-messages.ts';
 import { linearQuerySchema } from './linear-sums.ts';
 import { memberSchema, stepSumSchema } from './masked-steps.ts';
 import { sumAnswerSchema, sumQuestionSchema } from './secure-sum.ts';
-import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame.ts';
+import { decodeTensorFrame, encodeTensorFrame, FrameError, readFrameHeader } from './tensor-frame.ts';
 import { maxLabels } from '../schemas/tasks/max-labels.ts';
 
 const participantSchema = z.string().min(1).max(128);
@@ -283,6 +283,10 @@ export function decodeFrame(bytes: Uint8Array): FederationFrame {
   const [message, tensors] = checked(frame.message, frame.tensors);
   return { message, tensors };
 }
+
+/** Reads a frame's message without its values. Returns undefined if the frame holds no message of this protocol. */
+export const messageIn = (frame: Uint8Array): FederationMessage | undefined =>
+  federationMessageSchema.safeParse(readFrameHeader(frame)?.message).data;
 
 function checked(unchecked: unknown, tensors: NamedTensors | null): [FederationMessage, NamedTensors | null] {
   const parsed = federationMessageSchema.safeParse(unchecked);

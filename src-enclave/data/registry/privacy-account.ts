@@ -2,7 +2,7 @@
 // audit log, so restoring a backup cannot reset it, and datasets about the same people share one. Steps are recorded before they are taken.
 
 import { z } from 'zod';
-import { Failure } from '../../common/base/failure.ts';
+import { Failure, type Wording } from '../../common/base/failure.ts';
 import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import type { AuditLog } from '../../security/ledger/audit-log.ts';
 import type { HistoryEntry } from '../../security/ledger/data-history.ts';
@@ -222,19 +222,21 @@ export async function hasBudget(log: AuditLog, { dataset, related = unrelated }:
 
 /**
  * Sets a dataset's privacy budget: the limit on its total ε that applies from now on.
- * @throws Failure disk-full.
+ * @throws Failure disk-full; RangeError if the audit log would store ε or δ as 0.
  */
 export async function setPrivacyBudget(
   log: AuditLog,
   dataset: string,
   { epsilon, delta }: WantedPrivacy,
 ): Promise<void> {
+  const counts = { epsilon: Math.round(epsilon * auditScales.epsilon), delta: Math.round(delta * auditScales.delta) };
+  if (counts.epsilon === 0 || counts.delta === 0) throw new RangeError('the privacy budget is too small to be stored');
   await log.append({
     action: 'privacy.limited',
     role: 'steward',
     outcome: 'done',
     object: { kind: 'dataset', id: dataset },
-    counts: { epsilon: Math.round(epsilon * auditScales.epsilon), delta: Math.round(delta * auditScales.delta) },
+    counts,
   });
 }
 
@@ -269,7 +271,7 @@ function take(spending: Spending, { dataset, run }: Learner, learning: PrivacySp
 
 type Learner = { readonly dataset: string; readonly run: string; readonly related?: Related };
 
-const named = (dataset: string, { sharedWith }: Spending): string =>
+const named = (dataset: string, { sharedWith }: Spending): Wording =>
   sharedWith.length === 0 ? dataset : `${dataset} (which has patients in common with ${sharedWith.join(', ')})`;
 
 function dpRequiredFailure(dataset: string, { epsilon }: WantedPrivacy): Failure {

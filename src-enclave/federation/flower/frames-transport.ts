@@ -4,25 +4,15 @@
 
 import { Failure } from '../../common/base/failure.ts';
 import type { Transport } from '../../security/channel/transport.ts';
-import { decodeFrame, encodeFrame } from '../../common/wire/federation-messages.ts';
-import { FrameError } from '../../common/wire/tensor-frame.ts';
+import { encodeFrame, messageIn } from '../../common/wire/federation-messages.ts';
 import { arraysOf, framesOf } from './carried-frames.ts';
 import { refusalCodes, type FlowerNode } from './flower-node.ts';
 import { decodeIdentityFrame, encodeIdentityFrame, type Prove } from './node-identity.ts';
 import type { TakenMessage } from './pending-message.ts';
 
-function kindOf(frame: Uint8Array): string | null {
-  try {
-    return decodeFrame(frame).message.kind;
-  } catch (error) {
-    if (error instanceof FrameError) return null;
-    throw error;
-  }
-}
-
 /** Frames of this size or more carry values and cannot be `leave` or `finished`, so they need not be decoded here. */
 const smallBytes = 1024;
-const isOf = (frame: Uint8Array, kind: string): boolean => frame.length < smallBytes && kindOf(frame) === kind;
+const isOf = (frame: Uint8Array, kind: string): boolean => frame.length < smallBytes && messageIn(frame)?.kind === kind;
 
 export class FramesTransport implements Transport {
   readonly #node: FlowerNode;

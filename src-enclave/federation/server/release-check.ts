@@ -4,19 +4,14 @@
 
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
-import { encodeFrame, federationMessageSchema } from '../../common/wire/federation-messages.ts';
-import { readFrameHeader } from '../../common/wire/tensor-frame.ts';
-
-function isJoin(frame: Uint8Array): boolean {
-  return federationMessageSchema.safeParse(readFrameHeader(frame)?.message).data?.kind === 'join';
-}
+import { encodeFrame, messageIn } from '../../common/wire/federation-messages.ts';
 
 /**
  * Returns the dummy request to send in reply to a hospital's `join`, or null if none is needed. An earlier release stops with a version
  * error. Later ones answer `forgotten`, which the coordinator ignores because no sum has this attempt number.
  */
 export function releaseCheck({ steps, aggregation }: StudyTerms, frame: Uint8Array): Uint8Array | null {
-  if (steps !== undefined || !isSecure(aggregation) || !isJoin(frame)) return null;
+  if (steps !== undefined || !isSecure(aggregation) || messageIn(frame)?.kind !== 'join') return null;
   const question = { kind: 'agree' as const, counted: [], proof: Buffer.alloc(32).toString('base64') };
   return encodeFrame({ kind: 'sum-question', round: 1, attempt: 1e6, question }, null);
 }

@@ -5,7 +5,7 @@
 import type { CountTopic } from '../../common/schemas/study/count-terms.ts';
 import type { Disclosure, DisclosureKind } from '../../common/schemas/study/disclosures.ts';
 import { countFrameBody, countMessageSchema, type CountMessage } from '../../common/wire/count-messages.ts';
-import { federationMessageSchema, type FederationMessage } from '../../common/wire/federation-messages.ts';
+import { federationMessageSchema, messageIn, type FederationMessage } from '../../common/wire/federation-messages.ts';
 import { isAboutWords } from '../../common/wire/linear-sums.ts';
 import { noStatesKey, splitMessageSchema, type CutText, type SplitMessage } from '../../common/wire/split-messages.ts';
 import { readFrameHeader } from '../../common/wire/tensor-frame.ts';
@@ -220,7 +220,7 @@ export function contentsOf(frame: Uint8Array, context: FrameContext): readonly C
 
 /** Returns the question in a frame from the server, or null if the frame holds something else. */
 export function questionIn(frame: Uint8Array): Question | null {
-  const message = federationMessageSchema.safeParse(readFrameHeader(frame)?.message).data;
+  const message = messageIn(frame);
   return message?.kind === 'announce' || message?.kind === 'step' || message?.kind === 'linear-question'
     ? message
     : null;

@@ -57,7 +57,9 @@ describe('the privacy account of a dataset', () => {
   it('enforces a budget that an earlier release stored as 0, and lets a steward replace it', async () => {
     const log = newLog();
     const run = { dataset, run: 'run-1' };
-    await setPrivacyBudget(log, dataset, { epsilon: 1e-7, delta: 1e-13 });
+    await expect(setPrivacyBudget(log, dataset, { epsilon: 1e-7, delta })).rejects.toThrow(RangeError);
+    const [object, counts] = [{ kind: 'dataset', id: dataset } as const, { epsilon: 0, delta: 0 }];
+    await log.append({ action: 'privacy.limited', role: 'steward', outcome: 'done', object, counts });
     expect(await privacyAccount(log, dataset)).toMatchObject({ budget: 1e-6, delta: 1e-12 });
     await expect(spendPrivacy(log, run, learning)).rejects.toMatchObject({ code: 'not-permitted' });
     await setPrivacyBudget(log, dataset, { epsilon: 8, delta });

@@ -13,8 +13,8 @@ async function optionsOf(terms: StudyTerms, rows: number, isHeadFirst = false) {
     return null;
   });
   const texts = Array.from({ length: rows }, () => text);
-  const [options] = await Array.fromAsync(tune(texts, new Float32Array(), null));
-  return options;
+  const first = await tune(texts, new Float32Array(), null).next();
+  return first.done === true ? null : first.value;
 }
 
 it('trains for as many epochs as all rounds of the study', async () => {

@@ -40,7 +40,7 @@ type Opened = {
 };
 
 const maxListedMatches = 8;
-/** The longest wait for the model before the first row is chosen. After that, the description's keywords alone choose it. */
+/** How long the first row waits for the model's ranking. After that, it waits only for the ranking by the description's keywords. */
 export const maxWaitForRankingMs = 3000;
 
 export class LabellingSession {

@@ -81,12 +81,6 @@ type ExecutorChoice = {
   readonly onMisbehaviour?: OnMisbehaviour;
 };
 
-/**
- * Creates the executor for the work that stays in this process. It uses the int16 kernels for their attention; no frozen linear reaches it.
- */
-const innerExecutor = (weights: WeightSource, threads: number): Executor =>
-  createExecutor({ engine: 'onnx', arithmetic: 'int16' }, weights, threads);
-
 /** Creates a shielded executor. A problem with an accelerator is reported not here, but by the first program that runs. */
 export function createShieldedExecutor(
   weights: WeightSource,
@@ -94,7 +88,8 @@ export function createShieldedExecutor(
 ): ShieldedExecutor {
   return new ShieldedExecutor({
     weights,
-    inner: innerExecutor(weights, threads),
+    // The work that stays in this process uses the int16 kernels for their attention. No frozen linear reaches them.
+    inner: createExecutor({ engine: 'onnx', arithmetic: 'int16' }, weights, threads),
     accelerator: new Accelerator(first),
     masks: second === undefined ? new RingThread(sharingThreads(threads)) : new Accelerator(second),
     ...(onMisbehaviour === undefined ? {} : { onMisbehaviour }),

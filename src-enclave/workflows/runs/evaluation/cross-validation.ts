@@ -53,8 +53,7 @@ function assignFolds({ texts, plan }: PreparedRun) {
   return { all, folds: foldsOf(all, expectDefined(plan.training.folds, 'folds'), plan.seed) };
 }
 
-function splitIntoFolds(prepared: PreparedRun) {
-  const { all, folds } = assignFolds(prepared);
+function splitIntoFolds({ all, folds }: ReturnType<typeof assignFolds>) {
   return [...new Set(folds)]
     .toSorted((a, b) => a - b)
     .map((fold) => ({
@@ -83,7 +82,7 @@ export async function* crossValidate(
 ): AsyncGenerator<RunEvent, void, void> {
   const { prepared, state, signal, onHeartbeat } = context;
   const { evaluator } = prepared;
-  const folds = splitIntoFolds(prepared);
+  const folds = splitIntoFolds(assignFolds(prepared));
   for (const [fold, { train, test }] of folds.entries()) {
     if (fold < state.folds.length) continue;
     yield {
@@ -110,7 +109,8 @@ export async function* crossValidate(
 /** Returns the metrics of all folds pooled, at the threshold of the run's main model, so that they change when that threshold is moved. */
 export function crossValidated({ prepared, state }: RunContext, fineTuning: FineTuning | undefined): Evaluation {
   const [{ labels, evaluator }, { decision }] = [prepared, state];
-  const folds = splitIntoFolds(prepared);
+  const assigned = assignFolds(prepared);
+  const folds = splitIntoFolds(assigned);
   const test: readonly EncodedText[] = folds.flatMap((fold) => fold.test);
   const { finding = null } = decision ?? {};
   const rowsOf = (whose: 'model' | 'words' | 'linear'): readonly Float32Array[] =>
@@ -132,6 +132,6 @@ export function crossValidated({ prepared, state }: RunContext, fineTuning: Fine
     linear.length === test.length
       ? linearComparison(judgement, evaluator.judge(linear, test, null), fineTuning, { test, evaluator })
       : keptFacts(fineTuning);
-  const leaked = leakageMetrics(prepared.leakage.inFolds(assignFolds(prepared).folds), judgement, test);
+  const leaked = leakageMetrics(prepared.leakage.inFolds(assigned.folds), judgement, test);
   return { metrics: { ...metrics, ...compared, ...leaked, folds: folds.length }, confusion: judgement.confusion };
 }

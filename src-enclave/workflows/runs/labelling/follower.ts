@@ -33,6 +33,16 @@ const textsAtOnce = 8;
 /** The ranking is reported as changed after each batch of this many candidates. One batch is enough to choose the first row. */
 const candidatesPerReport = 32;
 
+/** A description that was asked for, and the stages of the search for it. `isNew` means that the search has not started. */
+function searchFor(text: string | null, isNew: boolean) {
+  const stage = () => {
+    let resolve = (): void => undefined;
+    const promise = isNew ? new Promise<void>((done) => (resolve = done)) : Promise.resolve();
+    return { promise, resolve };
+  };
+  return { text, isNew, rankedByKeywords: stage(), firstRanked: stage() };
+}
+
 export class ActiveLearner<Row extends PoolRow = PoolRow> {
   readonly ranking: Ranking<Row>;
   gain: LabelGain | null = null;
@@ -41,12 +51,7 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
   readonly #abort = new AbortController();
   #reader: TextReader | null = null;
   #given: GivenByRow = new Map();
-  /** The description that was asked for. `isNew` means that the search for it has not started. */
-  #wanted: { readonly text: string | null; isNew: boolean } = { text: null, isNew: false };
-  #rankedByKeywords = Promise.resolve();
-  #onRankedByKeywords = (): void => undefined;
-  #firstRanked = Promise.resolve();
-  #onFirstRanked = (): void => undefined;
+  #wanted = searchFor(null, false);
   #isStale = false;
   #isSearching = false;
   /** The rows and labels that `gain` was measured on, as JSON. */
@@ -66,20 +71,18 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
 
   /** Starts ranking by another description, or by none. */
   describe(text: string | null): void {
-    this.#wanted = { text, isNew: true };
-    this.#rankedByKeywords = new Promise((resolve) => (this.#onRankedByKeywords = resolve));
-    this.#firstRanked = new Promise((resolve) => (this.#onFirstRanked = resolve));
+    this.#wanted = searchFor(text, true);
     this.#wake();
   }
 
   /** Resolves when the current description has replaced the previous one, and its keywords rank the rows. */
   async rankedByKeywords(): Promise<void> {
-    await Promise.race([this.#rankedByKeywords, this.#work]);
+    await Promise.race([this.#wanted.rankedByKeywords.promise, this.#work]);
   }
 
   /** Resolves when the most promising rows have been ranked by the current description. */
   async firstRanked(): Promise<void> {
-    await Promise.race([this.#firstRanked, this.#work]);
+    await Promise.race([this.#wanted.firstRanked.promise, this.#work]);
   }
 
   /** Resolves when all labels given so far have been processed and all candidates are ranked. */
@@ -134,7 +137,7 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
         if (isFitting) await this.#fit();
         unreported += candidates.length;
         const isReporting = candidates.length === 0 || unreported >= candidatesPerReport;
-        if (isReporting && !this.#wanted.isNew) this.#onFirstRanked();
+        if (isReporting && !this.#wanted.isNew) this.#wanted.firstRanked.resolve();
         if (isReporting && this.#isSearching) await this.#searchAllRows();
         if (isReporting) unreported = 0;
         if (isReporting || isFitting) this.#options.onChanged();
@@ -163,13 +166,13 @@ export class ActiveLearner<Row extends PoolRow = PoolRow> {
   /** Ranks the pool by the description's keywords at once, and by its meaning as soon as the model has loaded. */
   async #startSearch(): Promise<void> {
     const [{ pool, allRows, labels, isMultiLabel }, { signal }, wanted] = [this.#options, this.#abort, this.#wanted];
-    const [{ text }, onRankedByKeywords] = [wanted, this.#onRankedByKeywords];
-    if (text === null) await this.ranking.startSearch(null).then(onRankedByKeywords);
+    const { text, rankedByKeywords } = wanted;
+    if (text === null) await this.ranking.startSearch(null).then(rankedByKeywords.resolve);
     else {
       const sources = pool.filter(({ part }) => part === 'train').map(sourceOf);
       const description = new Description(await weighKeywords(text, sources, signal));
       await this.ranking.startSearch({ description, label: describedLabel(text, labels, isMultiLabel) }, signal);
-      onRankedByKeywords();
+      rankedByKeywords.resolve();
       const reader = await this.#openReader();
       const [read] = await reader.read([{ first: text, second: null }], signal);
       description.vector = meanOfRows(expectDefined(read, 'description').vectors, reader.width);
