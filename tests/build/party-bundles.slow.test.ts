@@ -46,6 +46,7 @@ const permitted = {
     paths: names(
       'federation/coordinators/ federation/server/ programs/server/ data/rows/conversation.ts reports/format.ts reports/local-time.ts',
       'workflows/runs/split/ workflows/runs/run-model.ts workflows/runs/choose-pooling.ts',
+      'federation/local/split-trainer.ts federation/local/linear-course.ts',
       ...names(
         'serve-command evidence-flags read-flags invocation interrupts keep-awake report-error exit-codes own-process',
       ).map((name) => `programs/cli/${name}.ts`),
@@ -67,7 +68,7 @@ const permitted = {
   },
   office: {
     paths: names(
-      'data/readers/ data/registry/ data/rows/ federation/server/ reports/ workflows/host/ workflows/runs/ programs/hospital/ programs/office/',
+      'data/readers/ data/registry/ data/rows/ federation/local/ federation/server/ reports/ workflows/host/ workflows/runs/ programs/hospital/ programs/office/',
     ),
     packages: names('chardet iconv-lite safer-buffer docx'),
   },
