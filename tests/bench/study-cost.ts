@@ -117,7 +117,9 @@ async function measure(study: (typeof cases)[number], store: string): Promise<re
   const { termsHash } = z
     .object({ termsHash: z.string() })
     .parse((await cloister('office', design, '--model', model).ended).at(-1));
-  const { cost } = z.object({ cost: studyCostSchema }).parse((await joinAs('hospital-1', '--estimate').ended).at(-1));
+  // The hospitals estimate at the same time, as they will train, because two virtual cores may share one physical core.
+  const [estimate] = await Promise.all(names.map((name) => joinAs(name, '--estimate').ended));
+  const { cost } = z.object({ cost: studyCostSchema }).parse(estimate?.at(-1));
   await cloister('operator', 'serve pilot/send/cost.cloister-server').first;
 
   const times = startTimes();
