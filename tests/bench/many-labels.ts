@@ -1,6 +1,6 @@
 // Measures the mean test AUROC of CodiEsp's 16 rare codes when they are learned among more codes, with `train` and in a study of three
 // hospitals on loopback. The other codes are the three-character categories, commonest first.
-// Usage: node tests/bench/many-labels.ts DATA_FOLDER [--codes 16,200,1000] [--modes train,study] [--validation 250] [--every 1] [--port N] [-- TRAINING FLAGS]
+// Usage: node tests/bench/many-labels.ts DATA_FOLDER [--codes 16,200,1000] [--modes train,study] [--validation 250] [--every 1] [--arithmetic int16] [--port N] [-- TRAINING FLAGS]
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,6 +23,7 @@ const { values, positionals } = parseArgs({
     every: { type: 'string', default: '1' },
     /** The number of validation reports. Only fine-tuning needs all 250. */
     validation: { type: 'string', default: '250' },
+    arithmetic: { type: 'string', default: 'int16' },
     port: { type: 'string' },
   },
 });
@@ -66,7 +67,7 @@ async function measure(mode: string, codes: readonly string[]): Promise<string> 
       JSON.stringify({ text, labels: labels.filter((code) => codes.includes(code)) }),
     );
     writeFileSync(join(parties.folder, `${name}.jsonl`), lines.join('\n'));
-    return `--data ${name}.jsonl --text text --threads 1 --arithmetic int16`;
+    return `--data ${name}.jsonl --text text --threads 1 --arithmetic ${values.arithmetic}`;
   }
   /** The commands' own test set is small, because `predict` scores the whole one. */
   function share(name: string, place: number, sites: number): string {
