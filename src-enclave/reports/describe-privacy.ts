@@ -3,14 +3,27 @@
 
 import { gaussianAttackAccuracy } from '../common/schemas/dp/gaussian-noise.ts';
 import { formatIn } from '../common/i18n/number-format.ts';
+import { report } from '../common/i18n/en/report.ts';
+import { wordsIn } from '../common/i18n/sentence.ts';
 import { attackAccuracyPercent, type PlannedPrivacy, type WantedPrivacy } from '../common/schemas/dp/dp-plan.ts';
-import { en } from './words/en.ts';
+import type { ReportWords } from './report-words.ts';
 
 const { epsilon: written } = formatIn('en');
+// The hospital's process imports this file, and does not need the German report.
+const english: ReportWords['people'] = wordsIn<typeof report.people>(report.people, 'en');
 
 /** Describes a run's guarantee. If the run starts from an earlier adapter (`from`), its ε alone does not cover the finished model. */
-export const describePrivacy = (privacy: PlannedPrivacy, from: string | undefined, { people } = en): string =>
-  from === undefined ? people.says(privacy) : people.continues(privacy, from);
+export function describePrivacy(privacy: PlannedPrivacy, from: string | undefined, say = english): string {
+  const { epsilon, delta, isByPerson } = privacy;
+  if (from !== undefined) return say.continues({ epsilon, delta, parent: from });
+  const said = say.says({
+    epsilon,
+    delta,
+    whom: isByPerson ? say.person : say.row,
+    right: attackAccuracyPercent(privacy),
+  });
+  return isByPerson ? said : `${said} ${say.onlyRows}`;
+}
 
 function guessed({ epsilon, delta }: WantedPrivacy, whom: 'person' | 'row'): string {
   const right = attackAccuracyPercent({ rightGuesses: gaussianAttackAccuracy(epsilon, delta) });
@@ -20,5 +33,5 @@ function guessed({ epsilon, delta }: WantedPrivacy, whom: 'person' | 'row'): str
 /** Describes one hospital's differential privacy guarantee, once it is known whether its rows have patient IDs. */
 export function describeHospitalPrivacy(wanted: WantedPrivacy, isByPerson: boolean): string {
   const noise = `Differential privacy: an attacker who has the model and ${guessed(wanted, isByPerson ? 'person' : 'row')}.`;
-  return isByPerson ? noise : `${noise} ${en.people.onlyRows}`;
+  return isByPerson ? noise : `${noise} ${english.onlyRows}`;
 }

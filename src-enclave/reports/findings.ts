@@ -28,15 +28,16 @@ function figureOf(
       return {
         verdict: 'guessing',
         figure: numbers.percent(found.measured.share),
-        figureLabel: say.guessing(numbers.percent(found.commonest)),
+        figureLabel: say.guessing({ share: numbers.percent(found.commonest) }),
       };
     case 'gain':
     case 'noGain':
     case 'worse':
       return {
         verdict: found.kind,
-        figure: say.points(numbers.points(100 * found.difference.difference)),
-        figureLabel: found.measure === undefined ? say.gain : say.gainBy(caseWords[language].measures[found.measure]),
+        figure: say.points({ difference: numbers.points(100 * found.difference.difference) }),
+        figureLabel:
+          found.measure === undefined ? say.gain : say.gainBy({ measure: caseWords[language].measures[found.measure] }),
       };
     case 'perplexity':
     case 'worsePerplexity':

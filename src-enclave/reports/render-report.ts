@@ -77,7 +77,7 @@ export function renderReport(events: readonly RunEvent[], language: ResultLangua
   ${hospitalsCard(view)} ${confusionRows(view)} ${cardRow([privacyCard(view)])} ${stagesCard(view)} ${planCard(view)}
   ${machineCard(view)}`;
   return renderPage({
-    title: `${isSimulated ? `${say.title.simulatedMark} – ` : ''}${say.page.title(plan.data.name)}`,
+    title: `${isSimulated ? `${say.title.simulatedMark} – ` : ''}${say.page.title({ name: plan.data.name })}`,
     language,
     header: header(view),
     main,

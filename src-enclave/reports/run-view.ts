@@ -16,8 +16,7 @@ import type {
 } from '../common/schemas/results/run-events.ts';
 import { isGenerative } from '../common/schemas/tasks/index.ts';
 import { RunHistory, type EvaluationEvent, type EventOf } from './run-history.ts';
-import { de } from './words/de.ts';
-import { en, type ReportWords } from './words/en.ts';
+import { reportWords, type ReportWords } from './report-words.ts';
 import type { ResultModel } from '../common/schemas/results/result-model.ts';
 
 export type Hospital = {
@@ -78,7 +77,7 @@ export function viewRun(events: readonly RunEvent[], language: ResultLanguage = 
   const rounds = [...told.rounds.values()].toSorted((a, b) => a.round - b.round);
   return {
     language,
-    say: { en, de }[language],
+    say: reportWords[language],
     numbers: formatIn(language),
     plan,
     outcome,

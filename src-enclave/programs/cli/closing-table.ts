@@ -18,7 +18,7 @@ import { findingLines } from '../../common/i18n/finding-words.ts';
 import { formatIn } from '../../common/i18n/number-format.ts';
 import { findingOf, mainMetrics } from '../../common/schemas/results/run-finding.ts';
 import { partsOf, type ShownAnswer } from '../../common/schemas/results/generation-metrics.ts';
-import { en } from '../../reports/words/en.ts';
+import { reportWords } from '../../reports/report-words.ts';
 import { labelTable } from '../../common/i18n/label-words.ts';
 import { printable } from './invocation.ts';
 import { settingTitle } from './describe-event.ts';
@@ -146,13 +146,14 @@ export function alignColumns(rows: readonly (readonly string[])[]): readonly str
 function checkpointLine({ epoch, measure, score }: EpochScore): string {
   const figure =
     measure === 'loss' ? `loss ${formatScore(score)}` : caseWords.en.score[measure]({ score: formatPercent(score) });
-  return `${en.learning.checkpoint(epoch)} On the validation set, its adapter alone reached ${figure}.`;
+  return `${reportWords.en.learning.checkpoint({ epoch: String(epoch) })} On the validation set, its adapter alone reached ${figure}.`;
 }
 
 function closingLines(result: RunResult): readonly string[] {
   const tested = result.command === 'evaluate' ? 'chosen' : 'heldOut';
   const lines = findingLines(findingOf(result), 'en', 'each', tested).map(printable);
-  if (result.hiding !== undefined && result.localOnly !== undefined) lines.push(en.hospitals.besideNoise.trim());
+  if (result.hiding !== undefined && result.localOnly !== undefined)
+    lines.push(reportWords.en.hospitals.besideNoise.trim());
   if (result.checkpoint !== undefined) lines.push(checkpointLine(result.checkpoint));
   lines.push(
     `Took ${formatDuration(result.seconds)} on ${plural(result.environment.threads, 'thread', 'threads')}. ` +

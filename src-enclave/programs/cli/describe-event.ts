@@ -30,7 +30,7 @@ import {
   formatScore,
   plural,
 } from '../../reports/format.ts';
-import { en } from '../../reports/words/en.ts';
+import { describeSplit, reportWords } from '../../reports/report-words.ts';
 import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
 import { linearForm, isReadWhole } from '../../common/options/reading.ts';
 import { printable } from './invocation.ts';
@@ -197,7 +197,10 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
       ...choiceSentences(noise[0], plan.adapter).map((said) => `         ${inWords(said)}`),
     );
   if (federation?.split !== undefined)
-    lines.push(`Split    ${en.plan.splitValue(federation.split)}`, `         ${en.exchange.readable.states}`);
+    lines.push(
+      `Split    ${describeSplit(federation.split, 'en')}`,
+      `         ${reportWords.en.exchange.readable.states}`,
+    );
   if (federation)
     lines.push(
       `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${federation.together === 'steps' ? ' of synchronous training' : ''}, partition ${federation.partition}, seed ${plan.seed}`,

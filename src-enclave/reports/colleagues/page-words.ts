@@ -1,46 +1,82 @@
-// Defines the text of the page for colleagues, which ../words/page-en.ts and page-de.ts provide. The text is brief and written for people
-// who know medicine but not this program.
+// Chooses the sentences of the page for colleagues. Their text is in common/i18n/en/colleagues-page.ts.
 
+import { colleaguesPage as de } from '../../common/i18n/de/colleagues-page.ts';
+import { colleaguesPage as en } from '../../common/i18n/en/colleagues-page.ts';
 import { formatIn } from '../../common/i18n/number-format.ts';
-import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
+import { wordsIn } from '../../common/i18n/sentence.ts';
+import { attackAccuracyPercent } from '../../common/schemas/dp/dp-plan.ts';
+import { hasPair, specOf } from '../../common/schemas/tasks/index.ts';
+import { anyOf, reportWords } from '../report-words.ts';
 import type { PageFacts } from './page-facts.ts';
 
-type Sentences = readonly string[];
+export const pageWords = { en: wordsIn<typeof en>(en, 'en'), de: wordsIn<typeof en>(de, 'de') };
+export type PageWords = typeof pageWords.en;
 
-export type PageWords = {
-  readonly kicker: string;
-  readonly made: (facts: PageFacts) => string;
-  readonly simulated: (facts: PageFacts) => string;
-  readonly noResult: string;
-  readonly heads: Readonly<
-    Record<
-      'learned' | 'data' | 'good' | 'local' | 'localWrong' | 'wrong' | 'left' | 'takenOut' | 'notProved' | 'card',
-      string
-    >
-  >;
-  readonly learned: (facts: PageFacts) => Sentences;
-  readonly data: (facts: PageFacts) => Sentences;
-  readonly worseOff: (hospitals: readonly string[]) => string;
-  readonly groups: string;
-  readonly groupColumns: readonly [string, string, string];
-  readonly noGroups: string;
-  readonly noMistakes: string;
-  readonly left: (facts: PageFacts) => string;
-  readonly takenOut: (facts: PageFacts) => Sentences;
-  readonly notProved: (facts: PageFacts) => Sentences;
-  readonly terms: Readonly<
-    Record<'use' | 'notFor' | 'model' | 'adapter' | 'data' | 'length' | 'repeat' | 'version', string>
-  >;
-  readonly use: (facts: PageFacts) => string;
-  readonly notFor: string;
-  readonly adapter: (facts: PageFacts) => string;
-  readonly length: (tokens: number) => string;
-  readonly repeat: (facts: PageFacts) => string;
-};
+export function learnedLines({ language, kind, task, labels, hospitals, rounds, used }: PageFacts): readonly string[] {
+  const say = pageWords[language].learned;
+  const ofSample = hasPair(task) ? say.samplePairs : say.sampleLetters;
+  const who =
+    hospitals === null ? say.uncounted : say[kind === 'study' ? 'hospitals' : 'virtual']({ count: hospitals });
+  const lines = [
+    kind === 'sample' ? ofSample : specOf(task).words[language].learned(anyOf(labels.slice(0, 12), language)),
+    hospitals === 0 ? say.central : say.federated({ hospitals: who, ...rounds }),
+  ];
+  if (used === null) return lines;
+  const [count, passes] = [used.rounds.length, used.passes?.toLocaleString(language, { maximumFractionDigits: 1 })];
+  const epochs = passes && say.epochs({ epochs: passes });
+  return [...lines, say.used({ rounds: used.isUnconfirmed ? say.atMost({ count }) : count, epochs })];
+}
 
-export function toolsFor(language: ResultLanguage) {
-  const { count, epsilon, bytes, longDateOf: day, list } = formatIn(language);
-  const either = new Intl.ListFormat(language, { type: 'disjunction' });
-  const tenths = (value: number): string => value.toLocaleString(language, { maximumFractionDigits: 1 });
-  return { count, tenths, epsilon, bytes, day, list, or: (items: readonly string[]): string => either.format(items) };
+export function dataLines({ language, kind, data, hospitals }: PageFacts): readonly string[] {
+  const { data: say, rows } = pageWords[language];
+  const { name, train, test } = data;
+  const validation = data.validation !== null && say.validation({ count: data.validation });
+  return [
+    train === null
+      ? say.testOnly({ name, test: rows({ count: test }) })
+      : say.sets({ name, train: rows({ count: train }), validation, test }),
+    kind === 'own' && hospitals !== 0 ? say.divided : say[kind],
+  ];
+}
+
+export function withdrawals({ language, takenOut }: PageFacts): readonly string[] {
+  const { takenOut: say, rows } = pageWords[language];
+  if (takenOut === null) return [say.locked];
+  if (takenOut.length === 0) return [say.none];
+  return takenOut.map(({ certificate, atMs, rows: count, rounds, isUnconfirmed }) => {
+    const withdrawn = say.withdrawn({ rows: rows({ count }), day: formatIn(language).longDateOf(atMs), certificate });
+    const used = rounds === null ? say.unused : say.used({ ...rounds, count: rounds.last - rounds.first + 1 });
+    return [withdrawn, used, ...(isUnconfirmed ? [say.unconfirmed] : [])].join(' ');
+  });
+}
+
+function privacyLimit({ language, privacy }: PageFacts): string {
+  const [say, { person, row }] = [pageWords[language].limits, reportWords[language].people];
+  if (privacy === null) return say.noPrivacy;
+  const { epsilon, isByPerson } = privacy;
+  const said = say.privacy({
+    epsilon,
+    whom: isByPerson === false ? row : person,
+    right: attackAccuracyPercent(privacy),
+  });
+  return isByPerson === true ? said : `${said} ${isByPerson === undefined ? say.maybeRows : say.onlyRows}`;
+}
+
+function serverLimit({ language, isSimulated, server, kind }: PageFacts): string | false {
+  const say = pageWords[language].limits;
+  if (isSimulated) return kind === 'study' ? say.simulatedStudy : say.simulation;
+  return server?.class === 'unattested'
+    ? say.unattested
+    : server !== null && server.class !== 'hardware' && say.noHardware;
+}
+
+export function limitations(facts: PageFacts): readonly string[] {
+  const say = pageWords[facts.language].limits;
+  return [
+    say.similarData,
+    privacyLimit(facts),
+    serverLimit(facts),
+    facts.left?.isFlower === true && say.flower,
+    facts.kind === 'study' && say.othersData,
+  ].filter((line) => line !== false);
 }

@@ -6,17 +6,19 @@ import { rareFinding } from '../../common/schemas/results/case-figures.ts';
 import { intervalOf } from '../../common/schemas/results/confidence-intervals.ts';
 import { findingLines } from '../../common/i18n/finding-words.ts';
 import { labelConfusionsOf, sayCalibration, sayLabelConfusion } from '../../common/i18n/mistake-words.ts';
+import { formatIn } from '../../common/i18n/number-format.ts';
 import { resultNumbers } from '../../common/i18n/result-numbers.ts';
 import { inWords } from '../../common/i18n/sentence.ts';
+import { specOf } from '../../common/schemas/tasks/index.ts';
+import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
 import { renderPage } from '../page.ts';
 import { figuresTable, byLabelTable } from '../sections/cases.ts';
+import { reportWords } from '../report-words.ts';
 import { dataTable, definitions, numberColumn, textColumn, type Cell } from '../tables.ts';
 import { labelTable } from '../../common/i18n/label-words.ts';
 import type { PageFacts } from './page-facts.ts';
-import { de } from '../words/page-de.ts';
-import { en } from '../words/page-en.ts';
-import type { PageWords } from './page-words.ts';
+import { dataLines, learnedLines, limitations, pageWords, withdrawals, type PageWords } from './page-words.ts';
 
 /** The maximum number of kinds of misclassification to list. */
 const maxConfusions = 3;
@@ -75,13 +77,13 @@ function performanceSection(facts: PageFacts, words: PageWords): Html {
     return [group, rightOf(measured), interval(intervalOf(measured))];
   });
   const byLabel = labelTable(metrics, language);
-  const [group, right, range] = words.groupColumns;
+  const { group, right, range } = words.groupColumns;
   return section(
     words.heads[isStudy ? 'local' : 'good'],
     html`${facts.pooled ? paragraphs([sentence]) : html`<p class="lead">${sentence}</p>`} ${paragraphs(details)}
     ${facts.pooled || metrics === null || rareFinding(metrics) === null ? null : figuresTable(metrics, language)}
     ${byLabel && html`${byLabelTable(byLabel)}${paragraphs(byLabel.help === null ? [] : [byLabel.help])}`}
-    ${worseOff.length === 0 ? null : html`<p>${words.worseOff(worseOff)}</p>`}
+    ${worseOff.length === 0 ? null : html`<p>${words.worseOff({ hospitals: worseOff, count: worseOff.length })}</p>`}
     ${
       groups.length === 0
         ? html`<p>${words.noGroups}</p>`
@@ -104,27 +106,30 @@ function mistakes({ kind, language, confusion, metrics }: PageFacts, words: Page
   );
 }
 
-function whatLeft(facts: PageFacts, words: PageWords): Html {
-  const disclosures = facts.left?.disclosures.map((said) => inWords(said, facts.language)) ?? [];
+function whatLeft({ left, language }: PageFacts, { heads, left: say }: PageWords): Html {
+  if (left === null) return section(heads.left, paragraphs([say.nothing]));
+  const [where, what] = [left.isFlower ? say.flower : say.server, left.sendsTexts ? say.states : say.noRows];
+  const disclosures = left.disclosures.map((said) => inWords(said, language));
   const asSentences = disclosures.map((said) => `${said.charAt(0).toUpperCase()}${said.slice(1)}.`);
   return section(
-    words.heads.left,
-    html`<p>${words.left(facts)}</p>
-      ${facts.left && points(asSentences)}`,
+    heads.left,
+    html`<p>${say.sent({ bytes: left.bytes, where, what })}</p>
+      ${points(asSentences)}`,
   );
 }
 
 function modelCard(facts: PageFacts, words: PageWords): Html {
-  const { terms } = words;
+  const [{ terms }, { language, trainedNumbers: count }] = [words, facts];
+  const adapter = [adapterName(facts.adapter, language), count !== null && words.parameters({ count })];
   const code = (hash: string | null): Cell | null => (hash === null ? null : html`<code>${hash}</code>`);
   const rows: readonly (readonly [string, Cell | null])[] = [
-    [terms.use, words.use(facts)],
+    [terms.use, specOf(facts.task).words[language].use],
     [terms.notFor, words.notFor],
     [terms.model, html`${facts.model.name} ${code(facts.model.sha256)}`],
-    [terms.adapter, words.adapter(facts)],
+    [terms.adapter, words.adapter({ adapter })],
     [terms.data, code(facts.data.sha256)],
-    [terms.length, facts.maxTokens === null ? null : words.length(facts.maxTokens)],
-    [terms.repeat, words.repeat(facts)],
+    [terms.length, facts.maxTokens === null ? null : words.length({ tokens: facts.maxTokens })],
+    [terms.repeat, reportWords[language].title.seed({ seed: String(facts.seed) })],
     [terms.version, `Cloister ${facts.version}`],
   ];
   const known = rows.flatMap(([term, value]) => (value === null ? [] : [[term, value] as const]));
@@ -133,31 +138,33 @@ function modelCard(facts: PageFacts, words: PageWords): Html {
 
 /** Renders a self-contained page without scripts, in the language given in the facts. */
 export function renderColleaguesPage(facts: PageFacts): string {
-  const words = { en, de }[facts.language];
+  const words = pageWords[facts.language];
+  const day = formatIn(facts.language).longDateOf;
+  const state = facts.finishedAtMs === null ? words.unfinished : words.finished({ day: day(facts.finishedAtMs) });
   const { heads } = words;
   const stages = facts.stages.length === 0 ? [] : [facts.stages.join(' ')];
   const left = whatLeft(facts, words);
-  const takenOut = section(heads.takenOut, points(words.takenOut(facts)));
+  const takenOut = section(heads.takenOut, points(withdrawals(facts)));
   const main = html`<div class="title">
       <p class="crumbs">${words.kicker}</p>
       <h1><bdi>${facts.title}</bdi></h1>
-      <p class="facts">${words.made(facts)}</p>
+      <p class="facts">${words.made({ state, day: day(facts.madeAtMs), version: facts.version })}</p>
     </div>
     ${
       facts.isSimulated
         ? html`<div class="banner">
-            <p><b>${words.simulated(facts)}</b></p>
+            <p><b>${facts.kind === 'study' ? words.simulatedStudy : words.simulation}</b></p>
           </div>`
         : null
     }
     ${pooledSection(facts)} ${performanceSection(facts, words)}
     <div class="pair">
-      ${section(heads.learned, paragraphs([...words.learned(facts), ...stages]))}
-      ${section(heads.data, paragraphs(words.data(facts)))}
+      ${section(heads.learned, paragraphs([...learnedLines(facts), ...stages]))}
+      ${section(heads.data, paragraphs(dataLines(facts)))}
     </div>
     ${mistakes(facts, words)}
     ${facts.left === null ? html`<div class="pair">${left} ${takenOut}</div>` : html`${left} ${takenOut}`}
-    ${section(heads.notProved, points(words.notProved(facts)))} ${modelCard(facts, words)}`;
+    ${section(heads.notProved, points(limitations(facts)))} ${modelCard(facts, words)}`;
   return renderPage({
     title: `${facts.isSimulated ? 'SIMULATED – ' : ''}${facts.title} – Cloister`,
     language: facts.language,

@@ -5,7 +5,7 @@ import { linearForm } from '../../common/options/reading.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import { linesOf, type Block } from './exhibits.ts';
 import { hasGeneratedText, hasGenerativeModel, type PaperFacts } from './facts.ts';
-import { checklists, type Content, type Item, type Part } from './items.ts';
+import { checklists, type aiItems, type llmItems, type Content, type Item, type Part } from './items.ts';
 import type { Wording } from './wording.ts';
 
 /** The conditions are those under which generated-texts.ts and results.ts write each content. */
@@ -33,7 +33,9 @@ function contentOf(facts: PaperFacts, blocks: readonly Block[]): Readonly<Record
 
 export function checklistOf(facts: PaperFacts, { say }: Wording) {
   const { name, citation, items, development, evaluation } = checklists[hasGenerativeModel(facts) ? 'llm' : 'ai'];
-  const topics: Readonly<Record<string, string>> = hasGenerativeModel(facts) ? say.llmItems : say.items;
+  const topics: Readonly<Record<string, string>> = hasGenerativeModel(facts)
+    ? (say.llmItems satisfies Record<keyof typeof llmItems, string>)
+    : (say.items satisfies Record<keyof typeof aiItems, string>);
   const inapplicable = new Set([
     ...(facts.study?.given ? development : []),
     ...((facts.study?.validators.length ?? 0) > 0 ? [] : evaluation),
@@ -44,11 +46,11 @@ export function checklistOf(facts: PaperFacts, { say }: Wording) {
   const coverageOf = ({ part, fully, partly }: Item, blocks: readonly Block[] = []): string => {
     const [section, field] = [say.parts[part], blocks.find((block) => block.kind === 'field')];
     if (field && linesOf(field).length === 0) return say.coverage.none;
-    if (field && field.typed !== null) return say.coverage.edited(section);
+    if (field && field.typed !== null) return say.coverage.edited({ section });
     const has = contentOf(facts, blocks);
     if (fully && has[fully]) return section;
     if (!partly || !has[partly]) return say.coverage.none;
-    return say.coverage[part === 'performance' ? 'noSubgroups' : 'partly'](section);
+    return say.coverage[part === 'performance' ? 'noSubgroups' : 'partly']({ section });
   };
   return {
     name,

@@ -114,7 +114,7 @@ export function drawCurves(
   const threshold = measureText('threshold', model, wording);
   const key = legend([
     [([x, y]) => segment(x - 10, y, x + 10, y, curve), isBinned ? say.plots.binned : say.models.model],
-    [operatingPoint, threshold === null ? say.plots.atThreshold : say.plots.threshold(threshold)],
+    [operatingPoint, threshold === null ? say.plots.atThreshold : say.plots.threshold({ threshold })],
     ...compared.map(({ name }, index) => [(at: Point) => comparator(at, index), say.models[name]] as const),
     [([x, y]) => segment(x - 10, y, x + 10, y, reference), say.plots.reference],
     ...(['auroc', 'averagePrecision', 'brier'] as const).flatMap((name) => {

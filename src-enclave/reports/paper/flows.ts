@@ -8,33 +8,30 @@ import type { Evaluation, LocalRows, PaperFacts, StudyFacts } from './facts.ts';
 import type { Flow, FlowBox } from './flow-diagram.ts';
 import type { Wording } from './wording.ts';
 
-function positivesOf(evaluations: readonly Evaluation[], { say, count }: Wording): string[] {
+function positivesOf(evaluations: readonly Evaluation[], { say }: Wording): string[] {
   const findings = evaluations.flatMap(({ model }) => model.finding ?? []);
   const label = findings[0]?.label;
   if (label === undefined || findings.length < evaluations.length) return [];
   const cases = sumBy(findings, (finding) => (finding.label === label ? finding.cases : finding.others));
-  return [say.flow.positives(label, count(cases))];
+  return [say.flow.positives({ label, count: cases })];
 }
 
 function stagesOf({ dataset, train, validation, test }: LocalRows, { say: { flow }, count }: Wording): Flow['stages'] {
-  const documents = (rows: number): string => flow.documents(count(rows));
-  if (train === null) return [{ box: [flow.analysed, flow.documents(flow.withheld)], excluded: null }];
+  const documents = (rows: number): string => flow.documents({ count: rows });
+  if (train === null) return [{ box: [flow.analysed, flow.documents({ count: flow.withheld })], excluded: null }];
   const used = train + (validation ?? 0) + test;
   const analysed = validation === null && train > 0 ? flow.withoutValidation : flow.analysed;
-  if (dataset === null) return [{ box: [analysed, documents(used), flow.patients(flow.unknown)], excluded: null }];
+  if (dataset === null)
+    return [{ box: [analysed, documents(used), flow.patients({ count: flow.unknown })], excluded: null }];
   const { card, imported } = dataset;
   const patients = ({ statistics, split }: DatasetCard): string =>
-    flow.patients(
-      statistics.people === null
-        ? hasPatientIds(split)
-          ? flow.suppressed
-          : flow.noPatientId
-        : count(statistics.people),
-    );
+    flow.patients({ count: statistics.people ?? (hasPatientIds(split) ? flow.suppressed : flow.noPatientId) });
   const removed = (reasons: readonly (readonly [string, number])[]): FlowBox | null => {
     const given = reasons.filter(([, rows]) => rows > 0);
     const total = sumBy(given, ([, rows]) => rows);
-    return total === 0 ? null : [flow.excluded(count(total)), ...given.map(([why, rows]) => `${why}: ${count(rows)}`)];
+    return total === 0
+      ? null
+      : [flow.excluded({ count: total }), ...given.map(([why, rows]) => `${why}: ${count(rows)}`)];
   };
   const leftOut = { unreadable: imported.source.rowErrors, ...imported.leftOut };
   const reasons = ['unreadable', 'withoutText', 'withoutLabel', 'outsideWindow', 'identifiers', 'duplicates'] as const;
@@ -66,13 +63,12 @@ function stagesOf({ dataset, train, validation, test }: LocalRows, { say: { flow
 
 /** Returns the flow of the documents on this computer. */
 export function localFlow(local: LocalRows, { evaluations }: PaperFacts, wording: Wording): Flow {
-  const { say, count } = wording;
-  const { flow } = say;
+  const { flow } = wording.say;
   const { train, validation, test } = local;
   const own = evaluations.filter(({ kind }) => kind === 'test' || kind === 'own');
   const set = (heading: string, rows: number | null): string[] => [
     heading,
-    flow.documents(rows === null ? flow.withheld : count(rows)),
+    flow.documents({ count: rows ?? flow.withheld }),
   ];
   const { folds, examples = test } = own[0]?.model ?? {};
   const positives = positivesOf(own, wording);
@@ -83,9 +79,9 @@ export function localFlow(local: LocalRows, { evaluations }: PaperFacts, wording
         ? [
             ...(train === 0 ? [] : [set(flow.training, train)]),
             ...(validation === null || validation === 0 ? [] : [set(flow.validation, validation)]),
-            [...set(flow.test, test), ...(examples === test ? positives : [flow.evaluated(count(examples))])],
+            [...set(flow.test, test), ...(examples === test ? positives : [flow.evaluated({ count: examples })])],
           ]
-        : [[...set(flow.folds(folds), examples), ...positives]],
+        : [[...set(flow.folds({ folds }), examples), ...positives]],
   };
 }
 
@@ -96,16 +92,16 @@ export function studyFlow(study: StudyFacts, { evaluations, training }: PaperFac
   const { invited, trainers, validators, feasibility } = study;
   const shown = (value: number | null | undefined): string =>
     value === undefined ? flow.undisclosed : value === null ? `< ${minShownCount}` : count(value);
-  const hospitals = (number: number): string => flow.hospitals(count(number));
+  const hospitals = (number: number): string => flow.hospitals({ count: number });
   const tested = (heading: string, kind: Evaluation['kind'], all: number, planned?: number | null): FlowBox => {
     const own = evaluations.filter((one) => one.kind === kind);
-    if (own.length === 0) return [heading, hospitals(all), flow.documents(shown(planned))];
+    if (own.length === 0) return [heading, hospitals(all), flow.documents({ count: shown(planned) })];
     const reporting = sumBy(own, (one) => one.hospitals.length);
     return [
       heading,
-      reporting < all ? flow.hospitals(flow.someOf(count(reporting), count(all))) : hospitals(reporting),
-      flow.documents(count(sumBy(own, ({ model }) => model.examples))),
-      flow.patients(flow.undisclosed),
+      reporting < all ? flow.hospitals({ count: flow.someOf({ some: reporting, all }) }) : hospitals(reporting),
+      flow.documents({ count: sumBy(own, ({ model }) => model.examples) }),
+      flow.patients({ count: flow.undisclosed }),
       ...positivesOf(own, wording),
     ];
   };
@@ -120,8 +116,8 @@ export function studyFlow(study: StudyFacts, { evaluations, training }: PaperFac
     [
       flow.development,
       hospitals(contributed ?? feasibility?.hospitals ?? trainers.length),
-      flow.documents(shown(counted?.training.rows)),
-      flow.trainingPatients(shown(counted?.people)),
+      flow.documents({ count: shown(counted?.training.rows) }),
+      flow.trainingPatients({ count: shown(counted?.people) }),
     ],
     tested(flow.tests, 'results', trainers.length, feasibility?.test.rows),
   ];

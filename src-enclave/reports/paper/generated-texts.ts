@@ -8,6 +8,7 @@ import { aggregationNames, isSecure } from '../../common/wire/aggregation-rule.t
 import { minTermPeople } from '../../common/wire/linear-sums.ts';
 import { expectedPrecision } from '../../common/i18n/count-words.ts';
 import { inWords, sentence } from '../../common/i18n/sentence.ts';
+import { quoted } from '../report-words.ts';
 import { hasGeneratedText, hasGenerativeModel, type PaperFacts, type Training } from './facts.ts';
 import { paragraphOf, type Wording } from './wording.ts';
 import { fieldSentence, formWords } from '../../common/i18n/form-words.ts';
@@ -21,12 +22,13 @@ function outcome(
 ): string {
   const { description = '', question = '' } = local?.dataset?.toLabel ?? {};
   return paragraphOf(
-    description !== '' && methods.description(description),
-    question !== '' && `${methods.question(question)}${/[.!?]$/u.test(question) ? '' : '.'}`,
-    study && methods.studyOutcome(title, /[.!?]$/u.test(study.purpose) ? study.purpose : `${study.purpose}.`),
-    methods.task(specOf(task).words[language].name),
-    labels.length > 0 && methods.labels(list(labels.map((label) => methods.quoted(label)))),
-    ...(study?.meanings ?? []).map(({ label, meaning }) => methods.meaning(label, meaning)),
+    description !== '' && methods.description({ text: description }),
+    question !== '' && `${methods.question({ text: question })}${/[.!?]$/u.test(question) ? '' : '.'}`,
+    study &&
+      methods.studyOutcome({ title, purpose: /[.!?]$/u.test(study.purpose) ? study.purpose : `${study.purpose}.` }),
+    methods.task({ name: specOf(task).words[language].name }),
+    labels.length > 0 && methods.labels({ labels: list(labels.map((label) => quoted(label, language))) }),
+    ...(study?.meanings ?? []).map((meaning) => methods.meaning(meaning)),
   );
 }
 
@@ -34,17 +36,13 @@ function outcome(
 function trainersOf({ study, training }: PaperFacts, { say: { methods }, list }: Wording): string | null {
   if (study === null || study.trainers.length === 0) return null;
   return training?.contributors
-    ? methods.trainers(list(training.contributors))
-    : methods.plannedTrainers(list(study.trainers));
+    ? methods.trainers({ names: list(training.contributors) })
+    : methods.plannedTrainers({ names: list(study.trainers) });
 }
 
-function sitesOf(
-  { hospitals, participation }: Training,
-  notice: PaperFacts['notice'],
-  { say, count }: Wording,
-): string {
-  const sites = say.methods.sites(count(Math.max(1, hospitals)), notice === 'simulation');
-  return participation === 'unknown' ? say.methods.atLeast(sites) : sites;
+function sitesOf({ hospitals, participation }: Training, notice: PaperFacts['notice'], { say }: Wording): string {
+  const sites = say.methods[notice === 'simulation' ? 'virtualSites' : 'sites']({ count: Math.max(1, hospitals) });
+  return participation === 'unknown' ? say.methods.atLeast({ sites }) : sites;
 }
 
 function dataSources(facts: PaperFacts, wording: Wording): string {
@@ -53,21 +51,21 @@ function dataSources(facts: PaperFacts, wording: Wording): string {
   const years = local?.train === null ? null : local?.dataset?.imported.statistics.years;
   return paragraphOf(
     trainersOf(facts, wording),
-    study && study.validators.length > 0 && methods.validators(list(study.validators)),
-    card && methods.dataset(card.title),
-    years && methods.years(years.from, years.to),
+    study && study.validators.length > 0 && methods.validators({ names: list(study.validators) }),
+    card && methods.dataset({ title: card.title }),
+    years && methods.years({ from: String(years.from), to: String(years.to), count: years.to - years.from + 1 }),
     card && methods.redacted,
     card && methods.split[splitUnitOf(card.split)],
   );
 }
 
-function annotation({ local }: PaperFacts, { say: { methods }, count, number }: Wording): string {
+function annotation({ local }: PaperFacts, { say: { methods }, number }: Wording): string {
   const { card, agreement } = local?.dataset ?? {};
   return paragraphOf(
     card?.isModelLabelled && methods.modelLabelled,
-    card?.labelled && methods.annotators(count(card.labelled.by.length)),
+    card?.labelled && methods.annotators({ count: card.labelled.by.length }),
     (card?.labelled?.proposed ?? 0) > 0 && methods.activeLearning,
-    agreement && methods.kappa(number(agreement.kappa, 2), count(agreement.rows)),
+    agreement && methods.kappa({ kappa: number(agreement.kappa, 2), rows: agreement.rows }),
   );
 }
 
@@ -88,50 +86,51 @@ function trainingSentences(
   { notice, reading, study }: PaperFacts,
   wording: Wording,
 ): (string | false | null)[] {
-  const { say, count, number, language } = wording;
-  const { methods } = say;
-  const { mode, aggregation, linear, privacy, from, fineTuning, epochs, epochsRun } = training;
+  const { number, language } = wording;
+  const { methods } = wording.say;
+  const { mode, aggregation, linear, privacy, from, fineTuning, epochs, epochsRun = 0 } = training;
+  const run = number(epochsRun);
   const sites = sitesOf(training, notice, wording);
   const adapter = `${inWords(training.adapter, language)}${training.isLora ? '; Hu et al. 2022' : ''}`;
   const isRevised = linear?.revision !== undefined && fineTuning !== 'not-needed' && fineTuning !== 'not-reached';
   const isPlain = mode !== 'rounds' || /^mean(?:, secure)?$/u.test(aggregationNames(aggregation));
   return [
-    methods.modes[mode](sites, count(training.rounds.done)),
+    mode === 'central' ? methods.modes.central : methods.modes[mode]({ sites, count: training.rounds.done }),
     ...sayStages(training, language),
     training.participation === 'unknown' && methods.asPlanned,
-    !isPlain && methods.aggregation(aggregationNames(aggregation)),
+    !isPlain && methods.aggregation({ rule: aggregationNames(aggregation) }),
     mode !== 'central' && isSecure(aggregation) && methods.secure,
-    from !== null && methods.from(from),
+    from !== null && methods.from({ name: from }),
     linear && (linear.words ? methods.linearWithWords : methods.linear),
-    linear?.revision !== undefined && linear.words && methods.scopedWords(minTermPeople),
+    linear?.revision !== undefined && linear.words && methods.scopedWords({ people: minTermPeople }),
     linear?.isFinal === true || fineTuning === 'head-only'
       ? methods.linearOnly
       : paragraphOf(
-          fineTuning !== 'head-steps' && (linear ? methods.thenTuned(adapter) : methods.tuned(adapter)),
+          fineTuning !== 'head-steps' && (linear ? methods.thenTuned({ adapter }) : methods.tuned({ adapter })),
           isRevised && isReadWhole(reading) && methods.keyPassages,
           isRevised && linear.words && methods.combined,
-          methods.settings(
-            epochs === null ? (linear ? methods.epochsOpen : methods.epochsAutomatic) : number(epochs),
-            mode === 'rounds',
-            inWords(training.settings, language),
-          ),
-          epochsRun !== undefined && epochsRun > 0 && methods.epochsRun(number(epochsRun), study !== null),
+          methods.settings({
+            unit: mode === 'rounds' ? methods.epochsPerRound : methods.epochs,
+            epochs: epochs === null ? (linear ? methods.epochsOpen : methods.epochsAutomatic) : number(epochs),
+            settings: training.settings,
+          }),
+          epochsRun > 0 &&
+            methods.epochsRun({ epochs: run, count: run === '1' ? 1 : 0, where: study && methods.onOwnDocuments }),
           ...(linear || fineTuning !== 'kept' ? sayKept(fineTuning, language) : []),
         ),
     privacy === null
       ? methods.noPrivacy
-      : methods.privacy(
-          number(privacy.epsilon),
-          privacy.delta.toExponential().replace('.', number(0.5)[1] ?? '.'),
-          privacy.isOwn,
-        ),
+      : methods.privacy({
+          training: privacy.isOwn ? methods.ownTraining : methods.training,
+          epsilon: number(privacy.epsilon),
+          delta: privacy.delta.toExponential().replace('.', number(0.5)[1] ?? '.'),
+        }),
     privacy !== null && from !== null && methods.outsideEpsilon,
   ];
 }
 
 function model(facts: PaperFacts, wording: Wording): string {
-  const { say, count } = wording;
-  const { methods } = say;
+  const { methods } = wording.say;
   const { baseModel, reading, training, study, evaluations, task } = facts;
   const words = formWords[wording.language].methods;
   if (reading.form !== undefined && reading.extractor === undefined) {
@@ -141,26 +140,26 @@ function model(facts: PaperFacts, wording: Wording): string {
         training.hospitals > 1 &&
         words.federated({ sites: sitesOf(training, facts.notice, wording) }),
       ...(training ? sayStages(training, wording.language) : []),
-      training ? methods.noPrivacy : study?.given ? methods.given(study.given) : methods.untrained,
+      training ? methods.noPrivacy : study?.given ? methods.given({ name: study.given }) : methods.untrained,
       words.measures,
     );
   }
   const { kind } = specOf(task).target;
   const { folds, finding } = evaluations.at(-1)?.model ?? {};
   return paragraphOf(
-    methods.baseModel(baseModel.name, baseModel.sha256.slice(0, 12)),
+    methods.baseModel({ name: baseModel.name, hash: baseModel.sha256.slice(0, 12) }),
     reading.form
       ? `${words.generative({ fields: reading.form.fields.map(fieldSentence) })} ${words.tolerance}`
       : isReadWhole(reading)
-        ? methods.whole(count(reading.window ?? 0))
-        : methods.truncated(count(reading.maxTokens)),
+        ? methods.whole({ window: reading.window ?? 0 })
+        : methods.truncated({ tokens: reading.maxTokens }),
     ...(training
       ? trainingSentences(training, facts, wording)
-      : [study?.given ? methods.given(study.given) : methods.untrained]),
-    training && (folds === undefined ? methods.heldOut : methods.folds(folds)),
+      : [study?.given ? methods.given({ name: study.given }) : methods.untrained]),
+    training && (folds === undefined ? methods.heldOut : methods.folds({ folds })),
     (kind === 'class' || kind === 'labels') && methods.output[finding || kind === 'labels' ? 'threshold' : 'class'],
     hasGeneratedText(facts) && methods.decoding,
-    reading.system !== undefined && methods.system(reading.system),
+    reading.system !== undefined && methods.system({ prompt: reading.system }),
     (finding?.movedToFind ?? finding?.movedTo) !== undefined && methods.moved,
   );
 }
@@ -179,22 +178,37 @@ function analysis(facts: PaperFacts, { say: { methods }, language, preciseDurati
       (reading.form ? formWords[language].methods.linearBaseline : methods.baseline),
     (has('alone') || has('meanAlone')) && methods.alone,
     evaluations.some(({ hospitals }) => hospitals.length > 1) && methods.pooling,
-    isBinned && (study?.groupsScores ? methods.grouped(minShownCount, 2 * minShownCount - 1) : methods.histograms),
+    isBinned &&
+      (study?.groupsScores
+        ? methods.grouped({ smallest: minShownCount, largest: 2 * minShownCount - 1 })
+        : methods.histograms),
     evaluations.some(({ kind }) => kind === 'validation') && methods.unchanged,
     compute &&
       hasGenerativeModel(facts) &&
-      methods.compute(preciseDuration(1000 * compute.seconds), compute.machine, compute.threads),
-    methods.software(version),
+      methods.compute({
+        time: preciseDuration(1000 * compute.seconds),
+        machine: compute.machine,
+        threads: compute.threads,
+      }),
+    methods.software({ version }),
   );
 }
 
 function ethics({ approvals = [], study }: PaperFacts, { say: { methods, toComplete }, language }: Wording): string {
-  if (approvals === 'locked') return toComplete(methods.approvalsLocked);
+  if (approvals === 'locked') return toComplete({ what: methods.approvalsLocked });
   const stated = approvals.map(({ hospital, committee, number, lawfulBasis }) =>
-    methods.approval(hospital, committee, number, inWords(sentence(`lawfulBases.${lawfulBasis}`), language)),
+    methods.approval({
+      hospital,
+      committee,
+      reference: number,
+      basis: inWords(sentence(`lawfulBases.${lawfulBasis}`), language),
+    }),
   );
   const hasOthers = study !== null && study.trainers.length + study.validators.length > 1;
-  return paragraphOf(...new Set(stated), stated.length > 0 && hasOthers && toComplete(methods.otherApprovals));
+  return paragraphOf(
+    ...new Set(stated),
+    stated.length > 0 && hasOthers && toComplete({ what: methods.otherApprovals }),
+  );
 }
 
 export function generatedTexts(facts: PaperFacts, wording: Wording): Readonly<Partial<Record<PaperField, string>>> {
@@ -212,7 +226,7 @@ export function generatedTexts(facts: PaperFacts, wording: Wording): Readonly<Pa
     model: model(facts, wording),
     analysis: analysis(facts, wording),
     ethics: ethics(facts, wording),
-    registration: study ? methods.protocol(study.termsHash) : '',
+    registration: study ? methods.protocol({ hash: study.termsHash }) : '',
     availability: study ? (study.sendsTexts ? methods.sent : methods.stayed) : '',
   };
 }

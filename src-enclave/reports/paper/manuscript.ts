@@ -37,7 +37,7 @@ export function writeManuscript(exact: PaperFacts, texts: PaperTexts, language: 
     const hint = checklist.hintFor(field);
     const label = say.parts[field];
     const own = { generated: generated[field] ?? '', typed: texts[field] ?? null };
-    return { kind: 'field', field, label, hint, ...own, placeholder: say.toComplete(hint || label) } as const;
+    return { kind: 'field', field, label, hint, ...own, placeholder: say.toComplete({ what: hint || label }) } as const;
   };
   const blocksIn = (part: Part): Block[] => {
     if (part === 'flow') return flowBlocks(writing);
@@ -59,8 +59,8 @@ export function writeManuscript(exact: PaperFacts, texts: PaperTexts, language: 
   }));
   const { name, citation } = checklist;
   const head = [say.columns.item, say.columns.topic, say.columns.section];
-  const table = writing.exhibits.table(say.captions.checklist(name), head, checklist.rowsFor(written), '', true);
-  const appendix = [paragraph(say.checklist(nameOf(table), name, citation)), table];
+  const table = writing.exhibits.table(say.captions.checklist({ name }), head, checklist.rowsFor(written), '', true);
+  const appendix = [paragraph(say.checklist({ table: nameOf(table), name, citation })), table];
   const cited = [...blocksOf({ front, sections }), ...appendix].flatMap((block) =>
     block.kind === 'field' ? linesOf(block) : block.kind === 'paragraph' ? block.text : [],
   );
@@ -73,7 +73,7 @@ export function writeManuscript(exact: PaperFacts, texts: PaperTexts, language: 
     sections: [
       ...sections,
       { heading: say.sections.references, parts: [{ heading: null, blocks: references }] },
-      { heading: say.sections.appendix(name), parts: [{ heading: null, blocks: appendix }] },
+      { heading: say.sections.appendix({ name }), parts: [{ heading: null, blocks: appendix }] },
     ],
   };
 }

@@ -35,7 +35,9 @@ function feasibilityTable({ feasibility }: StudyFacts, { facts, wording, exhibit
     [say.columns.all, shown(training.rows), shown(test.rows)],
   ];
   const head = [say.columns.label, say.flow.development, say.flow.tests];
-  return [exhibits.table(say.captions.counts, head, rows, isRounded ? say.notes.rounded(minShownCount) : '')];
+  return [
+    exhibits.table(say.captions.counts, head, rows, isRounded ? say.notes.rounded({ smallest: minShownCount }) : ''),
+  ];
 }
 
 export function flowBlocks(writing: Writing): Block[] {
@@ -47,7 +49,7 @@ export function flowBlocks(writing: Writing): Block[] {
     local &&
     exhibits.figure('flow', study ? captions.ownFlow : captions.flow, drawFlow(localFlow(local, facts, wording)));
   const shown = [ofStudy ?? [], study ? feasibilityTable(study, writing) : [], ofLocal ?? []].flat();
-  return [paragraph(results.flow(wording.list(shown.map(nameOf)))), ...shown];
+  return [paragraph(results.flow({ exhibits: wording.list(shown.map(nameOf)) })), ...shown];
 }
 
 function performanceTable({ kind, model, others, hospitals }: Evaluation, where: string, writing: Writing): Table {
@@ -70,17 +72,17 @@ function performanceTable({ kind, model, others, hospitals }: Evaluation, where:
   const note = paragraphOf(
     ...sayKept(facts.training?.fineTuning, wording.language),
     !isGenerative(facts.task) && say.notes.intervals,
-    model.finding && say.notes.binary(model.finding.label),
+    model.finding && say.notes.binary({ label: model.finding.label }),
     rows.some((row) => row.includes('–')) && say.notes.missing,
     sayAurocError(model, wording.language),
     isSent &&
       hospitals.length === 1 &&
       facts.study?.groupsScores &&
       facts.labels.length > 0 &&
-      say.notes.rareLabels(minShownCount),
+      say.notes.rareLabels({ smallest: minShownCount }),
   );
   const head = [say.columns.measure, ...columns.map(({ name }) => heading(name))];
-  return exhibits.table(say.captions.performance(where), head, rows, note);
+  return exhibits.table(say.captions.performance({ where }), head, rows, note);
 }
 
 function labelTable(figures: Figures, suppressed: readonly string[], where: string, writing: Writing): Table[] {
@@ -89,8 +91,8 @@ function labelTable(figures: Figures, suppressed: readonly string[], where: stri
   const [{ byLabel = [], finding }, byField] = [figures, fieldTable(figures, wording.language)];
   const tableOf = (head: string[], rows: string[][], note: string | false): Table[] => {
     const hidden = suppressed.map((label) => [label, ...head.slice(1).map(() => '*')]);
-    const notes = paragraphOf(note, hidden.length > 0 && say.notes.smallLabels(minShownCount));
-    return [exhibits.table(say.captions.labels(where), head, [...rows, ...hidden], notes)];
+    const notes = paragraphOf(note, hidden.length > 0 && say.notes.smallLabels({ smallest: minShownCount }));
+    return [exhibits.table(say.captions.labels({ where }), head, [...rows, ...hidden], notes)];
   };
   if (byField !== null) return tableOf(byField.heads, byField.rows, byField.help);
   if (finding !== undefined || byLabel.length + suppressed.length === 0) return [];
@@ -102,7 +104,7 @@ function labelTable(figures: Figures, suppressed: readonly string[], where: stri
   ]);
   const head = [say.columns.label, measures.positives, measures.found, measures.falseAlarms, measures.f1];
   const missing = facts.labels.length - rows.length - suppressed.length;
-  return tableOf(head, rows, missing > 0 && say.notes.labelsLeft(missing));
+  return tableOf(head, rows, missing > 0 && say.notes.labelsLeft({ labels: String(missing) }));
 }
 
 /** Leaves out calibration bins until neither a bin nor the rest of the rows is small. */
@@ -130,21 +132,23 @@ function calibrationTable({ examples }: Figures, curves: Curves, where: string, 
     [columns.all, count(examples), '', ''],
   ];
   const note = paragraphOf(
-    withheld > 0 ? say.notes.withheldBins(count(withheld), smallest) : say.notes.emptyBins,
+    withheld > 0 ? say.notes.withheldBins({ rows: withheld, smallest }) : say.notes.emptyBins,
     curves.source === 'binned' && writing.facts.study?.groupsScores && say.captions.grouped,
   );
   const head = [columns.bin, say.measures.documents, columns.predicted, columns.observed];
-  return [writing.exhibits.table(say.captions.calibration(where), head, rows, note)];
+  return [writing.exhibits.table(say.captions.calibration({ where }), head, rows, note)];
 }
 
 function evaluationBlocks(evaluation: Evaluation, writing: Writing): Block[] {
   const { facts, wording, exhibits } = writing;
-  const { say, count, list } = wording;
+  const { say, list } = wording;
   const { kind, hospitals, model, suppressed = [] } = evaluation;
-  const from = hospitals.length === 1 ? list(hospitals) : say.results.hospitals(count(hospitals.length));
-  const evaluated = say.results.evaluated[kind](count(model.examples), from);
-  if (suppressed === 'all') return [paragraph(paragraphOf(evaluated, say.notes.smallTotal(minShownCount)))];
-  const where = model.folds === undefined ? say.where[kind](from) : say.where.folds(model.folds);
+  const from = hospitals.length === 1 ? list(hospitals) : say.results.hospitals({ count: hospitals.length });
+  const evaluated = say.results.evaluated[kind]({ rows: model.examples, from });
+  if (suppressed === 'all')
+    return [paragraph(paragraphOf(evaluated, say.notes.smallTotal({ smallest: minShownCount })))];
+  const set = kind === 'test' || kind === 'own' ? say.where[kind] : say.where[kind]({ from });
+  const where = model.folds === undefined ? set : say.where.folds({ folds: model.folds });
   const tables = [performanceTable(evaluation, where, writing), ...labelTable(model, suppressed, where, writing)];
   const summary = mainMeasures(model).map((name) => `${say.measures[name]}: ${measureText(name, model, wording)}`);
   const exact = curvesOf(model);
@@ -152,7 +156,7 @@ function evaluationBlocks(evaluation: Evaluation, writing: Writing): Block[] {
   const { finding } = model;
   const lead = paragraphOf(
     evaluated,
-    finding && say.results.found(count(finding.found), count(finding.cases), finding.label, count(finding.falseAlarms)),
+    finding && say.results.found(finding),
     `${summary.join('; ')} (${tables.map(nameOf).join(', ')}).`,
     ...sayPublishedLeakage(model, wording.language),
   );
@@ -163,15 +167,15 @@ function evaluationBlocks(evaluation: Evaluation, writing: Writing): Block[] {
     ];
   const shown = sumBy(curves.calibration, ({ rows }) => rows);
   const caption = paragraphOf(
-    say.captions.curves(where, finding.label),
-    curves.source === 'thinned' && say.captions.thinned(count(maxCurvePoints)),
+    say.captions.curves({ where, label: finding.label }),
+    curves.source === 'thinned' && say.captions.thinned({ points: maxCurvePoints }),
     curves.source === 'binned' && say.captions.binned,
     curves.source === 'binned' && facts.study?.groupsScores && say.captions.grouped,
-    curves.source === 'sampled' ? say.captions.sampled : say.captions.bins(count(shown), count(model.examples)),
+    curves.source === 'sampled' ? say.captions.sampled : say.captions.bins({ shown, all: model.examples }),
   );
   const figure = exhibits.figure('curves', caption, drawCurves(evaluation, finding, curves, wording));
   const calibration = calibrationTable(model, curves, where, writing);
-  const plots = say.results.plots(list([figure, ...calibration].map(nameOf)));
+  const plots = say.results.plots({ exhibits: list([figure, ...calibration].map(nameOf)) });
   return [paragraph(paragraphOf(lead, plots)), ...tables, figure, ...calibration];
 }
 
@@ -192,12 +196,12 @@ export function performanceBlocks(writing: Writing): Block[] {
 }
 
 export function hospitalBlocks({ facts: { study }, wording, exhibits }: Writing): Block[] {
-  const { say, count } = wording;
+  const { say } = wording;
   if (study === null) return [paragraph(say.results.oneSite)];
   const named = study.counts.filter(({ topic }) => topic !== 'feasibility');
   const rows = named.flatMap(({ topic, pooled, byHospital }): ForestRow[] => [
     ...byHospital.map(({ hospital, pooled: own }) => ({
-      name: topic === 'validation' ? say.columns.external(hospital) : hospital,
+      name: topic === 'validation' ? say.columns.external({ hospital }) : hospital,
       isPooled: false,
       figures: own.model,
     })),
@@ -218,7 +222,7 @@ export function hospitalBlocks({ facts: { study }, wording, exhibits }: Writing)
         ? say.results.nobodyNamed
         : say.results.pooledOnly;
   const [first] = rows;
-  const suppression = study.hasSuppressedHospitals === true && say.notes.smallHospitals(minShownCount);
+  const suppression = study.hasSuppressedHospitals === true && say.notes.smallHospitals({ smallest: minShownCount });
   if (first === undefined || rows.length < 2 || rows.every(({ isPooled }) => isPooled))
     return [paragraph(suppression || (rows.length === 1 && first?.isPooled === false ? say.results.oneSite : why))];
   const unnamed = sumBy(
@@ -232,7 +236,7 @@ export function hospitalBlocks({ facts: { study }, wording, exhibits }: Writing)
     ...columns.map((one) => measureText(one, figures, wording) ?? '–'),
   ]);
   const note = paragraphOf(
-    unnamed > 0 && say.notes.unnamed(count(unnamed)),
+    unnamed > 0 && say.notes.unnamed({ hospitals: unnamed }),
     suppression,
     cells.some((row) => row.includes('–')) && say.notes.missing,
   );
@@ -240,11 +244,14 @@ export function hospitalBlocks({ facts: { study }, wording, exhibits }: Writing)
   const table = exhibits.table(say.captions.hospitals, head, cells, note);
   const plotted = measures.filter((name) => rows.some(({ figures }) => estimateOf(name, figures)?.range));
   if (plotted.length === 0)
-    return [paragraph(paragraphOf(say.results.byHospital(nameOf(table)), say.results.noIntervals)), table];
+    return [
+      paragraph(paragraphOf(say.results.byHospital({ exhibits: nameOf(table) }), say.results.noIntervals)),
+      table,
+    ];
   const figure = exhibits.figure(
     'forest-plot',
     paragraphOf(say.captions.forest, note),
     drawForest(rows, plotted, wording),
   );
-  return [paragraph(say.results.byHospital(wording.list([table, figure].map(nameOf)))), table, figure];
+  return [paragraph(say.results.byHospital({ exhibits: wording.list([table, figure].map(nameOf)) })), table, figure];
 }

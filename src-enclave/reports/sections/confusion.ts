@@ -4,6 +4,7 @@ import { confusionTable } from '../charts/heatmap.ts';
 import { html, type Html } from '../html-escape.ts';
 import type { Confusion } from '../../common/schemas/results/run-events.ts';
 import { mainTest, type RunView } from '../run-view.ts';
+import { anyOf } from '../report-words.ts';
 import { card, dataTable, numberColumn, scrollable, tableUnder, textColumn } from '../tables.ts';
 
 /** From this many labels on, the matrix takes the page's whole width. */
@@ -32,9 +33,12 @@ function perLabel(confusion: Confusion, { say: { confusion: say }, numbers }: Ru
 }
 
 /** Warns about labels that have no test rows, for which the metrics are meaningless. */
-function untestedNote({ labels, counts }: Confusion, { say: { confusion: say } }: RunView): Html | null {
+function untestedNote({ labels, counts }: Confusion, { say: { confusion: say }, language }: RunView): Html | null {
   const untested = labels.filter((_, index) => (counts[index] ?? []).every((count) => count === 0));
-  return untested.length === 0 ? null : html`<p>${say.untested(untested)}</p>`;
+  const count = untested.length;
+  if (count === 0) return null;
+  const note = count > 5 ? say.manyUntested({ count }) : say.untested({ count, labels: anyOf(untested, language) });
+  return html`<p>${note}</p>`;
 }
 
 type ConfusionCard = { readonly card: Html; readonly isWide: boolean };
@@ -45,7 +49,7 @@ export function confusionCard(view: RunView): ConfusionCard | null {
   if (confusion.labels.length > maxMatrixLabels) {
     const { perLabel: heading, omitted } = view.say.confusion;
     const content = html`${tableUnder(view, perLabel(confusion, view))}${untestedNote(confusion, view)}`;
-    return { isWide: true, card: card({ id: 'confusion', heading, help: omitted(maxMatrixLabels), content }) };
+    return { isWide: true, card: card({ id: 'confusion', heading, help: omitted({ max: maxMatrixLabels }), content }) };
   }
   const isWide = confusion.labels.length >= wideFromLabels;
   const { title, help } = view.say.confusion;

@@ -10,7 +10,7 @@ import { card, dataTable, legend, numberColumn, tableUnder, textColumn } from '.
 
 const maxRows = 14;
 
-type Span = { readonly first: number; readonly last: number };
+type Span = { readonly first: number; readonly last: number; readonly count: number };
 
 /** Groups consecutive rounds into at most `maxSpans` spans of equal length. The last one may be shorter. */
 export function spansOfRounds(rounds: readonly number[], maxSpans: number): readonly Span[] {
@@ -20,7 +20,7 @@ export function spansOfRounds(rounds: readonly number[], maxSpans: number): read
     const group = rounds.slice(start, start + size);
     const [first] = group;
     const last = group.at(-1);
-    if (first !== undefined && last !== undefined) spans.push({ first, last });
+    if (first !== undefined && last !== undefined) spans.push({ first, last, count: group.length });
   }
   return spans;
 }
@@ -45,14 +45,14 @@ export function bytesCard(view: RunView): Html | null {
         .reduce((sum, one) => sum + one.bytesUp + one.bytesDown, 0),
     }));
     const total = parts.reduce((sum, part) => sum + part.value, 0);
-    return { name: say.round(span.first, span.last), parts, note: numbers.bytes(total) };
+    return { name: say.rounds(span), parts, note: numbers.bytes(total) };
   });
   const totals = rows.map((row) => row.parts.reduce((sum, part) => sum + part.value, 0));
   const { up, down } = bytesOf(view.exchanged);
   const chart = stackedBars({
     id: 'bytes-chart',
     title: say.perRound,
-    description: `${say.wentBoth(up, down)} ${rows.map((row) => `${row.name}: ${row.note}.`).join(' ')}`,
+    description: `${say.wentBoth({ up, down })} ${rows.map((row) => `${row.name}: ${row.note}.`).join(' ')}`,
     rows,
     max: Math.max(...totals),
     formatTick: numbers.bytes,
@@ -75,7 +75,7 @@ export function bytesCard(view: RunView): Html | null {
   return card({
     id: 'bytes',
     heading: say.bytes,
-    help: [say.help[what](up, down), ...readable].join(' '),
+    help: [say.help[what]({ up, down }), ...readable].join(' '),
     content: html`${legend(hospitalItems(view))}${chart}${tableUnder(view, table)}`,
   });
 }
@@ -112,7 +112,7 @@ export function timelineCard(view: RunView): Html | null {
     }));
     const busy = parts.reduce((sum, part) => sum + part.value, 0);
     const others = { style: restStyle, value: Math.max(0, seconds - busy) };
-    return { name: say.round(span.first, span.last), parts: [...parts, others], note: written(seconds) };
+    return { name: say.rounds(span), parts: [...parts, others], note: written(seconds) };
   });
   const longest = Math.max(...rows.map((row) => row.parts.reduce((sum, part) => sum + part.value, 0)));
   const chart = stackedBars({

@@ -133,7 +133,7 @@ export function comparisonCard(view: RunView): Html | null {
   return card({
     id: 'comparison',
     heading: say.comparison,
-    help: `${say.comparisonHelp(name)}${isGeneration ? say.lower : ''}${view.plan.privacy === undefined ? '' : say.besideNoise}`,
+    help: `${say.comparisonHelp({ name })}${isGeneration ? say.lower : ''}${view.plan.privacy === undefined ? '' : say.besideNoise}`,
     content: html`${legend(swatches)}${chart}${tableUnder(view, table)}`,
   });
 }
@@ -205,7 +205,7 @@ export function hospitalsCard(view: RunView): Html | null {
     return [
       named(seriesStyle(index), hospital.id),
       numbers.count(hospital.examples),
-      say.roundsOf(view.contributions.filter(isOwn).length, rounds),
+      say.roundsOf({ done: view.contributions.filter(isOwn).length, planned: rounds }),
       write(alone),
       html`<b>${write(together)}</b>`,
       difference,
@@ -243,7 +243,7 @@ export function hospitalsCard(view: RunView): Html | null {
   return card({
     id: 'hospitals',
     heading: say.title,
-    help: `${say.help(view.hospitals.length)}${comparedBy(view) === 'accuracy' ? '' : ` ${measureName(view)}.`}`,
+    help: `${say.help({ count: view.hospitals.length })}${comparedBy(view) === 'accuracy' ? '' : ` ${measureName(view)}.`}`,
     content: table,
     className: 'card-table',
   });

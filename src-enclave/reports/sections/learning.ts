@@ -131,14 +131,14 @@ export function scoreCard(view: RunView): Html | null {
   const lines = references(view);
   const split = say.splits[followedSplit(view)];
   const [first, last] = [shared.at(0), shared.at(-1)];
-  const at = (point: Point): readonly [string, string] => [numbers.count(point.x), format(point.y)];
+  const at = ({ x, y }: Point): string => say.valueAt({ value: format(y), unit, x: numbers.count(x) });
   const chart = lineChart({
     id: 'score-chart',
-    title: say.per(name, unit),
+    title: say.per({ name, unit }),
     description:
       first === undefined || last === undefined
-        ? say.ofEach(name, unit)
-        : `${say.course(name, split, at(first), at(last), unit)} ${lines.map((line) => `${line.name}: ${format(line.value)}.`).join(' ')}`,
+        ? say.ofEach({ name, unit })
+        : `${say.course({ name, split, first: at(first), last: at(last) })} ${lines.map((line) => `${line.name}: ${format(line.value)}.`).join(' ')}`,
     series: drawn,
     references: lines,
     xLabel: unit,
@@ -149,21 +149,21 @@ export function scoreCard(view: RunView): Html | null {
   });
   if (chart === null) return null;
   const rows = drawn.flatMap((one) => one.points.map((point) => [numbers.count(point.x), one.name, format(point.y)]));
-  const referenceRows = lines.map((line) => ['–', say.onTestRows(line.name), format(line.value)]);
+  const referenceRows = lines.map((line) => ['–', say.onTestRows({ name: line.name }), format(line.value)]);
   const { columns } = say;
   const table = dataTable(
-    say.per(name, unit),
+    say.per({ name, unit }),
     [textColumn(hasRounds(view) ? columns.round : columns.step), textColumn(columns.model), numberColumn(name)],
     [...rows, ...referenceRows],
   );
   const ofHospitals = drawn.length > 1 ? say.ownModels : '';
   const measured = hasRounds(view) ? `${say.sharedModel}${ofHospitals}` : say.oneModel;
   const checkpoint = view.result?.checkpoint;
-  const kept = checkpoint === undefined ? '' : ` ${say.checkpoint(checkpoint.epoch)}`;
+  const kept = checkpoint === undefined ? '' : ` ${say.checkpoint({ epoch: String(checkpoint.epoch) })}`;
   return card({
     id: 'score',
     heading: name,
-    help: `${measured}${say.measuredOn(split)}${lines.length > 0 ? say.dotted : ''}.${kept}`,
+    help: `${measured}${say.measuredOn({ split })}${lines.length > 0 ? say.dotted : ''}.${kept}`,
     content: html`${chart}${drawn.length > 9 ? legendOf(drawn) : nothing}${tableUnder(view, table)}`,
   });
 }
@@ -253,7 +253,7 @@ export function lossCard(view: RunView): Html | null {
   const chart = lineChart({
     id: 'loss-chart',
     title: say.loss,
-    description: say.lossCourse(format(series[0]?.points.at(0)?.y ?? Number.NaN), ends.join(', ')),
+    description: say.lossCourse({ start: format(series[0]?.points.at(0)?.y ?? Number.NaN), ends }),
     series,
     references: [],
     xLabel: hasRounds(view) ? say.round : say.step,
@@ -263,7 +263,7 @@ export function lossCard(view: RunView): Html | null {
     bounds: [0, null],
   });
   if (chart === null) return null;
-  const smoothed = window > 1 ? say.smoothed(window) : '';
+  const smoothed = window > 1 ? say.smoothed({ steps: window }) : '';
   return card({
     id: 'loss',
     heading: say.loss,

@@ -31,10 +31,11 @@ export function titleBlock(view: RunView): Html {
   const facts = [
     linearForm(plan.data)
       ? formWords[language].extractor
-      : title.adapterOn(adapterName(plan.adapter, view.language), plan.model.name),
-    federation === null ? null : title.federation(federation.hospitals.length, federation.rounds),
-    title.seed(plan.seed),
-    title.started(formatMoment(view.startedAt, language)),
+      : title.adapterOn({ adapter: adapterName(plan.adapter, view.language), model: plan.model.name }),
+    federation &&
+      `${title.hospitals({ count: federation.hospitals.length })}, ${title.rounds({ count: federation.rounds })}`,
+    title.seed({ seed: String(plan.seed) }),
+    title.started({ at: formatMoment(view.startedAt, language) }),
   ].filter((fact) => fact !== null);
   return html`<div class="title">
     <p class="crumbs">
@@ -76,7 +77,7 @@ function scoreFigures(view: RunView): readonly KeyFigure[] {
   const { numbers, language } = view;
   const say = view.say.figures;
   const figures: KeyFigure[] = [];
-  const rows = say.testRows(metrics.examples);
+  const rows = say.testRows({ count: metrics.examples });
   const large = largeFigures(metrics, language);
   if (large !== null)
     return large.map(({ label, figure, unit, detail }) => ({
@@ -110,6 +111,8 @@ function pooledFigure(view: RunView): KeyFigure | null {
   const say = view.say.figures;
   const isGeneration = isGenerative(view.plan.data.task);
   const measure = measureIn(view);
+  const size = numbers.number(Math.abs(pooled - together) * 100, 1);
+  const points = say.points({ size, count: size === numbers.number(1, 1) ? 1 : 0 });
   return {
     name: say.pooled,
     value: isGeneration
@@ -117,7 +120,9 @@ function pooledFigure(view: RunView): KeyFigure | null {
       : measure === 'accuracy'
         ? numbers.percent(pooled)
         : sayScore(measure, pooled, view.language),
-    note: isGeneration ? say.together(numbers.perplexity(together)) : say.besideTogether(pooled - together),
+    note: isGeneration
+      ? say.together({ value: numbers.perplexity(together) })
+      : say[pooled < together ? 'below' : 'above']({ points }),
   };
 }
 
@@ -133,14 +138,15 @@ export function keyFigures(view: RunView): Html | null {
   if (view.contributions.length > 0) {
     const what = sentIn(view);
     const gradients = view.steps.filter(({ setting }) => setting === 'federated').length;
-    const sent = what === 'gradients' ? gradients : view.contributions.length;
-    figures.push({ name: say.sent, value: numbers.bytes(bytesOf(view.exchanged).up), note: say.sentAs[what](sent) });
+    const count = what === 'gradients' ? gradients : view.contributions.length;
+    const note = what === 'states' ? say.sentAs.states : say.sentAs[what]({ count });
+    figures.push({ name: say.sent, value: numbers.bytes(bytesOf(view.exchanged).up), note });
   }
   if (view.result !== null)
     figures.push({
       name: say.time,
       value: numbers.preciseDuration(view.result.seconds * 1000),
-      note: say.memory(view.result.peakMemoryBytes),
+      note: say.memory({ size: view.result.peakMemoryBytes }),
     });
   if (figures.length === 0) return null;
   return html`<dl class="card figures" aria-label="${say.label}">

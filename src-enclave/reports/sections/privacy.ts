@@ -16,7 +16,7 @@ export function privacyCard(view: RunView): Html | null {
   const { title, help, byParty, where, columns, allRows } = say.people;
   const table = dataTable(
     byParty,
-    [textColumn(where), ...columns.map(numberColumn)],
+    [textColumn(where), ...[columns.people, columns.steps, columns.sampleRate, columns.noise].map(numberColumn)],
     Object.entries(privacy.parties).map(([party, { people, steps, sampleRate, noiseMultiplier }]) => [
       party === 'train' || plan.federation?.split ? allRows : party,
       numbers.count(people),
@@ -30,7 +30,7 @@ export function privacyCard(view: RunView): Html | null {
     id: 'people',
     heading: title,
     help,
-    content: html`<p>${describePrivacy(privacy, plan.adapter.from, say)}</p>
+    content: html`<p>${describePrivacy(privacy, plan.adapter.from, say.people)}</p>
       <p>${inWords(costSentence(...noise), view.language)}</p>
       ${labels ? html`<p>${inWords(sentence('noise.described', { labels }), view.language)}</p>` : null}
       ${tableUnder(view, table)}`,

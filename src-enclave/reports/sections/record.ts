@@ -6,9 +6,10 @@ import { isReadWhole } from '../../common/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
 import { combinedBy, type RunView } from '../run-view.ts';
+import { describeSplit } from '../report-words.ts';
 import { card, definitions, type Cell } from '../tables.ts';
 import { optionRows } from '../../common/options/recorded.ts';
-import { inWords } from '../../common/i18n/sentence.ts';
+import { inWords, wordsFor } from '../../common/i18n/sentence.ts';
 import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { typeSentence, formWords } from '../../common/i18n/form-words.ts';
 import { sayStages, stageWords } from '../../common/i18n/stage-words.ts';
@@ -34,7 +35,7 @@ function modelGroup(view: RunView): Html {
     [say.name, plan.model.name],
     [say.family, plan.model.modelType],
     [say.weights, plan.model.weights],
-    [say.arithmetic, plan.arithmetic ? say.integers(integerBits[plan.arithmetic]) : 'float32'],
+    [say.arithmetic, plan.arithmetic ? say.integers({ bits: integerBits[plan.arithmetic] }) : 'float32'],
     [say.parameters, numbers.count(plan.model.parameters)],
     ['SHA-256', hash(plan.model.sha256, view)],
   ]);
@@ -44,6 +45,7 @@ function dataGroup(view: RunView): Html {
   const { data } = view.plan;
   const { numbers } = view;
   const { plan: say } = view.say;
+  const texts = data.truncated === 0 ? say.noTexts : say.texts({ count: data.truncated });
   return group(
     say.data,
     present([
@@ -59,7 +61,7 @@ function dataGroup(view: RunView): Html {
       [say.validationRows, numbers.count(data.validation)],
       [say.testRows, numbers.count(data.test)],
       [say.labels, data.labels.length === 0 || data.form ? null : data.labels.join(', ')],
-      [say.longest, isReadWhole(data) ? say.whole : say.tokens(data.maxTokens, data.truncated)],
+      [say.longest, isReadWhole(data) ? say.whole : say.tokens({ tokens: data.maxTokens, texts })],
       ['SHA-256', hash(data.sha256, view)],
     ]),
   );
@@ -109,9 +111,9 @@ function trainingGroup(view: RunView): Html {
       [say.rounds, federation === null ? null : numbers.count(federation.rounds)],
       [say.partition, federation?.partition ?? null],
       [say.aggregation, combinedBy(view)],
-      [say.split, federation?.split === undefined ? null : say.splitValue(federation.split)],
+      [say.split, federation?.split === undefined ? null : describeSplit(federation.split, view.language)],
       epochsRow(view),
-      [say.frozen, training.cut === undefined ? null : say.frozenValue(training.cut)],
+      [say.frozen, training.cut === undefined ? null : say.frozenValue({ layers: training.cut })],
       ...optionsOf(view, 'training', {
         ...plannedRecipe(plan),
         // DP-SGD samples people instead of using a fixed batch size, and the privacy card shows those numbers.
@@ -119,7 +121,7 @@ function trainingGroup(view: RunView): Html {
         // A generative model has no separate head.
         ...(isGenerative(plan.data.task) && { headLearningRate: null }),
       }),
-      [say.norm, say.atMost(numbers.significant(training.maxGradientNorm))],
+      [say.norm, say.atMost({ value: numbers.significant(training.maxGradientNorm) })],
       [say.shielded, plan.shielding === undefined ? null : say.masks[plan.shielding]],
     ]),
   );
@@ -152,7 +154,7 @@ export function machineCard({ result, numbers, say: { machine: say }, isResumed 
   const { environment, seconds, peakMemoryBytes } = result;
   const rows: Rows = [
     [say.computer, environment.machine],
-    [say.cores, say.coresValue(environment.cores, environment.threads)],
+    [say.cores, say.coresValue({ cores: environment.cores, count: environment.threads })],
     [say.platform, environment.platform],
     ['Cloister', environment.cloister],
     [say.engine, environment.engine],
@@ -174,16 +176,19 @@ const cautionMark = html`<svg width="18" height="18" viewBox="0 0 16 16" aria-hi
   <path class="caution-sign" d="M8 6v3.6M8 11.8v.2" />
 </svg>`;
 
-/**
- * Renders the run's warnings. They are stored as English sentences, and the page's language supplies its own text for the codes that it
- * knows.
- */
+/** The codes of warnings whose stored message described an intermediate state while the run was in progress. */
+const interimWarningCodes = new Set(['learns-nothing-yet', 'worse-than-alone-yet']);
+
+/** Renders the run's warnings. They are stored as English sentences, which the catalogue translates for the codes that it knows. */
 export function warningNotes({ warnings: all, plan, language, say: { page } }: RunView): Html | null {
   // A report is shared with others and states ε. This warning gives a rare label's exact number of patients, so it is shown only on screen.
   const warnings = all.filter(({ code }) => code !== 'positives-few');
   if (warnings.length === 0) return null;
+  const { truncated, train, validation, test, maxTokens } = plan.data;
+  const args = { count: truncated, all: train + validation + test, maxTokens };
   const items = warnings.map(({ code, message, note }) => {
-    const own = note && language !== 'en' ? noteInWords(note, language) : page.warned(code, plan.data);
+    const isStored = language === 'en' && !interimWarningCodes.has(code);
+    const own = isStored ? null : note ? noteInWords(note, language) : wordsFor(`remarks.${code}`, args, language);
     return html`<li>
       ${cautionMark}<span><b>${page.note}</b> ${own ?? html`<span lang="en">${message}</span>`}</span>
     </li>`;

@@ -100,6 +100,7 @@ const remarkCodes = [
   'permission-ends',
   'comparisons-skipped',
   'not-calibrated',
+  'earlier-adapter',
 ] as const;
 
 /** Returns a run's warnings in the user's language, falling back to the stored English message if a code has no translation. */

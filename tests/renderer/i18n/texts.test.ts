@@ -1,10 +1,18 @@
 // Each language has the same keys, the same arguments and no empty text.
 
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { de } from '../../../src-renderer/i18n/de/index.ts';
 import { en } from '../../../src-renderer/i18n/en/index.ts';
 import { de as sharedDe } from '../../../src-enclave/common/i18n/de/index.ts';
 import { en as sharedEn } from '../../../src-enclave/common/i18n/en/index.ts';
+import { colleaguesPage as colleaguesPageDe } from '../../../src-enclave/common/i18n/de/colleagues-page.ts';
+import { paper as paperDe } from '../../../src-enclave/common/i18n/de/paper.ts';
+import { report as reportDe } from '../../../src-enclave/common/i18n/de/report.ts';
+import { colleaguesPage as colleaguesPageEn } from '../../../src-enclave/common/i18n/en/colleagues-page.ts';
+import { paper as paperEn } from '../../../src-enclave/common/i18n/en/paper.ts';
+import { report as reportEn } from '../../../src-enclave/common/i18n/en/report.ts';
 
 type Leaf = readonly [key: string, text: string];
 
@@ -19,8 +27,11 @@ function leaves(tree: object, path = ''): readonly Leaf[] {
 const argumentsOf = (text: string): readonly string[] =>
   [...text.matchAll(/\{\{\s*(\w+)/g)].map(([, name]) => name ?? '').sort();
 
-const english = new Map(leaves({ ...en, shared: sharedEn }));
-const german = leaves({ ...de, shared: sharedDe });
+// The shared catalogue's index does not list the sections of the reports.
+const reportsEn = { run: reportEn, page: colleaguesPageEn, paper: paperEn };
+const reportsDe = { run: reportDe, page: colleaguesPageDe, paper: paperDe };
+const english = new Map(leaves({ ...en, shared: sharedEn, reports: reportsEn }));
+const german = leaves({ ...de, shared: sharedDe, reports: reportsDe });
 
 describe('German', () => {
   test.each(german)('%s has the English arguments', (key, text) => {
@@ -31,11 +42,20 @@ describe('German', () => {
     expect(argumentsOf(text)).toEqual(argumentsOf(source ?? fallback ?? ''));
   });
 
-  test('has the components and the common words whole', () => {
+  test('has the components, the common words and the reports whole', () => {
     const keys = new Set(german.map(([key]) => key));
-    const wanted = [...english.keys()].filter((key) => /^(?:common|components)\./.test(key));
+    const wanted = [...english.keys()].filter((key) => /^(?:common|components|reports)\./.test(key));
     expect(wanted.filter((key) => !keys.has(key))).toEqual([]);
   });
+});
+
+test('the reports name each of their keys', () => {
+  const files = globSync(join(import.meta.dirname, '../../../src-enclave/reports/**/*.ts'));
+  const named = new Set(files.flatMap((file) => readFileSync(file, 'utf8').split(/\W+/)));
+  // These groups are indexed by a value whose type is defined outside the reports.
+  const indexed = /^(?:run\.plan\.masks|paper\.methods\.split|paper\.models)\./;
+  const keys = leaves(reportsEn).map(([key]) => key.replace(/_(?:one|other)$/, ''));
+  expect(keys.filter((key) => !indexed.test(key) && !named.has(key.replace(/.*\./, '')))).toEqual([]);
 });
 
 test('no text is empty or holds two spaces', () => {
@@ -51,5 +71,6 @@ test('no text uses a word we never use', () => {
 // The channel's keystream is not a one-time pad. Shielding has pads of its own, which are never shared.
 test('outside shielding, only a pre-shared pad is called a one-time pad', () => {
   const unqualified = /(?<!pre-shared )one-time pad(?! \(pre-shared\))/i;
-  expect([...english].filter(([key, text]) => !key.startsWith('shielding.') && unqualified.test(text))).toEqual([]);
+  const shielding = /^(?:shielding|reports\.run\.page\.shielded|reports\.run\.plan\.masks)\./;
+  expect([...english].filter(([key, text]) => !shielding.test(key) && unqualified.test(text))).toEqual([]);
 });

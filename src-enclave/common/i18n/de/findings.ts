@@ -134,7 +134,12 @@ export const remarks = {
   'delta-large':
     'Der Parameter δ, die Wahrscheinlichkeit, dass die Datenschutzgarantie versagt, ist für so viele Patienten groß. Bitten Sie die Studienleitung um Bedingungen mit kleinerem δ.',
   'not-calibrated':
-    'Mit Differential Privacy sagt das Modell das wahrscheinlichste Label vorher. Es wird kein Schwellenwert angepasst, weil das Informationen über die zurückgehaltenen Zeilen preisgäbe.',
+    'Mit Differential Privacy sagt das Modell das wahrscheinlichste Label vorher, und seine Wahrscheinlichkeiten sind nicht kalibriert. Eine am Validierungsdatensatz angepasste Schwelle wäre nicht durch Differential Privacy geschützt.',
+  'earlier-adapter':
+    'Epsilon gilt nur für dieses Training. Der neue Adapter kann auch verraten, was der frühere Adapter über einzelne Patienten gelernt hat.',
+  'text-truncated_one': '{{count}} von {{all}} Texten ist länger als {{maxTokens}} Token und wurde gekürzt.',
+  'text-truncated_other': '{{count}} von {{all}} Texten sind länger als {{maxTokens}} Token und wurden gekürzt.',
+  'long-run': 'Die geschätzte Trainingsdauer lag über einer halben Stunde.',
   'comparisons-skipped':
     'Die Vergleiche mit lokalem und zentralem Training wurden übersprungen. Sie trainieren ohne Differential Privacy, und dieser Datensatz hat ein Privacy-Budget.',
   'permission-ends': 'Die Erlaubnis zur Nutzung dieses Datensatzes läuft bald ab. Läufe werden dann beendet.',

@@ -129,7 +129,12 @@ export const remarks = {
   'delta-large':
     'The privacy parameter δ, the probability that the guarantee fails, is large for this many patients. Ask the study office for terms with a smaller δ.',
   'not-calibrated':
-    'With differential privacy, the model predicts the most likely label. No threshold is tuned, because that would leak information about the held-out rows.',
+    'With differential privacy, the model predicts the most likely label and its probabilities are not calibrated. A threshold fitted on the validation set would not be covered by differential privacy.',
+  'earlier-adapter':
+    'Epsilon covers this training only. The new adapter may also reveal what the earlier adapter learned about individual patients.',
+  'text-truncated_one': '{{count}} of {{all}} texts is longer than {{maxTokens}} tokens and was truncated.',
+  'text-truncated_other': '{{count}} of {{all}} texts are longer than {{maxTokens}} tokens and were truncated.',
+  'long-run': 'The estimated training time was more than half an hour.',
   'comparisons-skipped':
     'The local-only and centralised comparisons were skipped. They train without differential privacy, and this dataset has a privacy budget.',
   'permission-ends': 'The permission to use this dataset expires soon. Runs will stop when it expires.',

@@ -1,23 +1,21 @@
 // The German text of a report for a journal.
 
-import { unattested } from '../../common/i18n/de/unattested.ts';
-import type { PaperWords } from './paper-en.ts';
-import { methodsDe } from './paper-methods-de.ts';
+import { methods } from './paper-methods.ts';
+import { unattested } from './unattested.ts';
 
-export const de: PaperWords = {
-  methods: methodsDe,
+export const paper = {
+  methods,
   table: 'Tabelle',
   figure: 'Abbildung',
-  toComplete: (what) => `[Zu ergänzen: ${what}]`,
+  toComplete: '[Zu ergänzen: {{what}}]',
   inapplicable: 'Entfällt',
   coverage: {
     none: 'Nicht berichtet',
-    partly: (section) => `${section} (teilweise)`,
-    noSubgroups: (section) => `${section} (Subgruppen nicht berichtet)`,
-    edited: (section) => `${section} (von den Verfassenden zu bestätigen)`,
+    partly: '{{section}} (teilweise)',
+    noSubgroups: '{{section}} (Subgruppen nicht berichtet)',
+    edited: '{{section}} (von den Verfassenden zu bestätigen)',
   },
-  checklist: (table, name, citation) =>
-    `${table} zeigt, welche Punkte der ${name}-Checkliste (${citation}) dieser Bericht enthält.`,
+  checklist: '{{table}} zeigt, welche Punkte der {{name}}-Checkliste ({{citation}}) dieser Bericht enthält.',
   notices: {
     unattested: unattested.notice,
     simulatedStudy: 'SIMULIERTE Studie: Ihr Server war nicht attestiert.',
@@ -32,7 +30,7 @@ export const de: PaperWords = {
     discussion: 'Diskussion',
     declarations: 'Erklärungen',
     references: 'Literatur',
-    appendix: (name) => `Anhang: ${name}-Checkliste`,
+    appendix: 'Anhang: {{name}}-Checkliste',
   },
   parts: {
     title: 'Titel',
@@ -211,31 +209,31 @@ export const de: PaperWords = {
     predicted: 'Mittlere Vorhersage',
     observed: 'Beobachtete Häufigkeit (95-%-KI)',
     hospital: 'Krankenhaus',
-    external: (hospital) => `${hospital} (extern)`,
+    external: '{{hospital}} (extern)',
     pooled: { results: 'Testdaten, gepoolt', validation: 'Externe Validierung, gepoolt' },
     item: 'Punkt',
     topic: 'Thema',
     section: 'Abschnitt',
   },
   where: {
-    test: () => 'im Testdatensatz',
-    own: () => 'in den eigenen Testdaten dieses Krankenhauses',
-    results: (from) => `in den Testdaten von ${from}`,
-    validation: (from) => `in der externen Validierung mit Daten von ${from}`,
-    folds: (folds) => `in der ${folds}-fachen Kreuzvalidierung`,
+    test: 'im Testdatensatz',
+    own: 'in den eigenen Testdaten dieses Krankenhauses',
+    results: 'in den Testdaten von {{from}}',
+    validation: 'in der externen Validierung mit Daten von {{from}}',
+    folds: 'in der {{folds}}-fachen Kreuzvalidierung',
   },
   results: {
-    flow: (exhibits) => `Die Fallzahlen der einzelnen Schritte stehen in ${exhibits}.`,
-    hospitals: (count) => `${count} Krankenhäusern`,
+    flow: 'Die Fallzahlen der einzelnen Schritte stehen in {{exhibits}}.',
+    hospitals: '{{count}} Krankenhäusern',
     evaluated: {
-      test: (rows) => `Das Modell wurde an ${rows} Dokumenten evaluiert.`,
-      own: (rows) => `In diesem Krankenhaus wurde das Modell an ${rows} Dokumenten evaluiert.`,
-      results: (rows, from) => `Das Modell wurde an ${rows} Dokumenten von ${from} evaluiert.`,
-      validation: (rows, from) => `Das Modell wurde an ${rows} Dokumenten von ${from} extern validiert.`,
+      test: 'Das Modell wurde an {{rows}} Dokumenten evaluiert.',
+      own: 'In diesem Krankenhaus wurde das Modell an {{rows}} Dokumenten evaluiert.',
+      results: 'Das Modell wurde an {{rows}} Dokumenten von {{from}} evaluiert.',
+      validation: 'Das Modell wurde an {{rows}} Dokumenten von {{from}} extern validiert.',
     },
-    found: (found, cases, label, falseAlarms) =>
-      `Es erkannte ${found} von ${cases} Dokumenten mit dem Label „${label}“ (falsch positiv: ${falseAlarms}).`,
-    plots: (exhibits) => `Diskrimination und Kalibrierung sind in ${exhibits} dargestellt.`,
+    found:
+      'Es erkannte {{found}} von {{cases}} Dokumenten mit dem Label „{{label}}“ (falsch positiv: {{falseAlarms}}).',
+    plots: 'Diskrimination und Kalibrierung sind in {{exhibits}} dargestellt.',
     noCurves:
       'Es lassen sich keine Kurven zeichnen, weil in diesen Ergebnissen nur ein Label vorkommt oder keine Scores gespeichert wurden.',
     notBinary: 'ROC-, Precision-Recall- und Kalibrierungskurven gibt es nur für die Klassifikation mit zwei Labels.',
@@ -243,7 +241,7 @@ export const de: PaperWords = {
       'Die Studienbedingungen erlaubten den Krankenhäusern nicht, Testergebnisse zu senden. Daher gibt es keine gepoolten Ergebnisse.',
     noResults: 'Dieser Computer hat keine gepoolten Testergebnisse erhalten.',
     noValidation: 'Dieser Computer hat keine Ergebnisse der externen Validierung erhalten.',
-    byHospital: (exhibits) => `Die Ergebnisse nach Krankenhaus stehen in ${exhibits}.`,
+    byHospital: 'Die Ergebnisse nach Krankenhaus stehen in {{exhibits}}.',
     noIntervals: 'Es gibt keinen Forest-Plot, weil diese Kennzahlen keine Konfidenzintervalle haben.',
     oneSite: 'Es gibt keinen Forest-Plot, weil das Modell an den Daten eines einzigen Standorts evaluiert wurde.',
     officeOnly: 'Es gibt keinen Forest-Plot, weil ein Krankenhaus die Ergebnisse anderer Krankenhäuser nicht erhält.',
@@ -257,67 +255,63 @@ export const de: PaperWords = {
     studyFlow:
       'Flussdiagramm der Krankenhäuser, Patienten und Dokumente. Eine Zahl ist „nicht offengelegt“, wenn sie nicht an diesen Computer gesendet wurde.',
     counts: 'Zahl der Dokumente nach Label, vor dem Training gezählt.',
-    performance: (where) => `Modellgüte ${where}.`,
-    labels: (where) => `Modellgüte nach Label ${where}.`,
-    calibration: (where) => `Kalibrierung ${where}.`,
-    curves: (where, label) =>
-      `ROC-Kurve (A), Precision-Recall-Kurve (B) und Kalibrierung (C) für das Label „${label}“ ${where}.`,
-    thinned: (points) => `Die Kurven verlaufen durch ${points} gleichmäßig verteilte Schwellen.`,
+    performance: 'Modellgüte {{where}}.',
+    labels: 'Modellgüte nach Label {{where}}.',
+    calibration: 'Kalibrierung {{where}}.',
+    curves: 'ROC-Kurve (A), Precision-Recall-Kurve (B) und Kalibrierung (C) für das Label „{{label}}“ {{where}}.',
+    thinned: 'Die Kurven verlaufen durch {{points}} gleichmäßig verteilte Schwellen.',
     binned:
       'Der Server meldet Scores nur in Klassen von 10 Prozentpunkten. A und B zeigen daher nur die Punkte, die sich aus diesen Klassen und der Schwelle ergeben. Die AUROC wurde aus feineren Klassen berechnet.',
     grouped:
       'Die Klassen beruhen auf gruppierten Scores. Ein Dokument kann daher in einer anderen Klasse gezählt sein als der seines eigenen Scores. Das kann die beobachtete Häufigkeit einer kleinen Klasse um mehrere zehn Prozentpunkte ändern.',
     sampled:
       'Dieses Ergebnis stammt aus einer früheren Version. Sie speicherte die Kurven nur in Schritten von einem Prozentpunkt und keine Kalibrierungsklassen.',
-    bins: (shown, all) =>
-      `C zeigt ${shown} von ${all} Dokumenten in gleich breiten Klassen mit 95-%-Konfidenzintervallen.`,
+    bins: 'C zeigt {{shown}} von {{all}} Dokumenten in gleich breiten Klassen mit 95-%-Konfidenzintervallen.',
     hospitals: 'Modellgüte nach Krankenhaus mit 95-%-Konfidenzintervallen.',
     forest: 'Forest-Plot nach Krankenhaus. Die Linien und die Breite der Rauten zeigen 95-%-Konfidenzintervalle.',
-    checklist: (name) => `${name}-Checkliste.`,
+    checklist: '{{name}}-Checkliste.',
   },
   notes: {
     intervals: 'In Klammern stehen 95-%-Konfidenzintervalle.',
-    binary: (label) =>
-      `Das positive Label ist „${label}“. AUROC: Fläche unter der ROC-Kurve; NPV: negativer prädiktiver Wert; PPV: positiver prädiktiver Wert.`,
+    binary:
+      'Das positive Label ist „{{label}}“. AUROC: Fläche unter der ROC-Kurve; NPV: negativer prädiktiver Wert; PPV: positiver prädiktiver Wert.',
     missing: 'Ein Strich steht für einen Wert, der nicht definiert ist oder nicht gespeichert wurde.',
-    rareLabels: (smallest) =>
-      `Hatte ein Label in diesem Krankenhaus weniger als ${smallest} Fälle, ist es ausgelassen, bei der Klassifikation auch seine Dokumente.`,
-    rounded: (smallest) =>
-      `Zahlen unter ${smallest} sind unterdrückt, andere können auf Vielfache von ${smallest} gerundet sein. Die Zeilen ergeben daher nicht immer die Summe.`,
-    labelsLeft: (labels) =>
-      `Labels, die nicht aufgeführt sind, weil für sie keine Ergebnisse gespeichert wurden: ${labels}.`,
-    smallLabels: (smallest) =>
-      `* Zum Schutz der Patienten unterdrückt: Eine Fallzahl dieser Zeile liegt unter ${smallest}, oder eine solche Zahl ließe sich aus ihr berechnen. Aus demselben Grund fehlt der Makro-F1.`,
-    smallTotal: (smallest) =>
-      `Die Ergebnisse sind zum Schutz der Patienten unterdrückt, weil sie eine Gruppe von weniger als ${smallest} Dokumenten mit oder ohne ein Label offenlegen würden.`,
-    smallHospitals: (smallest) =>
-      `Ergebnisse einzelner Krankenhäuser sind unterdrückt, wenn sie eine Fallzahl unter ${smallest} offenlegen würden.`,
+    rareLabels:
+      'Hatte ein Label in diesem Krankenhaus weniger als {{smallest}} Fälle, ist es ausgelassen, bei der Klassifikation auch seine Dokumente.',
+    rounded:
+      'Zahlen unter {{smallest}} sind unterdrückt, andere können auf Vielfache von {{smallest}} gerundet sein. Die Zeilen ergeben daher nicht immer die Summe.',
+    labelsLeft: 'Labels, die nicht aufgeführt sind, weil für sie keine Ergebnisse gespeichert wurden: {{labels}}.',
+    smallLabels:
+      '* Zum Schutz der Patienten unterdrückt: Eine Fallzahl dieser Zeile liegt unter {{smallest}}, oder eine solche Zahl ließe sich aus ihr berechnen. Aus demselben Grund fehlt der Makro-F1.',
+    smallTotal:
+      'Die Ergebnisse sind zum Schutz der Patienten unterdrückt, weil sie eine Gruppe von weniger als {{smallest}} Dokumenten mit oder ohne ein Label offenlegen würden.',
+    smallHospitals:
+      'Ergebnisse einzelner Krankenhäuser sind unterdrückt, wenn sie eine Fallzahl unter {{smallest}} offenlegen würden.',
     emptyBins: 'Klassen ohne Dokumente sind nicht aufgeführt.',
-    withheldBins: (rows, smallest) =>
-      `Klassen mit weniger als ${smallest} Dokumenten werden zurückgehalten, ebenso Klassen, aus denen sich eine kleine Fallzahl ergäbe. Dokumente in zurückgehaltenen Klassen: ${rows}.`,
-    unnamed: (hospitals) =>
-      `Krankenhäuser, die in ein gepooltes Ergebnis eingehen, aber nicht einzeln gezeigt werden: ${hospitals}.`,
+    withheldBins:
+      'Klassen mit weniger als {{smallest}} Dokumenten werden zurückgehalten, ebenso Klassen, aus denen sich eine kleine Fallzahl ergäbe. Dokumente in zurückgehaltenen Klassen: {{rows}}.',
+    unnamed: 'Krankenhäuser, die in ein gepooltes Ergebnis eingehen, aber nicht einzeln gezeigt werden: {{hospitals}}.',
   },
   plots: {
     roc: { title: 'ROC-Kurve', x: '100 − Spezifität (%)', y: 'Sensitivität (%)' },
     precisionRecall: { title: 'Precision-Recall-Kurve', x: 'Recall (Sensitivität, %)', y: 'Precision (PPV, %)' },
     calibration: { title: 'Kalibrierung', x: 'Vorhergesagte Wahrscheinlichkeit (%)', y: 'Beobachtete Häufigkeit (%)' },
     binned: 'Modell, nur bekannte Punkte',
-    threshold: (threshold) => `Modell bei seiner Schwelle von ${threshold}`,
+    threshold: 'Modell bei seiner Schwelle von {{threshold}}',
     atThreshold: 'Modell bei seiner Schwelle',
     reference: 'Zufall (A, B) oder perfekte Kalibrierung (C)',
     noBins: 'Es sind keine Klassen verfügbar.',
   },
   flow: {
-    documents: (count) => `Dokumente: ${count}`,
-    patients: (count) => `Patienten: ${count}`,
-    trainingPatients: (count) => `Patienten in den Trainingsdaten: ${count}`,
-    hospitals: (count) => `Krankenhäuser: ${count}`,
-    positives: (label, count) => `Label „${label}“: ${count}`,
-    evaluated: (count) => `Evaluiert: ${count}`,
-    excluded: (count) => `Ausgeschlossene Dokumente: ${count}`,
-    someOf: (some, all) => `${some} von ${all}`,
-    folds: (folds) => `${folds}-fache Kreuzvalidierung`,
+    documents: 'Dokumente: {{count}}',
+    patients: 'Patienten: {{count}}',
+    trainingPatients: 'Patienten in den Trainingsdaten: {{count}}',
+    hospitals: 'Krankenhäuser: {{count}}',
+    positives: 'Label „{{label}}“: {{count}}',
+    evaluated: 'Evaluiert: {{count}}',
+    excluded: 'Ausgeschlossene Dokumente: {{count}}',
+    someOf: '{{some}} von {{all}}',
+    folds: '{{folds}}-fache Kreuzvalidierung',
     unknown: 'nicht erfasst',
     undisclosed: 'nicht offengelegt',
     suppressed: 'zu wenige für eine Angabe',

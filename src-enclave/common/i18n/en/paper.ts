@@ -1,24 +1,23 @@
-// The English text of a report for a journal. The checklist items are paraphrased; the checklists themselves have the authoritative
-// wording. A citation must name the first author and the year as in ../paper/references.ts.
+// The English text of a report for a journal. Only the reports import it, so index.ts does not list it. The checklist items are
+// paraphrased; the checklists themselves have the authoritative wording. A citation must name the first author and the year as in
+// reports/paper/references.ts.
 
-import { unattested } from '../../common/i18n/en/unattested.ts';
-import type { aiItems, llmItems, Part } from '../paper/items.ts';
-import { methodsEn } from './paper-methods-en.ts';
+import { methods } from './paper-methods.ts';
+import { unattested } from './unattested.ts';
 
-export const en = {
-  methods: methodsEn,
+export const paper = {
+  methods,
   table: 'Table',
   figure: 'Figure',
-  toComplete: (what: string) => `[To be completed: ${what}]`,
+  toComplete: '[To be completed: {{what}}]',
   inapplicable: 'Not applicable',
   coverage: {
     none: 'Not reported',
-    partly: (section: string) => `${section} (in part)`,
-    noSubgroups: (section: string) => `${section} (subgroups are not reported)`,
-    edited: (section: string) => `${section} (to be confirmed by the authors)`,
+    partly: '{{section}} (in part)',
+    noSubgroups: '{{section}} (subgroups are not reported)',
+    edited: '{{section}} (to be confirmed by the authors)',
   },
-  checklist: (table: string, name: string, citation: string) =>
-    `${table} shows which items of the ${name} checklist (${citation}) this report contains.`,
+  checklist: '{{table}} shows which items of the {{name}} checklist ({{citation}}) this report contains.',
   notices: {
     unattested: unattested.notice,
     simulatedStudy: 'SIMULATED study: its server was not attested.',
@@ -33,7 +32,7 @@ export const en = {
     discussion: 'Discussion',
     declarations: 'Declarations',
     references: 'References',
-    appendix: (name: string) => `Appendix: ${name} checklist`,
+    appendix: 'Appendix: {{name}} checklist',
   },
   parts: {
     title: 'Title',
@@ -59,7 +58,7 @@ export const en = {
     registration: 'Protocol and registration',
     availability: 'Data and code availability',
     involvement: 'Patient and public involvement',
-  } satisfies Record<Part, string>,
+  },
   items: {
     '1': 'Title: study type, population, outcome',
     '2': 'Abstract',
@@ -113,7 +112,7 @@ export const en = {
     '27a': 'Handling of poor or missing input',
     '27b': 'Required user interaction and expertise',
     '27c': 'Next steps',
-  } satisfies Record<keyof typeof aiItems, string>,
+  },
   llmItems: {
     '1': 'Title: study type, task, population, outcome',
     '2': 'Abstract',
@@ -164,7 +163,7 @@ export const en = {
     '19e': 'Handling of poor or missing input',
     '19f': 'Required user interaction and expertise',
     '19g': 'Next steps',
-  } satisfies Record<keyof typeof llmItems, string>,
+  },
   models: {
     model: 'Model',
     tuned: 'With local calibration',
@@ -212,38 +211,36 @@ export const en = {
     predicted: 'Mean prediction',
     observed: 'Observed frequency (95% CI)',
     hospital: 'Hospital',
-    external: (hospital: string) => `${hospital} (external)`,
+    external: '{{hospital}} (external)',
     pooled: { results: 'Pooled test sets', validation: 'Pooled external validation' },
     item: 'Item',
     topic: 'Topic',
     section: 'Section',
   },
   where: {
-    test: (_from: string) => 'on the test set',
-    own: (_from: string) => 'on this hospital’s own test data',
-    results: (from: string) => `on the test data of ${from}`,
-    validation: (from: string) => `in the external validation at ${from}`,
-    folds: (folds: number) => `in ${folds}-fold cross-validation`,
+    test: 'on the test set',
+    own: 'on this hospital’s own test data',
+    results: 'on the test data of {{from}}',
+    validation: 'in the external validation at {{from}}',
+    folds: 'in {{folds}}-fold cross-validation',
   },
   results: {
-    flow: (exhibits: string) => `The numbers at each stage are given in ${exhibits}.`,
-    hospitals: (count: string) => `${count} hospitals`,
+    flow: 'The numbers at each stage are given in {{exhibits}}.',
+    hospitals: '{{count}} hospitals',
     evaluated: {
-      test: (rows: string, _from: string) => `The model was evaluated on ${rows} documents.`,
-      own: (rows: string, _from: string) => `At this hospital, the model was evaluated on ${rows} documents.`,
-      results: (rows: string, from: string) => `The model was evaluated on ${rows} documents from ${from}.`,
-      validation: (rows: string, from: string) =>
-        `The model was validated externally on ${rows} documents from ${from}.`,
+      test: 'The model was evaluated on {{rows}} documents.',
+      own: 'At this hospital, the model was evaluated on {{rows}} documents.',
+      results: 'The model was evaluated on {{rows}} documents from {{from}}.',
+      validation: 'The model was validated externally on {{rows}} documents from {{from}}.',
     },
-    found: (found: string, cases: string, label: string, falseAlarms: string) =>
-      `It identified ${found} of ${cases} documents labelled “${label}” (false positives: ${falseAlarms}).`,
-    plots: (exhibits: string) => `Discrimination and calibration are shown in ${exhibits}.`,
+    found: 'It identified {{found}} of {{cases}} documents labelled “{{label}}” (false positives: {{falseAlarms}}).',
+    plots: 'Discrimination and calibration are shown in {{exhibits}}.',
     noCurves: 'No curves can be drawn, because only one label occurs in these results or no scores were recorded.',
     notBinary: 'ROC, precision-recall and calibration plots are drawn only for classification with two labels.',
     notAllowed: 'The study’s terms did not allow hospitals to send test results, so there are no pooled results.',
     noResults: 'This computer has not received pooled test results.',
     noValidation: 'This computer has not received results of the external validation.',
-    byHospital: (exhibits: string) => `The results by hospital are given in ${exhibits}.`,
+    byHospital: 'The results by hospital are given in {{exhibits}}.',
     noIntervals: 'There is no forest plot, because these measures have no confidence intervals.',
     oneSite: 'There is no forest plot, because the model was evaluated on the data of a single site.',
     officeOnly: 'There is no forest plot, because a hospital does not receive the results of other hospitals.',
@@ -257,66 +254,63 @@ export const en = {
     studyFlow:
       'Flow of hospitals, patients and documents. A count is “not disclosed” if it was not sent to this computer.',
     counts: 'Number of documents by label, counted before training.',
-    performance: (where: string) => `Performance ${where}.`,
-    labels: (where: string) => `Performance by label ${where}.`,
-    calibration: (where: string) => `Calibration ${where}.`,
-    curves: (where: string, label: string) =>
-      `ROC curve (A), precision-recall curve (B) and calibration (C) for the label “${label}” ${where}.`,
-    thinned: (points: string) => `The curves are drawn through ${points} evenly spaced thresholds.`,
+    performance: 'Performance {{where}}.',
+    labels: 'Performance by label {{where}}.',
+    calibration: 'Calibration {{where}}.',
+    curves: 'ROC curve (A), precision-recall curve (B) and calibration (C) for the label “{{label}}” {{where}}.',
+    thinned: 'The curves are drawn through {{points}} evenly spaced thresholds.',
     binned:
       'The server reports scores only in bins of 10 percentage points, so A and B show only the points that these bins and the threshold determine. The AUROC was computed from finer bins.',
     grouped:
       'The bins are based on grouped scores, so a document may be counted in another bin than that of its own score. This can change the observed frequency of a small bin by tens of percentage points.',
     sampled:
       'An earlier release made this result. It stored the curves only in steps of one percentage point, and no calibration bins.',
-    bins: (shown: string, all: string) =>
-      `C shows ${shown} of ${all} documents in bins of equal width, with 95% confidence intervals.`,
+    bins: 'C shows {{shown}} of {{all}} documents in bins of equal width, with 95% confidence intervals.',
     hospitals: 'Performance by hospital, with 95% confidence intervals.',
     forest: 'Forest plot by hospital. Lines and the widths of diamonds show 95% confidence intervals.',
-    checklist: (name: string) => `${name} checklist.`,
+    checklist: '{{name}} checklist.',
   },
   notes: {
     intervals: 'Parentheses show 95% confidence intervals.',
-    binary: (label: string) =>
-      `The positive label is “${label}”. AUROC: area under the ROC curve; NPV: negative predictive value; PPV: positive predictive value.`,
+    binary:
+      'The positive label is “{{label}}”. AUROC: area under the ROC curve; NPV: negative predictive value; PPV: positive predictive value.',
     missing: 'A dash marks a value that is undefined or was not recorded.',
-    rareLabels: (smallest: number) =>
-      `If a label had fewer than ${smallest} cases at this hospital, it is left out, and in classification so are its documents.`,
-    rounded: (smallest: number) =>
-      `Counts below ${smallest} are suppressed and others may be rounded to multiples of ${smallest}, so the rows may not add up.`,
-    labelsLeft: (labels: number) => `Labels that are not listed, because no results were recorded for them: ${labels}.`,
-    smallLabels: (smallest: number) =>
-      `* Suppressed to protect patients: a count in this row is below ${smallest}, or such a count would follow from it. The macro-F1 is omitted for the same reason.`,
-    smallTotal: (smallest: number) =>
-      `The results are suppressed to protect patients, because they would reveal a group of fewer than ${smallest} documents with or without a label.`,
-    smallHospitals: (smallest: number) =>
-      `Results of individual hospitals are suppressed where they would reveal a count below ${smallest}.`,
+    rareLabels:
+      'If a label had fewer than {{smallest}} cases at this hospital, it is left out, and in classification so are its documents.',
+    rounded:
+      'Counts below {{smallest}} are suppressed and others may be rounded to multiples of {{smallest}}, so the rows may not add up.',
+    labelsLeft: 'Labels that are not listed, because no results were recorded for them: {{labels}}.',
+    smallLabels:
+      '* Suppressed to protect patients: a count in this row is below {{smallest}}, or such a count would follow from it. The macro-F1 is omitted for the same reason.',
+    smallTotal:
+      'The results are suppressed to protect patients, because they would reveal a group of fewer than {{smallest}} documents with or without a label.',
+    smallHospitals:
+      'Results of individual hospitals are suppressed where they would reveal a count below {{smallest}}.',
     emptyBins: 'Bins without documents are not listed.',
-    withheldBins: (rows: string, smallest: number) =>
-      `Bins with fewer than ${smallest} documents are withheld, and so are bins from which a small count would follow. Documents in withheld bins: ${rows}.`,
-    unnamed: (hospitals: string) =>
-      `Hospitals that are included in a pooled result but not shown separately: ${hospitals}.`,
+    withheldBins:
+      'Bins with fewer than {{smallest}} documents are withheld, and so are bins from which a small count would follow. Documents in withheld bins: {{rows}}.',
+    unnamed: 'Hospitals that are included in a pooled result but not shown separately: {{hospitals}}.',
   },
   plots: {
     roc: { title: 'ROC curve', x: '100 − specificity (%)', y: 'Sensitivity (%)' },
     precisionRecall: { title: 'Precision-recall curve', x: 'Recall (sensitivity, %)', y: 'Precision (PPV, %)' },
     calibration: { title: 'Calibration', x: 'Predicted probability (%)', y: 'Observed frequency (%)' },
     binned: 'Model, known points only',
-    threshold: (threshold: string) => `Model at its threshold of ${threshold}`,
+    threshold: 'Model at its threshold of {{threshold}}',
     atThreshold: 'Model at its threshold',
     reference: 'Chance (A, B) or perfect calibration (C)',
     noBins: 'No bins are available.',
   },
   flow: {
-    documents: (count: string) => `Documents: ${count}`,
-    patients: (count: string) => `Patients: ${count}`,
-    trainingPatients: (count: string) => `Patients in the training sets: ${count}`,
-    hospitals: (count: string) => `Hospitals: ${count}`,
-    positives: (label: string, count: string) => `Labelled “${label}”: ${count}`,
-    evaluated: (count: string) => `Evaluated: ${count}`,
-    excluded: (count: string) => `Documents excluded: ${count}`,
-    someOf: (some: string, all: string) => `${some} of ${all}`,
-    folds: (folds: number) => `${folds}-fold cross-validation`,
+    documents: 'Documents: {{count}}',
+    patients: 'Patients: {{count}}',
+    trainingPatients: 'Patients in the training sets: {{count}}',
+    hospitals: 'Hospitals: {{count}}',
+    positives: 'Labelled “{{label}}”: {{count}}',
+    evaluated: 'Evaluated: {{count}}',
+    excluded: 'Documents excluded: {{count}}',
+    someOf: '{{some}} of {{all}}',
+    folds: '{{folds}}-fold cross-validation',
     unknown: 'not recorded',
     undisclosed: 'not disclosed',
     suppressed: 'too few to show',
@@ -351,5 +345,4 @@ export const en = {
       heldOut: 'In the validation set, or withdrawn',
     },
   },
-};
-export type PaperWords = typeof en;
+} as const;

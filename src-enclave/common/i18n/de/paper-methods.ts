@@ -1,0 +1,127 @@
+// The German sentences from which a report's outcome definition and methods are generated.
+
+export const methods = {
+  aims: {
+    trains: 'In dieser Studie wurde ein Modell für klinische Texte entwickelt und intern validiert.',
+    both: 'In dieser Studie wurde ein Modell für klinische Texte entwickelt und extern validiert.',
+    validates: 'In dieser Studie wurde ein vorhandenes Modell für klinische Texte extern validiert.',
+  },
+  description: 'Die Zielgröße war „{{text}}“.',
+  question: 'Für jedes Dokument beantworteten die Annotierenden die Frage „{{text}}“',
+  studyOutcome: 'Die Studie „{{title}}“ hatte folgenden Zweck: {{purpose}}',
+  task: 'Die Aufgabe war „{{name}}“.',
+  labels: 'Die Labels waren {{labels}}.',
+  meaning: 'Das Label „{{label}}“ war definiert als „{{meaning}}“.',
+  trainers: 'Die Daten für die Entwicklung stammten von {{names}}.',
+  plannedTrainers: 'Daten für die Entwicklung sollten von {{names}} kommen.',
+  validators: 'Die Daten für die externe Validierung stammten von {{names}}.',
+  dataset: 'Dieses Krankenhaus verwendete den Datensatz „{{title}}“.',
+  years_one: 'Seine Dokumente stammen aus dem Jahr {{from}}.',
+  years_other: 'Seine Dokumente stammen aus den Jahren {{from}} bis {{to}}.',
+  redacted: 'Die Texte wurden beim Import automatisch auf Identifikatoren geprüft.',
+  split: {
+    patient:
+      'Der Datensatz wurde nach Patienten aufgeteilt, sodass alle Dokumente eines Patienten im selben Teil liegen.',
+    row: 'Der Datensatz hat keine Patienten-ID, sodass Dokumente desselben Patienten in verschiedenen Teilen liegen können.',
+    overlap:
+      'Der Datensatz wurde nach den Vorgaben einer Datei aufgeteilt. Einige Patienten haben Dokumente in mehreren Teilen, sodass die Ergebnisse die Leistung bei neuen Patienten überschätzen können.',
+    unchecked:
+      'Der Datensatz wurde nach den Vorgaben einer Datei aufgeteilt, sodass Dokumente desselben Patienten in verschiedenen Teilen liegen können.',
+  },
+  modelLabelled: 'Die Labels wurden von einem Modell erzeugt.',
+  annotators: 'Die Dokumente wurden von Hand annotiert (Zahl der Annotierenden: {{count}}).',
+  activeLearning:
+    'Ein Modell wählte einen Teil der Trainingsdokumente zur Annotation aus (Active Learning). Der Testdatensatz war eine Zufallsstichprobe.',
+  kappa: 'Bei {{rows}} Dokumenten, die zwei Personen unabhängig annotierten, betrug Cohens κ {{kappa}}.',
+  baseModel:
+    'Der Text eines Dokuments war der einzige Prädiktor. Das Basismodell war das vortrainierte Sprachmodell {{name}} (SHA-256 {{hash}}…).',
+  whole: 'Jeder Text wurde vollständig gelesen, in Fenstern von höchstens {{window}} Token.',
+  truncated: 'Die Texte waren auf {{tokens}} Token begrenzt.',
+  sites_one: '{{count}} Krankenhaus',
+  sites_other: '{{count}} Krankenhäusern',
+  virtualSites_one: '{{count}} virtuellen Krankenhaus',
+  virtualSites_other: '{{count}} virtuellen Krankenhäusern',
+  atLeast: 'mindestens {{sites}}',
+  asPlanned: 'Das Folgende beschreibt den Plan.',
+  modes: {
+    central: 'Das Modell wurde an einem einzigen Standort trainiert.',
+    steps:
+      'Das Modell wurde von {{sites}} durch synchrones föderiertes Lernen trainiert (FedSGD; McMahan et al. 2017), bei dem ein Server die Gradienten der Krankenhäuser in jedem Schritt zusammenführt.',
+    rounds_one:
+      'Das Modell wurde von {{sites}} mit Federated Averaging (FedAvg; McMahan et al. 2017) in {{count}} Runde trainiert.',
+    rounds_other:
+      'Das Modell wurde von {{sites}} mit Federated Averaging (FedAvg; McMahan et al. 2017) in {{count}} Runden trainiert.',
+    split:
+      'Das Modell wurde mit Split Learning trainiert: Die unteren Schichten wurden von {{sites}} berechnet, und ein Server trainierte die oberen Schichten mit den entstandenen Hidden States.',
+  },
+  aggregation: 'Die Einstellungen der Aggregation waren „{{rule}}“.',
+  secure:
+    'Durch sichere Aggregation (Bonawitz et al. 2017) sah der Server nur die Summe der Updates aller Krankenhäuser.',
+  from: 'Das Training begann mit dem früheren Adapter {{name}}.',
+  linear:
+    'Zuerst wurde eine klassengewichtete logistische Regression an die Text-Embeddings des eingefrorenen Modells angepasst.',
+  linearWithWords:
+    'Zuerst wurden klassengewichtete logistische Regressionen an die Text-Embeddings des eingefrorenen Modells, an Wörter und an Zeichen-N-Gramme angepasst; eine Kreuzvalidierung in den Trainingsdaten bestimmte ihre Mischung.',
+  scopedWords:
+    'Regeln mit Signalwörtern teilten die Wörter in bejahte, verneinte oder hypothetische und auf Angehörige bezogene ein; jede Gruppe wurde getrennt gezählt. Ein Term erhielt nur dann ein Gewicht für ein Label, wenn er bei mindestens {{people}} Personen mit diesem Label vorkam (ohne Patienten-ID: in {{people}} Dokumenten).',
+  keyPassages:
+    'Sofern die Texte lang waren und die lineare Stufe sie gut vorhersagte, las ein Trainingsschritt nur die Fenster eines Textes mit dem größten Einfluss auf den Verlust des Klassifikationskopfs sowie ein zufälliges. Texte mit hohem Verlust und alle Validierungs- und Testtexte wurden vollständig gelesen.',
+  combined:
+    'Für den Vergleich wurde das trainierte Modell mit etwaigen Wortmerkmalen der linearen Stufe kombiniert. Zeigte ein ausreichend großer Validierungsdatensatz keinen klaren Gewinn, wurden seine Gewichte mit denen des vorherigen Modells gemittelt.',
+  epochsOpen: 'nach der linearen Stufe automatisch festgelegt',
+  epochsAutomatic: 'automatisch festgelegt',
+  epochsRun_one: 'Nach der linearen Stufe lief das Training {{epochs}} Epoche lang{{where}}.',
+  epochsRun_other: 'Nach der linearen Stufe lief das Training {{epochs}} Epochen lang{{where}}.',
+  onOwnDocuments: ' auf den Dokumenten dieses Krankenhauses',
+  linearOnly: 'Nach dieser Stufe war kein Fine-Tuning vorgesehen.',
+  thenTuned:
+    'Danach war ein Fine-Tuning vorgesehen ({{adapter}}); ein Vergleich mit der linearen Stufe an zurückgehaltenen Daten sollte entscheiden, welches Modell behalten wird.',
+  tuned: 'Das Modell wurde durch parametereffizientes Fine-Tuning angepasst ({{adapter}}).',
+  settings:
+    'Das Training war mit dem Optimierer AdamW und diesen Einstellungen geplant: {{unit}} {{epochs}}; {{settings}}.',
+  epochs: 'Epochen',
+  epochsPerRound: 'Epochen je Runde',
+  noPrivacy: 'Differential Privacy war nicht vorgeschrieben.',
+  privacy:
+    '{{training}} erfüllte Differential Privacy (DP-SGD; Abadi et al. 2016) mit ε = {{epsilon}} und δ = {{delta}}, je Patient, wenn die Daten eine Patienten-ID hatten, und sonst je Dokument. Diese Garantie gilt nicht für die berichteten Fallzahlen und Testergebnisse.',
+  training: 'Das Training',
+  ownTraining: 'Das Training dieses Krankenhauses',
+  outsideEpsilon: 'Sie gilt auch nicht für das, was der frühere Adapter gelernt hatte.',
+  given: 'Der vorhandene Adapter {{name}} wurde ohne Training angewendet.',
+  untrained: 'Die Studie endete, bevor ein Modell trainiert wurde.',
+  heldOut: 'Die Testdaten dienten weder dem Training noch der Kalibrierung.',
+  folds:
+    'Die Modellgüte wurde mit {{folds}}-facher Kreuzvalidierung geschätzt, bei der jedes Dokument von einem Modell vorhergesagt wurde, das nicht mit ihm trainiert worden war.',
+  output: {
+    class: 'Das Modell sagt das Label mit der höchsten Wahrscheinlichkeit vorher.',
+    threshold: 'Das Modell sagt ein Label vorher, wenn dessen Wahrscheinlichkeit eine Schwelle erreicht.',
+  },
+  moved:
+    'Die Schwelle wurde von Hand geändert, als die Testergebnisse bekannt waren. Die Ergebnisse bei dieser Schwelle können daher zu optimistisch sein.',
+  decoding: 'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0).',
+  system: 'Der vorgegebene System-Prompt lautete „{{prompt}}“.',
+  compute: 'Training und Auswertung dauerten {{time}} auf einem Computer ({{machine}}; Threads: {{threads}}).',
+  wilson: 'Anteile werden mit 95-%-Score-Intervallen angegeben (Wilson 1927).',
+  microF1: 'Für das Intervall von Mikro-F1 wurde die effektive Fallzahl mit der Delta-Methode geschätzt.',
+  binaryMeasures:
+    'Die Diskrimination wurde mit der Fläche unter der ROC-Kurve gemessen (AUROC; Intervall nach DeLong et al. 1988 oder, wo diese Varianz null oder nicht gespeichert war, ein Score-Intervall), die Kalibrierung mit dem Brier-Score und in zehn gleich breiten Wahrscheinlichkeitsklassen.',
+  textMeasures:
+    'Die Perplexität wurde an allen Testdokumenten berechnet. Kennzahlen für generierten Text beruhen auf der in den Tabellen genannten Zahl von Antworten.',
+  baseline: 'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF).',
+  alone: 'Zum Vergleich wurden lokale Modelle mit den Daten je eines Krankenhauses trainiert.',
+  pooling:
+    'Die Testzahlen der Krankenhäuser wurden mit sicherer Aggregation addiert (Bonawitz et al. 2017). Gepoolte Kennzahlen beziehen sich auf alle Dokumente zusammen, und ihre Intervalle berücksichtigen keine Zentrumseffekte.',
+  grouped:
+    'Zum Schutz der Patienten sortierte jedes Krankenhaus seine Scores, ersetzte sie durch die Mittelwerte von Gruppen aus {{smallest}} bis {{largest}} Dokumenten und sendete ein Histogramm dieser Mittelwerte. Dokumente einer Gruppe zählen als Bindungen, was die AUROC tendenziell in Richtung 0,5 verschiebt. Dieser Fehler wurde als das Maximum aus {{smallest}} × Krankenhäuser / (2 × Dokumente) und dem halben Anteil gebundener Paare geschätzt und zu beiden Seiten jedes AUROC-Intervalls quadratisch addiert. Die Gruppierung betrifft auch die Kalibrierungsklassen, nicht aber den Brier-Score und die Zahlen richtig und falsch positiver Dokumente.',
+  histograms: 'Die AUROC wurde aus Histogrammen der Scores berechnet; die Tabellen nennen den größten Fehler.',
+  unchanged: 'Die validierenden Krankenhäuser wandten das Modell unverändert auf ihre Dokumente an.',
+  software: 'Dieser Bericht wurde mit Cloister {{version}} erstellt.',
+  approval:
+    'Für die Nutzung der Daten von {{hospital}} lag ein Ethikvotum vor ({{committee}}, Aktenzeichen {{reference}}). Rechtsgrundlage war: {{basis}}.',
+  otherApprovals: 'die Ethikvoten der anderen Krankenhäuser',
+  approvalsLocked:
+    'die Ethikvoten. Entsperren Sie die gespeicherten Daten, um die auf diesem Computer hinterlegten einzutragen',
+  protocol: 'Jedes Krankenhaus stimmte vor seiner Teilnahme denselben Studienbedingungen zu (SHA-256 {{hash}}).',
+  sent: 'Die Krankenhäuser sendeten eine numerische Darstellung jedes Trainingsdokuments (Hidden States) und sein Label an den Server der Studie. Aus dieser Darstellung lässt sich der Text rekonstruieren.',
+  stayed: 'Die Patientendaten blieben in den Krankenhäusern, und die Studienleitung hat keine Kopie.',
+};
