@@ -24,7 +24,7 @@ const minProfiled = 50;
 const maxProfiled = 2000;
 /** The minimum number of new texts for a comparison. The mean of fewer is too uncertain to base a warning on. */
 const minCompared = 20;
-/** The cosine similarity of the two means below which the wording counts as different. docs/guides/predict.md lists typical values. */
+/** The cosine similarity of the two means below which the wording counts as different. */
 const minSimilarity = 0.9;
 /** The lengths count as different if the typical new text is longer or shorter by more than this factor. */
 const maxLengthRatio = 2;
