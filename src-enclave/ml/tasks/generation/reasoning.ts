@@ -1,4 +1,4 @@
-// Decides what becomes of the reasoning in a row's responses, and reports what the trained model's prompt does not include.
+// Decides what becomes of the reasoning in a row's responses.
 
 import type { Message } from '../../../data/rows/conversation.ts';
 import type { ReasoningFormat } from '../../model/tokenizer/reasoning-format.ts';
