@@ -5,7 +5,7 @@ import { passesOverLongTexts } from '../../ml/training/linear/tuning-plan.ts';
 import { assertNever } from '../../common/base/expect.ts';
 import { adapterWithTargets } from '../../reports/adapter-name.ts';
 import { costOfRounds } from '../../reports/describe-training-mode.ts';
-import { labelSkew, maxSimilarSkew } from '../../ml/training/federated/recommend-mode.ts';
+import { haveSimilarLabels } from '../../ml/training/federated/recommend-mode.ts';
 import { choiceSentences } from '../../common/schemas/dp/costly-choices.ts';
 import { costSentence, plannedNoise } from '../../common/schemas/dp/noise-costs.ts';
 import { describePrivacy } from '../../reports/describe-privacy.ts';
@@ -153,7 +153,7 @@ function describeRecipe({ epochs, headFirst, folds }: RunPlan['training']): stri
 
 function hasSkewedRounds({ federation }: RunPlan): boolean {
   if (federation?.linear === undefined || federation.together === 'steps') return false;
-  return labelSkew(federation.hospitals.map(({ labelCounts }) => labelCounts)) >= maxSimilarSkew;
+  return !haveSimilarLabels(federation.hospitals.map(({ labelCounts }) => labelCounts));
 }
 
 function describePlan(plan: RunPlan, isResumed: boolean): string {

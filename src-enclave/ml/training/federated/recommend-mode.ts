@@ -38,8 +38,8 @@ export const transferSeconds = (bytes: number, roundTrips: number, megabitsPerSe
  * then nearly as accurate.
  */
 const maxNetworkSeconds = { alike: 3600, differing: 86_400 } as const;
-/** Label distributions count as similar if `labelSkew` is below this value. */
-export const maxSimilarSkew = 0.1;
+
+export const haveSimilarLabels = (labelCounts: readonly (readonly number[])[]): boolean => labelSkew(labelCounts) < 0.1;
 
 /**
  * Returns the share of rows that would have to move for all hospitals to have the same label distribution. It ranges from 0 to nearly 1,
@@ -61,7 +61,7 @@ export function proposeTogether(prospect: Prospect): Proposal {
   // Weights and gradients are sent in half precision.
   const bytesEachWay = (steps * adapterBytes) / 2;
   const lineSeconds = transferSeconds(2 * bytesEachWay, steps, megabitsPerSecond);
-  const isAlike = labelCounts !== null && labelSkew(labelCounts) < maxSimilarSkew;
+  const isAlike = labelCounts !== null && haveSimilarLabels(labelCounts);
   const isSlow = lineSeconds > (isAlike ? maxNetworkSeconds.alike : maxNetworkSeconds.differing);
   // A protection must not change the mode, so its traffic is added only after the choice.
   const secureBytes = prospect.isSecure ? bytesEachWay : 0;
