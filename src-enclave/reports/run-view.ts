@@ -1,5 +1,6 @@
 // Prepares a run's data for the report, in one language. It contains no markup.
 
+import { sumBy, sumOf } from '../common/base/sums.ts';
 import { Failure } from '../common/base/failure.ts';
 import { measureOf, scoreBy } from '../common/schemas/results/case-figures.ts';
 import { aggregationNames } from '../common/wire/aggregation-rule.ts';
@@ -108,10 +109,7 @@ function exchangedIn(
 
 /** Sums the bytes sent by the hospitals (`up`) and to them (`down`). */
 export function bytesOf(exchanged: RunView['exchanged']): { readonly up: number; readonly down: number } {
-  return exchanged.reduce((sum, one) => ({ up: sum.up + one.bytesUp, down: sum.down + one.bytesDown }), {
-    up: 0,
-    down: 0,
-  });
+  return { up: sumBy(exchanged, (one) => one.bytesUp), down: sumBy(exchanged, (one) => one.bytesDown) };
 }
 
 /** Returns what the hospitals send for training. */
@@ -144,8 +142,8 @@ export function mainTest(view: RunView): MainTest | null {
 }
 
 function guessingShare(confusion: Confusion | null): number | null {
-  const rows = (confusion?.counts ?? []).map((row) => row.reduce((sum, count) => sum + count, 0));
-  const total = rows.reduce((sum, count) => sum + count, 0);
+  const rows = (confusion?.counts ?? []).map(sumOf);
+  const total = sumOf(rows);
   return total > 0 ? Math.max(...rows) / total : null;
 }
 

@@ -9,6 +9,9 @@ export type Cell = string | Html;
 
 export const textColumn = (head: string): Column => ({ head, isNumber: false });
 export const numberColumn = (head: string): Column => ({ head, isNumber: true });
+/** Returns the columns of a table that has a name and then only numbers in each row. */
+export const namedNumbers = (...heads: readonly string[]): readonly Column[] =>
+  heads.map((head, at) => ({ head, isNumber: at > 0 }));
 
 /** Renders a table in which the first cell of each row is its header. `caption` is for screen readers only. */
 export function dataTable(
@@ -64,9 +67,13 @@ export function legend(items: readonly { readonly swatch: Html; readonly name: s
   </ul>`;
 }
 
-export function definitions(rows: readonly (readonly [string, Cell])[]): Html {
+export type Definition = readonly [term: string, value: Cell | null];
+
+/** Renders a definition list, without the terms whose value is null. */
+export function definitions(rows: readonly Definition[]): Html {
+  const shown = rows.filter(([, value]) => value !== null);
   return html`<dl>
-    ${rows.map(
+    ${shown.map(
       ([term, value]) =>
         html`<div>
           <dt>${term}</dt>

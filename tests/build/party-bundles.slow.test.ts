@@ -59,7 +59,7 @@ const permitted = {
   hospital: {
     paths: names(
       'data/ federation/coordinators/ federation/flower/ federation/local/ workflows/host/ workflows/runs/ programs/hospital/',
-      'reports/describe-privacy.ts reports/format.ts reports/words/en.ts',
+      'reports/describe-privacy.ts reports/format.ts',
     ),
     packages: names(
       'chardet iconv-lite safer-buffer csv-parse hyparquet numfmt saxen yauzl pend unpdf dingbat-to-unicode entities',

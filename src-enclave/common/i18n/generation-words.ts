@@ -55,7 +55,7 @@ export function writtenFigures(metrics: Metrics, language: ResultLanguage) {
   return [overlap, added];
 }
 
-export type WrittenRow = Readonly<Record<keyof typeof writtenWords.en.columns, string>>;
+type WrittenRow = Readonly<Record<keyof typeof writtenWords.en.columns, string>>;
 
 /** Returns the rows of the metrics table. A cell is empty if that value was not measured. */
 export function writtenRows(metrics: Metrics, language: ResultLanguage): readonly WrittenRow[] {

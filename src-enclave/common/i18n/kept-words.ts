@@ -9,7 +9,7 @@ import { formatIn } from './number-format.ts';
 import type { ResultLanguage } from './result-numbers.ts';
 import { wordsOf } from './sentence.ts';
 
-export const keptWords = wordsOf('kept');
+const keptWords = wordsOf('kept');
 const countWords = wordsOf('counts');
 
 /** Returns the sentence on the outcome of fine-tuning, or no sentence if the outcome is unknown. */
@@ -20,7 +20,7 @@ export const sayKept = (fineTuning: FineTuning | undefined, language: ResultLang
 const isMixed = ({ folds, fineTuning }: Figures): boolean => folds !== undefined && fineTuning !== 'head-only';
 
 /** Names the model that the figures belong to. Returns null if they do not record it. */
-export function keptName(figures: Figures, language: ResultLanguage): string | null {
+function keptName(figures: Figures, language: ResultLanguage): string | null {
   const say = keptWords[language];
   if (figures.fineTuning === undefined) return null;
   return isMixed(figures) ? say.eachFold : say.marked({ model: say.models[keptModelOf(figures.fineTuning)] });

@@ -1,6 +1,7 @@
 // Renders the confusion matrix as a table whose cells are shaded by their share of the true label's row. Unlike an image, a table lets
 // every count be copied and read aloud. The diagonal has a border as well as a shade.
 
+import { sumOf } from '../../common/base/sums.ts';
 import { html, type Html } from '../html-escape.ts';
 import type { Confusion } from '../../common/schemas/results/run-events.ts';
 import type { RunView } from '../run-view.ts';
@@ -25,7 +26,7 @@ export function confusionTable(confusion: Confusion, { say, numbers }: Pick<RunV
   );
   const rows = labels.map((label, row) => {
     const cells = counts[row] ?? [];
-    const total = cells.reduce((sum, count) => sum + count, 0);
+    const total = sumOf(cells);
     const shaded = labels.map((_, column) => {
       const count = cells[column] ?? 0;
       const share = total > 0 ? count / total : 0;

@@ -3,7 +3,7 @@
 import { colleaguesPage as de } from '../../common/i18n/de/colleagues-page.ts';
 import { colleaguesPage as en } from '../../common/i18n/en/colleagues-page.ts';
 import { formatIn } from '../../common/i18n/number-format.ts';
-import { wordsIn } from '../../common/i18n/sentence.ts';
+import { wordsIn, wordsOf } from '../../common/i18n/sentence.ts';
 import { attackAccuracyPercent } from '../../common/schemas/dp/dp-plan.ts';
 import { hasPair, specOf } from '../../common/schemas/tasks/index.ts';
 import { anyOf, reportWords } from '../report-words.ts';
@@ -11,6 +11,7 @@ import type { PageFacts } from './page-facts.ts';
 
 export const pageWords = { en: wordsIn<typeof en>(en, 'en'), de: wordsIn<typeof en>(de, 'de') };
 export type PageWords = typeof pageWords.en;
+const numberWords = wordsOf('numbers');
 
 export function learnedLines({ language, kind, task, labels, hospitals, rounds, used }: PageFacts): readonly string[] {
   const say = pageWords[language].learned;
@@ -28,7 +29,7 @@ export function learnedLines({ language, kind, task, labels, hospitals, rounds, 
 }
 
 export function dataLines({ language, kind, data, hospitals }: PageFacts): readonly string[] {
-  const { data: say, rows } = pageWords[language];
+  const [say, { rows }] = [pageWords[language].data, numberWords[language]];
   const { name, train, test } = data;
   const validation = data.validation !== null && say.validation({ count: data.validation });
   return [
@@ -40,7 +41,7 @@ export function dataLines({ language, kind, data, hospitals }: PageFacts): reado
 }
 
 export function withdrawals({ language, takenOut }: PageFacts): readonly string[] {
-  const { takenOut: say, rows } = pageWords[language];
+  const [say, { rows }] = [pageWords[language].takenOut, numberWords[language]];
   if (takenOut === null) return [say.locked];
   if (takenOut.length === 0) return [say.none];
   return takenOut.map(({ certificate, atMs, rows: count, rounds, isUnconfirmed }) => {

@@ -15,7 +15,7 @@ import { html, type Html } from '../html-escape.ts';
 import { renderPage } from '../page.ts';
 import { figuresTable, byLabelTable } from '../sections/cases.ts';
 import { reportWords } from '../report-words.ts';
-import { dataTable, definitions, numberColumn, textColumn, type Cell } from '../tables.ts';
+import { dataTable, definitions, namedNumbers, type Cell, type Definition } from '../tables.ts';
 import { labelTable } from '../../common/i18n/label-words.ts';
 import type { PageFacts } from './page-facts.ts';
 import { dataLines, learnedLines, limitations, pageWords, withdrawals, type PageWords } from './page-words.ts';
@@ -57,11 +57,10 @@ function section(heading: string, content: Html): Html {
 function pooledSection({ pooled }: PageFacts): Html | null {
   if (!pooled?.table) return null;
   const { title, headline, doubt, table, notes } = pooled;
-  const columns = table.head.map((head, at) => (at === 0 ? textColumn(head) : numberColumn(head)));
   return section(
     title,
     html`<p class="lead">${headline} ${doubt?.text ?? ''}</p>
-      ${dataTable(title, columns, table.rows)}
+      ${dataTable(title, namedNumbers(...table.head), table.rows)}
       <p>${notes.join(' ')}</p>`,
   );
 }
@@ -87,7 +86,7 @@ function performanceSection(facts: PageFacts, words: PageWords): Html {
     ${
       groups.length === 0
         ? html`<p>${words.noGroups}</p>`
-        : dataTable(words.groups, [textColumn(group), numberColumn(right), numberColumn(range)], groups)
+        : dataTable(words.groups, namedNumbers(group, right, range), groups)
     }`,
   );
 }
@@ -122,7 +121,7 @@ function modelCard(facts: PageFacts, words: PageWords): Html {
   const [{ terms }, { language, trainedNumbers: count }] = [words, facts];
   const adapter = [adapterName(facts.adapter, language), count !== null && words.parameters({ count })];
   const code = (hash: string | null): Cell | null => (hash === null ? null : html`<code>${hash}</code>`);
-  const rows: readonly (readonly [string, Cell | null])[] = [
+  const rows: readonly Definition[] = [
     [terms.use, specOf(facts.task).words[language].use],
     [terms.notFor, words.notFor],
     [terms.model, html`${facts.model.name} ${code(facts.model.sha256)}`],
@@ -132,8 +131,7 @@ function modelCard(facts: PageFacts, words: PageWords): Html {
     [terms.repeat, reportWords[language].title.seed({ seed: String(facts.seed) })],
     [terms.version, `Cloister ${facts.version}`],
   ];
-  const known = rows.flatMap(([term, value]) => (value === null ? [] : [[term, value] as const]));
-  return section(words.heads.card, html`<div class="columns">${definitions(known)}</div>`);
+  return section(words.heads.card, html`<div class="columns">${definitions(rows)}</div>`);
 }
 
 /** Renders a self-contained page without scripts, in the language given in the facts. */

@@ -5,7 +5,7 @@ import { linearForm } from '../../common/options/reading.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import { linesOf, type Block } from './exhibits.ts';
 import { hasGeneratedText, hasGenerativeModel, type PaperFacts } from './facts.ts';
-import { checklists, type aiItems, type llmItems, type Content, type Item, type Part } from './items.ts';
+import { checklists, type aiItems, type Content, type Item, type Part } from './items.ts';
 import type { Wording } from './wording.ts';
 
 /** The conditions are those under which generated-texts.ts and results.ts write each content. */
@@ -33,15 +33,14 @@ function contentOf(facts: PaperFacts, blocks: readonly Block[]): Readonly<Record
 
 export function checklistOf(facts: PaperFacts, { say }: Wording) {
   const { name, citation, items, development, evaluation } = checklists[hasGenerativeModel(facts) ? 'llm' : 'ai'];
-  const topics: Readonly<Record<string, string>> = hasGenerativeModel(facts)
-    ? (say.llmItems satisfies Record<keyof typeof llmItems, string>)
-    : (say.items satisfies Record<keyof typeof aiItems, string>);
+  const aiTopics: Readonly<Record<string, string>> = say.items satisfies Record<keyof typeof aiItems, string>;
+  const topics: typeof aiTopics = hasGenerativeModel(facts) ? say.llmItems : aiTopics;
   const inapplicable = new Set([
     ...(facts.study?.given ? development : []),
     ...((facts.study?.validators.length ?? 0) > 0 ? [] : evaluation),
   ]);
   const all = Object.entries<Item>(items)
-    .map(([id, item]) => ({ ...item, id, topic: topics[id] ?? '' }))
+    .map(([id, item]) => ({ ...item, id, topic: topics[id] ?? aiTopics[item.sameAs ?? ''] ?? '' }))
     .toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }));
   const coverageOf = ({ part, fully, partly }: Item, blocks: readonly Block[] = []): string => {
     const [section, field] = [say.parts[part], blocks.find((block) => block.kind === 'field')];

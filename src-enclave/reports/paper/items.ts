@@ -24,7 +24,12 @@ export type Content =
   | 'approval';
 
 /** Only the authors can cover an item that has neither `fully` nor `partly`. */
-export type Item = { readonly part: Part; readonly fully?: Content; readonly partly?: Content };
+export type Item = {
+  readonly part: Part;
+  readonly fully?: Content;
+  readonly partly?: Content;
+  readonly sameAs?: string;
+};
 
 /** TRIPOD+AI (Collins et al., BMJ 2024;385:e078378, table 2). */
 export const aiItems = {
@@ -82,17 +87,20 @@ export const aiItems = {
   '27c': { part: 'interpretation' },
 } as const satisfies Record<string, Item>;
 
+/** Returns an item that TRIPOD-LLM shares with TRIPOD+AI, including its text. */
+const sameAs = (id: keyof typeof aiItems) => ({ ...aiItems[id], sameAs: id });
+
 /** TRIPOD-LLM (Gallifant et al., Nat Med 2025;31:60–69, table 2). */
 export const llmItems = {
   '1': { part: 'title' },
-  '2': { part: 'abstract' },
+  '2': sameAs('2'),
   '3a': { part: 'background' },
   '3b': { part: 'background' },
-  '4': { part: 'objectives', fully: 'text' },
+  '4': sameAs('4'),
   '5a': { part: 'data', partly: 'text' },
   '5b': { part: 'data' },
   '5c': { part: 'data', partly: 'years' },
-  '5d': { part: 'data', partly: 'dataset' },
+  '5d': sameAs('7'),
   '5e': { part: 'data' },
   '6a': { part: 'model', partly: 'text' },
   '6b': { part: 'model', partly: 'training' },
@@ -112,27 +120,27 @@ export const llmItems = {
   '10': { part: 'data' },
   '11': { part: 'model' },
   '12': { part: 'analysis', fully: 'compute' },
-  '13': { part: 'ethics', partly: 'approval' },
-  '14a': { part: 'funding' },
-  '14b': { part: 'funding' },
-  '14c': { part: 'registration' },
-  '14d': { part: 'registration' },
-  '14e': { part: 'availability', partly: 'text' },
-  '14f': { part: 'availability' },
-  '15': { part: 'involvement' },
+  '13': sameAs('17'),
+  '14a': sameAs('18a'),
+  '14b': sameAs('18b'),
+  '14c': sameAs('18c'),
+  '14d': sameAs('18d'),
+  '14e': sameAs('18e'),
+  '14f': sameAs('18f'),
+  '15': sameAs('19'),
   '16a': { part: 'flow', partly: 'text' },
   '16b': { part: 'participants' },
-  '16c': { part: 'participants' },
+  '16c': sameAs('20c'),
   '16d': { part: 'flow', partly: 'results' },
   '17': { part: 'performance', fully: 'results' },
-  '18': { part: 'analysis' },
+  '18': sameAs('24'),
   '19a': { part: 'interpretation' },
-  '19b': { part: 'limitations' },
+  '19b': sameAs('26'),
   '19c': { part: 'limitations' },
   '19d': { part: 'interpretation' },
-  '19e': { part: 'interpretation' },
-  '19f': { part: 'interpretation' },
-  '19g': { part: 'interpretation' },
+  '19e': sameAs('27a'),
+  '19f': sameAs('27b'),
+  '19g': sameAs('27c'),
 } as const satisfies Record<string, Item>;
 
 /** `development` lists the items that apply only to model development, and `evaluation` those only for external validation. */

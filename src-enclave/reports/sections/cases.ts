@@ -15,7 +15,7 @@ import { lineChart } from '../charts/line.ts';
 import { seriesStyle, sharedStyle } from '../charts/series-style.ts';
 import { html, type Html } from '../html-escape.ts';
 import { mainTest, type RunView } from '../run-view.ts';
-import { card, cardRow, dataTable, numberColumn, tableUnder, textColumn } from '../tables.ts';
+import { card, cardRow, dataTable, namedNumbers, numberColumn, tableUnder, textColumn } from '../tables.ts';
 import { labelTable, type LabelTable } from '../../common/i18n/label-words.ts';
 import { modelsTable } from '../../common/i18n/kept-words.ts';
 
@@ -62,39 +62,25 @@ function curveCard({ id, title, xLabel, yLabel, values, chance, mark }: FindingC
     formatTick: (value) => numbers.percent(value, 0),
     bounds: [0, 1],
   });
-  const table = dataTable(title, [textColumn(xLabel), numberColumn(yLabel)], rows);
+  const table = dataTable(title, namedNumbers(xLabel, yLabel), rows);
   return card({ id, heading: title, help: words.onTestRows, content: html`${chart}${tableUnder(view, table)}` });
 }
 
-export function byLabelTable({ title, heads, rows }: LabelTable): Html {
-  return dataTable(
-    title,
-    heads.map((head, at) => (at === 0 ? textColumn(head) : numberColumn(head))),
-    rows,
-  );
-}
+export const byLabelTable = ({ title, heads, rows }: LabelTable): Html =>
+  dataTable(title, namedNumbers(...heads), rows);
+
+export const tableCard = (id: string, table: LabelTable): Html =>
+  card({ id, heading: table.title, help: table.help, content: byLabelTable(table), className: 'card-table' });
 
 export function modelsCard(view: RunView): Html | null {
   const table = modelsTable(mainTest(view)?.metrics, view.language);
-  return (
-    table &&
-    card({
-      id: 'models',
-      heading: table.title,
-      help: table.help,
-      content: byLabelTable(table),
-      className: 'card-table',
-    })
-  );
+  return table && tableCard('models', table);
 }
 
 export function caseCards(view: RunView): Html | null {
   const metrics = mainTest(view)?.metrics;
   const table = labelTable(metrics ?? null, view.language);
-  if (table !== null) {
-    const content = byLabelTable(table);
-    return card({ id: 'by-label', heading: table.title, help: table.help, content, className: 'card-table' });
-  }
+  if (table !== null) return tableCard('by-label', table);
   if (metrics?.finding === undefined) return null;
   const { language } = view;
   const { finding } = metrics;

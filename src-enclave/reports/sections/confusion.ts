@@ -1,11 +1,12 @@
 // Renders where the model is wrong: the confusion matrix on the test set, and each label's recall and precision.
 
+import { sumBy, sumOf } from '../../common/base/sums.ts';
 import { confusionTable } from '../charts/heatmap.ts';
 import { html, type Html } from '../html-escape.ts';
 import type { Confusion } from '../../common/schemas/results/run-events.ts';
 import { mainTest, type RunView } from '../run-view.ts';
 import { anyOf } from '../report-words.ts';
-import { card, dataTable, numberColumn, scrollable, tableUnder, textColumn } from '../tables.ts';
+import { card, dataTable, namedNumbers, scrollable, tableUnder } from '../tables.ts';
 
 /** From this many labels on, the matrix takes the page's whole width. */
 const wideFromLabels = 9;
@@ -15,8 +16,8 @@ const maxMatrixLabels = 100;
 function perLabel(confusion: Confusion, { say: { confusion: say }, numbers }: RunView): Html {
   const { labels, counts } = confusion;
   const rows = labels.map((label, index) => {
-    const actual = (counts[index] ?? []).reduce((sum, count) => sum + count, 0);
-    const predicted = counts.reduce((sum, row) => sum + (row[index] ?? 0), 0);
+    const actual = sumOf(counts[index] ?? []);
+    const predicted = sumBy(counts, (row) => row[index] ?? 0);
     const right = counts[index]?.[index] ?? 0;
     return [
       label,
@@ -25,11 +26,7 @@ function perLabel(confusion: Confusion, { say: { confusion: say }, numbers }: Ru
       predicted > 0 ? numbers.percent(right / predicted) : '–',
     ];
   });
-  return dataTable(
-    say.perLabel,
-    [textColumn(say.label), numberColumn(say.rows), numberColumn(say.found), numberColumn(say.right)],
-    rows,
-  );
+  return dataTable(say.perLabel, namedNumbers(say.label, say.rows, say.found, say.right), rows);
 }
 
 /** Warns about labels that have no test rows, for which the metrics are meaningless. */

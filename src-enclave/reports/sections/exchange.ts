@@ -1,12 +1,13 @@
 // Renders the bytes exchanged between the hospitals and the coordinator in each round, and each round's duration. With many rounds, the
 // charts group consecutive ones to stay readable, while the tables list every round.
 
+import { sumBy } from '../../common/base/sums.ts';
 import { stackedBars, type StackedRow } from '../charts/bars.ts';
 import { areaSwatch, seriesStyle, restStyle } from '../charts/series-style.ts';
 import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
 import { html, type Html } from '../html-escape.ts';
 import { bytesOf, sentIn, type RunView } from '../run-view.ts';
-import { card, dataTable, legend, numberColumn, tableUnder, textColumn } from '../tables.ts';
+import { card, dataTable, legend, namedNumbers, numberColumn, tableUnder, textColumn } from '../tables.ts';
 
 const maxRows = 14;
 
@@ -25,7 +26,9 @@ export function spansOfRounds(rounds: readonly number[], maxSpans: number): read
   return spans;
 }
 
-const isIn = (span: Span, round: number): boolean => round >= span.first && round <= span.last;
+const totalOf = (parts: StackedRow['parts']): number => sumBy(parts, ({ value }) => value);
+
+const isIn = (span: Span, round: number | null): boolean => round !== null && round >= span.first && round <= span.last;
 
 function hospitalItems(view: RunView): { readonly swatch: Html; readonly name: string }[] {
   return view.hospitals.map((hospital, index) => ({ swatch: areaSwatch(seriesStyle(index)), name: hospital.id }));
@@ -40,21 +43,19 @@ export function bytesCard(view: RunView): Html | null {
   const rows: StackedRow[] = spansOfRounds(rounds, maxRows).map((span) => {
     const parts = view.hospitals.map((hospital, index) => ({
       style: seriesStyle(index),
-      value: view.exchanged
-        .filter((one) => one.hospital === hospital.id && isIn(span, one.round))
-        .reduce((sum, one) => sum + one.bytesUp + one.bytesDown, 0),
+      value: sumBy(view.exchanged, (one) =>
+        one.hospital === hospital.id && isIn(span, one.round) ? one.bytesUp + one.bytesDown : 0,
+      ),
     }));
-    const total = parts.reduce((sum, part) => sum + part.value, 0);
-    return { name: say.rounds(span), parts, note: numbers.bytes(total) };
+    return { name: say.rounds(span), parts, note: numbers.bytes(totalOf(parts)) };
   });
-  const totals = rows.map((row) => row.parts.reduce((sum, part) => sum + part.value, 0));
   const { up, down } = bytesOf(view.exchanged);
   const chart = stackedBars({
     id: 'bytes-chart',
     title: say.perRound,
     description: `${say.wentBoth({ up, down })} ${rows.map((row) => `${row.name}: ${row.note}.`).join(' ')}`,
     rows,
-    max: Math.max(...totals),
+    max: Math.max(...rows.map((row) => totalOf(row.parts))),
     formatTick: numbers.bytes,
   });
   if (chart === null) return null;
@@ -91,42 +92,34 @@ export function timelineCard(view: RunView): Html | null {
   const written = (seconds: number): string => numbers.preciseDuration(seconds * 1000);
   const isServers = sentIn(view) === 'states';
   const rest = { swatch: areaSwatch(restStyle), name: isServers ? say.server : say.rest };
+  const steps = view.steps.filter(({ setting }) => setting === 'federated');
   const trained = (hospital: string, span: Span): number =>
-    view.steps
-      .filter(
-        (step) =>
-          step.setting === 'federated' && step.hospital === hospital && step.round !== null && isIn(span, step.round),
-      )
-      .reduce((sum, step) => sum + step.seconds, 0);
+    sumBy(steps, (step) => (step.hospital === hospital && isIn(span, step.round) ? step.seconds : 0));
   const spans = spansOfRounds(
     view.rounds.map((round) => round.round),
     maxRows,
   );
   const rows: StackedRow[] = spans.map((span) => {
-    const seconds = view.rounds
-      .filter((round) => isIn(span, round.round))
-      .reduce((sum, round) => sum + round.seconds, 0);
+    const seconds = sumBy(view.rounds, (round) => (isIn(span, round.round) ? round.seconds : 0));
     const parts = view.hospitals.map((hospital, index) => ({
       style: seriesStyle(index),
       value: trained(hospital.id, span),
     }));
-    const busy = parts.reduce((sum, part) => sum + part.value, 0);
-    const others = { style: restStyle, value: Math.max(0, seconds - busy) };
+    const others = { style: restStyle, value: Math.max(0, seconds - totalOf(parts)) };
     return { name: say.rounds(span), parts: [...parts, others], note: written(seconds) };
   });
-  const longest = Math.max(...rows.map((row) => row.parts.reduce((sum, part) => sum + part.value, 0)));
   const chart = stackedBars({
     id: 'timeline-chart',
     title: say.timeOf,
     description: rows.map((row) => `${row.name}: ${row.note}.`).join(' '),
     rows,
-    max: longest,
+    max: Math.max(...rows.map((row) => totalOf(row.parts))),
     formatTick: written,
   });
   if (chart === null) return null;
   const table = dataTable(
     hospitals.rounds,
-    [textColumn(learning.columns.round), ...[hospitals.title, say.loss, say.time].map(numberColumn)],
+    namedNumbers(learning.columns.round, hospitals.title, learning.loss, view.say.figures.time),
     view.rounds.map((round) => [
       numbers.count(round.round),
       numbers.count(round.hospitals),

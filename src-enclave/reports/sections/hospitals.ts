@@ -1,10 +1,11 @@
 // Compares the hospitals: federated against local-only results, their label distributions, and one row of numbers for each.
 
+import { sumBy, sumOf } from '../../common/base/sums.ts';
 import { groupedBars, stackedBars, type Bar, type BarGroup } from '../charts/bars.ts';
 import { areaSwatch, lineSwatch, seriesStyle, sharedStyle } from '../charts/series-style.ts';
 import { html, type Html } from '../html-escape.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, type RunView } from '../run-view.ts';
-import { card, dataTable, legend, numberColumn, tableUnder, textColumn, type Cell } from '../tables.ts';
+import { card, dataTable, legend, namedNumbers, tableUnder, type Cell } from '../tables.ts';
 import { caseWords } from '../../common/i18n/case-words.ts';
 import type { Measure } from '../../common/schemas/results/metrics.ts';
 import { compareWithLocalOnly, type Comparison } from '../../common/schemas/results/run-finding.ts';
@@ -121,7 +122,7 @@ export function comparisonCard(view: RunView): Html | null {
   const shown = barNames.filter(([key]) => all.some((score) => score[key] !== null));
   const table = dataTable(
     `${say.comparison}, ${name}`,
-    [textColumn(say.hospital), ...shown.map(([, , label]) => numberColumn(label))],
+    namedNumbers(say.hospital, ...shown.map(([, , label]) => label)),
     all.map((score) => [score.name, ...shown.map(([key]) => (score[key] === null ? '–' : format(score[key])))]),
   );
   const swatches = shown.map(([, className, label]) => ({
@@ -147,7 +148,7 @@ export function labelsCard(view: RunView): Html | null {
   // A report that states ε does not say how many training rows have each label.
   if (hospitals.length === 0 || labels.length === 0 || view.plan.privacy !== undefined) return null;
   const rows = hospitals.map((hospital) => {
-    const total = hospital.labelCounts.reduce((sum, count) => sum + count, 0);
+    const total = sumOf(hospital.labelCounts);
     return {
       name: hospital.id,
       note: numbers.count(hospital.examples),
@@ -173,7 +174,7 @@ export function labelsCard(view: RunView): Html | null {
   if (chart === null) return null;
   const table = dataTable(
     say.labels,
-    [textColumn(say.hospital), ...labels.map((label) => numberColumn(label)), numberColumn(say.examples)],
+    namedNumbers(say.hospital, ...labels, say.examples),
     hospitals.map((hospital) => [
       hospital.id,
       ...labels.map((_, index) => numbers.count(hospital.labelCounts[index] ?? 0)),
@@ -216,8 +217,8 @@ export function hospitalsCard(view: RunView): Html | null {
   const mean = compared(view, null);
   const all = bytesOf(view.exchanged);
   rows.push([
-    named(sharedStyle, say.allShort),
-    numbers.count(view.hospitals.reduce((sum, hospital) => sum + hospital.examples, 0)),
+    named(sharedStyle, view.say.learning.all),
+    numbers.count(sumBy(view.hospitals, ({ examples }) => examples)),
     numbers.count(view.rounds.length),
     write(mean.alone),
     html`<b>${write(mean.together)}</b>`,
@@ -225,21 +226,18 @@ export function hospitalsCard(view: RunView): Html | null {
     numbers.bytes(all.up),
     numbers.bytes(all.down),
   ]);
-  const table = dataTable(
-    say.title,
-    [
-      textColumn(say.hospital),
-      numberColumn(say.examples),
-      numberColumn(say.rounds),
-      numberColumn(say.bars.alone),
-      numberColumn(say.together),
-      numberColumn(isGenerative(view.plan.data.task) ? say.difference : say.gain),
-      numberColumn(say.sent),
-      numberColumn(say.received),
-    ],
-    rows,
-    'with-total',
-  );
+  const gain = isGenerative(view.plan.data.task) ? say.difference : say.gain;
+  const heads = [
+    say.hospital,
+    say.examples,
+    say.rounds,
+    say.bars.alone,
+    say.bars.together,
+    gain,
+    say.sent,
+    say.received,
+  ];
+  const table = dataTable(say.title, namedNumbers(...heads), rows, 'with-total');
   return card({
     id: 'hospitals',
     heading: say.title,

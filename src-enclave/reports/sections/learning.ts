@@ -1,6 +1,7 @@
 // Renders the learning curves: the score per round or step with reference lines, and the loss per step for each hospital and overall.
 // Hospitals are plotted against rounds, because they take different numbers of steps and synchronise at the end of each round.
 
+import { meanOf } from '../../common/base/sums.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import { scoreBy } from '../../common/schemas/results/case-figures.ts';
 import { caseWords } from '../../common/i18n/case-words.ts';
@@ -22,17 +23,14 @@ export function smooth(points: readonly Point[], window: number, maxPoints: numb
   const half = Math.floor(window / 2);
   const averaged = points.map((point, index) => {
     const near = points.slice(Math.max(0, index - half), index + half + 1);
-    return { x: point.x, y: near.reduce((sum, one) => sum + one.y, 0) / near.length };
+    return { x: point.x, y: meanOf(near.map(({ y }) => y)) };
   });
   const size = Math.ceil(averaged.length / maxPoints);
   if (size <= 1) return averaged;
   const thinned: Point[] = [];
   for (let start = 0; start < averaged.length; start += size) {
     const group = averaged.slice(start, start + size);
-    thinned.push({
-      x: group.reduce((sum, one) => sum + one.x, 0) / group.length,
-      y: group.reduce((sum, one) => sum + one.y, 0) / group.length,
-    });
+    thinned.push({ x: meanOf(group.map(({ x }) => x)), y: meanOf(group.map(({ y }) => y)) });
   }
   return thinned;
 }
@@ -90,8 +88,8 @@ function references(view: RunView): readonly ReferenceLine[] {
     if (value !== null) lines.push({ name, value });
   };
   const { result, say } = view;
-  if (result?.centralised !== undefined) add(say.learning.pooled, scoreOf(view, result.centralised));
-  if (result?.localOnly !== undefined) add(say.learning.alone, scoreOf(view, result.localOnly));
+  if (result?.centralised !== undefined) add(say.hospitals.bars.pooled, scoreOf(view, result.centralised));
+  if (result?.localOnly !== undefined) add(say.hospitals.bars.alone, scoreOf(view, result.localOnly));
   const main = mainTest(view);
   const measure = measureIn(view);
   add(say.learning.words, scoreBy(measure, main?.metrics.baseline));
@@ -153,7 +151,7 @@ export function scoreCard(view: RunView): Html | null {
   const { columns } = say;
   const table = dataTable(
     say.per({ name, unit }),
-    [textColumn(hasRounds(view) ? columns.round : columns.step), textColumn(columns.model), numberColumn(name)],
+    [textColumn(hasRounds(view) ? columns.round : columns.step), textColumn(say.model), numberColumn(name)],
     [...rows, ...referenceRows],
   );
   const ofHospitals = drawn.length > 1 ? say.ownModels : '';
@@ -187,7 +185,7 @@ function lossTable(view: RunView, heldOut: readonly Point[]): Html {
   );
   const rows = inOrder.map((steps) => {
     const [first] = steps;
-    const mean = steps.reduce((sum, step) => sum + step.loss, 0) / steps.length;
+    const mean = meanOf(steps.map(({ loss }) => loss));
     return [
       first?.round === null || first === undefined ? say.allSteps : numbers.count(first.round),
       first?.hospital ?? say.training,

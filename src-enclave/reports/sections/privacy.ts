@@ -5,7 +5,7 @@ import { inWords, sentence } from '../../common/i18n/sentence.ts';
 import { describePrivacy } from '../describe-privacy.ts';
 import { html, type Html } from '../html-escape.ts';
 import type { RunView } from '../run-view.ts';
-import { card, dataTable, numberColumn, tableUnder, textColumn } from '../tables.ts';
+import { card, dataTable, namedNumbers, tableUnder } from '../tables.ts';
 
 /** Returns null for a run without differential privacy. */
 export function privacyCard(view: RunView): Html | null {
@@ -13,10 +13,10 @@ export function privacyCard(view: RunView): Html | null {
   const { privacy } = plan;
   const noise = plannedNoise(plan);
   if (privacy === undefined || noise === null) return null;
-  const { title, help, byParty, where, columns, allRows } = say.people;
+  const { title, help, byParty, columns, allRows } = say.people;
   const table = dataTable(
     byParty,
-    [textColumn(where), ...[columns.people, columns.steps, columns.sampleRate, columns.noise].map(numberColumn)],
+    namedNumbers(say.learning.columns.where, columns.people, columns.steps, columns.sampleRate, columns.noise),
     Object.entries(privacy.parties).map(([party, { people, steps, sampleRate, noiseMultiplier }]) => [
       party === 'train' || plan.federation?.split ? allRows : party,
       numbers.count(people),

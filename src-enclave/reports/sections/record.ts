@@ -7,14 +7,14 @@ import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
 import { combinedBy, type RunView } from '../run-view.ts';
 import { describeSplit } from '../report-words.ts';
-import { card, definitions, type Cell } from '../tables.ts';
+import { card, definitions, type Definition } from '../tables.ts';
 import { optionRows } from '../../common/options/recorded.ts';
 import { inWords, wordsFor } from '../../common/i18n/sentence.ts';
 import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { typeSentence, formWords } from '../../common/i18n/form-words.ts';
 import { sayStages, stageWords } from '../../common/i18n/stage-words.ts';
 
-type Rows = readonly (readonly [string, Cell])[];
+type Rows = readonly Definition[];
 
 const group = (heading: string, rows: Rows): Html =>
   html`<div class="group">
@@ -23,10 +23,6 @@ const group = (heading: string, rows: Rows): Html =>
   </div>`;
 
 const hash = (value: string, { numbers }: RunView): Html => html`<code title="${value}">${numbers.hash(value)}</code>`;
-
-function present(rows: readonly (readonly [string, Cell | null])[]): Rows {
-  return rows.flatMap(([term, value]) => (value === null ? [] : [[term, value] as const]));
-}
 
 function modelGroup(view: RunView): Html {
   const { plan, numbers } = view;
@@ -46,25 +42,22 @@ function dataGroup(view: RunView): Html {
   const { numbers } = view;
   const { plan: say } = view.say;
   const texts = data.truncated === 0 ? say.noTexts : say.texts({ count: data.truncated });
-  return group(
-    say.data,
-    present([
-      [say.name, data.name],
-      [say.task, specOf(data.task).words[view.language].name],
-      [
-        say.columns,
-        Object.entries(data.fields)
-          .map(([role, column]) => `${role}: ${column}`)
-          .join(', '),
-      ],
-      [say.trainRows, numbers.count(data.train)],
-      [say.validationRows, numbers.count(data.validation)],
-      [say.testRows, numbers.count(data.test)],
-      [say.labels, data.labels.length === 0 || data.form ? null : data.labels.join(', ')],
-      [say.longest, isReadWhole(data) ? say.whole : say.tokens({ tokens: data.maxTokens, texts })],
-      ['SHA-256', hash(data.sha256, view)],
-    ]),
-  );
+  return group(say.data, [
+    [say.name, data.name],
+    [say.task, specOf(data.task).words[view.language].name],
+    [
+      say.columns,
+      Object.entries(data.fields)
+        .map(([role, column]) => `${role}: ${column}`)
+        .join(', '),
+    ],
+    [say.trainRows, numbers.count(data.train)],
+    [say.validationRows, numbers.count(data.validation)],
+    [say.testRows, numbers.count(data.test)],
+    [say.labels, data.labels.length === 0 || data.form ? null : data.labels.join(', ')],
+    [say.longest, isReadWhole(data) ? say.whole : say.tokens({ tokens: data.maxTokens, texts })],
+    ['SHA-256', hash(data.sha256, view)],
+  ]);
 }
 
 function optionsOf({ language }: RunView, ...of: Parameters<typeof optionRows>): Rows {
@@ -80,14 +73,11 @@ function adapterGroup(view: RunView): Html {
   const { plan: say } = words;
   const share =
     plan.model.parameters > 0 ? ` (${numbers.percent(adapter.trainableParameters / plan.model.parameters)})` : '';
-  return group(
-    say.adapter,
-    present([
-      [say.kind, adapterName(adapter, view.language)],
-      ...optionsOf(view, 'adapter', plannedRecipe(plan)),
-      [say.trained, `${numbers.count(adapter.trainableParameters)}${share}`],
-    ]),
-  );
+  return group(say.adapter, [
+    [say.kind, adapterName(adapter, view.language)],
+    ...optionsOf(view, 'adapter', plannedRecipe(plan)),
+    [say.trained, `${numbers.count(adapter.trainableParameters)}${share}`],
+  ]);
 }
 
 function epochsRow({ plan, epochsRun, numbers, say: { plan: say } }: RunView): Rows[number] {
@@ -102,29 +92,26 @@ function epochsRow({ plan, epochsRun, numbers, say: { plan: say } }: RunView): R
 
 function trainingGroup(view: RunView): Html {
   const { plan, numbers } = view;
-  const { plan: say } = view.say;
+  const { plan: say, hospitals } = view.say;
   const { training, federation } = plan;
-  return group(
-    say.training,
-    present([
-      [say.hospitals, federation === null ? null : numbers.count(federation.hospitals.length)],
-      [say.rounds, federation === null ? null : numbers.count(federation.rounds)],
-      [say.partition, federation?.partition ?? null],
-      [say.aggregation, combinedBy(view)],
-      [say.split, federation?.split === undefined ? null : describeSplit(federation.split, view.language)],
-      epochsRow(view),
-      [say.frozen, training.cut === undefined ? null : say.frozenValue({ layers: training.cut })],
-      ...optionsOf(view, 'training', {
-        ...plannedRecipe(plan),
-        // DP-SGD samples people instead of using a fixed batch size, and the privacy card shows those numbers.
-        ...(plan.privacy && { batch: null }),
-        // A generative model has no separate head.
-        ...(isGenerative(plan.data.task) && { headLearningRate: null }),
-      }),
-      [say.norm, say.atMost({ value: numbers.significant(training.maxGradientNorm) })],
-      [say.shielded, plan.shielding === undefined ? null : say.masks[plan.shielding]],
-    ]),
-  );
+  return group(say.training, [
+    [hospitals.title, federation === null ? null : numbers.count(federation.hospitals.length)],
+    [hospitals.rounds, federation === null ? null : numbers.count(federation.rounds)],
+    [say.partition, federation?.partition ?? null],
+    [say.aggregation, combinedBy(view)],
+    [say.split, federation?.split === undefined ? null : describeSplit(federation.split, view.language)],
+    epochsRow(view),
+    [say.frozen, training.cut === undefined ? null : say.frozenValue({ layers: training.cut })],
+    ...optionsOf(view, 'training', {
+      ...plannedRecipe(plan),
+      // DP-SGD samples people instead of using a fixed batch size, and the privacy card shows those numbers.
+      ...(plan.privacy && { batch: null }),
+      // A generative model has no separate head.
+      ...(isGenerative(plan.data.task) && { headLearningRate: null }),
+    }),
+    [say.norm, say.atMost({ value: numbers.significant(training.maxGradientNorm) })],
+    [say.shielded, plan.shielding === undefined ? null : say.masks[plan.shielding]],
+  ]);
 }
 
 export function stagesCard({ outcome, language }: RunView): Html | null {
@@ -149,7 +136,7 @@ export function planCard(view: RunView): Html {
 }
 
 /** Renders the machine, versions, time and memory. Returns null if the run has not finished. */
-export function machineCard({ result, numbers, say: { machine: say }, isResumed }: RunView): Html | null {
+export function machineCard({ result, numbers, say: { machine: say, figures }, isResumed }: RunView): Html | null {
   if (result === null) return null;
   const { environment, seconds, peakMemoryBytes } = result;
   const rows: Rows = [
@@ -159,7 +146,7 @@ export function machineCard({ result, numbers, say: { machine: say }, isResumed 
     ['Cloister', environment.cloister],
     [say.engine, environment.engine],
     ['Node', environment.node],
-    [say.time, numbers.preciseDuration(seconds * 1000)],
+    [figures.time, numbers.preciseDuration(seconds * 1000)],
     [say.memory, numbers.bytes(peakMemoryBytes)],
     [say.resumed, isResumed ? say.yes : say.no],
   ];

@@ -22,8 +22,6 @@ export const colleaguesPage = {
     notProved: 'Einschränkungen',
     card: 'Angaben zum Modell',
   },
-  rows_one: '{{count}} Zeile',
-  rows_other: '{{count}} Zeilen',
   learned: {
     samplePairs:
       'Das Modell hat gelernt zu erkennen, ob die Antwort auf eine bekannte medizinische Frage auch die Frage eines Patienten beantwortet.',

@@ -23,8 +23,6 @@ export const colleaguesPage = {
     notProved: 'Limitations',
     card: 'Model details',
   },
-  rows_one: '{{count}} row',
-  rows_other: '{{count}} rows',
   learned: {
     samplePairs:
       'The model learned to tell whether the answer to a known medical question also answers a patient’s question.',

@@ -2,7 +2,8 @@
 
 import type { Metrics, RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { plannedNoise, sizeSentence } from '../../../common/schemas/dp/noise-costs.ts';
-import { inWords } from '../../../common/i18n/sentence.ts';
+import { remarks } from '../../../common/i18n/en/findings.ts';
+import { inWords, sentence } from '../../../common/i18n/sentence.ts';
 import { findingOf, type Finding } from '../../../common/schemas/results/run-finding.ts';
 import { type CodedNote, noteOf } from '../../../common/i18n/note-words.ts';
 import { minCasesForVerdict } from '../../../common/schemas/results/case-figures.ts';
@@ -26,14 +27,11 @@ export type RunWarning = { readonly code: string; readonly message: string; read
 /** With fewer steps, a hospital's adapter has barely moved from its initial values. */
 const fewSteps = 30;
 
-export const earlierAdapterPrivacyWarning =
-  'Epsilon covers this training only. The new adapter may also reveal what the earlier adapter learned about individual patients.';
+export const earlierAdapterPrivacyWarning = remarks['earlier-adapter'];
 
 /** Returns the warning that some texts were truncated. @param all The total number of texts. */
-export function truncatedTextsMessage(truncated: number, all: number, maxTokens: number): string {
-  const [are, were] = truncated === 1 ? ['is', 'was'] : ['are', 'were'];
-  return `${formatCount(truncated)} of ${formatCount(all)} texts ${are} longer than ${formatCount(maxTokens)} tokens and ${were} truncated.`;
-}
+export const truncatedTextsMessage = (count: number, all: number, maxTokens: number): string =>
+  inWords(sentence('remarks.text-truncated', { count, all, maxTokens }));
 
 /** Returns the warning that a single input text was truncated at inference. */
 export function truncatedQuestionMessage(maxTokens: number): string {
