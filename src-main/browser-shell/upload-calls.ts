@@ -1,6 +1,6 @@
 // Implements the calls of the upload contract (src-main/contract/uploads.ts) on top of `Uploads`.
 
-import { Failure } from '../../src-enclave/common/base/failure.ts';
+import { Failure, recordOfFailure } from '../../src-enclave/common/base/failure.ts';
 import { createDispatch, type Dispatch, type Handlers } from '../../src-enclave/common/ipc/contract.ts';
 import { uploadContract, type UploadContract } from '../contract/uploads.ts';
 import type { AppServices } from '../services/app-services.ts';
@@ -24,7 +24,7 @@ export function createUploadDispatch(uploads: Uploads, services: Pick<AppService
     handlers,
     (error) =>
       error instanceof Failure
-        ? { code: error.code, detail: error.message }
+        ? recordOfFailure(error)
         : { code: 'internal', detail: 'The upload failed. Choose the file or folder again.' },
     maxCallBytes,
   );

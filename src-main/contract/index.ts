@@ -92,6 +92,8 @@ export * from '../../src-enclave/common/i18n/hospital-names.ts';
 export * from '../../src-enclave/common/i18n/mistake-words.ts';
 export { partsOf, type ShownAnswer } from '../../src-enclave/common/schemas/results/generation-metrics.ts';
 export { writtenRows, writtenWords } from '../../src-enclave/common/i18n/generation-words.ts';
+export { recordOfFailure } from '../../src-enclave/common/base/failure.ts';
+export { translatedFailure } from '../../src-enclave/common/i18n/failure-words.ts';
 export { noteInWords, type DataNote } from '../../src-enclave/common/i18n/note-words.ts';
 export { createFormat, formatIn, type Format } from '../../src-enclave/common/i18n/number-format.ts';
 export { gaussianAttackAccuracy } from '../../src-enclave/common/schemas/dp/gaussian-noise.ts';

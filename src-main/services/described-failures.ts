@@ -1,6 +1,8 @@
 // Sanitises errors before they reach the renderer. An expected failure keeps its code and message, unless the message contains a local path
 // or a command-line flag. For an unexpected error, the renderer learns only that one occurred.
 
+import type { Phrase } from '../../src-enclave/common/base/failure.ts';
+import { inEnglish, phrase } from '../../src-enclave/common/i18n/failure-words.ts';
 import { describeCallError } from '../../src-enclave/workflows/host/enclave-host.ts';
 import type { DescribeError } from '../../src-enclave/common/ipc/contract.ts';
 
@@ -8,17 +10,18 @@ import type { DescribeError } from '../../src-enclave/common/ipc/contract.ts';
 const path = /(^|[\s"'`(])(?:[A-Za-z]:\\|\\\\|~?\/)\S/;
 const commandLine = /(^|[\s`])--[a-z]/;
 
-const sentences: Readonly<Record<string, string>> = {
-  'disk-full': 'The disk is full. Free some space and try again.',
-  'no-permission':
-    'Cloister has no permission to write to this folder. Change its permissions or choose another folder, and try again.',
+const generalMessages: Readonly<Record<string, Phrase>> = {
+  'disk-full': phrase('diskFull'),
+  'no-permission': phrase('noPermission'),
 };
-const otherSentence = 'The action failed. Try again.';
 
 /** @param folders Absolute paths that are also searched for literally, because the pattern can miss paths that contain spaces. */
 export function describeFailure(error: unknown, folders: readonly string[]): ReturnType<DescribeError> {
-  const { code, detail } = describeCallError(error);
+  const failure = describeCallError(error);
+  const { code, detail } = failure;
   const isRevealing =
     path.test(detail) || commandLine.test(detail) || folders.some((folder) => detail.includes(folder));
-  return { code, detail: isRevealing ? (sentences[code] ?? otherSentence) : detail };
+  if (!isRevealing) return failure;
+  const sentence = generalMessages[code] ?? phrase('actionFailed');
+  return { code, detail: inEnglish(sentence), sentence };
 }

@@ -9,6 +9,6 @@ export async function takeFile(file: File, signal: AbortSignal): Promise<ChosenF
   const dropped = window.cloisterFiles;
   if (dropped === undefined) return await uploadFiles([file], 'file', () => {}, signal);
   const reply = replySchema.parse(await dropped.ticket(file));
-  if (!reply.ok) throw new RemoteFailure(reply.code, reply.detail);
+  if (!reply.ok) throw new RemoteFailure(reply.code, reply.detail, reply.sentence);
   return chosenFileSchema.parse(reply.value);
 }

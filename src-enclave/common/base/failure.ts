@@ -80,17 +80,44 @@ export const failureCodes = [
 ] as const;
 export type FailureCode = (typeof failureCodes)[number];
 
+/** A key of the message catalogue with its arguments. common/i18n/failure-words.ts builds and renders it. */
+export type Phrase = { readonly code: string; readonly args?: Readonly<Record<string, Wording>> | undefined };
+export type Wording = string | number | false | null | undefined | Phrase | readonly Wording[];
+
+export type FailureOptions = ErrorOptions & { readonly withdrawal?: string; readonly sentence?: Phrase | undefined };
+
 export class Failure extends Error {
   override readonly name = 'Failure';
   readonly code: FailureCode;
   /** The id of the withdrawal certificate, if a withdrawal of data caused this failure. Null otherwise. */
   readonly withdrawal: string | null;
+  readonly #sentence: Phrase | undefined;
 
-  constructor(code: FailureCode, message: string, options: ErrorOptions & { readonly withdrawal?: string } = {}) {
+  constructor(code: FailureCode, message: string, options: FailureOptions = {}) {
     super(message, options);
     this.code = code;
     this.withdrawal = options.withdrawal ?? null;
+    this.#sentence = options.sentence;
   }
+
+  /** The message in a form that the app can translate. It is not an own property, so printing or serialising the error leaves it out. */
+  get sentence(): Phrase | undefined {
+    return this.#sentence;
+  }
+}
+
+/** A failure as plain data, which can be stored or sent to another process on this computer. */
+export type PlainFailure = { readonly code: string; readonly detail: string; readonly sentence?: Phrase | undefined };
+
+export function recordOfFailure(failure: Error & Omit<PlainFailure, 'detail'>): PlainFailure {
+  const { code, message, sentence } = failure;
+  return { code, detail: message, ...(sentence && { sentence }) };
+}
+
+/** Reverses `recordOfFailure`. An unknown code becomes `engine-failed`. */
+export function failureFromRecord({ code, detail, sentence }: PlainFailure, options: ErrorOptions = {}): Failure {
+  const known = failureCodes.find((one) => one === code) ?? 'engine-failed';
+  return new Failure(known, detail, { ...options, sentence });
 }
 
 /** Throws if the signal is aborted: the signal's reason if that is a Failure, otherwise Failure `cancelled`. */
@@ -115,27 +142,29 @@ export function isAbort(thrown: unknown, signal: AbortSignal): boolean {
  */
 export function asFailure(error: unknown, doing: string, next = 'run the same command with --resume'): unknown {
   if (!(error instanceof Error) || !('code' in error)) return error;
+  // The translations do not say what was being done, because `doing` is English.
+  const translatedAs = (key: string): FailureOptions => ({ cause: error, sentence: { code: `failures.${key}` } });
   switch (error.code) {
     case 'ENOSPC':
     case 'EDQUOT':
-      return new Failure('disk-full', `The disk ran out of space while ${doing}. Free some space and ${next}.`, {
-        cause: error,
-      });
+      return new Failure(
+        'disk-full',
+        `The disk ran out of space while ${doing}. Free some space and ${next}.`,
+        translatedAs('diskFull'),
+      );
     case 'EACCES':
     case 'EPERM':
     case 'EROFS':
       return new Failure(
         'no-permission',
         `Permission was denied while ${doing}. Choose a folder that you have access to, or change the folder's permissions.`,
-        { cause: error },
+        translatedAs('accessDenied'),
       );
     case 'EBUSY':
       return new Failure(
         'no-permission',
         `A file was locked by another program while ${doing}. Close that program and ${next}.`,
-        {
-          cause: error,
-        },
+        translatedAs('fileLocked'),
       );
     case 'ERR_DLOPEN_FAILED':
       return new Failure('library-missing', `A library that Cloister needs cannot be loaded. ${libraryRemedy()}`, {

@@ -3,6 +3,8 @@
 // a `Bridge` supplies the transport for names and JSON values.
 
 import { z } from 'zod';
+import type { Phrase, PlainFailure } from '../base/failure.ts';
+import { failureSentenceSchema } from '../schemas/results/failure-sentence.ts';
 
 type InvokeCall<Input extends z.ZodType = z.ZodType, Output extends z.ZodType = z.ZodType> = {
   readonly kind: 'invoke';
@@ -80,13 +82,16 @@ export type Emit<C extends Contract> = <Name extends keyof Notifications<C>>(
 ) => void;
 
 /** The JSON reply to a call. `detail` is a whole sentence that contains no record text, keys or paths. */
-export type Reply =
-  | { readonly ok: true; readonly value: unknown }
-  | { readonly ok: false; readonly code: string; readonly detail: string };
+export type Reply = { readonly ok: true; readonly value: unknown } | ({ readonly ok: false } & PlainFailure);
 
 export const replySchema = z.union([
   z.object({ ok: z.literal(true), value: z.unknown().optional() }),
-  z.object({ ok: z.literal(false), code: z.string().max(64), detail: z.string().max(4000) }),
+  z.object({
+    ok: z.literal(false),
+    code: z.string().max(64),
+    detail: z.string().max(4000),
+    sentence: failureSentenceSchema,
+  }),
 ]);
 
 /** Carries calls to the serving side and its notifications back. */
@@ -100,10 +105,17 @@ export type Bridge = {
 export class RemoteFailure extends Error {
   override readonly name = 'RemoteFailure';
   readonly code: string;
+  readonly #sentence: Phrase | undefined;
 
-  constructor(code: string, detail: string) {
+  constructor(code: string, detail: string, sentence?: Phrase) {
     super(detail);
     this.code = code;
+    this.#sentence = sentence;
+  }
+
+  /** See `Failure.sentence`. */
+  get sentence(): Phrase | undefined {
+    return this.#sentence;
   }
 }
 
@@ -118,7 +130,7 @@ function findCall(contract: Contract, name: string): InvokeCall | NotifyCall | u
 }
 
 /** Converts a handler's error to a code and a message that are safe to send to the caller. */
-export type DescribeError = (error: unknown, call: string) => { readonly code: string; readonly detail: string };
+export type DescribeError = (error: unknown, call: string) => PlainFailure;
 
 export type Dispatch = (name: unknown, input: unknown) => Promise<Reply>;
 
@@ -179,7 +191,7 @@ function callOver(bridge: Pick<Bridge, 'call'>, name: string, call: InvokeCall) 
   return async (input: unknown): Promise<unknown> => {
     const reply = replySchema.safeParse(await bridge.call(name, input));
     if (!reply.success) throw new RemoteFailure('answer-invalid', `The response of ${name} is invalid.`);
-    if (!reply.data.ok) throw new RemoteFailure(reply.data.code, reply.data.detail);
+    if (!reply.data.ok) throw new RemoteFailure(reply.data.code, reply.data.detail, reply.data.sentence);
     const value = call.output.safeParse(reply.data.value);
     if (!value.success) throw new RemoteFailure('answer-invalid', `The response of ${name} is invalid.`);
     return value.data;

@@ -1,8 +1,9 @@
 // Reads the stored values of a registered dataset as those of another form, such as a study's. The dataset may have more fields, and its
 // numbers may be in other units.
 
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { cellReader } from '../../common/schemas/tasks/fields/cells.ts';
-import { fieldFailure, type Field, type FieldValue, type Form } from '../../common/schemas/tasks/fields/form.ts';
+import type { Field, FieldValue, Form } from '../../common/schemas/tasks/fields/form.ts';
 import { findColumn } from '../readers/column-names.ts';
 import { withFields } from '../../security/storage/row-store.ts';
 import type { Example, TaskDataset } from '../rows/task-data.ts';
@@ -29,12 +30,7 @@ export function inForm(dataset: TaskDataset, form: Form | undefined = dataset.fo
       field.name,
     );
     const own = stored.fields.find((one) => one.name === ownName);
-    if (own === undefined)
-      throw fieldFailure(
-        field.name,
-        `is not in the dataset ${name}. Import the table again with a column of that name.`,
-        'data-invalid',
-      );
+    if (own === undefined) throw failureFor('data-invalid', 'fieldNotInDataset', { field: field.name, name });
     const label = labels.indexOf(own.name);
     const cellIn = ({ annotations }: Example): string =>
       cellOf(own, field, annotations?.find((one) => one.label === label)?.value ?? null);
@@ -54,7 +50,12 @@ export function inForm(dataset: TaskDataset, form: Form | undefined = dataset.fo
       // A value from a long list of options is a quotation, which the import may have replaced by a placeholder.
       if (written !== '' && own.type === 'text' && own.options && field.type === 'text') return written;
       const cell = read(written);
-      if ('problem' in cell) throw fieldFailure(field.name, `in the dataset ${name} ${cell.problem}`, 'data-invalid');
+      if ('problem' in cell)
+        throw failureFor('data-invalid', 'fieldInDataset', {
+          field: field.name,
+          name,
+          problem: englishOr(cell.problem, phrase('unfitValue')),
+        });
       return cell.value;
     };
   });

@@ -3,7 +3,7 @@
 
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
-import { Failure } from '../../common/base/failure.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { unitOfField } from '../../common/schemas/tasks/fields/field-unit.ts';
 import { maxDecimals } from '../../common/schemas/tasks/fields/form.ts';
 import { member } from '../readers/json-value.ts';
@@ -77,8 +77,7 @@ function pointedAt(root: unknown, reference: string): unknown {
 function resolver(root: unknown, file: string) {
   let visits = 0;
   return function resolved(given: unknown, depth = 0): Property | string {
-    if (++visits > maxVisits)
-      throw new Failure('option-invalid', `${file} expands to too many definitions. Keep only the form’s fields.`);
+    if (++visits > maxVisits) throw failureFor('option-invalid', 'schemaTooLarge', { name: file });
     if (given === undefined || depth > maxDepth) return 'has a $ref that cannot be resolved';
     const { data, error } = propertySchema.safeParse(given);
     if (data === undefined) return `has an invalid ${String(error.issues[0]?.path[0] ?? 'definition')} in the schema`;
@@ -157,5 +156,5 @@ export function entriesOfJsonSchema(json: unknown, file: string): readonly Entry
   const root = resolved(json);
   if (typeof root !== 'string' && root.properties) return entriesOf(root.properties, []);
   const cause = typeof root === 'string' ? root : 'must be an object whose "properties" are the fields';
-  throw new Failure('option-invalid', `${file} is not a valid JSON Schema of a form. It ${cause}.`);
+  throw failureFor('option-invalid', 'schemaInvalid', { name: file, problem: englishOr(cause, phrase('schemaShape')) });
 }

@@ -1,6 +1,6 @@
 // Loads a table of letters with their filled forms as the examples of structured extraction.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { hasDates, maskingFor } from '../../common/schemas/tasks/fields/form.ts';
 import { formColumn } from '../../common/schemas/tasks/fields/index.ts';
 import { noteOf } from '../../common/i18n/note-words.ts';
@@ -13,8 +13,7 @@ const stateNothing = 'If a letter states none of the fields, write "not stated" 
 /** @throws Failure as `readForm` and `loadDataset` do. */
 export async function loadForms(options: DatasetOptions & FormChoice, controls: Watching): Promise<TaskDataset> {
   const { path, reading, text, person } = options;
-  if (options.labels !== undefined && options.form === undefined)
-    throw new Failure('option-invalid', 'Structured extraction does not use --labels. Name the fields with --label.');
+  if (options.labels !== undefined && options.form === undefined) throw failureFor('option-invalid', 'formWithLabels');
   const named = person === undefined ? [text] : [text, person];
   const table = { path, options: { ...reading, named }, text, person, signal: controls.signal };
   const read = await readForm(options, table);

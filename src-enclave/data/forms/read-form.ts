@@ -1,14 +1,8 @@
 // Determines the form of a structured extraction from the user's schema or from the columns of the table, and reads each row's values.
 
-import { Failure } from '../../common/base/failure.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { unitInLetters } from '../../common/schemas/tasks/fields/field-unit.ts';
-import {
-  checkedForm,
-  fieldFailure,
-  type Field,
-  type Form,
-  type SchemaFile,
-} from '../../common/schemas/tasks/fields/form.ts';
+import { checkedForm, type Field, type Form, type SchemaFile } from '../../common/schemas/tasks/fields/form.ts';
 import { formColumn, outcomeOf, unfilled } from '../../common/schemas/tasks/fields/index.ts';
 import { decimalsIn } from '../../common/schemas/tasks/fields/infer-field.ts';
 import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
@@ -96,17 +90,13 @@ export async function readForm(
     const names = namesOf(form.fields);
     if (schema === undefined && (asked ?? []).every((name) => findColumn(names, name)))
       return { form, sample: await sampleFor(table, form.fields), notes: [] };
-    throw new Failure(
-      'option-invalid',
-      `The form is fixed and has the fields ${names.join(', ')}. Remove --label and --schema.`,
-    );
+    throw failureFor('option-invalid', 'formFixed', { fields: names.join(', ') });
   }
   if (schema === undefined) {
     if (asked === undefined || table === null)
-      throw new Failure(
-        'option-invalid',
-        `Structured extraction needs a form. ${table === null ? 'Give' : 'Name its columns with --label a,b,c, or give'} a JSON Schema or a REDCap data dictionary with --schema.`,
-      );
+      throw failureFor('option-invalid', 'formNeeded', {
+        how: englishOr(table === null ? 'Give' : 'Name its columns with --label a,b,c, or give'),
+      });
     const sample = await sampleFor(
       table,
       asked.map((name) => ({ name })),
@@ -170,7 +160,7 @@ export async function* readFilledForms(
   const canBeUnfilled = readers.length === 0 || readers.length >= minFieldsToBeUnfilled;
   // REDCap also exports the boxes of an untouched form as unchecked, so the other fields decide if there are enough of them.
   const ignoresUnchecked = readers.filter(({ isBox }) => !isBox).length >= minFieldsToBeUnfilled;
-  const advice = declared ? '' : ' A schema (--schema) can give the field another type.';
+  const advice = declared ? '' : phrase('otherFieldType');
   try {
     for await (const record of readRecords(path, withForm(options, [...heads.values()]), controls)) {
       const { fields, file, line } = record;
@@ -179,7 +169,13 @@ export async function* readFilledForms(
         const written = fields.get(head) ?? fields.get(findColumn(fields.keys(), head) ?? head) ?? '';
         const cell = read(written);
         if ('problem' in cell)
-          throw fieldFailure(name, `in line ${line} of ${file} ${cell.problem}${advice}`, 'data-invalid');
+          throw failureFor('data-invalid', 'fieldInLine', {
+            field: name,
+            line: String(line),
+            name: file,
+            problem: englishOr(cell.problem, phrase('unfitValue')),
+            advice,
+          });
         isUnfilled &&= isBox && cell.value === false ? ignoresUnchecked : written.trim() === '';
         if (cell.code !== undefined) {
           missing.count++;

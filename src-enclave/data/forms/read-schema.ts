@@ -3,7 +3,8 @@
 
 import { readFile, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { asFailure, Failure } from '../../common/base/failure.ts';
+import { asFailure, Failure, failureFromRecord, recordOfFailure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
 import type { SchemaFile } from '../../common/schemas/tasks/fields/form.ts';
 import { noteOf } from '../../common/i18n/note-words.ts';
@@ -23,10 +24,7 @@ async function bytesOf(schema: string | SchemaFile): Promise<Buffer> {
     return 'text' in schema ? Buffer.from(schema.text) : Buffer.from(schema.base64, 'base64');
   const found = await stat(schema).catch(() => null);
   if (found?.isFile() !== true || found.size > maxSchemaBytes)
-    throw new Failure(
-      'option-invalid',
-      `${schema} is not a file of at most 16 MB. Give --schema a JSON Schema or a REDCap data dictionary.`,
-    );
+    throw failureFor('option-invalid', 'schemaFile', { name: schema });
   return await readFile(schema).catch((error: unknown) => {
     throw asFailure(error, `reading ${basename(schema)}`);
   });
@@ -51,11 +49,7 @@ async function readDictionary(file: string, bytes: Buffer): Promise<Declared> {
     rows.push(row);
   }
   const [first, ...others] = rows;
-  if (first === undefined)
-    throw new Failure(
-      'option-invalid',
-      `${file} is neither a JSON Schema nor a REDCap data dictionary, which has the columns "Variable / Field Name" and "Field Type", and the record ID in its first row. Choose another file.`,
-    );
+  if (first === undefined) throw failureFor('option-invalid', 'schemaUnknown', { name: file });
   const lost = context.log.summary(true).notes.flatMap(({ code, message }) => (losses.has(code) ? message : []));
   const notes = lost.length === 0 ? [] : [noteOf('dictionary-irregular', { file }, lost.join(' '))];
   // A dictionary's first field is the record ID.
@@ -69,12 +63,9 @@ export async function readSchema(schema: string | SchemaFile): Promise<Declared>
   if (text.startsWith('{') && !/^\{[^{]*"field_type"\s*:\s*"/.test(text)) {
     const json = jsonOrNull(text);
     if (json !== null) return { file, entries: entriesOfJsonSchema(json, file), notes: [] };
-    throw new Failure(
-      'option-invalid',
-      `${file} is not valid JSON. Check it for comments, single quotation marks, a comma before a closing bracket, or a missing end.`,
-    );
+    throw failureFor('option-invalid', 'schemaNotJson', { name: file });
   }
   return await readDictionary(file, bytes).catch((error: unknown) => {
-    throw error instanceof Failure ? new Failure('option-invalid', error.message) : error;
+    throw error instanceof Failure ? failureFromRecord({ ...recordOfFailure(error), code: 'option-invalid' }) : error;
   });
 }

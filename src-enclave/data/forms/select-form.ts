@@ -1,7 +1,8 @@
 // Selects the fields of a form from those that a schema declares, and notes each field that is left out.
 
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { groupBy } from '../../common/base/group-by.ts';
-import { checkedForm, fieldFailure, maxFields, type Field, type Form } from '../../common/schemas/tasks/fields/form.ts';
+import { checkedForm, maxFields, type Field, type Form } from '../../common/schemas/tasks/fields/form.ts';
 import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
 import { findColumn } from '../readers/column-names.ts';
 import type { Declared, Entry } from './declared.ts';
@@ -84,7 +85,10 @@ export function selectForm(declared: Declared, selection: Selection = {}): Schem
   const open: string[] = [];
   const fields = chosen.map(({ name, field }): Field => {
     if (typeof field === 'string')
-      throw fieldFailure(name, `${field}. Correct the schema, or choose other fields.`, 'option-invalid');
+      throw failureFor('option-invalid', 'fieldDefinition', {
+        field: name,
+        problem: englishOr(field, phrase('unusableField')),
+      });
     if (field.type !== 'number') return field;
     if (field.decimals === undefined) open.push(name);
     return { ...field, decimals: field.decimals ?? usualDecimals };

@@ -1,7 +1,7 @@
 // Reads the first rows of a table of filled forms, from which the types and notations of its fields are inferred.
 
 import { basename } from 'node:path';
-import { fieldFailure } from '../../common/schemas/tasks/fields/form.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { formColumn } from '../../common/schemas/tasks/fields/index.ts';
 import type { CellRow } from '../../common/schemas/tasks/fields/infer-field.ts';
 import { findColumn } from '../readers/column-names.ts';
@@ -58,11 +58,11 @@ export async function sampleOf(
 ): Promise<Sample> {
   const missing = wanted.find(({ name }) => !matched.has(name));
   if (missing !== undefined) {
-    const { quoteIfSafe } = await import('../readers/safe-to-quote.ts');
-    const problem = all.includes(missing.title ?? '')
-      ? `shares its label with another field, so its column in ${basename(path)} is unclear. Export the table with variable names.`
-      : `has no column in ${basename(path)}. Add the column, or choose the fields with --label. The columns are: ${quoteIfSafe(all)}.`;
-    throw fieldFailure(missing.name, problem, 'option-invalid');
+    const { listIfSafe } = await import('../readers/safe-to-quote.ts');
+    const place = { field: missing.name, name: basename(path) };
+    throw all.includes(missing.title ?? '')
+      ? failureFor('option-invalid', 'fieldAmbiguous', place)
+      : failureFor('option-invalid', 'fieldWithoutColumn', { ...place, columns: listIfSafe(all) });
   }
   const heads = new Map(wanted.map(({ name }) => [name, matched.get(name) ?? name]));
   const columns = new Map(wanted.map(({ name }) => [name, new Array<string>()]));

@@ -3,7 +3,8 @@
 
 import { RE2JS } from 're2js';
 
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure, Phrase } from '../../common/base/failure.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 
 type SitePatternSource = {
@@ -22,13 +23,13 @@ const maxFindings = 100_000;
 
 /** @throws Failure option-invalid, with a message that says why the pattern is refused. */
 export function compileSitePattern(source: SitePatternSource): SitePattern {
-  const refused = (reason: string, cause?: unknown): Failure =>
-    new Failure('option-invalid', `The pattern "${source.name}" ${reason}`, { cause });
+  const refused = (reason: Phrase, cause?: unknown): Failure =>
+    failureFor('option-invalid', 'pattern', { name: source.name, problem: reason }, { cause });
   if (source.pattern.length === 0 || source.pattern.length > maxPatternLength)
-    throw refused(`must have 1 to ${maxPatternLength} characters.`);
+    throw refused(phrase('patternLength', { limit: String(maxPatternLength) }));
   const compiled = compile(source.pattern, refused);
-  if (compiled.programSize() > maxProgramSize) throw refused('is too complex. Reduce its repetition counts.');
-  if (compiled.matcher('').find()) throw refused('matches empty text. Make it require at least one character.');
+  if (compiled.programSize() > maxProgramSize) throw refused(phrase('patternComplex'));
+  if (compiled.matcher('').find()) throw refused(phrase('patternEmpty'));
   const find = (text: string): readonly Finding[] => {
     const findings: Finding[] = [];
     const matcher = compiled.matcher(text);
@@ -42,10 +43,10 @@ export function compileSitePattern(source: SitePatternSource): SitePattern {
   return { ...source, find };
 }
 
-function compile(pattern: string, refused: (reason: string, cause?: unknown) => Failure): RE2JS {
+function compile(pattern: string, refused: (reason: Phrase, cause?: unknown) => Failure): RE2JS {
   try {
     return RE2JS.compile(pattern);
   } catch (error) {
-    throw refused('is not valid RE2 syntax. Back-references and look-around are not supported.', error);
+    throw refused(phrase('patternSyntax'), error);
   }
 }

@@ -1,6 +1,6 @@
 // Finds the identifiers in the texts of an imported row, on any thread (base/parallel).
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import type { Job } from '../../common/base/parallel/job.ts';
 import type { ImportAnswer } from '../../common/schemas/datasets/import-steps.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
@@ -19,10 +19,7 @@ export const findingsJob: Job<
   open: (patterns) => {
     const sitePatterns = patterns.map(({ name, pattern, class: className }) => {
       if (!isClass(className))
-        throw new Failure(
-          'option-invalid',
-          `The pattern "${name}" has an unknown class. The classes are: ${identifierClasses.join(', ')}.`,
-        );
+        throw failureFor('option-invalid', 'patternClass', { name, classes: identifierClasses.join(', ') });
       return compileSitePattern({ name, pattern, class: className });
     });
     return { each: (texts) => texts.map((text) => (text === null ? [] : findIdentifiers(text, { sitePatterns }))) };

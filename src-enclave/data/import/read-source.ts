@@ -20,7 +20,8 @@ import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/lab
 import { responseColumn } from '../readers/chat-marks.ts';
 import { readRecords } from '../readers/read-records.ts';
 import type { ReadOptions, ReadSummary, ReadControls } from '../readers/source-types.ts';
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure, Phrase } from '../../common/base/failure.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { hasOffsets, isGenerative, specOf, hasFields, hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import type { ValueQuestion } from '../../common/schemas/tasks/multi-label/label-values.ts';
 import type { DataNote } from '../../common/i18n/note-words.ts';
@@ -61,11 +62,8 @@ const joinedLabels = '\0labels';
 const maxGroupLength = 60;
 const sampledLanguages = 300;
 
-const unfitId = (column: string | null, why: string): Failure =>
-  new Failure(
-    'option-invalid',
-    `The column "${column}" cannot be the record ID, because ${why}. Choose another column, or none.`,
-  );
+const unfitId = (column: string | null, why: Phrase): Failure =>
+  failureFor('option-invalid', 'unfitId', { column, why });
 
 export function readOptionsOf(source: ImportAnswer<'source'>): ReadOptions {
   const { kind, encoding, delimiter, sheet, hiddenRows, hasHeader, onRowError } = source;
@@ -116,7 +114,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     id: options.fields.recordId ?? null,
   };
   if (columns.id !== null && !canBeRecordId(options.fields.columns[columns.id]))
-    throw unfitId(columns.id, 'it has another use');
+    throw unfitId(columns.id, phrase('idInUse'));
   const wanted = [...new Set(Object.values(columns))].filter((name) => name !== null);
   const { secondDetector: second, signal } = options;
   const completed = async (text: string | null, byRules: readonly Finding[] = []): Promise<readonly Finding[]> =>
@@ -183,7 +181,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
         const number = personHash(personSecret, stored?.get(columns.person ?? '') ?? '');
         const id = field(columns.id)?.trim() ?? '';
         if (id.length > maxRecordIdLength)
-          throw unfitId(columns.id, `it has more than ${maxRecordIdLength} characters in row ${row + 1}`);
+          throw unfitId(columns.id, phrase('idTooLong', { limit: maxRecordIdLength, row: String(row + 1) }));
         yield {
           row,
           ...(id !== '' && { id }),

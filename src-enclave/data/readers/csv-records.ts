@@ -3,6 +3,7 @@
 
 import { CsvError, parse } from 'csv-parse';
 
+import { phrase, quantity } from '../../common/i18n/failure-words.ts';
 import { maximumLineBytes } from './limits.ts';
 import { formatBytes, lineFailure } from './source-failure.ts';
 import type { TableRecord } from './header.ts';
@@ -17,7 +18,7 @@ export type CsvForm = {
 
 const pieceLength = 65_536;
 
-const recordTooLong = `the row is longer than ${formatBytes(maximumLineBytes)}, so reading was stopped. Check for an unclosed quotation mark.`;
+const recordTooLong = phrase('rowTooLong', { limit: quantity(formatBytes(maximumLineBytes)) });
 
 /**
  * Yields the records of `chunks` in batches, skipping empty lines. `name` is the file name for messages.
@@ -82,10 +83,10 @@ export async function* parseRecords(
 function describe({ code }: CsvError, name: string, line: number): Error {
   switch (code) {
     case 'CSV_QUOTE_NOT_CLOSED':
-      return lineFailure(name, line, 'a quotation mark is never closed. Close or remove it.');
+      return lineFailure(name, line, phrase('openQuote'));
     case 'CSV_MAX_RECORD_SIZE':
       return lineFailure(name, line, recordTooLong);
     default:
-      return lineFailure(name, line, `the row is not valid CSV (${code}).`);
+      return lineFailure(name, line, phrase('notCsv', { code }));
   }
 }

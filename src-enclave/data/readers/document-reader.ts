@@ -3,13 +3,14 @@
 
 import { Worker } from 'node:worker_threads';
 
+import type { Phrase } from '../../common/base/failure.ts';
 import { ownModule, sourceOptions } from '../../common/base/source-program.ts';
 import type { ExtractedText } from './documents/page.ts';
 import { formatBytes } from './source-failure.ts';
 
 type DocumentKind = 'office' | 'rtf' | 'pdf';
 export type DocumentRequest = { readonly kind: DocumentKind; readonly name: string; readonly bytes: Uint8Array };
-export type DocumentAnswer = ExtractedText | { readonly wrong: string };
+export type DocumentAnswer = ExtractedText | { readonly wrong: string; readonly sentence?: Phrase | undefined };
 
 export const maximumDocumentBytes = 64_000_000;
 const maximumMemoryMb = 512;

@@ -41,9 +41,9 @@ parentPort?.on('message', (request: DocumentRequest) => {
   textOf(request).then(
     (shown) => parentPort?.postMessage(shown satisfies DocumentAnswer),
     // Only a Failure's message is passed on, because other errors may quote the document's content.
-    (error: unknown) =>
-      parentPort?.postMessage({
-        wrong: error instanceof Failure ? error.message : damagedDocument(request.name).message,
-      } satisfies DocumentAnswer),
+    (error: unknown) => {
+      const { message, sentence } = error instanceof Failure ? error : damagedDocument(request.name);
+      parentPort?.postMessage({ wrong: message, sentence } satisfies DocumentAnswer);
+    },
   );
 });

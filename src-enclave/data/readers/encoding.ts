@@ -7,7 +7,7 @@ import { getDecoder } from 'iconv-lite';
 
 import { encodingNames, type Encoding } from '../../common/schemas/datasets/source-kinds.ts';
 import { guessCodePage, iconvNames, trimUtf8, wholeUtf8 } from './guess-encoding.ts';
-import { formatCount, invalid } from './source-failure.ts';
+import { invalid } from './source-failure.ts';
 
 /** Called with the number of undecodable characters and the line of the first. */
 type OnWrong = (count: number, line: number) => void;
@@ -111,9 +111,7 @@ async function* decodeUtf16(
     try {
       text = decoder.decode(chunk, { stream: true });
     } catch {
-      throw invalid(
-        `${name} is not valid ${encodingNames[encoding]} near line ${formatCount(lines)}. Save it as UTF-8 and choose it again.`,
-      );
+      throw invalid('wrongEncoding', { name, encoding: encodingNames[encoding], line: lines });
     }
     lines += countLineEnds(text);
     yield text;
@@ -143,15 +141,11 @@ async function* decodeCodePage(
 }
 
 const cutLetter = (name: string, encoding: Encoding): Error =>
-  invalid(
-    `${name} ends in the middle of a character (${encodingNames[encoding]}) and may be incomplete. Copy or export it again.`,
-  );
+  invalid('endsInCharacter', { name, encoding: encodingNames[encoding] });
 
 function notUtf8(name: string, line: number, bytes: Buffer): Error {
   const likely = encodingNames[guessCodePage([bytes])];
-  return invalid(
-    `Row ${formatCount(line)} of ${name} is not valid UTF-8. The encoding looks like ${likely}. Select that encoding, or save the file as UTF-8 and choose it again.`,
-  );
+  return invalid('notUtf8', { line, name, likely });
 }
 
 function lineOfFault(bytes: Buffer): number {

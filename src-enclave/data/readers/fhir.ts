@@ -1,7 +1,8 @@
 // Reads FHIR Bulk Data NDJSON from a file or a folder. Each resource that contains free text becomes a record, joined with facts about its
 // patient from the same export. The first of two passes indexes patients, conditions and binaries by ID.
 
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { BinaryStore } from './binary-store.ts';
 import { DocumentReader } from './document-reader.ts';
 import { shownOfMarkup } from './documents/marked-up-text.ts';
@@ -33,10 +34,7 @@ type FhirIndex = {
 
 export const isFhirFile = (path: string): boolean => /\.(ndjson|jsonl)(\.gz)?$/i.test(path);
 
-export const bundleRefused = (name: string): Failure =>
-  invalid(
-    `${name} contains a FHIR Bundle that is empty or is mixed with other lines. Save each Bundle as a separate file, or use $export to create NDJSON files with one resource per line.`,
-  );
+export const bundleRefused = (name: string): Failure => invalid('fhirBundle', { name });
 
 /** Yields a file's resources, unwrapping the entries if the file is a Bundle. */
 async function* resourcesIn(
@@ -220,17 +218,8 @@ function noteWithoutText(log: RowLog, type: string): void {
 
 function withoutWords(counts: ReadonlyMap<string, number>): Failure {
   const most = [...counts].sort(([, left], [, right]) => right - left).slice(0, 4);
-  if (most.length === 0)
-    return new Failure(
-      'data-empty',
-      'The FHIR export contains no resources and may be incomplete. Export the data again.',
-    );
+  if (most.length === 0) return failureFor('data-empty', 'fhirEmpty');
   const held = most.map(([type, count]) => `${formatCount(count)} ${type}`).join(', ');
-  const missing = counts.has('DocumentReference')
-    ? 'No DocumentReference with text was found'
-    : 'No DocumentReference was found';
-  return new Failure(
-    'data-empty',
-    `${missing}. The export contains: ${held}. Cloister needs text, so include DocumentReference or DiagnosticReport resources in the export.`,
-  );
+  const missing = counts.has('DocumentReference') ? phrase('fhirNoText') : phrase('fhirNoDocument');
+  return failureFor('data-empty', 'fhirWithoutText', { missing, held });
 }

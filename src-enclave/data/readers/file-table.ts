@@ -55,8 +55,7 @@ export class FileTable {
     const rows: ReadonlyMap<string, string>[] = [];
     const hits = new Map<string, number>();
     for await (const { fields } of records) {
-      if (rows.push(fields) > maximumJoinRows)
-        throw invalid(`${name} has more than ${formatCount(maximumJoinRows)} rows.`);
+      if (rows.push(fields) > maximumJoinRows) throw invalid('tooManyRows', { name, limit: maximumJoinRows });
       for (const [column, value] of fields) if (known.has(plain(value))) hits.set(column, (hits.get(column) ?? 0) + 1);
     }
     const [best] = [...hits].toSorted(([, left], [, right]) => right - left);
@@ -66,7 +65,7 @@ export class FileTable {
     for (const fields of rows) {
       const file = plain(fields.get(column) ?? '');
       if (!known.has(file)) continue;
-      if (byFile.has(file)) throw invalid(`${name} lists the same file twice. Keep one row for each file.`);
+      if (byFile.has(file)) throw invalid('fileListedTwice', { name });
       const others = [...fields].filter(([other]) => other !== column);
       byFile.set(file, new Map(others.map(([other, value]) => [own.has(other) ? `${other} (2)` : other, value])));
     }

@@ -4,7 +4,7 @@ import { stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
 import { assetPath } from '../../common/base/assets.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { expectMayReadRows } from '../../security/confinement/row-guard.ts';
 import { annotatedFilesIn, annotatedKindOf, isAnnotatedKind, openAnnotated } from './annotations/annotated-files.ts';
 import { annotatorFolders } from './annotations/annotators.ts';
@@ -52,8 +52,7 @@ const sizeOf = (files: readonly SourceFile[]): number => files.reduce((sum, { si
 
 /** @throws Failure data-missing, no-permission, data-empty, data-invalid. */
 export async function identifySource(path: string, options: ReadOptions): Promise<IdentifiedSource> {
-  if (path === '' || path.includes('\0'))
-    throw new Failure('data-missing', 'No file was chosen. Choose a file or a folder.');
+  if (path === '' || path.includes('\0')) throw failureFor('data-missing', 'nothingChosen');
   // The bundled samples are synthetic, so even an unconfined process may read them.
   if (dirname(path) !== assetPath('samples')) expectMayReadRows();
   const real = await realPathOf(path);
@@ -125,14 +124,12 @@ async function identifyFolder(root: string, options: ReadOptions): Promise<Ident
       if (listed.files.length > listing.files.length)
         throw onlyOtherXml(name, listed.files.length - listing.files.length);
       throw listing.files.length === 0
-        ? new Failure('data-empty', `The folder ${name} is empty. Choose the folder that contains the export.`)
+        ? failureFor('data-empty', 'folderEmpty', { name })
         : listing.files.some((path) => /\.(?:eml|emlx|mbox|msg|pst)$/i.test(path))
-          ? invalid(`The folder ${name} ${mails}`)
-          : invalid(
-              `The folder ${name} contains no tables, documents (text, Word, RTF, PDF), FHIR export or OMOP export. Choose the data file itself, or another folder.`,
-            );
+          ? invalid('aboutFolder', { name, problem: mails })
+          : invalid('folderUnknown', { name });
     default:
-      throw invalid(`${name} is a folder, but a file is needed. Choose the data file itself.`);
+      throw invalid('fileNeeded', { name });
   }
 }
 
@@ -184,17 +181,10 @@ async function openFhir({ root, files }: FolderListing, options: ReadOptions, no
     const { form } = await probeFile(file.path, { encoding: options.encoding });
     if (form.kind === 'fhir-ndjson') opened.push({ file, form });
     else isOther = true;
-    if (isOther && options.kind !== undefined)
-      throw invalid(
-        `${file.name} is not FHIR NDJSON: its first line has no resourceType. If it contains another kind of data, choose the file instead of its folder.`,
-      );
+    if (isOther && options.kind !== undefined) throw invalid('notFhir', { name: file.name });
   }
   if (opened.length === 0 && isOther) return await openTables({ root, files, linksLeftOut: 0 }, options, notes);
-  if (opened.length === 0)
-    throw new Failure(
-      'data-empty',
-      `The folder ${basename(root)} contains no FHIR NDJSON file with data. Check that the export has finished.`,
-    );
+  if (opened.length === 0) throw failureFor('data-empty', 'fhirFolderEmpty', { name: basename(root) });
   // Documents and images are not listed, because they are read if a resource refers to them.
   const others = files.filter((path) => !isFhirFile(path) && (isTable(path) || /\.ndjson\b/i.test(path)));
   notes.push(...(await unreadFilesNote(others)));

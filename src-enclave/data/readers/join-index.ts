@@ -1,6 +1,6 @@
 // An in-memory index of short values by ID, for joining tables. Each distinct value is stored once, so that a million people fit in memory.
 
-import { formatCount, invalid } from './source-failure.ts';
+import { invalid } from './source-failure.ts';
 import { maximumJoinRows } from './limits.ts';
 
 export class JoinIndex {
@@ -24,10 +24,7 @@ export class JoinIndex {
    * @throws Failure data-invalid after more than `maximumJoinRows` rows.
    */
   add(id: string, fact: string): void {
-    if (++this.#rows > maximumJoinRows)
-      throw invalid(
-        `The export has more than ${formatCount(maximumJoinRows)} rows of ${this.#what}. Split it into several folders.`,
-      );
+    if (++this.#rows > maximumJoinRows) throw invalid('joinTooLarge', { limit: maximumJoinRows, table: this.#what });
     const number = this.#numbers.get(fact) ?? this.#facts.push(fact) - 1;
     this.#numbers.set(fact, number);
     const known = this.#byId.get(id);

@@ -5,6 +5,7 @@
 import { basename, extname, join } from 'node:path';
 
 import type { Failure } from '../../common/base/failure.ts';
+import { phrase } from '../../common/i18n/failure-words.ts';
 import { noteOf } from '../../common/i18n/note-words.ts';
 import { spansOfStandoff, standoffOf } from './annotations/brat.ts';
 import { DocumentReader, documentKind, maximumDocumentBytes } from './document-reader.ts';
@@ -37,12 +38,7 @@ export async function withoutOtherXml(root: string, files: readonly string[]): P
 }
 
 export const onlyOtherXml = (folder: string, count: number): Failure =>
-  invalid(
-    `The folder ${folder} contains ` +
-      `${count === 1 ? '1 XML file that is' : `${formatCount(count)} XML files that are`} not HL7 CDA, and no ` +
-      'other documents. Cloister cannot tell which part of such XML is the text. Export the texts as a table ' +
-      'or as separate text files.',
-  );
+  invalid('otherXml', { name: folder, files: phrase('xmlFiles', { count }) });
 
 /**
  * Returns a note on the files that are not supported documents. Only well-known extensions are named, because the text after a dot could be
@@ -93,7 +89,7 @@ export async function* readLetterFolder(
       context.progress.sample(file.sizeBytes);
       sampled += file.sizeBytes;
       if ('remarks' in letter) for (const remark of letter.remarks) context.log.note(remark);
-      if ('wrong' in letter) context.log.reject(name, 1, letter.kind, letter.wrong);
+      if ('wrong' in letter) context.log.reject(name, 1, letter.kind, letter.wrong, letter.sentence);
       else if (typeof spans === 'number')
         context.log.reject(
           standoffOf(name),

@@ -2,7 +2,7 @@
 // EVENT_ID and BLOB_SEQ_NUM. The pieces can come in any order if the query had no ORDER BY. Rows that differ in more than their text, such
 // as sentences with a label each, are not joined.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import { findColumn, isLineColumn } from './column-names.ts';
 import { maximumLineBytes } from './limits.ts';
@@ -68,10 +68,7 @@ export async function linesIn(
       return null;
     }
     if ([...(options.named ?? []), ...(options.columns ?? [])].some((name) => findColumn(columns, name) === line))
-      throw new Failure(
-        'option-invalid',
-        `The column ${line} only numbers the parts of each text, which Cloister joins, so it cannot be used for training. Choose another column.`,
-      );
+      throw failureFor('option-invalid', 'lineColumn', { column: line });
     return found;
   }
   return null;

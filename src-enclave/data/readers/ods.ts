@@ -7,7 +7,7 @@ import { OdtStyles, lookOf } from './documents/odt-styles.ts';
 import { plainFormat } from './documents/page.ts';
 import { RowCells } from './sheet-rows.ts';
 import type { Sheet } from './sheet-rows.ts';
-import { formatCount, invalid } from './source-failure.ts';
+import { invalid } from './source-failure.ts';
 import { XmlReader } from './xml.ts';
 import type { XmlHandler } from './xml.ts';
 import type { ZipPackage } from './zip-package.ts';
@@ -171,10 +171,7 @@ class TableReader implements XmlHandler {
       const row = this.#cells.take();
       const { cells } = row;
       if (cells.length > 0) this.#repeated += this.#rowRepeats - 1;
-      if (this.#repeated > maxRepeats)
-        throw invalid(
-          `${this.#file} was not read, because it repeats rows more than ${formatCount(maxRepeats)} times.`,
-        );
+      if (this.#repeated > maxRepeats) throw invalid('repeatedRows', { name: this.#file, limit: maxRepeats });
       if (cells.length > 0)
         for (let repeat = 1; repeat <= this.#rowRepeats; repeat++)
           this.#rows.push({ ...row, line: this.#line + repeat, isHidden: this.#isHidden });

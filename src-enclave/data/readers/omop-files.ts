@@ -7,6 +7,7 @@
 import { basename, join } from 'node:path';
 
 import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import { noteOf } from '../../common/i18n/note-words.ts';
 import { isLetter } from './letter-folder.ts';
@@ -118,11 +119,7 @@ export async function openOmopFiles(
     opened.set(table, parts);
   }
   const note = opened.get('note') ?? [];
-  if (note.length === 0)
-    throw new Failure(
-      'data-empty',
-      `The NOTE table in ${basename(root)} is empty. Check that the export has finished.`,
-    );
+  if (note.length === 0) throw failureFor('data-empty', 'omopEmpty', { name: basename(root) });
   return {
     note,
     tables: new Map([...opened].flatMap(([table, parts]) => (isJoined(table) ? [[table, parts]] : []))),
@@ -150,10 +147,7 @@ function readableParts(table: ReadTable, paths: readonly string[]): readonly str
     (path) => !isUnsupported(path) && !(/\.(?:json|xlsx)$/i.test(path) && isExtracted(path)),
   );
   const packed = paths.find((path) => isUnsupported(path) && !isExtracted(path));
-  if (packed !== undefined)
-    throw invalid(
-      `${packed} is a part of the OMOP table ${table.toUpperCase()}, but Cloister cannot read its format. Extract it, or export the table as CSV, gzip-compressed CSV or Parquet.`,
-    );
+  if (packed !== undefined) throw invalid('omopFormat', { name: packed, table: table.toUpperCase() });
   refuseMissingParts(readable);
   return readable;
 }

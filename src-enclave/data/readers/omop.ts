@@ -1,7 +1,8 @@
 // Reads OMOP CDM 5.4 from a folder of CSV or Parquet tables. Each NOTE becomes a record, joined with its PERSON, its VISIT_OCCURRENCE and
 // the person's CONDITION_OCCURRENCE rows. Concept IDs are not resolved to names.
 
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { JoinIndex } from './join-index.ts';
 import { KnownIds, repeatedId } from './known-ids.ts';
 import type { ProbedFile } from './probe-file.ts';
@@ -146,10 +147,7 @@ function addFacts(fields: Map<string, string>, table: Joined, facts: string | un
 /** @throws Failure data-invalid if a required column is missing. */
 export function requireColumns(file: string, table: ReadTable, columns: readonly string[]): void {
   const missing = requiredColumns[table].find((name) => !columns.some((column) => column.toLowerCase() === name));
-  if (missing !== undefined)
-    throw invalid(
-      `${file} lacks the column ${missing} of the OMOP CDM 5.4 table ${table.toUpperCase()}. Export the table with all its columns.`,
-    );
+  if (missing !== undefined) throw invalid('omopColumn', { name: file, column: missing, table: table.toUpperCase() });
 }
 
 export function withoutNotes(name: string, tables: readonly string[]): Failure {
@@ -157,8 +155,5 @@ export function withoutNotes(name: string, tables: readonly string[]): Failure {
     .slice(0, 6)
     .map((table) => table.toUpperCase())
     .join(', ');
-  return new Failure(
-    'data-missing',
-    `The folder ${name} contains OMOP tables (${held}) but no NOTE table. Cloister needs text, so export NOTE as CSV or Parquet to the same folder.`,
-  );
+  return failureFor('data-missing', 'omopWithoutNotes', { name, held });
 }

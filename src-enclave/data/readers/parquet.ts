@@ -8,6 +8,7 @@ import type { AsyncBuffer, ColumnMetaData, Compressors, FileMetaData, PageHeader
 import { parquetHeader } from 'hyparquet/src/column.js';
 
 import { Failure } from '../../common/base/failure.ts';
+import { quantity } from '../../common/i18n/failure-words.ts';
 import { isSourceOfTags } from './annotations/token-tags.ts';
 import { isLineColumn } from './column-names.ts';
 import { isSourceOfChat, listsOfMessages } from './chat-messages.ts';
@@ -15,7 +16,7 @@ import { fieldsOfObject } from './json-objects.ts';
 import { maximumColumns, maximumParquetFooterBytes, maximumRowGroupBytes, maximumRowGroups } from './limits.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import { isOfRedcap } from './redcap-rows.ts';
-import { formatBytes, formatCount, invalid } from './source-failure.ts';
+import { formatBytes, invalid } from './source-failure.ts';
 import { decimalText, takeLongDecimals } from './parquet-decimals.ts';
 import { flatColumns, readByPages } from './parquet-pages.ts';
 import { checkUnchanged, readRange } from './source-file.ts';
@@ -59,10 +60,8 @@ type ParquetTable = {
 export async function openParquet(file: SourceFile): Promise<ParquetTable> {
   const tail = await readRange(file, Math.max(0, file.sizeBytes - 8), file.sizeBytes);
   const mark = tail.subarray(4).toString('latin1');
-  if (file.sizeBytes >= 12 && mark === 'PARE')
-    throw invalid(`${file.name} is encrypted. Export it without encryption to a folder that only you can read.`);
-  if (file.sizeBytes < 12 || mark !== 'PAR1')
-    throw invalid(`${file.name} has no Parquet footer and may be incomplete. Copy or export it again.`);
+  if (file.sizeBytes >= 12 && mark === 'PARE') throw invalid('parquetEncrypted', { name: file.name });
+  if (file.sizeBytes < 12 || mark !== 'PAR1') throw invalid('parquetFooter', { name: file.name });
   const footerBytes = tail.readUInt32LE(0);
   if (footerBytes > maximumParquetFooterBytes || footerBytes + 12 > file.sizeBytes) throw damaged(file);
   const metadata = await parquetMetadataAsync(bufferOf(file)).catch((error: unknown) => {
@@ -71,11 +70,8 @@ export async function openParquet(file: SourceFile): Promise<ParquetTable> {
   try {
     const columns = parquetSchema(metadata).children.map(({ element }) => element.name);
     if (columns.length > maximumColumns || metadata.schema.length > maximumColumns * 4)
-      throw invalid(
-        `${file.name} has more than ${formatCount(maximumColumns)} columns. Keep only the columns that you need.`,
-      );
-    if (new Set(columns).size !== columns.length)
-      throw invalid(`Two columns of ${file.name} have the same name. Rename one.`);
+      throw invalid('tooManyColumns', { name: file.name, limit: maximumColumns });
+    if (new Set(columns).size !== columns.length) throw invalid('sameColumnName', { name: file.name });
     checkGroups(file, metadata);
     return {
       file,
@@ -104,8 +100,7 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
     (context.options.isVerbatim === true && isSourceOfTags(column)) ||
     wanted.some((name) => name === column || name.startsWith(`${column}.`));
   const columns = table.columns.filter(isWanted);
-  if (columns.length === 0)
-    throw invalid(`${file.name} has none of the selected columns. Choose columns that exist in the file.`);
+  if (columns.length === 0) throw invalid('noSelectedColumn', { name: file.name });
   const chosen = new Set(columns);
   const isSample = Number.isFinite(context.sampleBytes);
   let start = 0;
@@ -168,9 +163,7 @@ async function* byPages(
 ): Batches {
   const flat = flatColumns(metadata, columns);
   if (flat.length === 0 || columns.some((name) => listsOfMessages.includes(name) && !flat.includes(name)))
-    throw invalid(
-      `${file.name} has list columns in row groups larger than ${formatBytes(maximumRowGroupBytes)}. Export it with smaller row groups, such as 10,000 rows.`,
-    );
+    throw invalid('rowGroupsLarge', { name: file.name, limit: quantity(formatBytes(maximumRowGroupBytes)) });
   const nested = columns.length - flat.length;
   const check = (page: PageHeader): void => {
     if (!isPossible(page)) throw damaged(file);
@@ -273,17 +266,11 @@ function copyOf(bytes: Buffer): ArrayBuffer {
 }
 
 function checkGroups(file: SourceFile, { row_groups: groups }: FileMetaData): void {
-  if (groups.length > maximumRowGroups)
-    throw invalid(
-      `${file.name} has more than ${formatCount(maximumRowGroups)} row groups. Export it with larger row groups.`,
-    );
+  if (groups.length > maximumRowGroups) throw invalid('rowGroupsMany', { name: file.name, limit: maximumRowGroups });
   for (const { num_rows: rows, columns } of groups) {
     if (rows < 0n || columns.length === 0) throw damaged(file);
     for (const { meta_data: column, file_path: elsewhere } of columns) {
-      if (elsewhere !== undefined && elsewhere !== '')
-        throw invalid(
-          `${file.name} stores its columns in other files, which is not supported. Export it as a single file.`,
-        );
+      if (elsewhere !== undefined && elsewhere !== '') throw invalid('parquetSpread', { name: file.name });
       if (column === undefined) throw damaged(file);
       const start = startOf(column);
       const size = Number(column.total_compressed_size);
@@ -291,10 +278,7 @@ function checkGroups(file: SourceFile, { row_groups: groups }: FileMetaData): vo
       if (!(start >= 0 && size >= 0 && start + size <= file.sizeBytes) || Number(column.total_uncompressed_size) < 0)
         throw damaged(file);
       if (!(values >= Number(rows) && values <= maximumGroupValues)) throw damaged(file);
-      if (!readableCodecs.has(column.codec))
-        throw invalid(
-          `${file.name} is compressed with ${column.codec}, which is not supported. Export it with Snappy, gzip, Zstandard or Brotli.`,
-        );
+      if (!readableCodecs.has(column.codec)) throw invalid('parquetCodec', { name: file.name, codec: column.codec });
     }
   }
 }
@@ -306,8 +290,7 @@ function isTooLarge(group: RowGroup, chosen: ReadonlySet<string>): boolean {
   return bytes > maximumRowGroupBytes;
 }
 
-const damaged = (file: SourceFile): Failure =>
-  invalid(`${file.name} is a damaged Parquet file: its metadata does not match its content. Copy or export it again.`);
+const damaged = (file: SourceFile): Failure => invalid('parquetDamaged', { name: file.name });
 
 // The library's errors are not passed on, because their messages can contain bytes of the file.
 function asDamaged(error: unknown, file: SourceFile): Failure {

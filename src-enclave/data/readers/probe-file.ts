@@ -1,7 +1,8 @@
 // Detects the format of a single file, mainly from its content, and notes if the extension disagrees. Unsupported formats are refused with
 // advice on what to do instead.
 
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { encodingNames } from '../../common/schemas/datasets/source-kinds.ts';
 import { isStandoff } from './annotations/brat.ts';
 import { conllNames, isConll } from './annotations/conll.ts';
@@ -54,21 +55,16 @@ export async function probeFile(source: string | SourceFile, options: ReadOption
   const head = await headOf(file);
   const extension = file.name.toLowerCase().replace(/\.gz$/, '');
   if (head.subarray(0, 4).toString('latin1') === 'PAR1') {
-    if (file.isGzip)
-      throw invalid(`${file.name} is a gzip-compressed Parquet file. Extract it and choose the extracted file.`);
+    if (file.isGzip) throw invalid('parquetGzip', { name: file.name });
     return { file, form: { kind: 'parquet' }, ...compareName(file, 'parquet', extension.endsWith('.parquet')) };
   }
-  if (options.kind === 'parquet' || extension.endsWith('.parquet'))
-    throw invalid(`${file.name} is not a valid Parquet file and may be incomplete. Copy or export it again.`);
+  if (options.kind === 'parquet' || extension.endsWith('.parquet')) throw invalid('notParquet', { name: file.name });
   if (await isWorkbook(file, head)) {
     const { form, notes } = await findWorkbookForm(file, options);
     const compared = compareName(file, 'workbook', workbookNames.test(extension));
     return { file, form: { kind: 'workbook', ...form }, ...compared, notes: [...notes, ...compared.notes] };
   }
-  if (isStandoff(extension))
-    throw invalid(
-      `${file.name} contains the BRAT annotations of a single text. Choose the folder with the .txt and .ann files.`,
-    );
+  if (isStandoff(extension)) throw invalid('oneBratFile', { name: file.name });
   await refuseForeign(file, head);
   const guess = guessEncoding(head, await otherPieces(file));
   const encoding = options.encoding ?? guess.encoding;
@@ -88,10 +84,8 @@ export async function probeFile(source: string | SourceFile, options: ReadOption
     if (isOfBundle && !lists.includes('entry')) throw bundleRefused(file.name);
     const under = isOfBundle ? 'entry' : found === 'json-lines' && lists.length === 1 ? (lists[0] ?? null) : null;
     if (found === 'json-lines' && lists.length > 1) {
-      const { quoteIfSafe } = await import('./safe-to-quote.ts');
-      throw invalid(
-        `${file.name} contains several lists: ${quoteIfSafe(lists)}. Export the list that contains the texts to a separate file.`,
-      );
+      const { listIfSafe } = await import('./safe-to-quote.ts');
+      throw invalid('severalLists', { name: file.name, lists: listIfSafe(lists) });
     }
     const isList = under !== null || isJsonList(text);
     if ((isList || within !== null) && under === null && head.length < headBytes) refuseOneObject(file, text);
@@ -104,15 +98,13 @@ export async function probeFile(source: string | SourceFile, options: ReadOption
       confidence: lower(compared.confidence, notes),
     };
   }
-  if (found !== 'csv') throw invalid(`${file.name} is a file, but a folder is needed. Choose the folder.`);
+  if (found !== 'csv') throw invalid('folderNeeded', { name: file.name });
   // If the file is longer than the sample, the sample's last line is incomplete and is dropped.
   const whole = head.length < headBytes ? text : text.slice(0, Math.max(text.lastIndexOf('\n'), 0) + 1) || text;
   const table = await findTableForm(whole, file.name, options);
   if (workbookNames.test(extension) && table.form.columns.length < 2) throw damagedDocument(file.name);
   if (isRuled(whole) || (table.form.columns.length === 1 && isAligned(whole)))
-    throw invalid(
-      `The columns of ${file.name} are separated only by spaces. Export it with a delimiter, or open it in Excel as fixed-width text, save it as .xlsx and choose that file.`,
-    );
+    throw invalid('fixedWidth', { name: file.name });
   notes.push(...table.notes);
   const compared = compareName(file, 'csv', tableNames.test(extension));
   const confidence = table.form.columns.length > 1 ? lower(compared.confidence, notes) : 'low';
@@ -149,19 +141,11 @@ function kindOfText(file: SourceFile, text: string, extension: string): 'csv' | 
     return jsonNames.test(extension) || first.kind === 'too-deep' || isJsonList(text) ? 'json-lines' : 'csv';
   }
   if (isJsonList(text)) return /^\[\s*\{\s*"resourceType"/.test(start) ? 'fhir-ndjson' : 'json-lines';
-  if (/^\[\s*\[/.test(start))
-    throw invalid(
-      `${file.name} contains a list of lists, so its columns have no names. Export the data as a list of objects or as CSV.`,
-    );
+  if (/^\[\s*\[/.test(start)) throw invalid('listOfLists', { name: file.name });
   const firstJson = text.split('\n', 20).findIndex((line) => /^\s*[{[]/.test(line));
   if (jsonNames.test(extension) && firstJson > 0)
-    throw invalid(
-      `${file.name} has other text before the JSON, which starts on line ${firstJson + 1}. Remove that text and choose the file again.`,
-    );
-  if (jsonNames.test(extension))
-    throw invalid(
-      `${file.name} has a JSON extension but does not contain JSON. If it is a table, rename it to .csv and choose it again.`,
-    );
+    throw invalid('textBeforeJson', { name: file.name, line: String(firstJson + 1) });
+  if (jsonNames.test(extension)) throw invalid('notJson', { name: file.name });
   return 'csv';
 }
 
@@ -184,9 +168,7 @@ function refuseOneObject(file: SourceFile, text: string): void {
   const parsed = text.trimStart().startsWith('{') ? parseJson(text) : null;
   if (parsed?.kind !== 'value' || member(parsed.value, 'messages') !== undefined) return;
   if (!Object.values(Object(parsed.value)).some((value) => typeof value !== 'object'))
-    throw invalid(
-      `${file.name} is a single JSON object, not a list of rows. Export a list of objects, or one object per line.`,
-    );
+    throw invalid('oneJsonObject', { name: file.name });
 }
 
 /** True if the header is underlined as in database console output: "---- -------- -----". */
@@ -201,8 +183,7 @@ function isAligned(text: string): boolean {
   );
 }
 
-const empty = (file: SourceFile): Failure =>
-  new Failure('data-empty', `${file.name} is empty. Check that the export has finished, or export the data again.`);
+const empty = (file: SourceFile): Failure => failureFor('data-empty', 'fileEmpty', { name: file.name });
 
 function compareName(
   { name }: SourceFile,

@@ -1,8 +1,10 @@
 // Counts the good and bad rows of one read, and keeps the first bad ones with their line numbers. More than 1% bad rows stop the import,
 // because omitting them could bias the data.
 
+import type { Phrase, Wording } from '../../common/base/failure.ts';
+import { englishOr, inEnglish, phrase } from '../../common/i18n/failure-words.ts';
 import { keptRowErrors, maximumBadShare } from './limits.ts';
-import { formatCount, invalid } from './source-failure.ts';
+import { invalid } from './source-failure.ts';
 import type { ReadSummary, RowError, RowErrorKind, SourceNote, SourceNoteCode } from './source-types.ts';
 import { noteOf } from '../../common/i18n/note-words.ts';
 
@@ -16,6 +18,8 @@ export class RowLog {
   readonly #kept: RowError[] = [];
   readonly #counts = new Map<SourceNoteCode, { count: number; more: string }>();
   readonly #sourceWideNotes: SourceNote[] = [];
+  /** The problem of the first bad row. */
+  #firstProblem: Wording;
   #bad = 0;
   #joined = 0;
   #formulaCells = 0;
@@ -29,13 +33,16 @@ export class RowLog {
 
   /**
    * Records a bad row.
+   * @param sentence The translatable form of `message`. Without it, translations name only the kind of the problem.
    * @throws Failure data-invalid if bad rows must not be skipped, or if there are too many.
    */
-  reject(file: string, line: number, kind: RowErrorKind, message: string): void {
+  reject(file: string, line: number, kind: RowErrorKind, message: string, sentence?: Phrase): void {
+    const general = kind === 'annotation' ? phrase('badAnnotation') : { code: `importProblems.rows.${kind}` };
+    this.#firstProblem ??= englishOr(message, sentence ?? general);
     this.#bad++;
     this.#passed++;
     if (this.#kept.length < keptRowErrors) this.#kept.push({ file, line, kind, message });
-    if (this.#onRowError === 'stop') throw invalid(`${file}, line ${formatCount(line)}: ${message}`);
+    if (this.#onRowError === 'stop') throw invalid('atLine', { name: file, line, problem: this.#firstProblem });
     if (this.#bad >= earlyCheckBadRows) this.#checkShare();
   }
 
@@ -86,7 +93,7 @@ export class RowLog {
     const notes = [...this.#counts].map(([code, { count, more }]) => noteOf(code, { count }, more));
     notes.push(...this.#sourceWideNotes);
     if (this.#formulaCells > 0) notes.push(noteOf('formula-cells', { count: this.#formulaCells }));
-    if (this.#bad > 0) notes.push(noteOf('row-errors', { count: this.#bad }, `See ${this.#places()}.`));
+    if (this.#bad > 0) notes.push(noteOf('row-errors', { count: this.#bad }, `See ${inEnglish(this.#places())}.`));
     return {
       rows: this.rows,
       rowErrors: this.#bad,
@@ -102,14 +109,18 @@ export class RowLog {
     const [first] = this.#kept;
     const seen = this.rows + this.#joined + this.#bad;
     if (first === undefined || this.#bad <= seen * this.#maximumShare) return;
-    throw invalid(
-      `${formatCount(this.#bad)} of ${formatCount(seen)} rows (more than 1 %) cannot be read: ` +
-        `${this.#places()}. The first error is on line ${formatCount(first.line)} of ${first.file}: ${first.message}`,
-    );
+    throw invalid('tooManyBadRows', {
+      bad: this.#bad,
+      rows: seen,
+      places: this.#places(),
+      line: first.line,
+      name: first.file,
+      problem: this.#firstProblem,
+    });
   }
 
-  #places(): string {
-    const lines = this.#kept.slice(0, 5).map(({ line }) => `line ${formatCount(line)}`);
-    return this.#bad > lines.length ? `${lines.join(', ')} and others` : lines.join(', ');
+  #places(): Wording {
+    const lines = this.#kept.slice(0, 5).map(({ line }) => phrase('line', { line }));
+    return this.#bad > lines.length ? phrase('andOtherLines', { lines }) : lines;
   }
 }

@@ -1,7 +1,16 @@
 // The error messages for a source that is refused. They identify a file by its base name and a position by its line, and never quote a
 // value.
 
-import { Failure, hasCode } from '../../common/base/failure.ts';
+import { type Failure, hasCode, type Wording } from '../../common/base/failure.ts';
+import {
+  failureFor,
+  failureWith,
+  notesPhrase,
+  phrase,
+  quantity,
+  type ArgumentsOf,
+  type FailureKey,
+} from '../../common/i18n/failure-words.ts';
 import { maximumColumns } from './limits.ts';
 import type { SourceNote } from './source-types.ts';
 
@@ -17,51 +26,30 @@ export function formatBytes(bytes: number): string {
   return `${bytes} bytes`;
 }
 
-export const invalid = (message: string): Failure => new Failure('data-invalid', message);
+export const invalid = <Key extends FailureKey>(key: Key, ...args: ArgumentsOf<Key>): Failure =>
+  failureWith('data-invalid', phrase(key, ...args));
 
-export const lineFailure = (name: string, line: number, wrong: string): Failure =>
-  invalid(`${name}, line ${formatCount(line)}: ${wrong}`);
+export const lineFailure = (name: string, line: number, wrong: Wording): Failure =>
+  invalid('atLine', { name, line, problem: wrong });
 
 export function checkColumnCount(name: string, line: number, count: number): void {
-  if (count > maximumColumns)
-    throw lineFailure(
-      name,
-      line,
-      `the row has more than ${formatCount(maximumColumns)} columns. Keep only the columns that you need.`,
-    );
+  if (count > maximumColumns) throw lineFailure(name, line, phrase('rowTooWide', { limit: maximumColumns }));
 }
 
-export const changedWhileRead = (): Failure =>
-  invalid('The file changed while it was being read. Try again when the export has finished.');
+export const changedWhileRead = (): Failure => invalid('changedWhileRead');
 
-export const outsideFolder = (line: number): Failure =>
-  invalid(
-    `Row ${formatCount(line)} refers to a file outside the folder you chose, so reading was stopped. Export ` +
-      'the data again with the attachments inside the folder.',
-  );
+export const outsideFolder = (line: number): Failure => invalid('outsideFolder', { line });
 
 export const lineTooLong = (line: number, bytes: number, limit: number): Failure =>
-  invalid(
-    `Line ${formatCount(line)} is too long (${formatBytes(bytes)}; the limit is ${formatBytes(limit)}), so reading was stopped.`,
-  );
+  invalid('lineTooLong', { line, size: quantity(formatBytes(bytes)), limit: quantity(formatBytes(limit)) });
 
 /** Converts an operating system error about `name` to a Failure. Other errors are returned unchanged. */
 export function asSourceFailure(error: unknown, name: string): unknown {
-  if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-    return new Failure('data-missing', `${name} was not found. Check the path, or choose the file again.`);
-  if (hasCode(error, 'EACCES', 'EPERM'))
-    return new Failure(
-      'no-permission',
-      `You do not have permission to read ${name}. Ask the file's owner for access, or for a copy in one of your folders.`,
-    );
-  if (hasCode(error, 'ELOOP'))
-    return invalid(`${name} is a link that points to itself. Choose the actual file or folder.`);
-  if (hasCode(error, 'ENAMETOOLONG'))
-    return invalid('The path is too long for this system. Move the file to a folder with a shorter path.');
-  if (hasCode(error, 'EIO', 'ESTALE', 'ENXIO', 'EBUSY'))
-    return invalid(
-      `${name} cannot be read, because the disk or network drive reported an error. Copy the file to this computer first.`,
-    );
+  if (hasCode(error, 'ENOENT', 'ENOTDIR')) return failureFor('data-missing', 'notFound', { name });
+  if (hasCode(error, 'EACCES', 'EPERM')) return failureFor('no-permission', 'notReadable', { name });
+  if (hasCode(error, 'ELOOP')) return invalid('linkLoop', { name });
+  if (hasCode(error, 'ENAMETOOLONG')) return invalid('pathTooLong');
+  if (hasCode(error, 'EIO', 'ESTALE', 'ENXIO', 'EBUSY')) return invalid('driveError', { name });
   return error;
 }
 
@@ -70,9 +58,8 @@ export function asSourceFailure(error: unknown, name: string): unknown {
  * @param notes The notes from reading it. If rows were skipped, they explain why none remain.
  */
 export function withoutRows(name: string, notes: readonly SourceNote[]): Failure {
-  const why = notes.map(({ message }) => message).join(' ');
-  return new Failure(
-    'data-empty',
-    `${name} has no rows. ${why === '' ? 'Choose a file with data below the header, or export the data again.' : why}`,
-  );
+  return failureFor('data-empty', 'noRows', {
+    name,
+    why: notes.length === 0 ? phrase('onlyHeader') : notesPhrase(notes),
+  });
 }

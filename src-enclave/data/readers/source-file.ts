@@ -11,6 +11,7 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 
 import { hasCode } from '../../common/base/failure.ts';
+import { quantity } from '../../common/i18n/failure-words.ts';
 import { gzipFreeBytes, maximumFileBytes, maximumGzipRatio } from './limits.ts';
 import type { ReadProgress } from './read-progress.ts';
 import { asSourceFailure, changedWhileRead, formatBytes, invalid } from './source-failure.ts';
@@ -54,11 +55,13 @@ export async function openSourceFile(path: string): Promise<SourceFile> {
   const name = basename(path);
   return withHandle(path, async (handle) => {
     const found = await handle.stat();
-    if (!found.isFile()) throw invalid(`${name} is not a file. Choose the data file itself.`);
+    if (!found.isFile()) throw invalid('notAFile', { name });
     if (found.size > maximumFileBytes)
-      throw invalid(
-        `${name} is too large (${formatBytes(found.size)}; the limit is ${formatBytes(maximumFileBytes)}). Split it into smaller files.`,
-      );
+      throw invalid('fileTooLarge', {
+        name,
+        size: quantity(formatBytes(found.size)),
+        limit: quantity(formatBytes(maximumFileBytes)),
+      });
     const magic = Buffer.alloc(2);
     const { bytesRead } = await handle.read(magic, 0, 2, 0);
     return {
@@ -120,7 +123,7 @@ async function withHandle<T>(path: string, use: (handle: FileHandle) => Promise<
   const before = await stat(path).catch((error: unknown) => {
     throw asSourceFailure(error, name);
   });
-  if (before.isDirectory()) throw invalid(`${name} is a folder, but a file is needed. Choose the data file itself.`);
+  if (before.isDirectory()) throw invalid('fileNeeded', { name });
   const flags = [constants.O_NOFOLLOW, constants.O_NONBLOCK].reduce(
     (all: number, flag: number | undefined) => all | (flag ?? 0),
     constants.O_RDONLY,
@@ -190,9 +193,9 @@ async function* unpack(
     if (isSample) progress.sample(file.sizeBytes);
   } catch (error) {
     if (isSample && unpacked > 0 && hasCode(error, 'Z_BUF_ERROR')) return;
-    if (hasCode(error, 'Z_BUF_ERROR')) throw invalid(`${file.name} is an incomplete gzip archive. Copy it again.`);
+    if (hasCode(error, 'Z_BUF_ERROR')) throw invalid('gzipIncomplete', { name: file.name });
     if (hasCode(error, 'Z_DATA_ERROR', 'Z_NEED_DICT', 'Z_STREAM_ERROR'))
-      throw invalid(`${file.name} is a damaged gzip archive. Copy or export it again.`);
+      throw invalid('gzipDamaged', { name: file.name });
     throw error;
   } finally {
     stop.abort();
@@ -202,12 +205,7 @@ async function* unpack(
 
 function checkUnpacked(file: SourceFile, unpacked: number, packed: number): void {
   if (unpacked > maximumFileBytes)
-    throw invalid(
-      `${file.name} exceeds the limit of ${formatBytes(maximumFileBytes)} when decompressed, so reading was stopped. Split the export into smaller files.`,
-    );
+    throw invalid('gzipTooLarge', { name: file.name, limit: quantity(formatBytes(maximumFileBytes)) });
   if (unpacked > gzipFreeBytes && unpacked > packed * maximumGzipRatio)
-    throw invalid(
-      `${file.name} decompresses to more than ${maximumGzipRatio} times its size, which is suspicious for ` +
-        'text, so reading was stopped. If you trust the file, extract it yourself and choose the extracted file.',
-    );
+    throw invalid('gzipRatio', { name: file.name, ratio: String(maximumGzipRatio) });
 }

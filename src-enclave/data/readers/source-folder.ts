@@ -6,7 +6,7 @@ import { basename, join, relative, sep } from 'node:path';
 
 import { hasCode } from '../../common/base/failure.ts';
 import { maximumFolderDepth, maximumFolderEntries } from './limits.ts';
-import { asSourceFailure, formatCount, invalid } from './source-failure.ts';
+import { asSourceFailure, invalid } from './source-failure.ts';
 import { isInside } from './source-file.ts';
 
 export type FolderListing = {
@@ -26,18 +26,13 @@ export async function listFolder(root: string): Promise<FolderListing> {
   let linksLeftOut = 0;
   let entries = 0;
   const walk = async (folder: string, depth: number): Promise<void> => {
-    if (depth > maximumFolderDepth)
-      throw invalid(
-        `${basename(root)} has subfolders nested more than ${maximumFolderDepth} levels deep. Choose the folder that contains the files.`,
-      );
+    if (depth > maximumFolderDepth) throw invalid('folderTooDeep', { name: basename(root), limit: maximumFolderDepth });
     const found = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
       throw asSourceFailure(error, basename(folder));
     });
     entries += found.length;
     if (entries > maximumFolderEntries)
-      throw invalid(
-        `${basename(root)} contains more than ${formatCount(maximumFolderEntries)} files. Split it into several folders.`,
-      );
+      throw invalid('tooManyFiles', { name: basename(root), limit: maximumFolderEntries });
     for (const entry of found) {
       // Skips hidden files, and the helper files of office programs and operating systems.
       if (/^(?:\.|~\$|thumbs\.db$|desktop\.ini$)/i.test(entry.name)) continue;
@@ -58,13 +53,8 @@ async function checkLink(root: string, path: string): Promise<void> {
     if (isInside(root, await realpath(path))) return;
   } catch (error) {
     if (hasCode(error, 'ENOENT', 'ENOTDIR')) return;
-    if (hasCode(error, 'ELOOP'))
-      throw invalid(
-        `The folder ${basename(root)} contains a link that points to itself. Remove the link, then choose the folder again.`,
-      );
+    if (hasCode(error, 'ELOOP')) throw invalid('folderLinkLoop', { name: basename(root) });
     throw asSourceFailure(error, basename(path));
   }
-  throw invalid(
-    `The folder ${basename(root)} contains a link that points outside it. Copy the file into the folder instead of linking to it.`,
-  );
+  throw invalid('folderLinkOutside', { name: basename(root) });
 }

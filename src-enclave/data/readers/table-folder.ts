@@ -5,6 +5,7 @@
 import { basename, join } from 'node:path';
 
 import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { oneRowPerText, sharedTexts } from './annotations/annotators.ts';
 import { isDatasetInfo, withTokenLists } from './annotations/token-lists.ts';
 import { columnsKey } from './column-names.ts';
@@ -64,11 +65,7 @@ export async function openParts(
     }
     parts.push({ ...one, divided: dividedBy(path), infoPath: info === undefined ? null : join(root, info) });
   }
-  if (parts.length === 0)
-    throw new Failure(
-      'data-empty',
-      `All tables in the folder ${basename(root)} are empty. Check that the export has finished.`,
-    );
+  if (parts.length === 0) throw failureFor('data-empty', 'tablesEmpty', { name: basename(root) });
   const counted = [noteOf('empty-parts', { count: empty }), noteOf('parts-without-names', { count: unnamed })].filter(
     ({ args }) => args['count'] !== 0,
   );
@@ -90,9 +87,7 @@ function continuing(first: ProbedFile, found: ProbedFile, asRows: ProbedFile): P
     if (!found.form.hasHeader && asRows.form.columns.length === form.columns.length)
       return { ...asRows, form: { ...asRows.form, columns: form.columns } };
   }
-  throw invalid(
-    `${found.file.name} and ${first.file.name} have different columns. Choose a single file, or a folder in which all tables have the same columns.`,
-  );
+  throw invalid('differentColumns', { name: found.file.name, other: first.file.name });
 }
 
 export function dividedBy(path: string): Part['divided'] {

@@ -11,9 +11,7 @@ import type { SourceNote } from './source-types.ts';
 export function refuseDeltaLake(root: string, files: readonly string[]): void {
   const log = files.find((path) => /(?:^|\/)_delta_log\//.test(path));
   if (log !== undefined)
-    throw invalid(
-      `${basename(join(root, log.slice(0, log.indexOf('_delta_log/'))))} is a Delta Lake table, whose files also contain outdated and deleted rows. Export it as Parquet or CSV.`,
-    );
+    throw invalid('deltaLake', { name: basename(join(root, log.slice(0, log.indexOf('_delta_log/')))) });
 }
 
 /** Matches a name that states the number of parts, as Apache Beam and Hugging Face write it: train-00001-of-00003.parquet. */
@@ -25,9 +23,11 @@ export function refuseMissingParts(paths: readonly string[]): void {
   for (const [series, found] of groupBy(parts, (path) => basename(path).replace(numbered, '$1/$2'))) {
     const expected = Number(series.split('/').at(-1));
     if (found.length < expected)
-      throw invalid(
-        `${basename(found[0] ?? '')} is one of ${expected} parts, but the folder has only ${found.length} of them. Copy the missing parts into the folder.`,
-      );
+      throw invalid('partsMissing', {
+        name: basename(found[0] ?? ''),
+        expected: String(expected),
+        found: String(found.length),
+      });
   }
 }
 

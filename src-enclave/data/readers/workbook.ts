@@ -69,8 +69,7 @@ export async function findWorkbookForm(
       return { form: { ...layout, sheet: sheets.indexOf(sheet), skipped }, notes };
     };
     const records = await firstRecords(chosen);
-    if (records.length === 0)
-      throw invalid(`The selected sheet of ${file.name} is empty. Choose another sheet by name.`);
+    if (records.length === 0) throw invalid('sheetEmpty', { name: file.name });
     const { form, notes } = layOut(records, chosen);
     const alike: Sheet[] = [];
     const more: SheetForm[] = [];
@@ -128,7 +127,7 @@ export async function* readWorkbook(file: SourceFile, form: WorkbookForm, contex
     const opened = await openSheets(zip, texts);
     const parts = [form, ...form.more].map((part) => {
       const sheet = opened[part.sheet];
-      if (sheet === undefined) throw invalid(`${file.name} changed while it was being read. Try again.`);
+      if (sheet === undefined) throw invalid('fileChanged', { name: file.name });
       return { form: part, sheet };
     });
     // Progress is the share of the sheets that has been read, scaled to the file's size.
@@ -191,9 +190,7 @@ async function chooseSheet(
   if (asked !== undefined) {
     const found = sheets.find(({ name }) => isCalled(name, asked));
     if (found !== undefined) return found;
-    throw invalid(
-      `${file.name} has no sheet with that name. Its sheets are: ${listed(sheets.map(({ name }) => name))}.`,
-    );
+    throw invalid('sheetUnknown', { name: file.name, sheets: listed(sheets.map(({ name }) => name)) });
   }
   const shown = sheets.filter(({ isHidden }) => !isHidden);
   const tables: Sheet[] = [];
@@ -206,10 +203,8 @@ async function chooseSheet(
   const [first] = [...tables, ...shown];
   if (first !== undefined) return first;
   if (sheets.length > 0)
-    throw invalid(
-      `All sheets of ${file.name} are hidden. Choose a sheet by name: ${listed(sheets.map(({ name }) => name))}.`,
-    );
-  throw invalid(`${file.name} has no sheet with data. Choose the workbook that contains the table.`);
+    throw invalid('sheetsHidden', { name: file.name, sheets: listed(sheets.map(({ name }) => name)) });
+  throw invalid('sheetsEmpty', { name: file.name });
 }
 
 const isCalled = (name: string, asked: string): boolean => name.trim().toLowerCase() === asked.trim().toLowerCase();

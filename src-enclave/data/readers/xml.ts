@@ -31,8 +31,7 @@ export class XmlReader {
     this.#file = file;
     this.#parser.on('openTag', (name, attributes) => {
       this.#waiting = 0;
-      if (++this.#depth > maximumDepth)
-        throw invalid(`${file} was not read, because its XML is nested more than ${maximumDepth} levels deep.`);
+      if (++this.#depth > maximumDepth) throw invalid('xmlTooDeep', { name: file, limit: String(maximumDepth) });
       open(local(name), () => decoded(attributes()), name);
     });
     this.#parser.on('closeTag', (name) => {
@@ -47,16 +46,13 @@ export class XmlReader {
         throw damagedDocument(file);
       });
     this.#parser.on('attention', () => {
-      throw invalid(
-        `${file} was not read, because it contains an XML document type declaration, which office documents do not use.`,
-      );
+      throw invalid('xmlDoctype', { name: file });
     });
   }
 
   write(chunk: string): void {
     this.#waiting += chunk.length;
-    if (this.#waiting > 4 * maximumLineBytes)
-      throw invalid(`${this.#file} was not read, because it contains a text that exceeds the size limit.`);
+    if (this.#waiting > 4 * maximumLineBytes) throw invalid('xmlTextTooLarge', { name: this.#file });
     this.#try(() => this.#parser.write(chunk));
   }
 
@@ -77,8 +73,7 @@ export class XmlReader {
   }
 }
 
-export const damagedDocument = (file: string): Failure =>
-  invalid(`${file} is damaged or incomplete. Copy it again, or open it and save it again.`);
+export const damagedDocument = (file: string): Failure => invalid('documentDamaged', { name: file });
 
 const local = (name: string): string => name.slice(name.indexOf(':') + 1);
 

@@ -52,8 +52,7 @@ export class ZipPackage {
         const { fileName, uncompressedSize: unpacked, compressedSize: packed } = entry;
         if (unpacked > maximumFileBytes || (unpacked > gzipFreeBytes && unpacked > packed * maximumGzipRatio))
           throw bomb(name);
-        if (entry.isEncrypted())
-          throw invalid(`${name} is password-protected. Save it without a password and choose it again.`);
+        if (entry.isEncrypted()) throw invalid('passwordProtected', { name });
         entries.set(fileName, entry);
       }
       return new ZipPackage(name, source, zip, entries);
@@ -128,7 +127,4 @@ export class ZipPackage {
   }
 }
 
-const bomb = (name: string): Failure =>
-  invalid(
-    `${name} was not read, because it is suspiciously large when decompressed. If you trust the file, open it and save it again.`,
-  );
+const bomb = (name: string): Failure => invalid('zipTooLarge', { name });

@@ -1,6 +1,6 @@
 // Adds a governance record. It is written to the audit log first and stored afterwards.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import type { AuditEvent } from '../../common/schemas/datasets/audit-event.ts';
 import { isSignedOff } from '../../common/schemas/datasets/dataset.ts';
 import type { GovernanceRecord } from '../../common/schemas/datasets/records.ts';
@@ -12,10 +12,7 @@ export async function addRecord({ records, datasets, log }: HospitalData, body: 
   // A consent repeats the steward's declaration about identifiers, so it must not exist before that declaration was made.
   const card = record.kind === 'consent' ? datasets.find(record.dataset, record.version)?.card : undefined;
   if (card !== undefined && !isSignedOff(card))
-    throw new Failure(
-      'record-invalid',
-      `The consent cannot be saved, because no data steward has signed version ${card.version} of ${card.dataset}. Sign the dataset in the app, under Data, and use its newest version.`,
-    );
+    throw failureFor('record-invalid', 'consentUnsignedData', { version: card.version, dataset: card.dataset });
   await log.append(auditOf(record));
   return records.add(body, nowMs);
 }

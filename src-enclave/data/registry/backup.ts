@@ -4,7 +4,7 @@
 
 import { z } from 'zod';
 import { dataFolders } from '../../common/base/data-root.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import { openAuditLog } from '../../security/ledger/audit-log.ts';
 import { auditEventSchema, type ReadAuditEvent } from '../../common/schemas/datasets/audit-event.ts';
@@ -59,10 +59,7 @@ export async function restoreBackup(
       );
       const forgotten = [...withdrawn].filter((id) => !known.has(id));
       if (forgotten.length > 0)
-        throw new Failure(
-          'not-permitted',
-          `Patients were withdrawn after this backup was made (${forgotten.slice(0, 5).join(', ')}), and restoring it would bring back their rows. Restore a newer backup, or import the data again.`,
-        );
+        throw failureFor('not-permitted', 'backupOutdated', { certificates: forgotten.slice(0, 5).join(', ') });
       // Do this before the rows are restored, so that they never exist without their privacy account.
       await carryAccounts(database, chain);
     });

@@ -3,6 +3,7 @@
 // ends.
 
 import { Failure, hasCode } from '../../common/base/failure.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import type { TaskDataset } from '../rows/task-data.ts';
 import type { AuditEvent } from '../../common/schemas/datasets/audit-event.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
@@ -229,10 +230,7 @@ async function openDataset(
       const before = isResumed && kind !== 'join' ? datasets.rowsUsedBy(name, dataset) : null;
       if (before !== null && before !== rowsUsed) {
         await withdrawSecrets({ run: name }, datasets);
-        throw new Failure(
-          'run-invalid',
-          `This run cannot be resumed, because patients were withdrawn from ${dataset} after it began. Start a new run, which will exclude their rows.`,
-        );
+        throw failureFor('run-invalid', 'resumeWithdrawn', { dataset });
       }
       if (model?.listsWords && !isResumed)
         expectNoWordListConflict(
@@ -313,19 +311,9 @@ async function unusedName(wanted: string, { datasets, log }: Registry): Promise<
 /** @param certificate The withdrawal that stopped the run, or null. */
 function expectNotStopped(certificate: string | null, { dataset, kind }: AccessRequest): void {
   if (certificate === null) return;
-  const why = `patients were withdrawn from ${dataset} (${certificate})`;
-  if (kind !== 'join')
-    throw new Failure(
-      'not-permitted',
-      `This run was stopped, because ${why}. Start a new run, which will exclude their rows.`,
-      {
-        withdrawal: certificate,
-      },
-    );
-  throw new Failure(
-    'people-withdrawn',
-    `This hospital stopped training, as the study requires, because ${why}. To resume without their rows, run the same command with --without-withdrawn.`,
-  );
+  const why = phrase('withdrawn', { dataset, certificate });
+  if (kind !== 'join') throw failureFor('not-permitted', 'runWithdrawn', { why }, { withdrawal: certificate });
+  throw failureFor('people-withdrawn', 'studyWithdrawn', { why });
 }
 
 /** Checks that the consent covers these study terms. Permission to use data locally does not permit sending anything derived from it. */
@@ -333,8 +321,5 @@ function expectSameTerms(data: Registry, question: Parameters<typeof permissionF
   const forTerms = permissionFor(question, data);
   if (forTerms.kind === 'permitted' || forTerms.reason !== 'consent-missing') return;
   requirePermission({ ...question, termsHash: undefined }, data);
-  throw new Failure(
-    'not-permitted',
-    `The consent for ${question.dataset} in the study ${question.study} does not cover the terms of this invitation. A data steward can sign a consent for these terms by joining with --sign "YOUR NAME".`,
-  );
+  throw failureFor('not-permitted', 'consentOtherTerms', { dataset: question.dataset, study: question.study });
 }

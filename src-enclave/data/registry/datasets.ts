@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { Failure } from '../../common/base/failure.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import type { Example, TaskDataset } from '../rows/task-data.ts';
 import {
   datasetCardSchema,
@@ -95,10 +96,7 @@ export class DatasetRegistry {
   /** @param recordIds The batches that `writeContent` returns. @throws Failure dataset-exists. */
   register(card: DatasetCard, state: 'ready' | 'awaiting-signature', recordIds: readonly Buffer[] = []): void {
     if (card.version !== this.nextVersion(card.dataset))
-      throw new Failure(
-        'dataset-exists',
-        `Version ${card.version} of ${card.dataset} already exists. Start the import again.`,
-      );
+      throw failureFor('dataset-exists', 'versionExists', { version: card.version, dataset: card.dataset });
     this.#vault.database.run('insert into dataset_version values (?, ?, ?, ?)', [
       card.dataset,
       card.version,
@@ -122,10 +120,10 @@ export class DatasetRegistry {
   version(dataset: string, version: number | null): RegisteredVersion {
     const found = this.find(dataset, version);
     if (found === null)
-      throw new Failure(
-        'dataset-missing',
-        `There is no dataset ${dataset}${version === null ? '' : ` version ${version}`} on this computer. Run cloister dataset list to see the available datasets.`,
-      );
+      throw failureFor('dataset-missing', 'datasetMissing', {
+        dataset,
+        version: version !== null && phrase('inVersion', { version }),
+      });
     return found;
   }
 

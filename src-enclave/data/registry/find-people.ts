@@ -1,7 +1,7 @@
 // Matches the person keys of a withdrawal against each dataset version, and reports the keys that match nobody. It changes nothing.
 
 import { createSecretKey, type KeyObject } from 'node:crypto';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import type { WithdrawalEffect } from '../../common/schemas/datasets/data-view.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { shortHash, personHash } from '../../security/storage/person-key.ts';
@@ -43,11 +43,7 @@ export class PeopleSearch {
 
   /** @throws Failure option-invalid if there are no keys or too many. */
   constructor(vault: Pick<Vault, 'subkey'>, keys: readonly string[]) {
-    if (keys.length > maxKeys)
-      throw new Failure(
-        'option-invalid',
-        'The list has more than 1,000,000 patient IDs. Withdraw the whole dataset instead.',
-      );
+    if (keys.length > maxKeys) throw failureFor('option-invalid', 'tooManyIds');
     this.#secret = createSecretKey(vault.subkey('person-key'));
     const asked = new Map<string, RequestedKey>();
     for (const [index, key] of keys.entries()) {
@@ -57,7 +53,7 @@ export class PeopleSearch {
       const hashes = writings.map((writing) => this.#hash(writing));
       asked.set(plain, { key: key.trim(), place: index + 1, plain, hashes, isKnown: false, foundAs: null });
     }
-    if (asked.size === 0) throw new Failure('option-invalid', 'No patient IDs were given. Enter one ID per line.');
+    if (asked.size === 0) throw failureFor('option-invalid', 'noIds');
     this.#requested = [...asked.values()];
   }
 

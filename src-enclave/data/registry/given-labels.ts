@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { sha256OfJson } from '../../common/base/digest.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { labelStateSchema } from '../../common/schemas/datasets/labelling.ts';
 import type { Vault } from '../../security/storage/vault.ts';
@@ -140,8 +140,5 @@ export function hasNewLabels(vault: Pick<Vault, 'database'>, newest: DatasetCard
  */
 export function expectLabelsKept(vault: Pick<Vault, 'database'>, newest: DatasetCard | undefined): void {
   if (newest === undefined || !hasNewLabels(vault, newest)) return;
-  throw new Failure(
-    'option-invalid',
-    `${newest.dataset} has labels that have not been saved to a dataset version yet. Finish labelling first, or choose another name for this import.`,
-  );
+  throw failureFor('option-invalid', 'labelsUnsaved', { dataset: newest.dataset });
 }

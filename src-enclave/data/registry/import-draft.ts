@@ -7,7 +7,8 @@ import { mkdir, readdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { sha256OfJson } from '../../common/base/digest.ts';
-import { asFailure, Failure, whileDoing } from '../../common/base/failure.ts';
+import { asFailure, type Failure, whileDoing } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { moveInto } from '../../common/base/move.ts';
 import { importFactsSchema } from '../../common/schemas/datasets/import-facts.ts';
@@ -126,7 +127,7 @@ export class ImportDrafts {
 }
 
 function missing(): Failure {
-  return new Failure('import-missing', 'This import no longer exists on this computer. Import the file again.');
+  return failureFor('import-missing', 'importMissing');
 }
 
 /** Returns a hash of all answers that determine the staged rows. */

@@ -3,7 +3,7 @@
 // only a new, further redacted version is signed, and the labels move to it.
 
 import { z } from 'zod';
-import { Failure } from '../../common/base/failure.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { ContentWriter } from '../import/build-content.ts';
 import { FindingDecisions } from '../import/finding-decisions.ts';
 import { MissedIdentifiers } from '../import/missed-identifiers.ts';
@@ -31,10 +31,13 @@ import type { LeftOut } from './stored-rows.ts';
 /** @throws Failure option-invalid if the dataset is already signed, and the failures of `cardToLabel`. */
 function unsignedCard(data: HospitalData, dataset: string, atMs: number): DatasetCard {
   const { card, state } = data.datasets.version(dataset, null);
-  if (isSignedOff(card)) throw new Failure('option-invalid', `${card.title} is already signed.`);
+  if (isSignedOff(card)) throw failureFor('option-invalid', 'alreadySigned', { title: card.title });
   if (card.form === undefined) return cardToLabel(data, dataset, atMs, { isSigning: true });
   if (state !== 'ready')
-    throw new Failure('not-permitted', `${card.title} cannot be signed, because its status is "${state}".`);
+    throw failureFor('not-permitted', 'cannotSign', {
+      title: card.title,
+      state: englishOr(state, phrase(`state-${state}`)),
+    });
   // Every version of a dataset with a form has all its letters. The time limit must not prevent the signature that lifts it.
   requireLocalUse({ ...card, signByMs: undefined }, data, atMs);
   return card;
@@ -142,7 +145,7 @@ async function signRedactedCopy(data: HospitalData, source: DatasetCard, review:
     const redact = source.form && (await redactForms(vault, asStaged(data, source), decisions));
     // The dataset may have been erased, or have got a version with more forms, while the copy was written.
     if (unsignedCard(data, dataset, atMs).version !== source.version)
-      throw new Failure('option-invalid', `${source.title} has a new version. Sign it again.`);
+      throw failureFor('option-invalid', 'signAgain', { title: source.title });
     vault.database.transaction(() => {
       datasets.register(card, 'ready');
       moveLabels(vault, source, card.version);

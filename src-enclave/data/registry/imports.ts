@@ -4,6 +4,7 @@
 import { basename } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure, throwIfCancelled } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { defaultMasked } from '../identifiers/default-redaction.ts';
 import type { Arrangement } from '../import/arrange-rows.ts';
 import { readOptionsOf, readSource } from '../import/read-source.ts';
@@ -220,8 +221,7 @@ export class Imports {
   }
 
   #staged(draft: Draft): Staged {
-    if (draft.stagedBy === null)
-      throw new Failure('option-invalid', 'The data has not been read yet. Complete the earlier steps.');
+    if (draft.stagedBy === null) throw failureFor('option-invalid', 'notReadYet');
     return { path: this.#drafts.stagingPath(draft.id), key: this.#drafts.key };
   }
 
@@ -342,11 +342,7 @@ export class Imports {
     await this.work(id, controls);
     let draft = await this.#drafts.read(id);
     const open = importProblems(draft).find(({ isBlocking }) => isBlocking);
-    if (open !== undefined)
-      throw new Failure(
-        'option-invalid',
-        `The import step ${open.step} is incomplete (${open.code}). Complete it, then sign.`,
-      );
+    if (open !== undefined) throw failureFor('option-invalid', 'stepIncomplete', { step: open.step, code: open.code });
     const last = this.#planned?.id === id && this.#planned.splitBy === draft.splitBy ? this.#planned : null;
     const arrangement = last?.arrangement ?? (await this.#plan(draft, controls));
     draft = await this.#drafts.read(id);

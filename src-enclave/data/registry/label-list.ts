@@ -1,7 +1,7 @@
 // Holds a dataset's labelled rows in memory, so that they can be checked and corrected without reading the stored version again.
 // It leaves out the rows of withdrawn people. Labels that were imported from a file can be confirmed but not changed.
 
-import { Failure } from '../../common/base/failure.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
 import type { LabelDecision, ListedLabel } from '../../common/schemas/datasets/label-review.ts';
 import { hasLabelSets, specOf, supports } from '../../common/schemas/tasks/index.ts';
@@ -30,7 +30,10 @@ export function cardToReview(data: HospitalData, dataset: string, atMs: number):
   const { card, state } = data.datasets.version(dataset, null);
   if ((card.toLabel ?? card.labelled) !== undefined) return cardToLabel(data, dataset, atMs);
   if (state !== 'ready')
-    throw new Failure('not-permitted', `${card.title} cannot be reviewed, because its status is "${state}".`);
+    throw failureFor('not-permitted', 'cannotReview', {
+      title: card.title,
+      state: englishOr(state, phrase(`state-${state}`)),
+    });
   requireLocalUse(card, data, atMs);
   return card;
 }
@@ -57,11 +60,7 @@ export class LabelList {
   /** @throws Failure dataset-missing, dataset-damaged, option-invalid, not-permitted. */
   static async open(data: HospitalData, dataset: string, atMs: number): Promise<LabelList> {
     const card = cardToReview(data, dataset, atMs);
-    if (!supports(card.task, 'labelling'))
-      throw new Failure(
-        'option-invalid',
-        `Labels can be checked for classification tasks, not for the task ${card.task}.`,
-      );
+    if (!supports(card.task, 'labelling')) throw failureFor('option-invalid', 'checkOtherTask', { task: card.task });
     const list = new LabelList(data, card);
     await list.#load();
     return list;
@@ -109,8 +108,7 @@ export class LabelList {
   /** @throws Failure option-invalid. */
   get(row: number): LabelledRow {
     const found = this.#rows.get(row);
-    if (found === undefined)
-      throw new Failure('option-invalid', 'This row has no label, or its patient has been withdrawn. Reopen the page.');
+    if (found === undefined) throw failureFor('option-invalid', 'rowWithoutLabel');
     return found;
   }
 
@@ -127,17 +125,14 @@ export class LabelList {
     const sorted = [...new Set(labels)].toSorted((a, b) => a - b);
     const isOne = !isComplete || hasLabelSets(this.card.task) || sorted.length === 1;
     if (!isOne || sorted.some((label) => label >= this.names.length))
-      throw new Failure('option-invalid', `The selected labels are not valid for ${this.card.title}. Reopen the page.`);
+      throw failureFor('option-invalid', 'labelsInvalid', { title: this.card.title });
     return sorted;
   }
 
   /** @throws Failure option-invalid if the labels were imported from a file. */
   expectEditable(): void {
     if (this.card.toLabel === undefined)
-      throw new Failure(
-        'option-invalid',
-        `The labels of ${this.card.title} were imported from a file. Correct them there, and import the file as a new version.`,
-      );
+      throw failureFor('option-invalid', 'labelsImported', { title: this.card.title });
   }
 
   /** Stores a reviewer's decision. A change is written to the audit log first. @throws Failure option-invalid, disk-full. */
@@ -152,7 +147,7 @@ export class LabelList {
       await log.append({ action: 'label.corrected', role: 'steward', outcome: 'done', object, counts: { version } });
       // A withdrawal may have happened during the wait, and must not be followed by a new record about the person.
       if (!this.isCurrent(dataset, atMs))
-        throw new Failure('option-invalid', `${this.card.title} has just changed. Correct the label again.`);
+        throw failureFor('option-invalid', 'correctAgain', { title: this.card.title });
     }
     vault.database.transaction(() => {
       if (isChanged) this.#store.correct({ row, labels, by }, atMs);

@@ -2,7 +2,7 @@
 // in the split that the import gave it. Training, studies and privacy accounts therefore never see an unlabelled row.
 
 import { createHash } from 'node:crypto';
-import { Failure } from '../../common/base/failure.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import { ContentWriter } from '../import/build-content.ts';
 import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
@@ -46,13 +46,12 @@ export function cardToLabel(
   const newest = datasets.version(dataset, null).card;
   const { card, state } = datasets.version(dataset, newest.labelled?.of ?? newest.version);
   const { toLabel } = card;
-  if (toLabel === undefined)
-    throw new Failure(
-      'option-invalid',
-      `${card.title} was imported with labels. To label it yourself, import it without a label column.`,
-    );
+  if (toLabel === undefined) throw failureFor('option-invalid', 'importedWithLabels', { title: card.title });
   if (state !== 'ready')
-    throw new Failure('not-permitted', `${card.title} cannot be labelled, because its status is "${state}".`);
+    throw failureFor('not-permitted', 'cannotLabel', {
+      title: card.title,
+      state: englishOr(state, phrase(`state-${state}`)),
+    });
   // A consent may name a labelled version and also covers later ones, so the newest version is the one to check.
   // The time limit for an unsigned dataset must not prevent the signature that lifts it.
   requireLocalUse(isSigning ? { ...newest, signByMs: undefined } : newest, { records }, atMs);
@@ -106,8 +105,7 @@ export async function keepLabels(
     const label = answered.get(row.row);
     return label?.state === 'given' ? [{ ...row, ...label }] : [];
   });
-  if (!hasEnoughLabels(given))
-    throw new Failure('data-empty', `${source.title} needs at least two different labels. Label more rows.`);
+  if (!hasEnoughLabels(given)) throw failureFor('data-empty', 'twoLabelsNeeded', { title: source.title });
   const writer = await ContentWriter.create(vault.content, source.task, toLabel.labels);
   const rows = { train: 0, validation: 0, test: 0 };
   const { sealed, labels, statistics } = await writer.whole(async () => {

@@ -2,7 +2,8 @@
 // required record must exist and be in force, and the first one that is not gives the reason for refusal.
 
 import { assertNever } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure, Phrase } from '../../common/base/failure.ts';
+import { englishOr, failureFor, inEnglish, phrase } from '../../common/i18n/failure-words.ts';
 import { coversVersion, isSignedOff, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { matchUse } from '../../common/schemas/datasets/duo.ts';
 import {
@@ -169,7 +170,7 @@ export function requirePermission(
 }
 
 const notUsable = (dataset: string, refusal: Refused): Failure =>
-  new Failure('not-permitted', `${dataset} cannot be used: ${describeRefusal(refusal)}`);
+  failureFor('not-permitted', 'notUsable', { dataset, why: refusalPhrase(refusal) });
 
 /**
  * Requires a registered dataset, which has an approval and a consent, for a real study. Plain files are allowed only in simulated studies.
@@ -177,55 +178,57 @@ const notUsable = (dataset: string, refusal: Refused): Failure =>
  */
 export function expectRegistered({ isSimulated }: { readonly isSimulated: boolean }, dataset: string | null): void {
   if (isSimulated || dataset !== null) return;
-  throw new Failure(
-    'not-permitted',
-    'This study accepts only registered datasets. Import the file with its approval and consent (cloister import), then join with --dataset and --sign. No data was read or sent.',
-  );
+  throw failureFor('not-permitted', 'studyNeedsDataset');
 }
 
 type Refused = Extract<Permission, { kind: 'refused' }>;
 
 /** Explains a refusal and its remedy. The text refers to records and never names a person. */
-export function describeRefusal({ reason, record, untilMs }: Refused): string {
-  const on = untilMs === null ? '' : ` on ${longDay(untilMs - 1)}`;
-  const firstDay = untilMs === null ? 'a later date' : longDay(untilMs);
+export const describeRefusal = (refusal: Refused): string => inEnglish(refusalPhrase(refusal));
+
+function refusalPhrase({ reason, record, untilMs }: Refused): Phrase {
+  const on = untilMs === null ? '' : phrase('onDay', { day: dayPhrase(untilMs - 1) });
+  const firstDay = untilMs === null ? phrase('laterDate') : dayPhrase(untilMs);
   switch (reason) {
     case 'dataset-unknown':
-      return 'there is no such dataset on this computer. Import it first.';
+      return phrase('datasetUnknown');
     case 'dataset-removed':
-      return 'its rows were removed. Import a new version.';
+      return phrase('datasetRemoved');
     case 'dataset-damaged':
-      return 'the stored copy does not match its checksum. Import it again, or restore a backup.';
+      return phrase('copyDamaged');
     case 'dataset-unsigned':
-      return 'a data steward’s signature is missing for this version. Sign the dataset in the app, under Data, and use its newest version.';
+      return phrase('datasetUnsigned');
     case 'sign-off-overdue':
-      return `the time for using it without a data steward’s signature ended${on}. Its rows and labels are kept. Sign or erase the dataset in the app, under Data.`;
+      return phrase('signOffOverdue', { on });
     case 'dataset-unlabelled':
-      return 'its rows have no labels yet. Label them in the app, under Data.';
+      return phrase('datasetUnlabelled');
     case 'study-unknown':
-      return `the project ${record ?? ''} is not registered. Add it with cloister record add.`;
+      return phrase('projectUnknown', { record });
     case 'study-not-started':
-      return `the project ${record ?? ''} does not start until ${firstDay}.`;
+      return phrase('projectNotStarted', { record, firstDay });
     case 'study-ended':
-      return `the project ${record ?? ''} ended${on}.`;
+      return phrase('projectEnded', { record, on });
     case 'consent-missing':
-      return `this version has no consent for the project ${record ?? ''}. A data steward can add one.`;
+      return phrase('consentMissing', { record });
     case 'consent-unsigned':
-      return `consent ${record ?? ''} needs the signature of a second data steward.`;
+      return phrase('consentUnsigned', { record });
     case 'consent-withdrawn':
-      return `consent ${record ?? ''} was withdrawn and no longer permits any use.`;
+      return phrase('consentWithdrawn', { record });
     case 'consent-expired':
-      return `consent ${record ?? ''} has not started yet or has expired (its validity ends${on}). A data steward can add a new consent.`;
+      return phrase('consentExpired', { record, on });
     case 'approval-missing':
-      return `approval ${record ?? ''} is not registered. Add it with cloister record add.`;
+      return phrase('approvalMissing', { record });
     case 'approval-not-yet-valid':
-      return `approval ${record ?? ''} only becomes valid on ${firstDay}.`;
+      return phrase('approvalNotYet', { record, firstDay });
     case 'approval-expired':
-      return `approval ${record ?? ''} expired${on}. Add the new approval and a consent that refers to it.`;
+      return phrase('approvalExpired', { record, on });
     case 'agreement-expired':
-      return `the data-use agreement ${record ?? ''} ${untilMs === null ? 'is not registered' : `expired${on}`}. Add a valid agreement and a consent that refers to it.`;
+      return phrase('agreementExpired', {
+        record,
+        problem: untilMs === null ? phrase('notRegistered') : phrase('expired', { on }),
+      });
     case 'use-conflict':
-      return `the project's purpose conflicts with the dataset's permitted uses (${record ?? ''}).`;
+      return phrase('useConflict', { record });
     default:
       return assertNever(reason);
   }
@@ -243,6 +246,8 @@ function endOf(day: string): number {
   return date.getTime();
 }
 
-function longDay(atMs: number): string {
-  return new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric' }).format(atMs);
+function dayPhrase(atMs: number): Phrase {
+  const english = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', year: 'numeric' }).format(atMs);
+  // Swedish dates have the form of ISO 8601, which every language can show.
+  return englishOr(english, new Date(atMs).toLocaleDateString('sv'));
 }

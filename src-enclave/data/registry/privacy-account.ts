@@ -2,7 +2,8 @@
 // audit log, so restoring a backup cannot reset it, and datasets about the same people share one. Steps are recorded before they are taken.
 
 import { z } from 'zod';
-import { Failure, type Wording } from '../../common/base/failure.ts';
+import type { Failure, Wording } from '../../common/base/failure.ts';
+import { failureFor, phrase, quantity } from '../../common/i18n/failure-words.ts';
 import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import type { AuditLog } from '../../security/ledger/audit-log.ts';
 import type { HistoryEntry } from '../../security/ledger/data-history.ts';
@@ -262,23 +263,22 @@ function take(spending: Spending, { dataset, run }: Learner, learning: PrivacySp
   const spent = budget === null ? 0 : spending.epsilon;
   spending.take(run, learning, added);
   if (budget !== null && spending.epsilon > budget.epsilon + rounding)
-    throw new Failure(
-      'not-permitted',
-      `This training would exceed the privacy budget of ${named(dataset, spending)}: ε ${formatEpsilon(spent)} of ${formatEpsilon(budget.epsilon)} is spent, and the total would rise to ${formatEpsilon(spending.epsilon)}. The training was not allowed to proceed. Use a smaller --epsilon (more noise), or stop training on this dataset.`,
-    );
+    throw failureFor('not-permitted', 'budgetExceeded', {
+      dataset: named(dataset, spending),
+      spent: quantity(formatEpsilon(spent)),
+      budget: quantity(formatEpsilon(budget.epsilon)),
+      total: quantity(formatEpsilon(spending.epsilon)),
+    });
   return added;
 }
 
 type Learner = { readonly dataset: string; readonly run: string; readonly related?: Related };
 
 const named = (dataset: string, { sharedWith }: Spending): Wording =>
-  sharedWith.length === 0 ? dataset : `${dataset} (which has patients in common with ${sharedWith.join(', ')})`;
+  sharedWith.length === 0 ? dataset : phrase('sharesPatients', { dataset, others: sharedWith.join(', ') });
 
-function dpRequiredFailure(dataset: string, { epsilon }: WantedPrivacy): Failure {
-  return new Failure(
-    'not-permitted',
-    `${dataset} has a privacy budget (ε ${formatEpsilon(epsilon)}), so training on it requires differential privacy. Train with --epsilon, or in a study that uses differential privacy.`,
-  );
+function dpRequiredFailure(dataset: Wording, { epsilon }: WantedPrivacy): Failure {
+  return failureFor('not-permitted', 'privacyRequired', { dataset, epsilon: quantity(formatEpsilon(epsilon)) });
 }
 
 /**

@@ -2,7 +2,8 @@
 // consent can receive a second signature or be withdrawn. Other records expire or are superseded.
 
 import { z } from 'zod';
-import { Failure } from '../../common/base/failure.ts';
+import { Failure, type Phrase, type Wording } from '../../common/base/failure.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import {
   recordSchema,
   type Approval,
@@ -58,24 +59,23 @@ export class Records {
       throw invalid(`${issue?.path.join('.') || 'kind'}: ${issue?.message ?? 'is invalid'}`);
     }
     const record = parsed.data;
-    if (this.find(record.id) !== null)
-      throw invalid(`a record with the ID ${record.id} already exists; choose another ID`);
+    if (this.find(record.id) !== null) throw invalid(phrase('recordExists', { id: record.id }));
     return { record, warnings: this.#crossCheck(record) };
   }
 
   #crossCheck(record: GovernanceRecord): readonly RecordWarning[] {
     switch (record.kind) {
       case 'study':
-        inOrder(record.startsOn, record.endsOn, 'the study ends before it starts');
+        inOrder(record.startsOn, record.endsOn, phrase('studyOrder'));
         if (record.uses.research.includes('disease') && record.uses.disease === null)
-          throw invalid('uses.disease is required for a disease-specific study');
+          throw invalid(phrase('diseaseNeeded'));
         return [];
       case 'approval': {
-        inOrder(record.validFrom, record.validUntil, 'the approval ends before it starts');
+        inOrder(record.validFrom, record.validUntil, phrase('approvalOrder'));
         return record.studies.flatMap((id) => endsBefore(record, this.get(id, 'study')));
       }
       case 'agreement':
-        inOrder(record.signedOn, record.validUntil, 'the agreement ends before it was signed');
+        inOrder(record.signedOn, record.validUntil, phrase('agreementOrder'));
         for (const id of record.studies) this.get(id, 'study');
         return [];
       case 'consent':
@@ -84,20 +84,18 @@ export class Records {
   }
 
   #checkConsent(consent: Consent): readonly RecordWarning[] {
-    inOrder(consent.validFrom, consent.validUntil, 'the consent ends before it starts');
+    inOrder(consent.validFrom, consent.validUntil, phrase('consentOrder'));
     const study = this.get(consent.study, 'study');
     const approval = this.get(consent.approval, 'approval');
     if (!approval.studies.includes(study.id))
-      throw invalid(`the approval ${approval.number} does not cover the study ${study.id}`);
+      throw invalid(phrase('approvalOtherStudy', { approval: approval.number, study: study.id }));
     if (consent.validUntil > approval.validUntil)
-      throw invalid(
-        `a consent cannot last longer than its approval: ${approval.number} ends on ${approval.validUntil}; choose that date or an earlier one`,
-      );
+      throw invalid(phrase('consentOutlives', { approval: approval.number, until: approval.validUntil }));
     if (consent.agreement !== null && !this.get(consent.agreement, 'agreement').studies.includes(study.id))
-      throw invalid(`the agreement ${consent.agreement} does not cover the study ${study.id}`);
+      throw invalid(phrase('agreementOtherStudy', { agreement: consent.agreement, study: study.id }));
     const [first, second] = consent.signatures;
     if (first !== undefined && second !== undefined && plain(first.name) === plain(second.name))
-      throw invalid('the two signatures must be from different people');
+      throw invalid(phrase('sameSigner'));
     return endsBefore(approval, study);
   }
 
@@ -135,9 +133,8 @@ export class Records {
   signSecond(id: string, name: string, atMs: number): Consent {
     const consent = this.get(id, 'consent');
     const [first] = consent.signatures;
-    if (consent.signatures.length > 1) throw invalid('the consent already has two signatures');
-    if (first !== undefined && plain(first.name) === plain(name))
-      throw invalid('the two signatures must be from different people');
+    if (consent.signatures.length > 1) throw invalid(phrase('signedTwice'));
+    if (first !== undefined && plain(first.name) === plain(name)) throw invalid(phrase('sameSigner'));
     return this.#replace({ ...consent, signatures: [...consent.signatures, { name, role: 'second-steward', atMs }] });
   }
 
@@ -165,7 +162,7 @@ function isOfKind<K extends Kind>(record: GovernanceRecord, kind: K): record is 
 
 const plain = (name: string): string => name.trim().normalize('NFKC').toLowerCase();
 
-function inOrder(from: string, to: string, wrong: string): void {
+function inOrder(from: string, to: string, wrong: Phrase): void {
   if (from > to) throw invalid(wrong);
 }
 
@@ -175,6 +172,6 @@ function endsBefore(approval: Approval, study: StudyEntry): readonly RecordWarni
     : [];
 }
 
-function invalid(wrong: string): Failure {
-  return new Failure('record-invalid', `The record cannot be saved: ${wrong}.`);
+function invalid(wrong: Wording): Failure {
+  return failureFor('record-invalid', 'recordInvalid', { problem: wrong });
 }

@@ -1,11 +1,12 @@
 // Stores the forms that people have reviewed among a version's given labels, and creates the dataset's next version from them. That version
 // has all rows of the previous one except those of withdrawn people, each in the same split.
 
-import { Failure } from '../../common/base/failure.ts';
+import type { Failure } from '../../common/base/failure.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { ContentWriter } from '../import/build-content.ts';
 import type { ReviewedForm } from '../../common/ipc/form-review-calls.ts';
 import { importedVersionOf, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
-import { fieldFailure, type Form } from '../../common/schemas/tasks/fields/form.ts';
+import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { outcomeOf, statedIn, unfilled } from '../../common/schemas/tasks/fields/index.ts';
 import { typedValue } from '../../common/schemas/tasks/fields/typed-value.ts';
 import { FormDrafts } from './form-drafts.ts';
@@ -29,12 +30,11 @@ type Place = Pick<ReviewedForm, 'dataset' | 'version' | 'row'>;
 export function formCard(data: Registry, dataset: string, atMs: number, expected?: number): FormCard {
   const { card, state } = data.datasets.version(dataset, null);
   const { form, title, version } = card;
-  if (form === undefined) throw new Failure('option-invalid', `${title} was not imported for structured extraction.`);
+  if (form === undefined) throw failureFor('option-invalid', 'notForForms', { title });
   if (state !== 'ready')
-    throw new Failure('not-permitted', `${title} cannot be reviewed, because its status is "${state}".`);
+    throw failureFor('not-permitted', 'cannotReview', { title, state: englishOr(state, phrase(`state-${state}`)) });
   requireLocalUse(card, data, atMs);
-  if (expected !== undefined && expected !== version)
-    throw new Failure('option-invalid', `${title} has a new version. Start the review again.`);
+  if (expected !== undefined && expected !== version) throw failureFor('option-invalid', 'reviewAgain', { title });
   return { ...card, form };
 }
 
@@ -42,7 +42,7 @@ export function formCard(data: Registry, dataset: string, atMs: number, expected
 export const currentRows = (data: Registry, card: DatasetCard): AsyncGenerator<PooledRow> =>
   numberedRows(data, card, leftOutOf(data.vault, card.dataset));
 
-const noRow = (): Failure => new Failure('option-invalid', 'This letter is no longer in the dataset. Skip it.');
+const noRow = (): Failure => failureFor('option-invalid', 'letterGone');
 
 /** @throws Failure option-invalid if there is no such row or its patient has been withdrawn, and those of `formCard`. */
 export async function formRow(data: Registry, { dataset, version, row }: Place, atMs: number) {
@@ -67,10 +67,7 @@ export async function formRow(data: Registry, { dataset, version, row }: Place, 
 function expectWholeForm({ form }: FormCard, outcome: string, reviewed: readonly { readonly name: string }[]): void {
   const missing = form.fields.find((field) => !reviewed.some(({ name }) => name === field.name));
   if (outcome === unfilled && missing !== undefined)
-    throw new Failure(
-      'form-incomplete',
-      `This letter has no form yet, and the review lacks the field "${missing.name}", which would be stored as "not stated". Fill the whole form.`,
-    );
+    throw failureFor('form-incomplete', 'formIncomplete', { field: missing.name });
 }
 
 /** Stores a reviewed form, after writing it to the audit log. @throws Failure option-invalid, form-incomplete, disk-full, and those of `formRow`. */
@@ -80,8 +77,7 @@ export async function saveForm(data: Registry, { entries, by, ...place }: Review
   const values = entries.map(({ name, entry }) => {
     const field = card.form.fields.find((one) => one.name === name);
     const value = field && typedValue(field, entry, stored.first);
-    if (field === undefined || value === undefined)
-      throw fieldFailure(name, 'cannot have this value. Correct it, or leave it empty.', 'option-invalid');
+    if (field === undefined || value === undefined) throw failureFor('option-invalid', 'fieldValue', { field: name });
     return [name, value, field.type === 'text'] as const;
   });
   const before = store.outcomes().get(place.row) ?? stored.outcome;
@@ -164,8 +160,7 @@ export async function keepForms(data: Registry, dataset: string, atMs: number): 
   };
   const expectCurrent = (): void => {
     formCard(data, dataset, atMs, source.version);
-    if (store.revision() !== revision)
-      throw new Failure('option-invalid', `A form of ${source.title} has just been saved. Try again.`);
+    if (store.revision() !== revision) throw failureFor('option-invalid', 'formJustSaved', { title: source.title });
   };
   await registerLabelled(data, card, { reviewed: marks.length }, expectCurrent, () => {
     const [next, drafts] = [new GivenLabels(vault, card), new FormDrafts(vault, source)];

@@ -1,7 +1,7 @@
 // Reads a version's stored rows, verifies them against its hash, and converts them to a dataset for training.
 
 import { createHash } from 'node:crypto';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, failureWith, phrase } from '../../common/i18n/failure-words.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { expectMayReadRows } from '../../security/confinement/row-guard.ts';
 import { linesOf } from '../import/staging.ts';
@@ -44,11 +44,7 @@ export async function* rowsOfContent(
     }
   };
   for await (const line of linesOf(hashed())) yield datasetRowSchema.parse(parseJsonBytes(line));
-  if (hash.digest('hex') !== card.contentSha256)
-    throw new Failure(
-      'dataset-damaged',
-      'The stored dataset does not match its checksum, so it was not used. Import it again, or restore a backup.',
-    );
+  if (hash.digest('hex') !== card.contentSha256) throw failureFor('dataset-damaged', 'datasetDamaged');
 }
 
 /**
@@ -94,11 +90,9 @@ export async function taskDatasetOf(
     );
   }
   if (examples.train.length === 0)
-    throw new Failure(
+    throw failureWith(
       'data-empty',
-      withoutLabel > 0
-        ? `No training row of ${card.title} has a form that is filled in. Review its forms in the app first.`
-        : `${card.title} has no training rows left. Import a version with more rows.`,
+      withoutLabel > 0 ? phrase('noFilledForms', { title: card.title }) : phrase('noRowsLeft', { title: card.title }),
     );
   return {
     name: `${card.dataset} version ${card.version}`,

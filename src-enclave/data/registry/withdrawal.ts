@@ -3,7 +3,8 @@
 
 import { z } from 'zod';
 import { canonicalJson } from '../../common/base/digest.ts';
-import { Failure, orFail } from '../../common/base/failure.ts';
+import { orFail } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import { verifierOf } from '../../security/ledger/device-key.ts';
@@ -158,11 +159,7 @@ export function runsToRetrain(
       const { kind, folder, study } = datasets.placeOf(run) ?? { kind: 'join', folder: null, study: null };
       return kind === 'join' || folder === null || study === testRunStudy ? [] : [{ run, kind, folder }];
     });
-  if (found.length === 0)
-    throw new Failure(
-      'run-missing',
-      `The certificate ${id} lists no matching run that this computer can retrain. A federated study must be retrained by its study office.`,
-    );
+  if (found.length === 0) throw failureFor('run-missing', 'nothingToRetrain', { id });
   return found;
 }
 
@@ -175,7 +172,7 @@ export function listCertificates(vault: Pick<Vault, 'database'>): readonly Signe
 /** @throws Failure record-missing. */
 export function certificateOf(vault: Pick<Vault, 'database'>, id: string): SignedCertificate {
   const found = listCertificates(vault).find(({ certificate }) => certificate.id === id);
-  if (found === undefined) throw new Failure('record-missing', `There is no certificate ${id} on this computer.`);
+  if (found === undefined) throw failureFor('record-missing', 'certificateMissing', { id });
   return found;
 }
 

@@ -4,7 +4,7 @@
 
 import { createHash } from 'node:crypto';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { createRandom } from '../../common/base/random.ts';
 import type { Parts } from './split.ts';
 import type { RowTexts } from './task-rows.ts';
@@ -87,8 +87,5 @@ export function partitionByHash(
     }
     if (parts.every((part) => part.length > 0)) return parts;
   }
-  throw new Failure(
-    'too-many-hospitals',
-    `With --epsilon, each person belongs to one hospital, and ${people} people could not be divided among ${hospitals} hospitals. Use fewer hospitals or more data.`,
-  );
+  throw failureFor('too-many-hospitals', 'peopleTooFew', { people: String(people), hospitals });
 }

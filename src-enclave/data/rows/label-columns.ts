@@ -1,7 +1,8 @@
 // Recognises the form of a multi-label source's label columns from a sample, and reads each record's labels in that form. A column holds
 // lists of labels, multi-hot vectors, or answers for the one label that the column is named after. A value is never given a guessed meaning.
 
-import { Failure } from '../../common/base/failure.ts';
+import { Failure, type Phrase } from '../../common/base/failure.ts';
+import { englishOr, failureFor, inEnglish, phrase, sentenceOf } from '../../common/i18n/failure-words.ts';
 import { labelOf } from '../../common/schemas/datasets/label-spelling.ts';
 import {
   areCommaSeparated,
@@ -93,16 +94,16 @@ function answerColumns(columns: readonly Column[], known: readonly string[], isL
 
 /** A column's labels in one record, or null if the row is to be left out. */
 type CellReader = (cell: string, record: NumberedRecord) => readonly string[] | null;
-type Asked = { rows: number; readonly written: string; readonly place: string; readonly isOpen: boolean };
+type Asked = { rows: number; readonly written: string; readonly place: Phrase; readonly isOpen: boolean };
 
-const placeOf = ({ line, file }: NumberedRecord): string => `Line ${line} of ${file}`;
+const placeOf = ({ line, file }: NumberedRecord): Phrase => phrase('lineOf', { line: String(line), name: file });
 
 /** The failure for values whose meaning is unknown. An import asks its questions instead of showing its message. */
 export class OpenValues extends Failure {
   readonly questions: readonly ValueQuestion[];
 
-  constructor(message: string, questions: readonly ValueQuestion[]) {
-    super('data-invalid', message);
+  constructor(said: Phrase, questions: readonly ValueQuestion[]) {
+    super('data-invalid', inEnglish(said), { sentence: sentenceOf(said) });
     this.questions = questions;
   }
 }
@@ -170,9 +171,7 @@ export class LabelColumns {
     if (unsafe !== undefined) throw notAnAnswer(unsafe.place, unsafe.column);
     const template = [...new Set(open.map(({ written }) => `${written}=…`))].join();
     throw new OpenValues(
-      `${first.place} has a value other than yes or no in the column "${first.column}". Say what each value means with ` +
-        `--label-values "${template}", or import the file to be asked. Replace each … with yes, no, skip (leave the row out) or ` +
-        'label (the value is itself a label). COLUMN:VALUE=… applies to one column only.',
+      phrase('openValues', { place: first.place, column: first.column, template: englishOr(template) }),
       questions,
     );
   }
@@ -232,10 +231,7 @@ export class LabelColumns {
       entries.every((entry) => /^(?:[01]|0?\.\d+|1\.0+|[\d.]+e[+-]\d+)$/.test(entry)) &&
       entries.some((entry) => entry.length > 1)
     )
-      throw new Failure(
-        'data-invalid',
-        `The column "${column}" contains lists of scores or probabilities. Convert them to 0 and 1, or to the names of the labels.`,
-      );
+      throw failureFor('data-invalid', 'scoreLists', { column });
     if (hasCommas) this.notes.push(noteOf('labels-commas', { column }));
     return (cell, record) => {
       if (cell === '' || isMissing(cell)) return [];
@@ -243,12 +239,7 @@ export class LabelColumns {
       const isList = bracketedList(cell) !== null;
       const isDamaged =
         !isList && (hasListSyntax(cell) || (/^\[.*\]$|^\{.*\}$/s.test(cell) && !/^\[[^[\]]+\].*\[/.test(cell)));
-      if (isDamaged)
-        throw new Failure(
-          'data-invalid',
-          `${placeOf(record)} has an incomplete or unsupported list in the column "${column}": its brackets or quotes would become ` +
-            'part of a label. Use a list in JSON, Python, NumPy, R or Label Studio format, or separate the labels with semicolons.',
-        );
+      if (isDamaged) throw failureFor('data-invalid', 'damagedList', { place: placeOf(record), column });
       this.#check?.addSplit(labels, isList ? cell : '', record.line);
       return labels;
     };
@@ -260,28 +251,23 @@ export class LabelColumns {
     const names =
       given === undefined || isOneOfSeveral || given.every((name) => places.includes(name)) ? places : given;
     if (names.length !== length)
-      throw new Failure(
-        'option-invalid',
-        `The column "${column}" contains multi-hot vectors with ${length} positions, but ${names.length} labels are named. Name one label for each position, in order.`,
-      );
+      throw failureFor('option-invalid', 'vectorNames', {
+        column,
+        positions: String(length),
+        names: String(names.length),
+      });
     const shown = `${names.slice(0, 20).join(', ')}${length > 20 ? ', …' : ''}`;
     this.notes.push(noteOf('labels-vectors', { column, positions: length, labels: shown }));
     const values = [...new Set(lists.flatMap(withBitsApart).map(valueKey))];
     const read = this.#answerReader(column, values, values);
     return (entries: readonly string[], record: NumberedRecord): readonly string[] | null => {
       if (entries.length !== length && entries.length > 0)
-        throw new Failure(
-          'data-invalid',
-          `${placeOf(record)} does not have ${length} positions in the column "${column}", as the other multi-hot vectors do. Give every row one value for each label.`,
-        );
+        throw failureFor('data-invalid', 'vectorLength', { place: placeOf(record), positions: String(length), column });
       const labels = entries.map((entry, at) => read(entry, names[at] ?? '', record));
       return labels.every((list) => list !== null) ? labels.flat() : null;
     };
   }
 }
 
-const notAnAnswer = (place: string, column: string): Failure =>
-  new Failure(
-    'data-invalid',
-    `${place} has a value other than yes or no in the column "${column}". Enter 1 if the label applies, and 0 or nothing if it does not.`,
-  );
+const notAnAnswer = (place: Phrase, column: string): Failure =>
+  failureFor('data-invalid', 'notYesOrNo', { place, column });

@@ -2,7 +2,7 @@
 // of codes, or a second table joined by an ID. In every case they become a single list in the label field.
 
 import { basename } from 'node:path';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, failureWith, phrase } from '../../common/i18n/failure-words.ts';
 import { labelOf } from '../../common/schemas/datasets/label-spelling.ts';
 import { outcomeOf, unknownLabels } from '../../common/schemas/tasks/multi-label/index.ts';
 import type { ValueQuestion } from '../../common/schemas/tasks/multi-label/label-values.ts';
@@ -48,11 +48,12 @@ async function resolveColumns(path: string, names: readonly string[], asked: str
   const pattern = new RegExp(`^${asked.replaceAll(/[$()+.?[\\\]^{|}]/g, '\\$&').replaceAll(/\*+/g, '.*')}$`, 'i');
   const matching = names.filter((name) => pattern.test(name));
   if (matching.length > 0) return matching;
-  const { quoteIfSafe } = await import('../readers/safe-to-quote.ts');
-  throw new Failure(
-    'option-invalid',
-    `${basename(path)} has no column "${asked}". Its columns are: ${quoteIfSafe(names)}.`,
-  );
+  const { listIfSafe } = await import('../readers/safe-to-quote.ts');
+  throw failureFor('option-invalid', 'columnMissing', {
+    name: basename(path),
+    column: asked,
+    columns: listIfSafe(names),
+  });
 }
 
 /**
@@ -150,11 +151,11 @@ export async function* readLabelSets(
   notes.push(...labels.notes);
   const file = basename(table?.path ?? path);
   if (count === rows && maxRows === null)
-    throw new Failure(
+    throw failureWith(
       'data-empty',
       table && unjoined.size === byId?.size
-        ? `No value of "${theirs}" in ${file} matches a value of "${ours}" in ${basename(path)}. Use --join to choose the ID column that both files share.`
-        : `No row of ${file} has a label in "${columns.join(', ')}". Choose the column that contains the labels.`,
+        ? phrase('joinUnmatched', { theirs, table: file, ours, name: basename(path) })
+        : phrase('noLabels', { name: file, columns: columns.join(', ') }),
     );
   if (count > 0) notes.push(noteOf('labels-none', { count }));
   if (unjoined.size > 0 && maxRows === null) notes.push(noteOf('labels-unjoined', { count: unjoined.size, file }));

@@ -1,7 +1,7 @@
 // Matches the labels of a file or a dataset to the expected labels of a study, an adapter or `--labels`. A code that differs from an
 // expected one only in punctuation is never dropped as an unrelated label, because its cases would be learned as negatives.
 
-import { Failure } from '../../common/base/failure.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { LabelSpelling, type SimilarLabel } from '../../common/schemas/datasets/label-spelling.ts';
 import { classInCell } from '../../common/schemas/tasks/multi-label/label-lists.ts';
 import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
@@ -57,15 +57,22 @@ export function matchLabels({ source, found, expected, labelOf, dropsOthers, row
   // These labels are safe to quote, because they have the letters and digits of expected labels.
   const resembling = similar.slice(0, 30).map(({ label, candidates }) => {
     const rows = rowsWith(label);
-    return `${label} (${rows} ${rows === 1 ? 'row' : 'rows'}) resembles ${candidates.join(' or ')}`;
+    return phrase('resembles', {
+      label,
+      rows: String(rows),
+      count: rows,
+      candidates: englishOr(candidates.join(' or '), candidates),
+    });
   });
   const labels = similar.map(({ label }) => label);
   const advice =
     labelOf === undefined
       ? 'Correct the codes in the file, or add them to --labels if they are different codes.'
       : `If they are the same codes, add ${mapTemplate(labels, similar)}.${dropsOthers ? ` To leave a code out, map it to nothing, as in --map "${labels[0]}=".` : ''}`;
-  throw new Failure(
-    'label-unknown',
-    `${source} has codes that differ from the ${labelOf === undefined ? 'expected' : 'study’s'} labels only in punctuation or trailing zeros: ${resembling.join('; ')}. ${advice}`,
-  );
+  throw failureFor('label-unknown', 'similarCodes', {
+    name: source,
+    expected: phrase(labelOf === undefined ? 'expectedLabels' : 'studyLabels'),
+    resembling: { code: 'values.clauses', args: { parts: resembling } },
+    advice: englishOr(advice, phrase('correctCodes')),
+  });
 }

@@ -3,7 +3,7 @@
 
 import { groupBy } from '../../common/base/group-by.ts';
 import { expectDefined, expectPositiveInteger } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import type { Random } from '../../common/base/random.ts';
 import type { RowTarget } from '../../common/schemas/tasks/spec.ts';
 
@@ -52,11 +52,12 @@ export function partitionDirichlet(
     }
     if (parts.every((part) => part.length >= minimum)) return parts.map(ascending);
   }
-  throw new Failure(
-    'too-many-hospitals',
-    `With dirichlet:${alpha}, ${labels.length} examples could not be divided so that each of ${hospitals} ` +
-      `hospitals has at least ${minimum}. Use fewer hospitals, a larger ALPHA or more data.`,
-  );
+  throw failureFor('too-many-hospitals', 'dirichletFailed', {
+    alpha: String(alpha),
+    examples: String(labels.length),
+    hospitals,
+    minimum,
+  });
 }
 
 export const labelsOfRow = ({ label, annotations = [] }: RowTarget): readonly number[] =>
@@ -80,10 +81,11 @@ function expectEnough(examples: number, hospitals: number, minimum: number): voi
   expectPositiveInteger(hospitals, 'hospitals');
   expectPositiveInteger(minimum, 'minimum');
   if (hospitals * minimum <= examples) return;
-  throw new Failure(
-    'too-many-hospitals',
-    `${examples} training examples are too few for ${hospitals} hospitals. Use at most ${Math.floor(examples / minimum)} hospitals, or more data.`,
-  );
+  throw failureFor('too-many-hospitals', 'examplesTooFew', {
+    examples: String(examples),
+    hospitals,
+    limit: Math.floor(examples / minimum),
+  });
 }
 
 const ascending = (indices: readonly number[]): number[] => [...indices].sort((left, right) => left - right);

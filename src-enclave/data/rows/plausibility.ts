@@ -2,7 +2,7 @@
 // while the rows stream past, and keeps no text. Only strong evidence becomes a doubt (common/schemas/datasets/plausibility.ts), because scripts
 // that train on unusual but correct data must keep working. The readers report what only they can see, such as where they split a cell.
 
-import { Failure } from '../../common/base/failure.ts';
+import { englishOr, failureFor, notesPhrase, phrase } from '../../common/i18n/failure-words.ts';
 import { numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { isDoubt } from '../../common/schemas/datasets/plausibility.ts';
 import {
@@ -291,10 +291,11 @@ export function expectPlausible(
   isConfirmed: boolean | undefined,
   remedy = 'add --confirm-reading',
 ): void {
-  const doubts = notes.filter(isDoubt).map(({ message }) => message);
+  const doubts = notes.filter(isDoubt);
   if (doubts.length === 0 || isConfirmed === true) return;
-  throw new Failure(
-    'data-invalid',
-    `${name} may have been misread. ${doubts.join(' ')} If the data was read correctly, ${remedy}.`,
-  );
+  throw failureFor('data-invalid', 'misread', {
+    name,
+    doubts: notesPhrase(doubts),
+    remedy: englishOr(remedy, phrase('confirmReading')),
+  });
 }

@@ -1,7 +1,7 @@
 // Parses each row's target during one read of a source. Targets with offsets into the text are validated against it, and any warnings are
 // reported with the first affected rows.
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import type { TargetSpec } from '../../common/schemas/tasks/spec.ts';
 import { type DataNote, noteOf } from '../../common/i18n/note-words.ts';
 import type { PlausibilityCheck } from './plausibility.ts';
@@ -33,7 +33,12 @@ export class RowOutcomes {
     if (offsets === undefined || cell.trim() === '' || text.trim() === '') return read(cell);
     const checked = offsets.checked(cell, text);
     if ('wrong' in checked)
-      throw new Failure('data-invalid', `Row ${row + 1} (${file}, line ${line}): ${checked.wrong}`);
+      throw failureFor('data-invalid', 'atRow', {
+        row: String(row + 1),
+        name: file,
+        line: String(line),
+        problem: checked.wrong,
+      });
     this.#check?.addSpans(checked.cuts);
     for (const code of [...checked.remarks, ...(this.#isContradicted(text, checked.outcome) ? ['spans-differ'] : [])]) {
       const seen = this.#remarked.get(code) ?? { count: 0, rows: [] };

@@ -6,7 +6,8 @@ import { readFile, stat } from 'node:fs/promises';
 
 import { z } from 'zod';
 
-import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
+import { asFailure, type Failure, hasCode, type Phrase } from '../../common/base/failure.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import type { Random } from '../../common/base/random.ts';
 import { groupByLabel } from './partition.ts';
@@ -49,45 +50,32 @@ function parseRatio(text: string): Ratio {
   const [train = Number.NaN, second = Number.NaN, third = null] = shares;
   const total = shares.reduce((sum, share) => sum + share, 0);
   if (shares.length > 3 || shares.some((share) => !(share >= 0)) || !(train > 0) || !Number.isFinite(total))
-    throw new Failure(
-      'option-invalid',
-      `The split "${text}" is not a ratio. Use 80/10/10 (training, validation, test), 80/20 or 0.8, or give the path of a split file.`,
-    );
+    throw failureFor('option-invalid', 'notARatio', { text });
   return { kind: 'ratio', train: train / total, validation: third === null ? 0 : second / total };
 }
 
 async function readSplitFile(path: string): Promise<FixedSplit> {
-  const invalid = (wrong: string): Failure => new Failure('data-invalid', `The split file ${path} ${wrong}`);
+  const invalid = (wrong: Phrase): Failure => failureFor('data-invalid', 'splitFile', { name: path, problem: wrong });
   const content = await readBounded(path).catch((error: unknown) => {
     if (hasCode(error, 'ENOENT', 'ENOTDIR'))
-      throw new Failure(
-        'data-missing',
-        `The split file ${path} does not exist. Check the path, or give a ratio such as 80/10/10.`,
-        {
-          cause: error,
-        },
-      );
+      throw failureFor('data-missing', 'splitFileMissing', { name: path }, { cause: error });
     throw asFailure(error, `reading ${path}`);
   });
-  if (content === null)
-    throw invalid('is not a regular file, or is larger than 256 MiB. Give the path of the JSON file itself.');
+  if (content === null) throw invalid(phrase('splitNotAFile'));
   let value: unknown;
   try {
     value = JSON.parse(content);
   } catch {
-    throw invalid('is not valid JSON. It must be {"train":[…],"val":[…],"test":[…]} with row numbers from 0.');
+    throw invalid(phrase('splitNotJson'));
   }
   const parsed = splitFileSchema.safeParse(value);
   if (!parsed.success) {
     const where = parsed.error.issues[0]?.path.join('.') ?? '';
-    throw invalid(
-      `is invalid at "${where}". It must be {"train":[…],"val":[…],"test":[…]} with row numbers from 0 and at least one row in "train".`,
-    );
+    throw invalid(phrase('splitInvalid', { where }));
   }
   const { train, val, test, labels, hospitals } = parsed.data;
   const rows = [train, val, test].flat();
-  if (new Set(rows).size !== rows.length)
-    throw invalid('lists a row twice. Each row may appear only once, in one set.');
+  if (new Set(rows).size !== rows.length) throw invalid(phrase('splitRowTwice'));
   checkHospitals(train, hospitals, invalid);
   return {
     kind: 'fixed',
@@ -107,17 +95,14 @@ async function readBounded(path: string): Promise<string | null> {
 function checkHospitals(
   train: readonly number[],
   hospitals: Readonly<Record<string, readonly (readonly number[])[]>>,
-  invalid: (wrong: string) => Failure,
+  invalid: (wrong: Phrase) => Failure,
 ): void {
   const known = new Set(train);
   for (const [name, parts] of Object.entries(hospitals)) {
     const rows = parts.flat();
-    if (new Set(rows).size !== rows.length)
-      throw invalid(`assigns a row to two hospitals under "${name}". Assign each row to one hospital.`);
-    if (rows.some((row) => !known.has(row)))
-      throw invalid(`assigns a row that is not in "train" to a hospital under "${name}". Use training rows only.`);
-    if (parts.some((part) => part.length === 0))
-      throw invalid(`has a hospital without rows under "${name}". Assign rows to that hospital, or remove it.`);
+    if (new Set(rows).size !== rows.length) throw invalid(phrase('splitTwoHospitals', { name }));
+    if (rows.some((row) => !known.has(row))) throw invalid(phrase('splitNotTraining', { name }));
+    if (parts.some((part) => part.length === 0)) throw invalid(phrase('splitEmptyHospital', { name }));
   }
 }
 

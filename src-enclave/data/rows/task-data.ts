@@ -5,7 +5,7 @@
 import { basename } from 'node:path';
 
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { createRandom } from '../../common/base/random.ts';
 import type { Masking } from '../../common/schemas/datasets/masking.ts';
 import type { Task } from '../../common/schemas/results/run-events.ts';
@@ -158,16 +158,9 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
   const isOfOne = raws.length > 1 && new Set(raws.map(({ person, row }) => person ?? row)).size === 1;
   const isMeasured = keepsPeople && split.kind === 'ratio' && split.train < 1;
   if (isOfOne && isMeasured && options.study === undefined && options.isForEvaluation !== true)
-    throw new Failure(
-      'option-invalid',
-      `According to the --person column, all rows of ${options.path} belong to one person, so no rows are left for the test set. Choose the column that identifies each person, or omit --person.`,
-    );
+    throw failureFor('option-invalid', 'onePerson', { name: options.path });
   const parts = options.study?.divide(drawn) ?? drawn;
-  if (parts.train.length === 0)
-    throw new Failure(
-      'data-empty',
-      `${options.path} has no usable training rows. Check the file, the columns and the split.`,
-    );
+  if (parts.train.length === 0) throw failureFor('data-empty', 'noTrainingRows', { name: options.path });
   const labels =
     given ?? distinctLabels(options.splitsByHash === true || target.kind !== 'class' ? raws : parts.train, target);
   if (!isGenerative(options.task)) await checkLabels(options, parts, labels, given !== null);
@@ -245,13 +238,9 @@ const relabelled = (raws: readonly Raw[], target: TargetSpec, rename: (label: st
 function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptions): Columns {
   const needs = (column: string | undefined, option: string): string => {
     if (column !== undefined) return column;
-    throw new Failure('option-invalid', `The task ${task} needs a column for --${option}. Add --${option} COLUMN.`);
+    throw failureFor('option-invalid', 'columnNeeded', { task, option });
   };
-  if (!hasPair(task) && pair !== undefined)
-    throw new Failure(
-      'option-invalid',
-      `The task ${task} does not use a second text. Omit --pair, or choose --task pair.`,
-    );
+  if (!hasPair(task) && pair !== undefined) throw failureFor('option-invalid', 'pairNotUsed', { task });
   return {
     first: text,
     second: hasPair(task) ? needs(pair, 'pair') : null,
@@ -301,10 +290,7 @@ function partitionsByIndex(split: FixedSplit, train: readonly Example[]): TaskDa
       return index === undefined ? [] : [index];
     });
     if (found.length > 0) return found;
-    throw new Failure(
-      'data-empty',
-      'A hospital in the split file has no usable rows. Assign it rows that have both a text and a label.',
-    );
+    throw failureFor('data-empty', 'hospitalWithoutRows');
   };
   return new Map([...split.hospitals].map(([name, parts]) => [name, parts.map(toIndices)]));
 }

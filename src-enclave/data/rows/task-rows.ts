@@ -3,9 +3,8 @@
 
 import { basename } from 'node:path';
 
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, failureWith, notesPhrase, phrase } from '../../common/i18n/failure-words.ts';
 import { createRandom } from '../../common/base/random.ts';
-import { formatIn } from '../../common/i18n/number-format.ts';
 import type { MaskStyle } from '../../common/schemas/datasets/masking.ts';
 import type { DataNote } from '../../common/i18n/note-words.ts';
 import type { Task } from '../../common/schemas/results/run-events.ts';
@@ -27,8 +26,6 @@ import { readLabelSets, type LabelTable } from './label-sets.ts';
 import { readFilledForms, type TableForm } from '../forms/read-form.ts';
 import { maskingFor } from '../../common/schemas/tasks/fields/form.ts';
 import { PatientColumnWatch, type LikelyPatients } from './leakage/likely-patients.ts';
-
-const { count } = formatIn('en');
 
 export type RowTexts = { readonly row: number; readonly first: string; readonly second: string | null };
 /** A row before its labels are numbered. `person` identifies whose row it is, if the source says so. */
@@ -142,22 +139,19 @@ export async function readRows(
     }
   }
   if (wanted !== null && [...wanted].some((number) => number > last))
-    throw new Failure(
-      'data-invalid',
-      `The split file lists rows after the last row of ${path} (row ${last}, counted from 0). Use a split file that was made for this data.`,
-    );
+    throw failureFor('data-invalid', 'splitBeyondRows', { name: path, last: String(last) });
   const { withoutText, withoutLabel } = dropped;
   const findings = await check.notes();
   if (withoutText + withoutLabel > 0 && draw.seen === 0) {
-    const outcome = options.tableForm ? 'the form' : `"${columns.outcome}"`;
+    const text = phrase('quoted', { text: columns.first });
+    const outcome = options.tableForm ? phrase('theForm') : phrase('quoted', { text: columns.outcome });
+    const column = withoutLabel > 0 ? outcome : hasAnswers ? phrase('either', { one: text, other: outcome }) : text;
     const why =
       withoutText > 0 && withoutLabel > 0
-        ? `text and label never occur in the same row: "${columns.first}" is empty in ${count(withoutText)} rows, and ${outcome} in the other ${count(withoutLabel)}`
-        : `${withoutLabel > 0 ? outcome : `"${columns.first}"${hasAnswers ? ` or ${outcome}` : ''}`} is empty in all rows`;
-    throw new Failure(
-      'data-empty',
-      [`${path} has no usable rows: ${why}.`, ...[...notes, ...findings].map(({ message }) => message)].join(' '),
-    );
+        ? phrase('neverTogether', { text, withoutText, outcome, withoutLabel })
+        : phrase('alwaysEmpty', { column });
+    const [first, all] = [phrase('noUsableRows', { name: path, why }), [...notes, ...findings]];
+    throw failureWith('data-empty', all.length === 0 ? first : phrase('both', { first, second: notesPhrase(all) }));
   }
   // `loadForms` has its own note on forms that are not filled in.
   if (withoutText > 0 || (withoutLabel > 0 && !options.tableForm))
@@ -263,15 +257,16 @@ export class ColumnFinder {
     if (missing === undefined) return;
     const names = [...this.#names];
     if (names.every((name) => /^column \d+$/.test(name)))
-      throw new Failure(
-        'option-invalid',
-        `The first line of ${this.#source} looks like data rather than a header, so there is no column ` +
-          `"${missing}". Add a header row, or refer to the columns by number: column 1 to column ${names.length}.`,
-      );
-    const { quoteIfSafe } = await import('../readers/safe-to-quote.ts');
-    throw new Failure(
-      'option-invalid',
-      `${this.#source} has no column "${missing}". Its columns are: ${quoteIfSafe(names)}.`,
-    );
+      throw failureFor('option-invalid', 'noHeader', {
+        name: this.#source,
+        column: missing,
+        last: String(names.length),
+      });
+    const { listIfSafe } = await import('../readers/safe-to-quote.ts');
+    throw failureFor('option-invalid', 'columnMissing', {
+      name: this.#source,
+      column: missing,
+      columns: listIfSafe(names),
+    });
   }
 }

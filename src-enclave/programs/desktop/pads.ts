@@ -7,7 +7,8 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
-import { Failure, hasCode } from '../../common/base/failure.ts';
+import { Failure, failureFromRecord, hasCode, recordOfFailure, type Phrase } from '../../common/base/failure.ts';
+import { failureWith, phrase } from '../../common/i18n/failure-words.ts';
 import { createSerialQueue } from '../../common/base/serial-queue.ts';
 import {
   bookSchema,
@@ -56,10 +57,7 @@ export function openPads(root: string): Pads {
       return registerSchema.parse(JSON.parse(await readFile(registerPath, 'utf8'))).books;
     } catch (error) {
       if (hasCode(error, 'ENOENT')) return [];
-      throw unusable(
-        'The list of pad books (pads.json in the data folder) cannot be read. Move that file elsewhere and add the pad books again.',
-        error,
-      );
+      throw unusable(phrase('padListUnreadable'), error);
     }
   };
   const writeRegister = async (books: readonly Registered[]): Promise<void> => {
@@ -82,7 +80,7 @@ export function openPads(root: string): Pads {
 
   const find = async (id: string): Promise<Place> => {
     const [place] = await deduplicateBooks((await places()).filter(({ record }) => record.id === id));
-    if (place === undefined) throw unusable('This pad book is no longer in the list. Check the list again.');
+    if (place === undefined) throw unusable(phrase('padGone'));
     return place;
   };
 
@@ -96,15 +94,10 @@ export function openPads(root: string): Pads {
         const real = await realpath(path);
         for (const other of await places())
           if (other.record.id === id && other.record.state !== 'missing' && (await realOf(other.path)) !== real)
-            throw unusable(
-              `This pad book is a copy of ${other.record.name}, which is already in the list. A copy could reuse one-time pads, so keep one folder and destroy (burn) the other.`,
-            );
+            throw unusable(phrase('padCopy', { name: other.record.name }));
         if (dirname(real) === (await realOf(shelf))) return { id };
         const others = (await readRegister()).filter((known) => known.id !== id);
-        if (others.length >= maxBooks)
-          throw unusable(
-            `The list is limited to ${maxBooks} pad books. Remove a used-up pad book from the list first.`,
-          );
+        if (others.length >= maxBooks) throw unusable(phrase('padListFull', { limit: maxBooks }));
         await writeRegister([...others, { id, side, createdAt, source, halfBytes, path }]);
         return { id };
       }),
@@ -118,9 +111,7 @@ export function openPads(root: string): Pads {
           return;
         }
         await find(id);
-        throw unusable(
-          'This pad book is listed automatically because it is in the data folder’s pads folder. To remove it from the list, move its folder elsewhere.',
-        );
+        throw unusable(phrase('padListed'));
       }),
 
     folderOf: async (id) => {
@@ -136,19 +127,18 @@ export function openPads(root: string): Pads {
  * The reason why a book in each state cannot be used, or null if it can. A book that is in use is reported later, by the code that opens
  * it.
  */
-const reasons: Readonly<Record<PadBookRecord['state'], string | null>> = {
+const reasons: Readonly<Record<PadBookRecord['state'], Phrase | null>> = {
   ready: null,
   low: null,
   'in-use': null,
-  empty: 'This pad book is used up. Ask the study office for a new pad book.',
-  missing: 'The folder of this pad book was not found. Connect its drive and check again.',
-  damaged: 'This pad book is damaged or incomplete. Destroy (burn) both halves and create a new pad book.',
-  cloned:
-    'This pad book exists in two folders, so its one-time pads could be used twice. Destroy (burn) one copy and check again.',
+  empty: phrase('padEmpty'),
+  missing: phrase('padMissing'),
+  damaged: phrase('padDamaged'),
+  cloned: phrase('padCloned'),
 };
 
-function unusable(message: string, cause?: unknown): Failure {
-  return new Failure('pad-unusable', message, { cause });
+function unusable(message: Phrase, cause?: unknown): Failure {
+  return failureWith('pad-unusable', message, { cause });
 }
 
 async function expectBook(path: string): Promise<Book> {
@@ -156,8 +146,8 @@ async function expectBook(path: string): Promise<Book> {
     return await inspectPadBook(path);
   } catch (error) {
     throw error instanceof Failure && error.code === 'run-invalid'
-      ? unusable(error.message, error)
-      : unusable('This folder contains no pad book. Choose the folder that contains book.json and pad.bin.', error);
+      ? failureFromRecord({ ...recordOfFailure(error), code: 'pad-unusable' }, { cause: error })
+      : unusable(phrase('notAPadBook'), error);
   }
 }
 

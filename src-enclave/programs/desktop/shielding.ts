@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
 import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
 import type { Accelerators } from '../../workflows/host/accelerator-host.ts';
 import { openAuditLog } from '../../security/ledger/audit-log.ts';
@@ -72,11 +73,7 @@ export function createShielding(dataRoot: string, emit: Emit<EnclaveContract>, i
         return shieldingCostSchema.nullable().catch(null).parse(jsonOrNull(text));
       },
       measure: async () => {
-        if (isWorking())
-          throw new Failure(
-            'run-busy',
-            'A run is in progress, and measuring now would slow down both. Measure after the run ends.',
-          );
+        if (isWorking()) throw failureFor('run-busy', 'measureLater');
         measuring ??= measure().finally(() => {
           measuring = null;
         });

@@ -2,7 +2,7 @@
 // permission to continue. The parent process supplies the responses. Access is granted in encrypted form, so a process in between cannot
 // read it.
 
-import { asError, Failure, failureCodes } from '../../common/base/failure.ts';
+import { asError, failureFromRecord } from '../../common/base/failure.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import type { TaskDataset } from '../../data/rows/task-data.ts';
 import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
@@ -47,8 +47,7 @@ export class DataPort implements DataQuestions {
   take(answer: Answer): void {
     const question = this.#waiting.shift();
     if (answer.kind !== 'data-refused') return question?.resolve(answer);
-    const code = failureCodes.find((known) => known === answer.code) ?? 'engine-failed';
-    question?.reject(new Failure(code, answer.message));
+    question?.reject(failureFromRecord(answer.failure));
   }
 
   openData = async (): Promise<TaskDataset> =>

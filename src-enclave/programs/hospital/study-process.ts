@@ -2,7 +2,7 @@
 // it asks them to or exits, and report how the job ended (workflows/host/hospital-host.ts).
 
 import { openParentPort } from '../../common/base/enclave-port.ts';
-import { Failure, isAbort } from '../../common/base/failure.ts';
+import { Failure, isAbort, recordOfFailure } from '../../common/base/failure.ts';
 import type { FromEnclave } from '../../common/schemas/study/hospital-events.ts';
 import { guardRows } from '../../security/confinement/row-guard.ts';
 import { enclaveExitCodes } from '../support/exit-codes.ts';
@@ -47,7 +47,8 @@ export function openStudyProcess(): StudyProcess {
     } catch (error) {
       if (!isAbort(error, signal)) {
         if (!(error instanceof Failure)) return endOnBug(error);
-        post({ kind: 'failed', code: error.code, message: error.code === 'disk-full' ? diskFull : error.message });
+        const detail = error.code === 'disk-full' ? diskFull : error.message;
+        post({ kind: 'failed', failure: { ...recordOfFailure(error), detail } });
       }
     }
     reportBytesSent();

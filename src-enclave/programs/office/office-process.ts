@@ -6,7 +6,7 @@ import { rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { asFailure, Failure } from '../../common/base/failure.ts';
+import { asFailure, Failure, recordOfFailure } from '../../common/base/failure.ts';
 import { openParentPort } from '../../common/base/enclave-port.ts';
 import { guardRows } from '../../security/confinement/row-guard.ts';
 import { usualThreads } from '../../common/options/threads.ts';
@@ -146,6 +146,6 @@ port.onClose(() => void stop());
 port.onMessage((message) => {
   work(officeWorkSchema.parse(message)).catch((error: unknown) => {
     if (!(error instanceof Failure)) throw error;
-    tell({ kind: 'failed', failure: { code: error.code, detail: error.message } });
+    tell({ kind: 'failed', failure: recordOfFailure(error) });
   });
 });

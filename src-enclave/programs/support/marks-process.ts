@@ -2,7 +2,7 @@
 // and shortened hashes of its person and text (registry/row-marks.ts), but never the text itself.
 
 import { openParentPort } from '../../common/base/enclave-port.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { Failure, recordOfFailure } from '../../common/base/failure.ts';
 import { confine, expectConfined } from '../../security/confinement/confine.ts';
 import { guardRows } from '../../security/confinement/row-guard.ts';
 import type { MarksAnswer } from '../../workflows/host/marks-host.ts';
@@ -18,7 +18,7 @@ async function answerTo(message: unknown): Promise<MarksAnswer> {
     return { marks: Buffer.concat(pieces) };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    return { code: error.code, message: error.message };
+    return recordOfFailure(error);
   }
 }
 

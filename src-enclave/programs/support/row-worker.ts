@@ -3,7 +3,7 @@
 
 import { parentPort } from 'node:worker_threads';
 import { expectDefined } from '../../common/base/expect.ts';
-import { asError, Failure } from '../../common/base/failure.ts';
+import { asError, Failure, recordOfFailure } from '../../common/base/failure.ts';
 import {
   doChunk,
   type Job,
@@ -52,10 +52,8 @@ async function reply(request: WorkerRequest): Promise<void> {
   try {
     port.postMessage({ answer: await answerOf(request) } satisfies WorkerReply);
   } catch (error) {
-    port.postMessage({
-      error: asError(error),
-      code: error instanceof Failure ? error.code : null,
-    } satisfies WorkerReply);
+    const failed = error instanceof Failure ? { failure: recordOfFailure(error) } : { error: asError(error) };
+    port.postMessage(failed satisfies WorkerReply);
   }
 }
 

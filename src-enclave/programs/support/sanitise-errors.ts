@@ -2,6 +2,7 @@
 // other error is a bug whose message may quote data, so only the fact that it happened is reported.
 
 import { asFailure, Failure } from '../../common/base/failure.ts';
+import { sentenceOf } from '../../common/i18n/failure-words.ts';
 import type { DescribeError } from '../../common/ipc/contract.ts';
 import type { FailureRecord } from '../../common/schemas/results/run-record.ts';
 
@@ -21,16 +22,19 @@ function baseNameOf(path: string): string {
   return (body.split(/[\\/]/).at(-1) ?? '') + end.replaceAll(/[\\/]/g, '');
 }
 
+function withoutFolders(text: string, paths: readonly string[]): string {
+  const longestFirst = paths.filter((path) => path.length > 1).toSorted((a, b) => b.length - a.length);
+  return longestFirst
+    .reduce((rest, path) => rest.replaceAll(path, baseNameOf(path)), text)
+    .replaceAll(pathLike, baseNameOf);
+}
+
 /**
  * Reduces the paths in a message to their base names, and removes sentences about the command line.
  * @param paths Full paths that the message may contain. They are needed for names with spaces, which the pattern cannot match.
  */
 export function sanitiseMessage(message: string, paths: readonly string[] = []): string {
-  const longestFirst = paths.filter((path) => path.length > 1).toSorted((a, b) => b.length - a.length);
-  let text = message;
-  for (const path of longestFirst) text = text.replaceAll(path, baseNameOf(path));
-  const kept = text
-    .replaceAll(pathLike, baseNameOf)
+  const kept = withoutFolders(message, paths)
     .split(/(?<=[.!?])\s+/)
     .filter((sentence) => !commandLine.test(sentence));
   return kept.join(' ').slice(0, 4000) || emptySentence;
@@ -45,8 +49,13 @@ function logBug(trace: string): void {
 export function sanitiseFailure(thrown: unknown, paths: readonly string[] = [], onBug = logBug): FailureRecord {
   const error = asFailure(thrown, 'writing', 'try again');
   if (error instanceof Failure) {
-    const { code, message, withdrawal } = error;
-    return { code, detail: sanitiseMessage(message, paths), ...(withdrawal === null ? {} : { withdrawal }) };
+    const { code, message, sentence, withdrawal } = error;
+    return {
+      code,
+      detail: sanitiseMessage(message, paths),
+      ...(sentence && { sentence: sentenceOf(sentence, (text) => withoutFolders(text, paths)) }),
+      ...(withdrawal === null ? {} : { withdrawal }),
+    };
   }
   onBug(bugTrace(thrown));
   return { code: 'internal', detail: bugSentence };

@@ -1,7 +1,7 @@
 // Runs one enclave process at a time, forwards calls to it and reports how it exited. It never restarts the process by itself; its owner
 // decides that. It knows the message format but not what the calls mean, and stores nothing that passes through.
 
-import { Failure } from '../../common/base/failure.ts';
+import { Failure, recordOfFailure, type PlainFailure } from '../../common/base/failure.ts';
 import type { Clock } from '../../common/base/clock.ts';
 import { createClient, RemoteFailure, type Bridge, type Client } from '../../common/ipc/contract.ts';
 import { enclaveContract, type EnclaveContract } from '../../common/ipc/enclave-contract.ts';
@@ -235,8 +235,7 @@ async function waitAtMost(timeoutMs: number, work: Promise<void>): Promise<void>
 }
 
 /** Describes a failed call. Known failures keep their code and message; anything else is reported as an internal error. */
-export function describeCallError(error: unknown): { readonly code: string; readonly detail: string } {
-  if (error instanceof RemoteFailure) return { code: error.code, detail: error.message };
-  if (error instanceof Failure) return { code: error.code, detail: error.message };
+export function describeCallError(error: unknown): PlainFailure {
+  if (error instanceof RemoteFailure || error instanceof Failure) return recordOfFailure(error);
   return { code: 'internal', detail: 'An internal error occurred. This is a bug in Cloister.' };
 }

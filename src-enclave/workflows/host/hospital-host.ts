@@ -3,7 +3,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { expectDefined } from '../../common/base/expect.ts';
-import { asError, Failure, failureCodes } from '../../common/base/failure.ts';
+import { asError, Failure, failureFromRecord, recordOfFailure } from '../../common/base/failure.ts';
 import { ownModule } from '../../common/base/source-program.ts';
 import type { CountedBytes } from '../../security/ledger/egress.ts';
 import { RemoteFailure } from '../../common/ipc/contract.ts';
@@ -202,8 +202,8 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
       post(await answer());
     } catch (error) {
       const isKnown = error instanceof Failure || error instanceof RemoteFailure;
-      const message = isKnown ? error.message : 'This hospital’s data cannot be opened. Try again.';
-      post({ kind: 'data-refused', code: isKnown ? error.code : 'engine-failed', message });
+      const unknown = { code: 'engine-failed', detail: 'This hospital’s data cannot be opened. Try again.' };
+      post({ kind: 'data-refused', failure: isKnown ? recordOfFailure(error) : unknown });
     }
   };
 
@@ -274,7 +274,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
       case 'office':
         return options.onOffice?.(message.news);
       case 'failed':
-        failure = new Failure(failureCodes.find((code) => code === message.code) ?? 'engine-failed', message.message);
+        failure = failureFromRecord(message.failure);
     }
   };
   child.onMessage((arrived) => {

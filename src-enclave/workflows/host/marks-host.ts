@@ -3,16 +3,14 @@
 
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
-import { Failure, failureCodes } from '../../common/base/failure.ts';
+import { Failure, failureFromRecord } from '../../common/base/failure.ts';
 import { ownModule } from '../../common/base/source-program.ts';
+import { failureSchema } from '../../common/schemas/results/run-record.ts';
 import type { SealedRows } from '../../data/registry/row-marks.ts';
 import { nodeFork } from './node-fork.ts';
 import { scrubbedEnvironment } from './scrubbed-environment.ts';
 
-const answerSchema = z.union([
-  z.object({ marks: z.instanceof(Uint8Array) }),
-  z.object({ code: z.enum(failureCodes), message: z.string() }),
-]);
+const answerSchema = z.union([z.object({ marks: z.instanceof(Uint8Array) }), failureSchema]);
 export type MarksAnswer = z.infer<typeof answerSchema>;
 
 /** @throws Failure dataset-damaged, dataset-missing, not-confined, engine-failed. */
@@ -33,6 +31,6 @@ export async function markInConfinedProcess(rows: SealedRows): Promise<Uint8Arra
   child.kill();
   if (answer === undefined)
     throw new Failure('engine-failed', 'The process that counts the dataset’s rows stopped unexpectedly. Try again.');
-  if ('code' in answer) throw new Failure(answer.code, answer.message);
+  if ('code' in answer) throw failureFromRecord(answer);
   return answer.marks;
 }

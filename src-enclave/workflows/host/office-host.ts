@@ -1,7 +1,7 @@
 // Starts the process that creates a study for the app or runs the study's server (programs/office/office-process.ts).
 
 import { fileURLToPath } from 'node:url';
-import { Failure, failureCodes } from '../../common/base/failure.ts';
+import { Failure, failureFromRecord } from '../../common/base/failure.ts';
 import { ownModule } from '../../common/base/source-program.ts';
 import { officeReplySchema, type OfficeReply, type OfficeWork } from '../../common/schemas/study/office-work.ts';
 import type { Fork } from './enclave-process.ts';
@@ -32,8 +32,7 @@ export function startOfficeWork(work: OfficeWork, fork: Fork, onOutput: (line: s
       const { data } = officeReplySchema.safeParse(message);
       if (data === undefined) return;
       if (data.kind !== 'failed') return resolve(data);
-      const { code, detail } = data.failure;
-      reject(new Failure(failureCodes.find((known) => known === code) ?? 'engine-failed', detail));
+      reject(failureFromRecord(data.failure));
     });
     child.onExit(() =>
       reject(new Failure('engine-failed', 'The study office’s process stopped unexpectedly. Try again.')),

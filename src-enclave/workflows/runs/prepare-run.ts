@@ -4,7 +4,7 @@
 import { workerPool } from '../../common/base/parallel/worker-pool.ts';
 import { createHash } from 'node:crypto';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor, failureWith, phrase } from '../../common/i18n/failure-words.ts';
 import { createRandom } from '../../common/base/random.ts';
 import { partitionByHash } from '../../data/rows/by-hash.ts';
 import { summariseLabels, suppressed } from '../../data/rows/label-summary.ts';
@@ -191,10 +191,7 @@ function federationOf(options: SimulateOptions, config: ModelConfig): Federation
 /** @throws Failure option-invalid if cross-validation was asked for and no head is fitted first. */
 function expectFolds({ headFirst }: Recipe): void {
   if (headFirst !== null) return;
-  throw new Failure(
-    'option-invalid',
-    'Cross-validation needs labelled data, a new classification head, and the default learning rate. Remove --folds, or change those settings.',
-  );
+  throw failureFor('option-invalid', 'foldsRefused');
 }
 
 /** If the texts have more characters than this in total, they are read again from their file to be tokenised. */
@@ -225,18 +222,13 @@ async function prepareWith(
     if (registered === null) expectPlausible(chosen, options.confirmReading);
   }
   if (chosen.examples.test.length === 0)
-    throw new Failure(
+    throw failureWith(
       'data-empty',
-      chosen.form && chosen.rowsDropped.withoutLabel > 0
-        ? 'No form in the test set has been filled in, so the model cannot be evaluated. Fill in or review more forms.'
-        : 'The split leaves no test rows, so the model cannot be evaluated. Use a split that has a test set, or add more data.',
+      chosen.form && chosen.rowsDropped.withoutLabel > 0 ? phrase('noTestForms') : phrase('noTestRows'),
     );
   const folds = 'folds' in options ? options.folds : null;
   if (registered !== null && isActivelySampled(registered.card) && folds !== null)
-    throw new Failure(
-      'option-invalid',
-      `The training rows of ${registered.card.title} were selected by active learning, so cross-validation would not test on a random sample. Turn off cross-validation, or label all rows.`,
-    );
+    throw failureFor('option-invalid', 'foldsNotRandom', { title: registered.card.title });
   const ofLabels = await unprotectedLabelsNote(options, chosen);
   const isAlone = 'newHead' in options;
   const { dataset, published, note } = startingClassifier(

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expectDefined } from '../../common/base/expect.ts';
 import { assetPath } from '../../common/base/assets.ts';
 import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import type { ReadingReport } from '../../data/rows/label-summary.ts';
 import { matchLabels } from '../../data/rows/match-labels.ts';
 import { loadDataset, type DatasetOptions, type Example, type TaskDataset } from '../../data/rows/task-data.ts';
@@ -122,8 +123,7 @@ export async function openChosenData(
   if (open === null) throw new TypeError('this process cannot open registered datasets');
   const registered = await open({ dataset: choices.dataset, study: expectDefined(choices.study, 'study'), kind });
   const { title, task } = registered.card;
-  if (task !== choices.task)
-    throw new Failure('option-invalid', `The dataset ${title} is for the task ${task}, not ${choices.task}.`);
+  if (task !== choices.task) throw failureFor('option-invalid', 'otherTask', { title, task, chosen: choices.task });
   const labels = reading.labels ?? choices.labels ?? undefined;
   const stored = await registered.read();
   // Differential privacy does not cover a form, so its decimal places must not come from the rows.
@@ -162,10 +162,7 @@ export function withLabels(
   const numberOf = (label: number): number => {
     const number = expectDefined(numbers[label], 'label');
     if (number !== -1) return number;
-    throw new Failure(
-      'label-unknown',
-      `${dataset.name} contains labels other than the expected ones (${labels.join(', ')}). Map them with --map, or import the data with the expected labels.`,
-    );
+    throw failureFor('label-unknown', 'unexpectedLabels', { name: dataset.name, labels: labels.join(', ') });
   };
   // In a multi-label task, the caller may request only some of the labels. The others are dropped.
   const others = dataset.labels.filter((_, label) => numbers[label] === -1);

@@ -3,7 +3,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { namesIdentifiers, type SecondDetector } from '../../data/identifiers/second-detector.ts';
 import { readSidecar } from '../../ml/model/adapters/adapter-files.ts';
 import { hasOffsets } from '../../common/schemas/tasks/index.ts';
@@ -32,11 +32,7 @@ export async function listSpanDetectors(dataRoot: string): Promise<readonly stri
 
 /** @param adapter The folder of a run, a study or an adapter. @throws Failure model-unsupported, and as `openPredictor` does. */
 export async function openSpanDetector(adapter: string, storeRoot: string, threads: number): Promise<SecondDetector> {
-  if (!findsIdentifiers(adapter))
-    throw new Failure(
-      'model-unsupported',
-      'This adapter cannot detect identifiers. Choose an adapter that was trained with --task spans, on labels such as NAME, PLACE or DATE.',
-    );
+  if (!findsIdentifiers(adapter)) throw failureFor('model-unsupported', 'notADetector');
   const computing = { weights: 'stored', engine: 'auto', arithmetic: 'auto' } as const;
   const trained = await openPredictor({ adapter, model: null, storeRoot, threads, ...computing });
   // The detector must see the whole text, without redaction or truncation.

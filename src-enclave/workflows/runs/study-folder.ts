@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
 import { Failure, hasCode, orFail } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { jsonOrNull, parseJsonBytes } from '../../common/base/json.ts';
 import { readIfThere } from '../../common/base/read-if-exists.ts';
@@ -132,7 +133,7 @@ export class StudyFolder {
   async invitationBytes(): Promise<Uint8Array> {
     const bytes = await this.#read(files.invitation);
     if (bytes !== null) return bytes;
-    throw new Failure('study-invalid', 'This study is no longer on this computer. Open its invitation again.');
+    throw failureFor('study-invalid', 'studyGone');
   }
 
   async keepInvitation(bytes: Uint8Array): Promise<void> {

@@ -2,7 +2,7 @@
 // that the other began.
 
 import { dataFolders } from '../../common/base/data-root.ts';
-import { Failure } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { readInvitation } from '../../security/channel/invitation.ts';
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import {
@@ -99,8 +99,7 @@ export async function jobOfStudy(start: StudyStart): Promise<HospitalJob | Leavi
   const bytes = await folder.invitationBytes();
   const { invitation, officeKey } = readInvitation(bytes);
   const agreement = await folder.agreement();
-  if (agreement === null)
-    throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms. No data was read or sent.');
+  if (agreement === null) throw failureFor('not-approved', 'notAgreedNothingSent');
   const link = {
     invitation: Buffer.from(bytes).toString('utf8'),
     officeKey,

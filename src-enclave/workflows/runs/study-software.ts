@@ -16,7 +16,8 @@ import {
   softwareSchema,
 } from '../../security/attestation/policy-software.ts';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure, orFail, whileDoing } from '../../common/base/failure.ts';
+import { orFail, whileDoing } from '../../common/base/failure.ts';
+import { failureFor } from '../../common/i18n/failure-words.ts';
 import { readTextIfThere } from '../../common/base/read-if-exists.ts';
 import { ownRelease, type Release } from '../../common/base/release.ts';
 import type { CheckedInvitation } from '../../security/channel/invitation.ts';
@@ -78,11 +79,7 @@ export async function softwareOfStudy(folder: string, invited: Invited): Promise
  */
 export async function approveSoftware(folder: string, invited: Invited, digest: string): Promise<void> {
   const software = softwareOfPolicy(await policyIn(folder, invited));
-  if (softwareDigest(software) !== digest)
-    throw new Failure(
-      'not-approved',
-      'The study’s list of accepted server software has changed since it was shown. Review the list again.',
-    );
+  if (softwareDigest(software) !== digest) throw failureFor('not-approved', 'softwareChanged');
   await whileDoing('saving the approval', mkdir(folder, { recursive: true, mode: 0o700 }), 'approve again');
   await writeFileAtomically(join(folder, approvalFile), `${JSON.stringify(software, null, 2)}\n`, 0o600);
 }
@@ -95,8 +92,5 @@ export async function expectSoftwareApproved(folder: string, policy: string): Pr
     throw error;
   });
   if (isAllowed) return;
-  throw new Failure(
-    'software-not-approved',
-    'The study office now accepts server software that this hospital has not approved. Nothing was sent to that software. Run the same command again to review the change.',
-  );
+  throw failureFor('software-not-approved', 'softwareNotApproved');
 }

@@ -167,8 +167,8 @@ export class OfficeRuns {
     if (record.study === null) {
       this.#offices.delete(record.id);
       this.#options.onRemoved(record.id);
-      const { detail = 'This folder does not contain a study.' } = record.failure ?? {};
-      throw new Failure('study-invalid', detail);
+      const { detail = 'This folder does not contain a study.', sentence } = record.failure ?? {};
+      throw new Failure('study-invalid', detail, { sentence });
     }
     await rememberOffice(this.#options.dataRoot, office.folder);
     return record;

@@ -9,7 +9,7 @@ import { Form } from '../../components/form.tsx';
 import { Note } from '../../components/note.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
-import { failureOf } from '../../app/failures.ts';
+import { detailOf, failureOf } from '../../app/failures.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useVaultFields } from '../data/vault-forms.tsx';
@@ -52,9 +52,9 @@ function useDefinition({ view, isSample }: OwnSource, others: string[], isAsked:
   const load = (picked: SchemaFile): void =>
     void readForm(picked).then(
       () => setFile(picked),
-      (error: unknown) => setRefusal(`${t('forms.schemaRefused')} ${failureOf(error).detail}`),
+      (error: unknown) => setRefusal(`${t('forms.schemaRefused')} ${detailOf(failureOf(error))}`),
     );
-  const error = failure?.detail ?? refusal;
+  const error = failure ? detailOf(failure) : refusal;
   const card = (
     <Card
       title={t('forms.fields')}

@@ -6,7 +6,7 @@ import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { Note } from '../../components/note.tsx';
 import { api } from '../../app/api.ts';
-import { describeFailure, failureOf } from '../../app/failures.ts';
+import { describeFailure, detailOf, failureOf } from '../../app/failures.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type RecordDialogProps = {
@@ -64,7 +64,7 @@ export function RecordDialog(props: RecordDialogProps): ReactElement {
         {help === undefined ? null : <p className="t2">{help}</p>}
         {failure === null ? null : (
           <Note tone="danger" title={describeFailure(t, failure).title} isAlert>
-            {failure.detail}
+            {detailOf(failure)}
           </Note>
         )}
         {children}

@@ -1,5 +1,5 @@
-// The body of an inline error on a page that still works: what to do, the code with a link to help, and the original message. The
-// surrounding note supplies the title.
+// The body of an inline error on a page that still works: what to do, the code with a link to help, and the failure's own message.
+// The surrounding note supplies the title.
 
 import type { ReactElement } from 'react';
 import type { FailureRecord } from '../../../src-main/contract/index.ts';
@@ -18,7 +18,7 @@ type FailureTextProps = {
 
 export function FailureText({ failure, hasWords = true }: FailureTextProps): ReactElement {
   const { t } = useTexts();
-  const { todo, code, detail } = describeFailure(t, failure);
+  const { todo, code, detail, isEnglish } = describeFailure(t, failure);
   return (
     <>
       {hasWords ? todo : null}{' '}
@@ -27,7 +27,8 @@ export function FailureText({ failure, hasWords = true }: FailureTextProps): Rea
       </Link>
       {detail === '' ? null : (
         <p className="job-detail">
-          <span className="med">{t('common.whatTheProgramSaid')}</span> <span lang="en">{detail}</span>
+          <span className="med">{t('common.whatTheProgramSaid')}</span>{' '}
+          <span lang={isEnglish ? 'en' : undefined}>{detail}</span>
         </p>
       )}
     </>

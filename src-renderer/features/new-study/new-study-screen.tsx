@@ -21,7 +21,7 @@ import { Form } from '../../components/form.tsx';
 import { Note } from '../../components/note.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { api } from '../../app/api.ts';
-import { describeFailure, failureOf } from '../../app/failures.ts';
+import { describeFailure, detailOf, failureOf } from '../../app/failures.ts';
 import { formatPlace, go, type Place } from '../../app/places.ts';
 import { useApp, useRunRecord } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -115,7 +115,7 @@ function NewStudy({
   const failed = failure && (
     <BroughtIntoView>
       <Note tone="danger" title={describeFailure(t, failure).title} isAlert>
-        {failure.detail}
+        {detailOf(failure)}
       </Note>
     </BroughtIntoView>
   );

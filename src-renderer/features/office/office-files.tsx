@@ -7,6 +7,7 @@ import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { Verdict } from '../../components/verdict.tsx';
+import { detailOf } from '../../app/failures.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { save, serve, takePart } from './office-commands.ts';
@@ -129,7 +130,7 @@ export function OfficeServer({ record }: { readonly record: OfficeRecord }): Rea
           <Verdict kind="failed">
             {serving.failure.code === 'server-unreachable'
               ? t('office.server.portTaken')
-              : `${t('office.server.failed')} ${serving.failure.detail}`}
+              : `${t('office.server.failed')} ${detailOf(serving.failure)}`}
           </Verdict>
         )}
         <KeyValues

@@ -11,7 +11,7 @@ import { NumberField } from '../../components/number-field.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { api } from '../../app/api.ts';
-import { failureOf } from '../../app/failures.ts';
+import { detailOf, failureOf } from '../../app/failures.ts';
 import { showSavedToast } from '../../app/saved-toast.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
@@ -42,7 +42,7 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
       showSavedToast(await saving, 'common.savedTo', 10_000);
       ask(null);
     } catch (error) {
-      setProblem(failureOf(error).detail);
+      setProblem(detailOf(failureOf(error)));
     }
     setPending(false);
   };

@@ -15,7 +15,7 @@ import { Note } from '../../components/note.tsx';
 import { ProgressLine } from '../../components/progress-line.tsx';
 import { Select } from '../../components/select.tsx';
 import { api } from '../../app/api.ts';
-import { describeFailure } from '../../app/failures.ts';
+import { describeFailure, detailOf } from '../../app/failures.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import './studies.css';
@@ -31,7 +31,7 @@ export function CostCard({ onWeights, ...request }: CostCardProps): ReactElement
       <div className={onWeights ? 'study-cost with-weights' : 'study-cost'}>
         {failure !== null ? (
           <Note tone="caution" title={describeFailure(t, failure).title}>
-            {failure.detail}
+            {detailOf(failure)}
           </Note>
         ) : cost === null ? (
           <ProgressLine label={say('cost.measuring')} />

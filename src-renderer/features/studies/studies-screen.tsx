@@ -90,8 +90,9 @@ function InvitationPick(): ReactElement {
   const { failure } = useInvitationFailure();
   const words = failure && describeFailure(t, failure);
   const detail = format.withLocalTimes(words?.detail ?? '');
-  // The original message names the cause but is in English only, so other languages show it after the translated generic message.
-  const error = words === null ? undefined : language === 'en' ? detail : `${words.title} ${words.todo} (${detail})`;
+  // The failure's own message names the cause. If it has no translation, it follows the translated generic message.
+  const general = words?.isEnglish === true && language !== 'en' ? `${words.title} ${words.todo} (${detail})` : null;
+  const error = words === null ? undefined : (general ?? detail);
   return (
     <Card label={t('studies.invitation.label')}>
       <FilePick

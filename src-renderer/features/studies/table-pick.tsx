@@ -5,7 +5,7 @@ import type { ChosenFile, ColumnChoice, StudyView } from '../../../src-main/cont
 import { FilePick } from '../../components/file-pick.tsx';
 import { Select } from '../../components/select.tsx';
 import { api } from '../../app/api.ts';
-import { failureOf } from '../../app/failures.ts';
+import { detailOf, failureOf } from '../../app/failures.ts';
 import { takeFile } from '../../app/take-file.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -30,7 +30,7 @@ export function TablePick({
       if (file === null) return;
       onTable({ file, columns: await api.studies.columns({ ticket: file.ticket }) });
     } catch (thrown) {
-      setError(failureOf(thrown).detail);
+      setError(detailOf(failureOf(thrown)));
     }
   };
   return (

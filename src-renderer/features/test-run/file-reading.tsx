@@ -10,6 +10,7 @@ import {
   type StudyRecipe,
 } from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
+import { detailOf } from '../../app/failures.ts';
 import { api } from '../../app/api.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -59,7 +60,7 @@ export function useFileReading(chosen: ChosenColumns | null): FileReadingState {
 export function FileReading({ checked, failure, isConfirmed, onConfirm }: FileReadingState): ReactElement | null {
   const { t, format } = useTexts();
   const words = useNoteWords();
-  if (failure !== null) return <Note tone="danger">{failure.detail}</Note>;
+  if (failure !== null) return <Note tone="danger">{detailOf(failure)}</Note>;
   if (checked === null) return null;
   const warnings = checked.notes.filter((note) => !isDoubt(note));
   const examples = checked.examples.map(({ row, labels }) =>

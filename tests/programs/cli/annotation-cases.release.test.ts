@@ -113,5 +113,5 @@ it('refuses a BRAT folder whose texts changed under a discontinuous span', async
   const message = expect.stringMatching(/the span from 47 to 51 quotes words that do not match/);
   expect(refusalOf(await train(path, 'text', 'spans'), 'data-invalid')).toEqual(message);
   expect((await importByCommand(path, answers)).last).toMatchObject({ code: 'data-invalid', message });
-  expect((await importByWizard(path, answers)).read.failure).toEqual({ code: 'data-invalid', detail: message });
+  expect((await importByWizard(path, answers)).read.failure).toMatchObject({ code: 'data-invalid', detail: message });
 });

@@ -1,7 +1,7 @@
 // Every failure that can reach the screen has words, in every language, and a public code.
 
 import i18next from 'i18next';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { publicCodes, RemoteFailure } from '../../../src-main/contract/index.ts';
 import { describeFailure, failureOf } from '../../../src-renderer/app/failures.ts';
 import { de } from '../../../src-renderer/i18n/de/index.ts';
@@ -35,6 +35,7 @@ describe('a failure on screen', () => {
       todo: en.errors['disk-full'].todo,
       code: 'CL-SYS-101',
       detail: 'Full while writing.',
+      isEnglish: true,
     });
   });
 
@@ -58,4 +59,18 @@ describe('a failure on screen', () => {
     });
     expect(failureOf(new Error('of patient 7')).detail).not.toContain('patient');
   });
+});
+
+it('shows a failure’s own message in the user’s language', async () => {
+  const sentence = { code: 'failures.tooManyRows', args: { name: 'a.csv', limit: 5000 } };
+  const failure = failureOf(new RemoteFailure('data-invalid', 'a.csv has more than 5,000 rows.', sentence));
+  expect(describeFailure(i18next.t, failure)).toMatchObject({ detail: failure.detail, isEnglish: true });
+  await i18next.changeLanguage('de');
+  onTestFinished(async () => void (await i18next.changeLanguage('en')));
+  expect(describeFailure(i18next.t, failure)).toMatchObject({
+    detail: 'a.csv hat mehr als 5.000 Zeilen.',
+    isEnglish: false,
+  });
+  const newer = { ...failure, sentence: { code: 'failures.fromTheFuture' } };
+  expect(describeFailure(i18next.t, newer)).toMatchObject({ detail: failure.detail, isEnglish: true });
 });

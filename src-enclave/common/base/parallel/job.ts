@@ -1,6 +1,6 @@
 // Defines work on rows that any thread can do, and the messages of the worker threads that do it (programs/support/row-worker.ts).
 
-import type { FailureCode } from '../failure.ts';
+import type { PlainFailure } from '../failure.ts';
 
 export type JobName =
   | 'encode'
@@ -46,7 +46,7 @@ export type WorkerRequest = { readonly call: number } & (
 export type ChunkAnswer<Result> = { readonly results: readonly Result[]; readonly workMs: number };
 
 /** A worker replies in the order of the requests. */
-export type WorkerReply = { readonly answer: unknown } | { readonly error: Error; readonly code: FailureCode | null };
+export type WorkerReply = { readonly answer: unknown } | { readonly error: Error } | { readonly failure: PlainFailure };
 
 /** Processes a chunk on this thread. On a busy computer, the CPU time bounds its duration, so that waiting does not count as work. */
 export function doChunk<Input, Result>(job: OpenJob<Input, Result>, inputs: readonly Input[]): ChunkAnswer<Result> {

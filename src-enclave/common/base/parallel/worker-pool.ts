@@ -4,7 +4,7 @@
 
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { Failure } from '../failure.ts';
+import { Failure, failureFromRecord } from '../failure.ts';
 import { memoryBytes } from '../memory.ts';
 import { ownModule, sourceOptions } from '../source-program.ts';
 import type { WorkerReply, WorkerRequest } from './job.ts';
@@ -44,8 +44,7 @@ export class RowWorker {
     this.hasFailed = true;
     const message =
       'A worker thread stopped unexpectedly, possibly for lack of memory. Close other programs, and try again.';
-    for (const settle of this.#waiting.splice(0))
-      settle({ error: new Failure('engine-failed', message, { cause }), code: null });
+    for (const settle of this.#waiting.splice(0)) settle({ error: new Failure('engine-failed', message, { cause }) });
   }
 
   /** @throws What the job throws, or Failure engine-failed. */
@@ -56,7 +55,8 @@ export class RowWorker {
       this.#waiting.push(resolve);
       if (this.hasFailed) this.#fail();
     });
-    if ('error' in reply) throw reply.code === null ? reply.error : new Failure(reply.code, reply.error.message);
+    if ('error' in reply) throw reply.error;
+    if ('failure' in reply) throw failureFromRecord(reply.failure);
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the worker runs the caller's own job
     return reply.answer as Answer;
   }

@@ -1,6 +1,6 @@
 // Looks up a user's choices in the table of combinations. It needs neither data nor a model.
 
-import { Failure } from '../../base/failure.ts';
+import { englishOr, failureFor, phrase } from '../../i18n/failure-words.ts';
 import { inWords, sentence, type catalogues } from '../../i18n/sentence.ts';
 import { definitionOf, type Choices, type Setting } from './settings.ts';
 import { rules, type Reason } from './table.ts';
@@ -37,8 +37,6 @@ export function expectCombination(choices: Choices): void {
   const [one, other] = refusal.settings.map((setting) => definitionOf(setting).chosenBy(choices));
   const within = refusal.settings[2];
   const conflict = `${one} cannot be combined with ${other}${within ? ` in ${definitionOf(within).title}` : ''}`;
-  throw new Failure(
-    'option-invalid',
-    `${conflict.replace(/^./, (first) => first.toUpperCase())}. ${reasonText(refusal.reason)}`,
-  );
+  const first = englishOr(`${conflict.replace(/^./, (letter) => letter.toUpperCase())}.`, phrase('cannotCombine'));
+  throw failureFor('option-invalid', 'both', { first, second: sentence(`combinations.${refusal.reason}`) });
 }

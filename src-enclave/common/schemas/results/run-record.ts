@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { codedNoteSchema } from '../datasets/notes.ts';
 import { privacySummarySchema } from '../dp/dp-plan.ts';
+import { failureSentenceSchema } from './failure-sentence.ts';
 import {
   adapterKindSchema,
   confusionSchema,
@@ -52,6 +53,8 @@ export type RunState = z.infer<typeof runStateSchema>;
 export const failureSchema = z.object({
   code: z.string().max(64),
   detail: z.string().max(4000),
+  /** The same message in a form that the app can translate. */
+  sentence: failureSentenceSchema,
   /** The id of the withdrawal certificate, if a withdrawal caused the failure. */
   withdrawal: z.string().max(64).exactOptional(),
 });

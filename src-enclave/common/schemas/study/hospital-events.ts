@@ -17,6 +17,10 @@ import { countTopics } from './count-terms.ts';
 import { countViewSchema } from './counts.ts';
 import { membersViewSchema } from './members.ts';
 import { participationSchema } from '../results/stage-record.ts';
+import { failureSchema } from '../results/run-record.ts';
+
+/** The terminal prints these messages, so their length is not limited. */
+const wholeFailureSchema = failureSchema.extend({ detail: z.string() });
 
 const round = z.int().positive();
 /** The hospital's part in the server's stage record. Flower and the servers of earlier releases send none. */
@@ -184,7 +188,7 @@ export const toEnclaveSchema = z.discriminatedUnion('kind', [
   /** The reply to `round-wanted` and `disclosing` that lets the process go ahead. */
   z.object({ kind: z.literal('round-permitted') }),
   /** Refuses the pending request and gives the reason. */
-  z.object({ kind: z.literal('data-refused'), code: z.string(), message: z.string() }),
+  z.object({ kind: z.literal('data-refused'), failure: wholeFailureSchema }),
   z.object({ kind: z.literal('engine-answered'), call: z.int(), answer: z.unknown() }),
   z.object({ kind: z.literal('engine-failed'), call: z.int(), message: z.string() }),
 ]);
@@ -230,7 +234,7 @@ export const fromEnclaveSchema = z.discriminatedUnion('kind', [
   /** A request to an engine that the parent process runs. `src-enclave/ml/engine/remote/messages.ts` defines the requests and replies. */
   z.object({ kind: z.literal('engine-asked'), call: z.int(), request: z.unknown() }),
   z.object({ kind: z.literal('event'), event: hospitalEventSchema, atMs: z.number() }),
-  z.object({ kind: z.literal('failed'), code: z.string(), message: z.string() }),
+  z.object({ kind: z.literal('failed'), failure: wholeFailureSchema }),
   /** The bytes handed to the relay so far, sent after each round and at the end. The relay's own count must match. */
   z.object({ kind: z.literal('counted'), sent: sealedBytesSchema }),
   /** Announces disclosures that are about to be sent. The process waits for the reply, which comes once they are in the audit log. */

@@ -3,6 +3,7 @@
 
 import { basename, dirname, join } from 'node:path';
 
+import { quantity } from '../../../common/i18n/failure-words.ts';
 import { sha256Hex } from '../../../common/base/digest.ts';
 import { groupBy } from '../../../common/base/group-by.ts';
 import { maximumDocumentBytes } from '../document-reader.ts';
@@ -157,12 +158,9 @@ async function* documentsOf(kind: AnnotatedKind, files: readonly NamedFile[], co
     for await (const chunk of readText(file, encoding, { ...context, sampleBytes: Infinity }, undefined, false)) {
       content += chunk;
       if (content.length > maximumDocumentBytes)
-        throw invalid(
-          `${file.name} is larger than ${formatBytes(maximumDocumentBytes)}. Export each document to a file of its own.`,
-        );
+        throw invalid('annotatedTooLarge', { name: file.name, limit: quantity(formatBytes(maximumDocumentBytes)) });
     }
-    if (content.includes('\0'))
-      throw invalid(`${file.name} contains NUL bytes, so it is not valid text. Export it again.`);
+    if (content.includes('\0')) throw invalid('nulBytes', { name: file.name });
     yield { file, document: parsers[kind](content, file.name) };
   }
 }

@@ -9,7 +9,7 @@ import { writtenSpans } from '../../../common/schemas/tasks/spans/span-cell.ts';
 import { listOf, parseJson } from '../json-value.ts';
 import { maximumKnownIds } from '../limits.ts';
 import { quietly, type ReadContext, type Records } from '../read-context.ts';
-import { formatCount, invalid } from '../source-failure.ts';
+import { invalid } from '../source-failure.ts';
 import type { SourceRecord } from '../source-types.ts';
 import { selectedAmong } from './annotation-notes.ts';
 
@@ -55,10 +55,7 @@ export async function* oneRowPerText(copies: Copies, context: ReadContext): Reco
       else if (known.answer === '') Object.assign(known, { kept: index, answer, note: 'annotators-one' });
       else if (answer !== '') known.note = 'annotators-differ';
       else if (known.note !== 'annotators-differ') known.note = 'annotators-one';
-      if (++index > maximumKnownIds)
-        throw invalid(
-          `The annotators’ files have more than ${formatCount(maximumKnownIds)} rows. Choose one annotator’s file.`,
-        );
+      if (++index > maximumKnownIds) throw invalid('annotatorRows', { limit: maximumKnownIds });
     }
   index = 0;
   for await (const { key, record } of copies(context)) {

@@ -2,6 +2,8 @@
 // Meulder 2003). Others number their tokens, begin with a document's ID, or have a column of tags for each layer. CoNLL-U has ten columns
 // (universaldependencies.org/format.html), and corpora put entity tags in the tenth, as in `NER=B-PER`, or in further columns.
 
+import type { Phrase } from '../../../common/base/failure.ts';
+import { phrase } from '../../../common/i18n/failure-words.ts';
 import { isTag } from './token-tags.ts';
 
 export type ConllLayout = {
@@ -47,7 +49,7 @@ function sentencesOf(lines: readonly string[]): readonly (readonly Cells[])[] {
 }
 
 /** Returns the layout, or a reason why there is none, which continues a sentence that begins with the file's name. */
-export function conllLayout(lines: readonly string[]): ConllLayout | string {
+export function conllLayout(lines: readonly string[]): ConllLayout | Phrase {
   const all = sentencesOf(lines);
   const widths = new Map<number, number>();
   for (const { length } of all.flat()) widths.set(length, (widths.get(length) ?? 0) + 1);
@@ -71,10 +73,8 @@ export function conllLayout(lines: readonly string[]): ConllLayout | string {
     const isPlain = column === width - 1 ? rows.some(isOutside) : isMost(rows, isOutside, 0.5);
     return isMost(found, isTag, 0.5) && (isEvident || isPlain);
   });
-  if (tags.length === 0)
-    return `is ${isUniversal ? 'CoNLL-U without' : 'a CoNLL file without'} a column of entity tags such as O, B-Disease and I-Disease. Export it with the entities, for example as CoNLL-2002.`;
-  if (sentences.length >= 20 && isMost(sentences, ({ length }) => length === 1, 0.9))
-    return 'has an empty line after nearly every token, so its sentences cannot be found. Keep empty lines only between sentences.';
+  if (tags.length === 0) return phrase('conllNoTags', { format: isUniversal ? 'CoNLL-U' : phrase('conllFile') });
+  if (sentences.length >= 20 && isMost(sentences, ({ length }) => length === 1, 0.9)) return phrase('conllEmptyLines');
   const isConstant = (column: number): boolean =>
     width > 2 && isMost(pairs, ([before, row]) => before[column] === row[column], 0.9);
   const matches = (column: number, pattern: RegExp, share: number): boolean =>
@@ -86,8 +86,7 @@ export function conllLayout(lines: readonly string[]): ConllLayout | string {
       !matches(column, partOfSpeech, 0.7) &&
       !isConstant(column),
   );
-  if (word === undefined)
-    return 'has tags, but no column of words: its other columns hold only numbers, IDs or parts of speech. Export it with the words.';
+  if (word === undefined) return phrase('conllNoWords');
   const number = columns
     .slice(0, word)
     .find(

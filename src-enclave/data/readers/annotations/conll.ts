@@ -29,8 +29,8 @@ export function isConll(head: string): boolean {
     .trim()
     .split(/\r\n?|\n/, 500)
     .slice(0, -1);
-  const layout = lines.some((line) => line.trim() === '') ? conllLayout(lines) : '';
-  if (typeof layout === 'string') return false;
+  const layout = lines.some((line) => line.trim() === '') ? conllLayout(lines) : null;
+  if (layout === null || 'code' in layout) return false;
   const rows = lines
     .filter((line) => line.trim() !== '' && !line.startsWith('#') && !isDocumentStart(line))
     .map(cellsOf);
@@ -80,7 +80,7 @@ async function layoutOf(file: SourceFile, encoding: Encoding, context: ReadConte
   for await (const { text } of splitLines(readText(file, encoding, quietly(context, 1_000_000))))
     if (lines.push(text) === layoutLines) break;
   const layout = conllLayout(lines);
-  if (typeof layout === 'string') throw invalid(`${file.name} ${layout}`);
+  if ('code' in layout) throw invalid('aboutFile', { name: file.name, problem: layout });
   return layout;
 }
 

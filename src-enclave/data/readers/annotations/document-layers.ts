@@ -6,7 +6,7 @@ import { noteOf } from '../../../common/i18n/note-words.ts';
 import { maximumColumns } from '../limits.ts';
 import type { ReadContext } from '../read-context.ts';
 import type { RowLog } from '../row-log.ts';
-import { formatCount, invalid } from '../source-failure.ts';
+import { invalid } from '../source-failure.ts';
 import type { AnnotatedDocument, Mark, Passage } from './annotated-document.ts';
 import { noteAnnotations, selectedAmong } from './annotation-notes.ts';
 
@@ -42,10 +42,7 @@ export class DocumentLayers {
         if (!remarkFeatures.test(name))
           known.set(name, known.get(name) === true || !/^(?:true|false|[-\d. ]+)$/.test(value));
       this.#size += known.size + 1;
-      if (this.#size > maximumColumns)
-        throw invalid(
-          `The annotations have more than ${formatCount(maximumColumns)} layers and features. Export fewer.`,
-        );
+      if (this.#size > maximumColumns) throw invalid('tooManyLayers', { limit: maximumColumns });
     }
   }
 

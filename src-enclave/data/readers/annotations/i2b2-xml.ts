@@ -20,8 +20,7 @@ function marksOf(layer: string, attributes: Readonly<Record<string, string>>, fi
   const quotes = ranges.length === 1 ? [text] : text?.split(' ... ');
   return ranges.map((range, at) => {
     const [from, to] = [offsetOf(range[0]), offsetOf(range[1])];
-    if (from === null || to === null || range.length !== 2)
-      throw invalid(`${file} has a tag whose offsets are not numbers. Export the XML file again.`);
+    if (from === null || to === null || range.length !== 2) throw invalid('i2b2Offsets', { name: file });
     return { layer, features, start: from, end: to, quote: quotes && (quotes[at] ?? (text && '')) };
   });
 }
@@ -42,8 +41,7 @@ export function parseI2b2(content: string, file: string): AnnotatedDocument {
     open: (name, read) => {
       if (path.push(name) === 2) parts.push(name);
       if (path.length < 3 || path[1] === 'META') return;
-      if (path[1] !== 'TAGS')
-        throw invalid(`${file} has tags inside its text. Cloister reads i2b2 XML with the annotations in TAGS.`);
+      if (path[1] !== 'TAGS') throw invalid('i2b2Inline', { name: file });
       const attributes = read();
       const own = marksOf(name, attributes, file);
       marks.push(...own);
@@ -60,7 +58,6 @@ export function parseI2b2(content: string, file: string): AnnotatedDocument {
   });
   reader.write(content);
   reader.end();
-  if (parts.filter((name) => name !== 'META').join() !== 'TEXT,TAGS')
-    throw invalid(`${file} is not i2b2 or n2c2 XML, which has one TEXT element and then one TAGS element.`);
+  if (parts.filter((name) => name !== 'META').join() !== 'TEXT,TAGS') throw invalid('notI2b2', { name: file });
   return { passages: [{ line: 1, text, marks }], labels, relations, linguistic: 0, discontinuous };
 }

@@ -103,8 +103,4 @@ async function* converted(records: Records, table: Table, { log, options }: Read
   }
 }
 
-const unnamedTags = (file: string, column: string): Error =>
-  invalid(
-    `The tags in the column "${column}" of ${file} are numbers, and the file does not name them. Export the dataset as Parquet, choose a ` +
-      'folder that also contains its dataset_info.json, or replace the numbers with tags such as B-Disease.',
-  );
+const unnamedTags = (file: string, column: string): Error => invalid('numberedTags', { column, name: file });

@@ -55,9 +55,7 @@ export function parseXmi(content: string, file: string): AnnotatedDocument {
   const sofas = elements.filter((one) => isCas(one) && one.name === 'Sofa' && one.attributes.has('sofaString'));
   const sofa = sofas.find(({ attributes }) => attributes.get('sofaID') === '_InitialView') ?? sofas[0];
   if (sofa === undefined || (sofas.length > 1 && sofa.attributes.get('sofaID') !== '_InitialView'))
-    throw invalid(
-      `${file} is XMI, but does not contain exactly one main text. Export it as UIMA CAS XMI with its text.`,
-    );
+    throw invalid('xmiText', { name: file });
   const [text = '', sofaId] = [sofa.attributes.get('sofaString'), sofa.attributes.get('xmi:id')];
   const view = elements.find((one) => isCas(one) && one.name === 'View' && one.attributes.get('sofa') === sofaId);
   const listed = view?.attributes.get('members')?.match(/\S+/g) ?? null;
@@ -76,7 +74,7 @@ export function parseXmi(content: string, file: string): AnnotatedDocument {
     else {
       const [start, end] = [offsetOf(attributes.get('begin')), offsetOf(attributes.get('end'))];
       if (start === null || end === null || start > end || end > text.length)
-        throw invalid(`${file} has an annotation whose offsets lie outside its text. Export the XMI file again.`);
+        throw invalid('xmiOffsets', { name: file });
       const features = new Map([...attributes].filter(([key, value]) => !bookkeeping.has(key) && value !== ''));
       marks.push({ layer: name, features, start, end });
     }

@@ -2,6 +2,8 @@
 // and their features, each of which has a column. Each sentence has its text in #Text= lines and then a line for each token or sub-token,
 // with offsets in UTF-16 units. "|" separates stacked annotations, and "[N]" identifies an annotation that covers several tokens.
 
+import type { Phrase } from '../../../common/base/failure.ts';
+import { phrase } from '../../../common/i18n/failure-words.ts';
 import { lineFailure } from '../source-failure.ts';
 import { isLinguistic, type AnnotatedDocument, type Mark, type Passage } from './annotated-document.ts';
 
@@ -71,12 +73,11 @@ class TsvParser {
   }
 
   endSentence(): void {
-    if ((this.passages.at(-1)?.text.slice(this.#covered) ?? '').trim() !== '')
-      this.#refuse('the sentence before this line lacks some of its tokens.');
+    if ((this.passages.at(-1)?.text.slice(this.#covered) ?? '').trim() !== '') this.#refuse(phrase('webannoTokens'));
   }
 
-  #refuse(wrong: string): never {
-    throw lineFailure(this.#name, this.#line, `${wrong} Export the WebAnno TSV file again.`);
+  #refuse(wrong: Phrase): never {
+    throw lineFailure(this.#name, this.#line, phrase('webanno', { problem: wrong }));
   }
 
   #addText(text: string): void {
@@ -93,19 +94,16 @@ class TsvParser {
     const [, part, from, to, token, rest = ''] =
       /^\d+-\d+(\.\d+)?\t(\d+)-(\d+)\t([^\t]*)(?:\t(.*))?$/s.exec(line) ?? [];
     const text = this.passages.at(-1)?.text;
-    if (token === undefined || text === undefined)
-      this.#refuse('the line is neither a sentence nor one of its tokens.');
+    if (token === undefined || text === undefined) this.#refuse(phrase('webannoLine'));
     if (!this.#hasTokens) this.#shift = text.length - text.trimStart().length - Number(from);
     this.#hasTokens = true;
     const [start, end] = [Number(from) + this.#shift, Number(to) + this.#shift];
     const isInPlace = start >= 0 && end <= text.length && [token, unescaped(token)].includes(text.slice(start, end));
-    if (!isInPlace || text.slice(this.#covered, start).trim() !== '')
-      this.#refuse('the token does not match the text of its sentence at these offsets.');
+    if (!isInPlace || text.slice(this.#covered, start).trim() !== '') this.#refuse(phrase('webannoOffsets'));
     if (part === undefined) this.#covered = end;
     const cells = rest.replace(/\t$/, '').split('\t');
     const width = this.#layers.reduce((sum, { columns }) => sum + columns.length, 0);
-    if (width === 0 ? !/^_?\t?$/.test(rest) : cells.length !== width)
-      this.#refuse('the token does not have the columns that the header declares.');
+    if (width === 0 ? !/^_?\t?$/.test(rest) : cells.length !== width) this.#refuse(phrase('webannoColumns'));
     for (const layer of this.#layers)
       this.#addMarks(layer, cells.splice(0, layer.columns.length), Number(from), Number(to));
   }
@@ -124,12 +122,11 @@ class TsvParser {
       }
       const values = valuesOf(cell);
       if (values === null || (feature === '' && values.some(({ value }) => value !== null)))
-        this.#refuse('an annotation of the token is malformed.');
+        this.#refuse(phrase('webannoMalformed'));
       return values.length === 0 ? [] : [{ feature, values }];
     });
     const stacked = stacks[0]?.values ?? [{ value: null, id: /\[(\d+)\]$/.exec(cells[0] ?? '')?.[1] }];
-    if (stacks.some(({ values }) => values.length !== stacked.length))
-      this.#refuse('the features of the token have different numbers of annotations.');
+    if (stacks.some(({ values }) => values.length !== stacked.length)) this.#refuse(phrase('webannoFeatures'));
     for (const [at, { id }] of stacked.entries()) {
       const features = new Map<string, string>();
       for (const { feature, values } of stacks) {
@@ -148,8 +145,7 @@ class TsvParser {
     const earlier = id === undefined ? undefined : this.#identified.get(key);
     const [start, end] = [from + this.#shift, to + this.#shift];
     if (earlier?.passage === passage) {
-      if (passage.text.slice(earlier.mark.end, start).trim() !== '')
-        this.#refuse('an annotation of several tokens is interrupted.');
+      if (passage.text.slice(earlier.mark.end, start).trim() !== '') this.#refuse(phrase('webannoInterrupted'));
       earlier.mark.end = Math.max(earlier.mark.end, end);
     } else if (
       earlier !== undefined &&

@@ -3,6 +3,7 @@
 
 import { isUtf8 } from 'node:buffer';
 
+import type { Phrase } from '../../../common/base/failure.ts';
 import { encodingNames } from '../../../common/schemas/datasets/source-kinds.ts';
 import { documentKind } from '../document-reader.ts';
 import type { DocumentAnswer, DocumentRequest } from '../document-reader.ts';
@@ -28,7 +29,7 @@ type Document = {
   /** If true, a plain text file is returned as it is, including any markup. */
   readonly isVerbatim?: boolean | undefined;
 };
-type Unread = { readonly kind: RowErrorKind; readonly wrong: string };
+type Unread = { readonly kind: RowErrorKind; readonly wrong: string; readonly sentence?: Phrase | undefined };
 
 /** Extracts the text of a Word, OpenDocument, RTF or PDF document. */
 type Open = (request: DocumentRequest) => Promise<DocumentAnswer>;

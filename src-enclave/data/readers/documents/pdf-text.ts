@@ -39,8 +39,7 @@ export async function textOfPdf(name: string, bytes: Buffer): Promise<ExtractedT
     await readPages(pdf, page);
     return page.shown();
   } catch (error) {
-    if (error instanceof Error && error.name === 'PasswordException')
-      throw invalid(`${name} is password-protected. Save it without a password and choose it again.`);
+    if (error instanceof Error && error.name === 'PasswordException') throw invalid('passwordProtected', { name });
     throw damagedDocument(name);
   } finally {
     await pdf?.loadingTask.destroy();

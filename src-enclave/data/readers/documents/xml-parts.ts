@@ -49,10 +49,7 @@ export class XmlParts {
   #spend(part: string): number {
     const size = this.#file.sizeOf(part);
     this.#allowance.bytes -= size;
-    if (this.#allowance.bytes < 0)
-      throw invalid(
-        `${this.#file.name} was not read, because it exceeds the size limit for a document when decompressed.`,
-      );
+    if (this.#allowance.bytes < 0) throw invalid('documentTooLarge', { name: this.#file.name });
     return size;
   }
 }

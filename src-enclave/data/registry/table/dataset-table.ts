@@ -2,7 +2,7 @@
 // its rows all read this one join. It leaves out withdrawn people, and needs the same permission as labelling.
 
 import { z } from 'zod';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { fieldAt, findInValues } from '../../forms/form-identifiers.ts';
 import {
   predictedValueSchema,
@@ -112,11 +112,7 @@ export class DatasetTable {
 
   /** Call this after every wait, before anything is shown, stored or exported. @throws Failure not-permitted. */
   expectCurrent(): void {
-    if (!this.isCurrent())
-      throw new Failure(
-        'not-permitted',
-        `${this.card.title} has a new version, or patients were just withdrawn from it. Try again.`,
-      );
+    if (!this.isCurrent()) throw failureFor('not-permitted', 'datasetChanged', { title: this.card.title });
   }
 
   model(): TableModel | null {
@@ -172,7 +168,7 @@ export class DatasetTable {
   /** @throws Failure option-invalid, dataset-damaged. */
   async get(row: number): Promise<PooledRow> {
     for await (const one of this.#cached ?? this.#read()) if (one.row === row) return one;
-    throw new Failure('option-invalid', 'This row is no longer in the dataset. Reopen the page.');
+    throw failureFor('option-invalid', 'rowGone');
   }
 
   async *#read(): AsyncGenerator<PooledRow, void, undefined> {

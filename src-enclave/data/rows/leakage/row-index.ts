@@ -1,6 +1,6 @@
 // An in-memory index of all rows, for finding duplicates and splitting. It takes 102 bytes a row and holds no text.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { signatureBins, sketchBins, type Signature } from './text-signatures.ts';
 
 /** The maximum number of rows in one import, which bounds the memory used. */
@@ -34,8 +34,7 @@ export class RowIndex {
    * @throws Failure data-invalid if an import has more than five million rows.
    */
   constructor(rows: number, maxRows = maxImportRows) {
-    if (rows > maxRows)
-      throw new Failure('data-invalid', 'The source has more than 5,000,000 usable rows. Import it in parts.');
+    if (rows > maxRows) throw failureFor('data-invalid', 'sourceTooLarge');
     this.high = new Uint32Array(rows);
     this.low = new Uint32Array(rows);
     this.sketches = new Uint8Array(rows * sketchBins);

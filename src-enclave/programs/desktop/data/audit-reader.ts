@@ -4,6 +4,7 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { exportLines } from '../../../security/ledger/export-lines.ts';
 import { readEntries, readLastIndex, type AuditEntry } from '../../../security/ledger/read-chain.ts';
 import { verifyChain } from '../../../security/ledger/verify-chain.ts';
@@ -59,11 +60,7 @@ export async function auditVerdict(folder: string): Promise<AuditVerdict> {
  */
 export async function exportAudit(folder: string, target: string, isFhir: boolean): Promise<Saved> {
   const found = await verifyChain(folder);
-  if (found.kind === 'broken')
-    throw new Failure(
-      'run-invalid',
-      `The audit log was not exported because entry ${found.index} was changed or removed.`,
-    );
+  if (found.kind === 'broken') throw failureFor('run-invalid', 'auditChanged', { entry: String(found.index) });
   return await underFreeName(
     target,
     [isFhir ? 'audit-log-fhir' : 'audit-log', '.ndjson'],

@@ -3,6 +3,7 @@
 
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import type { VaultState } from '../../../common/schemas/datasets/data-view.ts';
 import { openHospitalData, type HospitalData } from '../../../data/registry/hospital-data.ts';
 import type { Keystore } from '../../../security/storage/keystore.ts';
@@ -32,8 +33,7 @@ export class DataVault {
 
   /** @throws Failure vault-locked. */
   expectOpen(): HospitalData {
-    if (this.#data === null)
-      throw new Failure('vault-locked', 'The stored data is locked. Unlock it on the Data page, then try again.');
+    if (this.#data === null) throw failureFor('vault-locked', 'vaultLocked');
     return this.#data;
   }
 

@@ -1,7 +1,7 @@
 // Checks one batch of a dataset's training rows for likely labelling mistakes, in the background. The model's outputs stay in memory.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { createRandom } from '../../../common/base/random.ts';
 import type { LikelyMistakes } from '../../../common/schemas/datasets/label-review.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
@@ -27,7 +27,7 @@ export class LabelCheck {
   /** @throws Failure option-invalid. */
   constructor(list: LabelList, batch: number, openReader: () => Promise<TextReader>) {
     if (list.names.length > maxLabels)
-      throw new Failure('option-invalid', `Likely mistakes can be found for at most ${maxLabels} different labels.`);
+      throw failureFor('option-invalid', 'checkTooManyLabels', { limit: String(maxLabels) });
     const training = list.all().filter(({ part, isSkipped }) => part === 'train' && !isSkipped);
     [this.batch, this.#list, this.#batches] = [batch, list, Math.ceil(training.length / maxBatchRows)];
     this.#rows = createRandom(1, 'label-check')

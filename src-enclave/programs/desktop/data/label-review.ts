@@ -1,7 +1,7 @@
 // Manages one review of a dataset's labels: it runs the check for likely mistakes, and leads a second annotator
 // through a random sample without revealing the first labels.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { createRandom } from '../../../common/base/random.ts';
 import type {
   AgreementView,
@@ -68,18 +68,13 @@ export class LabelReview {
   drawSample(by: string, rows: number): void {
     this.list.expectEditable();
     const earlier = this.#second.all();
-    if (earlier.some(({ isFinal }) => !isFinal))
-      throw new Failure('option-invalid', 'Another sample is still being labelled. Finish that sample first.');
+    if (earlier.some(({ isFinal }) => !isFinal)) throw failureFor('option-invalid', 'sampleOpen');
     const [sampled, name] = [new Set(earlier.map(({ row }) => row)), comparable(by)];
     const eligible = this.list
       .all()
       .filter(({ row, isSkipped }) => !isSkipped && !sampled.has(row))
       .filter((one) => comparable(one.by) !== name && comparable(one.correctedFrom) !== name);
-    if (eligible.length === 0)
-      throw new Failure(
-        'option-invalid',
-        'Every labelled row was labelled under this name or is already in a sample. The second annotator must be a different person.',
-      );
+    if (eligible.length === 0) throw failureFor('option-invalid', 'sameAnnotator');
     const drawn = createRandom(1, 'second-sample', this.list.card.contentSha256, sampled.size)
       .shuffle(eligible)
       .slice(0, rows)
@@ -90,7 +85,7 @@ export class LabelReview {
   /** Returns the unfinished sample with its first unanswered row. @throws Failure option-invalid, disk-full. */
   async showSample(): Promise<SecondSample> {
     const { rows, progress } = this.#unfinished();
-    if (progress === null) throw new Failure('option-invalid', 'No sample is being labelled. Reopen the page.');
+    if (progress === null) throw failureFor('option-invalid', 'noSample');
     const open = rows.find(({ state }) => state === 'open');
     const shown = open === undefined ? null : { row: open.row, labels: open.labels, ...(await this.#text(open.row)) };
     return { ...progress, canUndo: progress.done > 0, shown };
@@ -100,7 +95,7 @@ export class LabelReview {
   answerSample({ row, state, labels: ticked }: Omit<LabelAnswer, 'by'>): void {
     const labels = state === 'skipped' ? [] : this.list.validLabels(ticked, state === 'given');
     if (!this.#second.answer({ row, state, labels }, this.#options.nowMs()))
-      throw new Failure('option-invalid', 'This row is no longer in the sample, so its label was not saved.');
+      throw failureFor('option-invalid', 'rowNotInSample');
   }
 
   /** Reopens the last answered row. In a multi-label task its labels stay ticked. */

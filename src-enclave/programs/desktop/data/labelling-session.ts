@@ -4,7 +4,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import type { AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
 import { importerOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { LabelAnswer, LabellingProgress, LabellingView } from '../../../common/schemas/datasets/labelling.ts';
@@ -148,11 +148,7 @@ export class LabellingSession {
   /** Saves the description, or removes it if it is empty, and chooses the next row again. @throws Failure option-invalid, disk-full. */
   async describe(description: string): Promise<void> {
     const { card } = this.#opened;
-    if (!card.toLabel.proposes)
-      throw new Failure(
-        'option-invalid',
-        `${card.title} was imported to be labelled in random order. To rank it by a description, import it again with proposals.`,
-      );
+    if (!card.toLabel.proposes) throw failureFor('option-invalid', 'randomOrder', { title: card.title });
     await saveDescription(this.#options.data.vault, card, description);
     [this.#description, this.#shown] = [description || null, null];
     this.follower.describe(this.#description);
@@ -174,7 +170,7 @@ export class LabellingSession {
     const labels = state === 'skipped' ? [] : [...new Set(ticked)].toSorted((a, b) => a - b);
     const isOne = state !== 'given' || hasLabelSets(card.task) || labels.length === 1;
     if (!isOne || labels.some((label) => label >= card.toLabel.labels.length))
-      throw new Failure('option-invalid', `The selected labels are not valid for ${card.title}. Reopen the page.`);
+      throw failureFor('option-invalid', 'labelsInvalid', { title: card.title });
     const pooled = this.#rows.get(row);
     if (pooled === undefined) return;
     const known = this.#shown?.one.row === row ? this.#shown : this.#labels.get(row);

@@ -4,7 +4,7 @@
 import { cp, mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { dataFolders } from '../../../common/base/data-root.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { checkFile } from '../../../data/rows/check-file.ts';
 import { firstRows } from '../../../data/import/sample-rows.ts';
 import { readOptionsOf } from '../../../data/import/read-source.ts';
@@ -155,8 +155,7 @@ export function testRunHandlers(options: TestRunsOptions): Handlers<EnclaveContr
     },
     import: async ({ id }) => {
       const { trial } = runs().expectIdle(id);
-      if (trial === undefined || 'dataset' in trial)
-        throw new Failure('option-invalid', 'This run is not a test run on a file. Import its file on the Data page.');
+      if (trial === undefined || 'dataset' in trial) throw failureFor('option-invalid', 'notATestRun');
       const path = testRunSource(runFolder(id), trial);
       const given = { answers: answersOf(trial, await sourceFacts(path, readAs(trial.choice.reading))), trial: id };
       if (trial.path !== null) return await beginImport(path, { ...given, isOwned: false });
@@ -177,16 +176,9 @@ export function testRunHandlers(options: TestRunsOptions): Handlers<EnclaveContr
 
 /** @throws Failure option-invalid, data-empty. */
 function expectTunable({ kind, epsilon, crossValidates }: Parameters<typeof testRun>[0], rows: number): void {
-  if (kind !== 'train' || epsilon !== null || crossValidates)
-    throw new Failure(
-      'option-invalid',
-      'A generative test run has no virtual hospitals, differential privacy or cross-validation. For the first two, import the file and train on the dataset.',
-    );
+  if (kind !== 'train' || epsilon !== null || crossValidates) throw failureFor('option-invalid', 'generativeTestRun');
   if (rows < minGenerativeRows)
-    throw new Failure(
-      'data-empty',
-      `A generative test run needs at least ${minGenerativeRows} examples, but the file has ${rows}. Add more examples.`,
-    );
+    throw failureFor('data-empty', 'generativeTooFew', { minimum: minGenerativeRows, rows });
 }
 
 /** Builds import answers from the choices that the user confirmed for the test run, with suggestions for the rest. */

@@ -2,7 +2,7 @@
 // stored.
 
 import { setImmediate } from 'node:timers/promises';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { conversationText, holdsRoleLine, messagesIn, type Message } from '../../../data/rows/conversation.ts';
 import { editedAs } from '../../../data/identifiers/default-redaction.ts';
 import type { Emit } from '../../../common/ipc/contract.ts';
@@ -23,10 +23,8 @@ export async function chat(
   signal: AbortSignal,
 ): Promise<ChatReply> {
   const { checkpoint, session, masking } = model;
-  if (!responds(model.task))
-    throw new Failure('option-invalid', 'This model was not trained to respond. Choose a chat model.');
-  if (text.trim() === '' || holdsRoleLine(text))
-    throw new Failure('option-invalid', 'Type a message. It must not contain a role line such as ⟦user⟧.');
+  if (!responds(model.task)) throw failureFor('option-invalid', 'notAChatModel');
+  if (text.trim() === '' || holdsRoleLine(text)) throw failureFor('option-invalid', 'messageInvalid');
   const turns = earlier.flatMap((turn): Message[] => [
     { role: 'user', content: turn.text },
     { role: 'assistant', content: turn.response },

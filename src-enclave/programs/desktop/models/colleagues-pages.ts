@@ -2,7 +2,7 @@
 // stored records.
 
 import { productVersion } from '../../../common/base/assets.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { withLabelWords } from '../../../common/schemas/results/case-figures.ts';
 import type { StudyEgress } from '../../../common/schemas/datasets/data-view.ts';
 import { describeDisclosures } from '../../../common/schemas/study/disclosures.ts';
@@ -73,8 +73,7 @@ export function pageOfRun(
   nowMs: number,
 ): string {
   const { summary, plan, confusion } = record;
-  if (plan === null)
-    throw new Failure('run-nothing-to-export', 'This run has not started yet, so there is nothing to report.');
+  if (plan === null) throw failureFor('run-nothing-to-export', 'nothingToReport');
   const { data } = plan;
   const { labels } = data;
   const kind = summary.trial !== null ? 'trial' : data.fields['dataset'] === undefined ? 'sample' : 'own';
@@ -128,7 +127,7 @@ export function pageOfStudy(
   nowMs: number,
 ): string {
   const { terms, agreement } = study;
-  if (agreement === null) throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms.');
+  if (agreement === null) throw failureFor('not-approved', 'termsNotAgreed');
   const { recipe, model } = terms;
   const progress = progressOf(events);
   const proofs = events.flatMap(({ event, atMs }) =>

@@ -1,7 +1,7 @@
 // Leads a person through the forms of a dataset's letters. A form is blank except for the fields in which a model has been measured to be
 // useful (./form-suggestions.ts). No text stays in memory between calls.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { cellOf } from '../../../data/forms/in-form.ts';
 import { findColumn } from '../../../data/readers/column-names.ts';
 import type { FormFiller, FormQueue, FormToReview } from '../../../common/ipc/form-review-calls.ts';
@@ -9,7 +9,6 @@ import { importerOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { FilledValue } from '../../../common/schemas/results/filled-form.ts';
 import {
   choicesOf,
-  fieldFailure,
   isSameValue,
   type Field,
   type FieldValue,
@@ -42,7 +41,7 @@ export type Extractor = {
 
 /** @throws Failure option-invalid if the model does not fill forms. */
 export function extractorOf(filler: Extractor['filler'], model: Predictor, signal: AbortSignal): Extractor {
-  if (model.form === undefined) throw new Failure('option-invalid', 'This model does not fill forms.');
+  if (model.form === undefined) throw failureFor('option-invalid', 'fillsNoForms');
   return {
     filler,
     form: model.form,
@@ -63,7 +62,7 @@ function ownFields({ form, title }: FormCard, wanted: Form): readonly Field[] {
   return wanted.fields.map(({ name }) => {
     const own = form.fields.find((field) => field.name === findColumn(names, name));
     if (own !== undefined) return own;
-    throw fieldFailure(name, `is not in ${title}. Import the table with a column of that name.`, 'option-invalid');
+    throw failureFor('option-invalid', 'fieldNotImported', { field: name, title });
   });
 }
 

@@ -2,7 +2,8 @@
 // times a second. It opens no connection, because a model from a hub has already been downloaded.
 
 import { basename } from 'node:path';
-import { Failure } from '../../../common/base/failure.ts';
+import { Failure, failureFromRecord } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import type { ModelCommands, ModelSummary } from '../../../ml/model/store/model-catalogue.ts';
 import type { AddProgress } from '../../../ml/model/store/model-store.ts';
 import type { Job, ModelRecord } from '../../../common/ipc/app-records.ts';
@@ -81,7 +82,7 @@ export function createModelService(options: ModelServiceOptions): ModelService {
     } catch (error) {
       const failure = sanitiseFailure(error, [path, ...paths]);
       tell(failure.code === 'cancelled' ? { state: 'cancelled' } : { state: 'failed', failure });
-      throw error instanceof Failure ? new Failure(error.code, failure.detail, { cause: error }) : error;
+      throw error instanceof Failure ? failureFromRecord(failure, { cause: error }) : error;
     }
   };
 
@@ -101,17 +102,13 @@ export function createModelService(options: ModelServiceOptions): ModelService {
     },
     cancelAdd: (jobId) => running.get(jobId)?.abort(new Failure('cancelled', 'Adding the model was cancelled.')),
     async remove(name) {
-      if (modelInUse() === name)
-        throw new Failure(
-          'model-in-use',
-          `The current run is using the model ${name}. Wait until the run ends, or stop it.`,
-        );
+      if (modelInUse() === name) throw failureFor('model-in-use', 'modelInUse', { name });
       await models.remove(name);
     },
     async expectKnown(name) {
       const known = (await models.list()).find((model) => model.name === name);
       if (known !== undefined) return recordOf(known);
-      throw new Failure('model-missing', `The model ${JSON.stringify(name)} is not on this computer. Add it first.`);
+      throw failureFor('model-missing', 'modelMissing', { name: JSON.stringify(name) });
     },
     async end() {
       for (const abort of running.values())

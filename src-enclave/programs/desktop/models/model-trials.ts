@@ -3,7 +3,7 @@
 
 import { join, parse } from 'node:path';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import type { AuditLog } from '../../../security/ledger/audit-log.ts';
 import type { Emit, Handlers } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
@@ -56,8 +56,7 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
   let isPredicting = false;
   /** Refuses other calls while a file is being predicted instead of queueing them, because a file may take hours. */
   const expectFree = (): void => {
-    if (isPredicting)
-      throw new Failure('run-busy', 'The model is making predictions for a file. Wait until it finishes, or stop it.');
+    if (isPredicting) throw failureFor('run-busy', 'predicting');
   };
   const use: typeof models.use = async (tried, work) => {
     expectFree();
@@ -129,11 +128,7 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
       predictRest: async ({ dataset, ...tried }) =>
         await predicting(tried, async (model, isTestRun, signal) => {
           const rest = await restOf(tried);
-          if (rest?.trained.dataset !== dataset)
-            throw new Failure(
-              'option-invalid',
-              'This model was not trained on the current texts of this dataset. Train it again, or predict for a file.',
-            );
+          if (rest?.trained.dataset !== dataset) throw failureFor('option-invalid', 'otherTexts');
           const table = new DatasetTable(rest.data, dataset, nowMs);
           await predictTable(
             table,
@@ -144,8 +139,7 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
         }),
       keepTestRun: async ({ id }) => {
         const { trial, state } = runs().summary(id);
-        if (trial?.dataset === undefined || state !== 'finished')
-          throw new Failure('option-invalid', 'Only a finished test run on a labelled dataset can be kept.');
+        if (trial?.dataset === undefined || state !== 'finished') throw failureFor('option-invalid', 'cannotKeep');
         const data = await storedData();
         const { study, permission } = permittedStudy(data, trial.dataset, nowMs());
         if (study === null) return permission;

@@ -3,7 +3,7 @@
 
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import { readDecision } from '../../../ml/model/adapters/decision-file.ts';
 import type { TriedModel } from '../../../common/schemas/results/tried-models.ts';
@@ -72,11 +72,7 @@ async function openDescribed(
   const model = await openSaved({ adapter: null, model: name }, surroundings);
   try {
     const { definition } = model.session;
-    if (!isGenerative(model.task))
-      throw new Failure(
-        'model-unsupported',
-        `${name} is not a generative model, so it cannot fill a form without training.`,
-      );
+    if (!isGenerative(model.task)) throw failureFor('model-unsupported', 'notGenerative', { name });
     const sidecar = describedSidecar(form, model.checkpoint, definition);
     const { task, labels } = sidecar;
     return { ...model, task, labels, ...askedReading(task, { sidecar, published: null, definition }) };
@@ -131,8 +127,7 @@ export function openedModels({ files, surroundings, runs, studyAdapter }: Opened
   };
   const opened = async (tried: TriedModel | DescribedModel): Promise<OpenedModel> => {
     // An active run takes priority, because two models would both take memory and slow each other down.
-    if (runs().isWorking)
-      throw new Failure('run-busy', 'A run is in progress. Wait until it ends, or pause or stop it, then try again.');
+    if (runs().isWorking) throw failureFor('run-busy', 'runActive');
     if ('form' in tried)
       return await cached(JSON.stringify(tried), async () => await openDescribed(tried, surroundings));
     const { id, from } = tried;

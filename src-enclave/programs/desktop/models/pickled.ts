@@ -3,7 +3,8 @@
 
 import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { weightFilesAmong } from '../../../common/base/weight-files.ts';
 
 const pickledNames = new Set(['.bin', '.pt', '.pth', '.ckpt', '.pkl', '.pickle']);
@@ -52,8 +53,5 @@ export function expectNoPickle(path: string): void {
 }
 
 function pickled(name: string): Failure {
-  return new Failure(
-    'model-pickled',
-    `${name} is not a safetensors or GGUF model. Cloister does not open pickle files, because they can run code. To add a pytorch_model.bin, choose the folder that contains it and its config.json.`,
-  );
+  return failureFor('model-pickled', 'pickled', { name });
 }

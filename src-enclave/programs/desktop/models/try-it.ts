@@ -1,11 +1,10 @@
 // Predicts a text that the user typed and attributes the prediction to words. The text is not stored.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { wordLogits } from '../../../ml/model/heads/word-head.ts';
 import type { FilledForm } from '../../../common/schemas/results/filled-form.ts';
 import type { DecidingWords, TryItResult } from '../../../common/schemas/results/tried-models.ts';
-import { formatCount } from '../../../reports/format.ts';
 import { givenSpans } from '../../../workflows/runs/predict/found-spans.ts';
 import { predictTexts, type Prediction } from '../../../workflows/runs/predict/predict-texts.ts';
 import { expectTexts, type Predictor } from '../../../workflows/runs/predict/predictor.ts';
@@ -19,13 +18,8 @@ import type { OpenedModel } from './opened-models.ts';
 async function predicted(model: Predictor, given: Case): Promise<Extract<Prediction, { read: unknown }>> {
   expectTexts(model, given.pair !== null, 'the second text');
   const prediction = expectDefined((await predictTexts(model, [given]))[0], 'prediction');
-  if (prediction.kind === 'empty')
-    throw new Failure('option-invalid', 'The text is empty. Type a text to get a prediction.');
-  if (prediction.kind === 'too-long')
-    throw new Failure(
-      'data-invalid',
-      `The text exceeds the model’s limit of ${formatCount(model.maxTokens)} tokens. Shorten it.`,
-    );
+  if (prediction.kind === 'empty') throw failureFor('option-invalid', 'textEmpty');
+  if (prediction.kind === 'too-long') throw failureFor('data-invalid', 'textTooLong', { limit: model.maxTokens });
   return prediction;
 }
 

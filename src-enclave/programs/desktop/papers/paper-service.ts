@@ -5,7 +5,8 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
 import { dataFolders } from '../../../common/base/data-root.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { jsonOrNull } from '../../../common/base/json.ts';
 import { readTextIfThere } from '../../../common/base/read-if-exists.ts';
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
@@ -50,8 +51,7 @@ type PaperServiceOptions = {
   readonly hospital: { readonly vault: DataVault };
 };
 
-const notFinished = (): Failure =>
-  new Failure('run-nothing-to-export', 'This study has not ended yet. Write the report when it has ended.');
+const notFinished = (): Failure => failureFor('run-nothing-to-export', 'studyNotEnded');
 
 /** @param name A dataset version such as `letters@2`. @throws Failure vault-locked. */
 async function datasetOf(vault: DataVault, name: string | undefined): Promise<PaperDataset | null> {

@@ -2,6 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { bufferBytes } from '../../../common/base/memory.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import { isEncoder, type ModelConfig } from '../../../ml/model/config.ts';
@@ -36,8 +37,7 @@ export async function generativeModels(storeRoot: string): Promise<string[]> {
 /** @throws Failure model-missing or model-unsupported unless `name` is an added generative model. Paths are not accepted. */
 export async function expectGenerative(storeRoot: string, name = ''): Promise<void> {
   const isAdded = (await createModelStore(storeRoot).list()).some((model) => model.name === name);
-  if (!isAdded)
-    throw new Failure('model-missing', 'This task needs a generative model. Add one, such as SmolLM2-135M-Instruct.');
+  if (!isAdded) throw failureFor('model-missing', 'generativeModelNeeded');
   if (!(await isGenerative(storeRoot, name))) throw new Failure('model-unsupported', encoderRefusal);
 }
 

@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
 import { loadAdapter } from '../../../ml/model/adapters/adapter-files.ts';
 import type { Saved } from '../../../common/ipc/app-records.ts';
@@ -77,8 +77,7 @@ export function createRunExports({ files, surroundings, runs, openDataset, recor
       runs.summary(id);
       const file = join(files.folder(id), 'metrics.jsonl');
       const events = existsSync(file) ? await readEvents(file) : [];
-      if (events.length === 0)
-        throw new Failure('run-nothing-to-export', 'This run has not started yet, so there is nothing to report.');
+      if (events.length === 0) throw failureFor('run-nothing-to-export', 'nothingToReport');
       return renderReport(events, language);
     },
     async adapter(id, folder, as) {

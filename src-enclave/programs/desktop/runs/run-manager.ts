@@ -3,6 +3,7 @@
 // when another run starts.
 
 import { Failure, isAbort } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { RunPatch, RunRecord, RunState, RunSummary } from '../../../common/schemas/results/run-record.ts';
@@ -116,8 +117,7 @@ export class RunManager {
   /** Returns the user's settings for a run, unless it is in progress and not paused. @throws Failure run-missing, run-busy. */
   expectIdle(id: string): RunChoice {
     const { stored } = this.#expect(id);
-    if (this.#active?.id === id && this.isWorking)
-      throw new Failure('run-busy', 'This run is in progress. Pause it or wait until it ends.');
+    if (this.#active?.id === id && this.isWorking) throw failureFor('run-busy', 'thisRunActive');
     return stored.choice;
   }
 
@@ -233,8 +233,7 @@ export class RunManager {
 
   #expect(id: string): ManagedRun {
     const run = this.#runs.get(id);
-    if (run === undefined)
-      throw new Failure('run-missing', 'This run is no longer on this computer. Choose another run from the list.');
+    if (run === undefined) throw failureFor('run-missing', 'runGone');
     return run;
   }
 
@@ -242,8 +241,7 @@ export class RunManager {
   async #makePlace(): Promise<void> {
     if (this.#isEnding) throw new Failure('cancelled', 'Cloister is closing. Reopen it and try again.');
     if (this.#active === null) return;
-    if (this.isWorking)
-      throw new Failure('run-busy', 'Another run is in progress. Wait until it ends, or pause or stop it.');
+    if (this.isWorking) throw failureFor('run-busy', 'otherRunActive');
     await this.#endActive();
   }
 

@@ -3,7 +3,7 @@
 
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import { noLinks, type Tampering } from '../../../common/schemas/results/run-links.ts';
 import type { RunRounds } from '../../../workflows/simulation/simulation-parts.ts';
@@ -78,11 +78,7 @@ export function createProtocolRounds(): ProtocolRounds {
     },
     tamper: ({ id, tampering }) => {
       const placement = placements.get(id);
-      if (placement?.isServing !== true)
-        throw new Failure(
-          'option-invalid',
-          'This run has no simulated server at the moment. Start the demo, and try again while its hospitals are connected.',
-        );
+      if (placement?.isServing !== true) throw failureFor('option-invalid', 'noSimulatedServer');
       placement.tamper(tampering);
     },
   };

@@ -3,7 +3,8 @@
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { z } from 'zod';
-import { Failure, orFail } from '../../../common/base/failure.ts';
+import { orFail } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { decodeEvidence } from '../../../security/channel/evidence-message.ts';
 import { savingFailure, underFreeName } from '../../../workflows/host/save-place.ts';
 import type { Saved } from '../../../common/ipc/app-records.ts';
@@ -14,8 +15,7 @@ import { studyFolder } from '../../../workflows/runs/study-folder.ts';
 export async function saveEvidence(dataRoot: string, id: string, target: string): Promise<Saved> {
   const source = join(studyFolder(dataRoot, id), evidenceFolder);
   const names = await readdir(source).catch(() => []);
-  if (names.length === 0)
-    throw new Failure('run-nothing-to-export', 'The study’s server has not sent any attestation evidence yet.');
+  if (names.length === 0) throw failureFor('run-nothing-to-export', 'noEvidence');
   return await inNewFolder(target, `server-evidence-${id}`, async (path) => {
     for (const name of names) await saveEvidenceFiles(await readFile(join(source, name)), join(path, name));
   });

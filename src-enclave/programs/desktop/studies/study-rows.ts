@@ -1,6 +1,6 @@
 // Reads the rows that a hospital brings to a study. They are read once before it agrees, so that problems are reported at that point.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { expectPlausible } from '../../../data/rows/plausibility.ts';
 import type { StudyTerms } from '../../../common/schemas/study/study.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
@@ -44,11 +44,7 @@ export async function readStudyRows(
   );
   if (registered === null) expectPlausible(rows, confirmsReading, 'confirm this, or import the file as a dataset');
   const { train, validation, test } = rows.examples;
-  if (train.length === 0)
-    throw new Failure(
-      'data-empty',
-      'The selected data has too few usable rows. Choose different data, or check its columns.',
-    );
+  if (train.length === 0) throw failureFor('data-empty', 'tooFewRows');
   return {
     // Pin the dataset's current version, so that later imports do not change the study's data.
     data: dataset === null || registered === null ? data : { ...dataset, dataset: registered.name },
@@ -67,7 +63,7 @@ export async function studyTestRows(dataRoot: string, id: string, open: OpenData
   const folder = StudyFolder.of(dataRoot, id);
   const { recipe } = (await folder.invitation()).invitation.terms;
   const agreement = await folder.agreement();
-  if (agreement === null) throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms.');
+  if (agreement === null) throw failureFor('not-approved', 'termsNotAgreed');
   const { data, labelMap } = agreement;
   const study = data !== null && 'dataset' in data ? data.study : null;
   // The file may have changed since, so the stored split is applied to keep training rows out of the test set.

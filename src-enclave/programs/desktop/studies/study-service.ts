@@ -7,6 +7,7 @@ import { basename, extname, join } from 'node:path';
 import { describePolicy } from '../../../security/attestation/policy-file.ts';
 import { dataFolders } from '../../../common/base/data-root.ts';
 import { asFailure, Failure, hasCode } from '../../../common/base/failure.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-words.ts';
 import { choicesOfHospital } from '../../../common/options/combinations/choices.ts';
 import { expectCombination } from '../../../common/options/combinations/refusals.ts';
 import { move } from '../../../common/base/move.ts';
@@ -78,7 +79,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
   const agreed = async (id: string): Promise<{ folder: StudyFolder; agreement: Agreement }> => {
     const folder = StudyFolder.of(dataRoot, id);
     const agreement = await folder.agreement();
-    if (agreement === null) throw new Failure('not-approved', 'This hospital has not agreed to the study’s terms.');
+    if (agreement === null) throw failureFor('not-approved', 'termsNotAgreed');
     return { folder, agreement };
   };
 
@@ -88,10 +89,8 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     const folder = adapterFolderIn(studyFolder(dataRoot, id), terms.isSimulated);
     if (existsSync(folder)) return { folder, isRedacted: agreement !== null && agreement.registered !== null };
     const isKept = terms.recipe.split?.keepsModel === true;
-    const why = isKept
-      ? 'Under this study’s terms the model stays on the server'
-      : 'This study has not completed a round yet';
-    throw new Failure('run-nothing-to-export', `${why}, so this computer has no adapter.`);
+    const why = isKept ? phrase('modelOnServer') : phrase('noRoundYet');
+    throw failureFor('run-nothing-to-export', 'studyWithoutAdapter', { why });
   };
 
   const uses = studyDataHandlers(openDataset, async (id) => {
@@ -124,16 +123,10 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
 
     async open({ path }) {
       const bytes = await readFile(path).catch((error: unknown) => {
-        throw new Failure('invitation-invalid', 'The invitation file cannot be read. Choose it again.', {
-          cause: error,
-        });
+        throw failureFor('invitation-invalid', 'invitationUnreadable', {}, { cause: error });
       });
       const checked = readInvitation(bytes);
-      if (checked.invitation.terms.attestsHospitals)
-        throw new Failure(
-          'machine-refused',
-          'This study admits only hospitals that pass attestation by running Cloister’s measured system image.',
-        );
+      if (checked.invitation.terms.attestsHospitals) throw failureFor('machine-refused', 'attestedHospitalsOnly');
       const id = await studyIdOf(dataRoot, checked);
       const folder = StudyFolder.of(dataRoot, id);
       try {
@@ -166,25 +159,13 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       const { invitation, termsHash: offered } = await folder.invitation();
       const { terms } = invitation;
       expectServerAllowed(terms);
-      if (termsHash !== offered)
-        throw new Failure('not-approved', 'The study’s terms differ from those that you reviewed. Review them again.');
-      if ((await folder.leftAtMs()) !== null)
-        throw new Failure(
-          'not-approved',
-          'This hospital has left the study. Ask the study office for a new invitation.',
-        );
+      if (termsHash !== offered) throw failureFor('not-approved', 'termsChanged');
+      if ((await folder.leftAtMs()) !== null) throw failureFor('not-approved', 'studyLeft');
       const before = await folder.agreement();
       // An invitation that an earlier release's `cloister join` has already used stays valid.
       if (before === null && (await events(id)).length === 0 && Date.parse(invitation.expiresAt) < nowMs())
-        throw new Failure(
-          'invitation-expired',
-          `The invitation expired at ${invitation.expiresAt}. Ask the study office for a new invitation.`,
-        );
-      if (terms.channel === 'pad' && padBook === null)
-        throw new Failure(
-          'pad-unusable',
-          'This study encrypts its traffic with one-time pads from a pad book. Choose this hospital’s pad book.',
-        );
+        throw failureFor('invitation-expired', 'invitationExpired', { time: invitation.expiresAt });
+      if (terms.channel === 'pad' && padBook === null) throw failureFor('pad-unusable', 'padNeeded');
       // This throws if the study cannot honour the hospital's own ε.
       effectivePrivacy(terms, ownPrivacy({ epsilon }));
       expectCombination(choicesOfHospital(terms, { weights }));
@@ -284,7 +265,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     async remove({ id }) {
       const folder = StudyFolder.of(dataRoot, id);
       if ((await folder.agreement()) !== null && (await folder.leftAtMs()) === null)
-        throw new Failure('run-busy', 'This hospital is still taking part in the study. Leave the study first.');
+        throw failureFor('run-busy', 'stillInStudy');
       await folder.expectUnused(0);
       // An earlier release's `cloister join` stored no agreement, and its device key and progress must stay.
       if ((await folder.agreement()) === null && (await events(id)).length > 0)

@@ -4,7 +4,7 @@
 import { openCheckpoint, type Checkpoint } from '../../../ml/model/checkpoint.ts';
 import { isEncoder } from '../../../ml/model/config.ts';
 import { createModelStore } from '../../../ml/model/store/model-store.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import type { TrainingProbe } from '../../../common/schemas/datasets/import-facts.ts';
 import { resolveRunOptions, trainSchema } from '../../../common/options/run-options.ts';
 import type { TryTraining } from '../../../data/registry/training-sample.ts';
@@ -76,8 +76,5 @@ async function smallestGenerativeModel(storeRoot: string): Promise<Checkpoint> {
     if (!isEncoder(checkpoint.config)) return checkpoint;
     checkpoint.close();
   }
-  throw new Failure(
-    'model-missing',
-    'Training cannot be timed, because this computer has no generative model. Add one, such as SmolLM2-135M-Instruct, and measure again.',
-  );
+  throw failureFor('model-missing', 'cannotTime');
 }

@@ -4,7 +4,7 @@
 
 import { join } from 'node:path';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { createRandom } from '../../../common/base/random.ts';
 import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
 import { loadAdapter } from '../../../ml/model/adapters/adapter-files.ts';
@@ -114,10 +114,7 @@ export async function testMembership(
     const held = shuffle([...texts.validation, ...texts.test]).slice(0, 2 * maxTexts);
     const others = held.filter((_, index) => index % 2 === 0);
     if (learned.length < minTexts || others.length < minTexts)
-      throw new Failure(
-        'data-empty',
-        `The membership inference test needs at least ${minTexts} training rows and ${2 * minTexts} validation or test rows. Use a run with more data.`,
-      );
+      throw failureFor('data-empty', 'membershipTooFew', { training: minTexts, heldOut: 2 * minTexts });
     const unseen = held.filter((_, index) => index % 2 === 1);
     const comparison = await reference(prepared, unseen, signal);
     const scores = async (some: readonly EncodedText[]) => {

@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { Failure, whileDoing } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { takeFolder } from '../../../common/base/folder-lock.ts';
 import { readDecision, writeDecision } from '../../../ml/model/adapters/decision-file.ts';
 import { casesIn, withConfusion } from '../../../common/schemas/results/case-figures.ts';
@@ -35,11 +36,7 @@ export function thresholdOf(adapter: string): Fitted {
       `No adapter was found at ${adapter}. Specify a run folder or an adapter folder.`,
     );
   const decision = readDecision(adapter);
-  if (decision === null || decision.finding === null)
-    throw new Failure(
-      'option-invalid',
-      'This model has no decision threshold. A threshold is fitted only for models with two labels that are trained without differential privacy, with at least two held-out rows per label.',
-    );
+  if (decision === null || decision.finding === null) throw failureFor('option-invalid', 'noThreshold');
   return { ...decision, finding: decision.finding };
 }
 
@@ -51,7 +48,7 @@ function movedTo(decision: Fitted, find: Target): Fitted {
   if (find === null) return { ...decision, finding: { ...finding, threshold: finding.fitted } };
   if (typeof find !== 'number') {
     if (selectablePoints(finding).every((point) => point.threshold !== find.threshold))
-      throw new Failure('option-invalid', 'This model has no results for that threshold. Choose another one.');
+      throw failureFor('option-invalid', 'thresholdUnknown');
     return { ...decision, finding: { ...finding, threshold: find.threshold } };
   }
   const threshold = pointAtSensitivity(finding.points, finding.cases, find)?.threshold ?? 0;

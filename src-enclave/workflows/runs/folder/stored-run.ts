@@ -4,7 +4,8 @@
 import { computingFor } from '../compute/model-computing.ts';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure } from '../../../common/base/failure.ts';
+import { failureFor, failureWith, phrase } from '../../../common/i18n/failure-words.ts';
 import { openJournal } from '../../../common/base/journal.ts';
 import { createExecutor } from '../../../ml/engine/choose-engine.ts';
 import type { Executor } from '../../../ml/engine/executor.ts';
@@ -44,18 +45,14 @@ async function readPlan(folder: string): Promise<RunPlan> {
   try {
     return planSchema.parse(JSON.parse(await readFile(join(folder, 'plan.json'), 'utf8')));
   } catch (error) {
-    throw new Failure('run-invalid', 'This run’s plan.json is missing or damaged. Start the run again.', {
-      cause: error,
-    });
+    throw failureFor('run-invalid', 'planDamaged', {}, { cause: error });
   }
 }
 
 function nothingToExport(given: SimulateOptions | TrainOptions): Failure {
-  return new Failure(
+  return failureWith(
     'run-nothing-to-export',
-    'hospitals' in given
-      ? 'This run has no adapter yet. Wait until at least one round is complete.'
-      : 'This run has no adapter yet. Wait until the run has finished.',
+    'hospitals' in given ? phrase('noAdapterBeforeRound') : phrase('noAdapterBeforeEnd'),
   );
 }
 
@@ -81,10 +78,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
   };
   try {
     if (checkpoint.sha256() !== plan.model.sha256)
-      throw new Failure(
-        'adapter-mismatch',
-        `The model ${plan.model.name} differs from the base model that this run was trained on. Restore the original model.`,
-      );
+      throw failureFor('adapter-mismatch', 'otherBaseModel', { name: plan.model.name });
     const { task, labels } = plan.data;
     const base = { ...sparseOf(options), split: plan.federation?.split, keptLayers: plan.training.cut };
     const shared = state.shared && unpackModel(state.shared.adapter, wordColumns(plan.data));

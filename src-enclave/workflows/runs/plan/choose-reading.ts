@@ -1,6 +1,7 @@
 // Decides how a run or study reads its texts (token limit, windows, system prompt), from the user's options and the model's context length.
 
 import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { isClinicalClassifier } from '../../../common/options/built-in-models.ts';
 import { maxTextTokens, plainReading, readingOf, type Reading } from '../../../common/options/reading.ts';
@@ -53,10 +54,7 @@ export function expectMostlyUntruncated(
   rows: number,
 ): void {
   if (!isGenerative(task) || maxTokens !== null || 2 * cut <= rows) return;
-  throw new Failure(
-    'data-invalid',
-    `Most rows are longer than ${reading.maxTokens.toLocaleString('en')} tokens, the limit for a prompt and its response with this model on this computer. Training on truncated rows teaches a model to make up responses. Shorten the texts, or set a limit with --max-tokens.`,
-  );
+  throw failureFor('data-invalid', 'rowsTooLong', { limit: reading.maxTokens });
 }
 
 /** The default size of a generative extractor's windows, if the model allows it. Attention makes longer ones slow. */

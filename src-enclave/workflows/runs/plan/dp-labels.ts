@@ -1,7 +1,7 @@
 // Checks the list of labels in a run with differential privacy. The list is stored in the adapter without noise, so if it is derived from
 // the rows, it reveals that somebody in the data has each label.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { englishOr, failureFor, phrase } from '../../../common/i18n/failure-words.ts';
 import { readSplit } from '../../../data/rows/split.ts';
 import type { TaskDataset } from '../../../data/rows/task-data.ts';
 import type { TrainOptions } from '../../../common/options/run-options.ts';
@@ -29,10 +29,9 @@ export async function unprotectedLabelsNote(
 ): Promise<DataNote | null> {
   if (options.splitsByHash && form) {
     if (declaredForm !== undefined) return null;
-    throw new Failure(
-      'option-invalid',
-      `Differential privacy does not cover the model’s form, so a form that is inferred from the rows could reveal their values. ${options.dataset === null ? 'Define the form with --schema' : 'Import the table again with a schema'}.`,
-    );
+    throw failureFor('option-invalid', 'formNotPrivate', {
+      advice: phrase(options.dataset === null ? 'defineForm' : 'importWithSchema'),
+    });
   }
   if (!options.splitsByHash || labels.length === 0 || (await areNamed(options))) return null;
   const people = labels.map(() => new Set<string | number>());
@@ -40,9 +39,9 @@ export async function unprotectedLabelsNote(
     for (const own of annotations ?? [{ label }]) people[own.label ?? -1]?.add(person ?? row);
   const rare = people.filter(({ size }) => size < minPeople).length;
   if (rare > 0)
-    throw new Failure(
-      'option-invalid',
-      `Fewer than ${minPeople} patients have ${rare === 1 ? 'one' : rare} of the labels. Differential privacy does not cover the model’s list of labels, so the list would reveal that such patients are in the data. List all possible labels with --labels, or remove those rows.`,
-    );
+    throw failureFor('option-invalid', 'labelsNotPrivate', {
+      minimum: minPeople,
+      rare: rare === 1 ? englishOr('one', 1) : String(rare),
+    });
   return noteOf('labels-outside-noise', {}, 'List all possible labels with --labels.');
 }

@@ -1,10 +1,10 @@
 // Checks before training starts whether the arrays that grow with the number of labels fit into memory.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor, phrase, quantity } from '../../../common/i18n/failure-words.ts';
 import { bufferBytes } from '../../../common/base/memory.ts';
 import { isForManyLabels } from '../../../common/wire/linear-sums.ts';
 import type { Recipe } from '../../../ml/recipe/recipe.ts';
-import { formatBytes, formatCount } from '../../../reports/format.ts';
+import { formatBytes } from '../../../reports/format.ts';
 import { maxFittedWeights } from '../../../ml/training/linear/many-labels/sizes.ts';
 
 type Model = {
@@ -35,10 +35,13 @@ export function expectLabelMemory(
   if (Math.max(ofScores, ofFit) <= memory) return;
   const [work, advice] =
     ofScores > ofFit
-      ? [`Evaluating ${formatCount(rows)} rows`, 'smaller validation and test sets (--split)']
-      : ['The linear stage', 'a smaller model'];
-  throw new Failure(
-    'option-invalid',
-    `${work} with ${formatCount(head.classes)} labels needs at least ${formatBytes(Math.max(ofScores, ofFit))} of memory, but only ${formatBytes(memory)} can be used here. Choose ${advice}, or fewer labels.`,
-  );
+      ? [phrase('evaluating', { rows }), phrase('smallerSets')]
+      : [phrase('linearStage'), phrase('smallerModel')];
+  throw failureFor('option-invalid', 'labelMemory', {
+    work,
+    labels: head.classes,
+    needed: quantity(formatBytes(Math.max(ofScores, ofFit))),
+    memory: quantity(formatBytes(memory)),
+    advice,
+  });
 }

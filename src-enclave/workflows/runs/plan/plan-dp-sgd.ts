@@ -2,6 +2,7 @@
 // would not hold is refused before training begins.
 
 import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { noiseKeyIn } from '../../../security/privacy/noise-key.ts';
 import { planNoise } from '../../../security/privacy/plan-noise.ts';
@@ -100,10 +101,7 @@ export function planPrivacy(
 function expectOneHospitalPerPerson(hospitals: readonly (readonly EncodedText[])[]): void {
   const people = hospitals.flatMap((texts) => [...new Set(texts.flatMap(({ person }) => person ?? []))]);
   if (new Set(people).size === people.length) return;
-  throw new Failure(
-    'option-invalid',
-    'The split file assigns one patient’s rows to several hospitals, so the --epsilon guarantee would not hold for that patient. Assign each patient to one hospital, or remove the hospitals from the file.',
-  );
+  throw failureFor('option-invalid', 'patientInTwoHospitals');
 }
 
 /** Identifies the training party for the dataset's privacy accountant, and says whether its people may also occur at other parties. */

@@ -1,7 +1,7 @@
 // Checks before training starts whether it fits this computer. If memory is insufficient, the run is refused with suggestions that would
 // fit. For a long run it estimates the duration.
 
-import { Failure } from '../../../common/base/failure.ts';
+import { englishOr, failureFor, phrase, quantity } from '../../../common/i18n/failure-words.ts';
 import { bufferBytes } from '../../../common/base/memory.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
@@ -44,11 +44,15 @@ export function expectMemory(
     ...(held + step <= room + rowBytes ? ['fewer rows (--most-rows)'] : []),
     `a smaller model${byOffice} (cloister model suggest)`,
   ];
-  throw new Failure(
-    'option-invalid',
-    `Training ${name} needs at least ${formatBytes(held + step + memory - room)} of memory, ${formatBytes(held)} of it for the weights, ${formatBytes(rowBytes)} for the rows and ${formatBytes(step)} for the longest text. ` +
-      `Only ${formatBytes(memory)} can be used here. It would fit with ${ways.join(', or with ')}.`,
-  );
+  throw failureFor('option-invalid', 'trainingMemory', {
+    name,
+    needed: quantity(formatBytes(held + step + memory - room)),
+    weights: quantity(formatBytes(held)),
+    rows: quantity(formatBytes(rowBytes)),
+    text: quantity(formatBytes(step)),
+    memory: quantity(formatBytes(memory)),
+    ways: englishOr(ways.join(', or with '), phrase('smallerModel')),
+  });
 }
 
 const longSeconds = 1800;

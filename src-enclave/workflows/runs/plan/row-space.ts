@@ -5,7 +5,7 @@ import { statfs } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 import { expectRoom, freeDiskBytes } from '../../../common/base/disk-space.ts';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor, quantity } from '../../../common/i18n/failure-words.ts';
 import { memoryBytes } from '../../../common/base/memory.ts';
 import { sumBy, sumOf } from '../../../common/base/sums.ts';
 import { noteOf } from '../../../common/i18n/note-words.ts';
@@ -65,14 +65,19 @@ export async function expectRowSpace(
   { heapBytes = getHeapStatistics().heap_size_limit, freeBytes = freeTemporaryBytes } = {},
 ) {
   const maxRows = Math.floor(heapBytes / bytesPerRow[linear ? 'linear' : 'plain']);
-  const rows = formatCount(sizes.rows);
   if (sizes.rows > maxRows)
-    throw new Failure(
-      'option-invalid',
-      `The data has ${rows} rows, but the ${formatBytes(heapBytes)} of memory that one process can use for rows holds at most ${formatCount(maxRows)}. Use fewer rows, for example with --most-rows.`,
-    );
+    throw failureFor('option-invalid', 'rowMemory', {
+      rows: sizes.rows,
+      memory: quantity(formatBytes(heapBytes)),
+      limit: maxRows,
+    });
   const space = rowSpace(sizes, linear);
-  await expectRoom(tmpdir(), space.diskBytes, `For ${rows} rows, the temporary folder ${tmpdir()}`, freeBytes);
+  await expectRoom(
+    tmpdir(),
+    space.diskBytes,
+    `For ${formatCount(sizes.rows)} rows, the temporary folder ${tmpdir()}`,
+    freeBytes,
+  );
   const gigabytes = Math.ceil(space.diskBytes / 1e9);
   return { memoryBytes: space.memoryBytes, notes: gigabytes > 0 ? [noteOf('rows-on-disk', { gigabytes })] : [] };
 }

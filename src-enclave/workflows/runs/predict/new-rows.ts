@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-words.ts';
 import { matchLabels } from '../../../data/rows/match-labels.ts';
 import { PlausibilityCheck } from '../../../data/rows/plausibility.ts';
 import { readRecords } from '../../../data/readers/read-records.ts';
@@ -179,16 +179,12 @@ export async function surveyRows(source: NewSource, model: ModelFacts, controls:
     hasText ||= row.text.trim() !== '';
   }
   const { text, label } = source.columns;
-  if (!hasText)
-    throw new Failure(
-      'data-empty',
-      `The column "${text}" is empty in every row of ${nameOf(source)}. Choose another text column.`,
-    );
+  if (!hasText) throw failureFor('data-empty', 'textColumnEmpty', { column: text, name: nameOf(source) });
   if (label !== null && !votes.areKnown)
-    throw new Failure(
-      'label-unknown',
-      `The column "${label}" does not contain this adapter’s labels (${model.labels.slice(0, 10).join(', ') || 'the adapter has no labels'}). Choose another column for the true labels, or none.`,
-    );
+    throw failureFor('label-unknown', 'otherLabels', {
+      column: label,
+      labels: model.labels.slice(0, 10).join(', ') || phrase('adapterWithoutLabels'),
+    });
   notes.push(...(await check.notes()));
   return { rows, characters, sha256: hash.digest('hex'), notes, firstWithoutId, origins };
 }

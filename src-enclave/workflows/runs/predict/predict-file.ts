@@ -6,6 +6,7 @@ import { basename } from 'node:path';
 import { sha256Hex, sha256OfJson } from '../../../common/base/digest.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { asFailure, Failure, throwIfCancelled } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { prefetchOne } from '../../../common/base/prefetch.ts';
 import type { ReadControls } from '../../../data/readers/source-types.ts';
 import {
@@ -17,7 +18,6 @@ import {
 import { wordTensors } from '../../../ml/model/adapters/word-file.ts';
 import { readingOf } from '../../../common/options/reading.ts';
 import { defaultBatchSize } from '../../../common/options/default-hyperparameters.ts';
-import { formatCount } from '../../../reports/format.ts';
 import { hasOffsets, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { charactersOf, labelIn, nameOf, newRows, surveyRows, type NewSource, type Survey } from './new-rows.ts';
 import type { Case } from '../../../ml/tasks/task-kind.ts';
@@ -50,11 +50,7 @@ type PredictionJob = TableRequest & NewSource & { readonly model: Predictor; rea
 
 function expectRoom(lines: number, { format, language }: TableRequest): void {
   const { maxLines } = tableWriter(format, language);
-  if (lines >= maxLines)
-    throw new Failure(
-      'option-invalid',
-      `An Excel workbook can hold at most ${formatCount(maxLines - 1)} rows. Save the predictions as CSV instead.`,
-    );
+  if (lines >= maxLines) throw failureFor('option-invalid', 'excelRows', { limit: maxLines - 1 });
 }
 
 /**
@@ -67,16 +63,10 @@ export async function planPrediction(
 ): Promise<PredictionJob> {
   expectTexts(model, request.columns.pair !== null, '--pair');
   if (model.form !== undefined && request.columns.label !== null)
-    throw new Failure(
-      'option-invalid',
-      'A form has no single column of true labels. Choose none, or measure the model with cloister evaluate.',
-    );
+    throw failureFor('option-invalid', 'formWithoutTruth');
   const survey = await surveyRows({ ...request, hasOrigins: Boolean(request.patients) }, model, controls);
   if (request.patients && survey.firstWithoutId !== null)
-    throw new Failure(
-      'data-invalid',
-      `Row ${survey.firstWithoutId} of ${nameOf(request)} has no ID, so it cannot be assigned to a patient. Add the ID, or remove the row.`,
-    );
+    throw failureFor('data-invalid', 'rowWithoutId', { row: String(survey.firstWithoutId), name: nameOf(request) });
   expectRoom(survey.rows, request);
   const merging = model.form && request.patients ? patientNotes(model.form, request.patients, survey.origins) : [];
   return { ...request, model, survey: { ...survey, notes: [...survey.notes, ...merging] } };
@@ -276,7 +266,7 @@ async function writeTable(job: PredictionJob, place: TablePlace, { signal, onPro
       throwIfCancelled(signal);
     }
     if (rows !== survey.rows || characters !== survey.characters)
-      throw new Failure('data-invalid', `${nameOf(job)} changed while it was being read. Start the prediction again.`);
+      throw failureFor('data-invalid', 'predictAgain', { name: nameOf(job) });
     await table.finish();
     return counted;
   } finally {

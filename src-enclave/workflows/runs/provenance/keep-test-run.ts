@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure, whileDoing } from '../../../common/base/failure.ts';
+import { whileDoing } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-words.ts';
 import { importedVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { Permission } from '../../../common/schemas/datasets/records.ts';
 import { rowsOf } from '../../../data/registry/card-facts.ts';
@@ -31,10 +32,7 @@ export function permittedStudy(data: HospitalData, name: string, atMs: number): 
   const permitted = all.findLast(({ permission }) => permission.kind === 'permitted');
   if (permitted !== undefined) return permitted;
   if (importedVersionOf(findDataset(data, dataset)) !== importedVersionOf(card))
-    throw new Failure(
-      'not-permitted',
-      `This model cannot be kept, because ${title} was imported or redacted again after the test run. Train a new model on its current version.`,
-    );
+    throw failureFor('not-permitted', 'keepReimported', { title });
   const missing = { kind: 'refused', reason: 'consent-missing', record: null, untilMs: null } as const;
   return { study: null, permission: all.at(-1)?.permission ?? missing };
 }
@@ -63,15 +61,9 @@ export async function keepTestRun(data: HospitalData, kept: KeptRun, nowMs: () =
   const run = expectDefined(own.run, 'run');
   const rows = rowsOf(card) - rowsOf(await datasets.countRows(card, leftOutOf(vault, dataset)));
   if (rows !== datasets.rowsUsedBy(run, dataset))
-    throw new Failure(
-      'not-permitted',
-      `This model cannot be kept, because patients were withdrawn from ${card.title} after the test run. Train a new model, which will exclude their rows.`,
-    );
+    throw failureFor('not-permitted', 'keepWithdrawn', { title: card.title });
   if (own.privacy === null && (await opened.hasBudget()))
-    throw new Failure(
-      'not-permitted',
-      `This model cannot be kept, because ${card.title} has a privacy budget and the test run did not use differential privacy. Train a new model with differential privacy.`,
-    );
+    throw failureFor('not-permitted', 'keepNotPrivate', { title: card.title });
   await log.append({
     action: 'trial.kept',
     role: 'steward',

@@ -3,7 +3,7 @@
 // audit entry.
 
 import { basename, resolve } from 'node:path';
-import { Failure } from '../../../common/base/failure.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-words.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { auditName } from '../../../common/schemas/datasets/audit-event.ts';
 import { guaranteeOf, type Lineage } from '../../../common/schemas/results/provenance.ts';
@@ -50,10 +50,7 @@ export type Release = {
 export function expectNoTestRun(lineage: Lineage): void {
   const place = lineage.findIndex(({ isTestRun }) => isTestRun);
   if (place === -1) return;
-  throw new Failure(
-    'not-permitted',
-    `${place === 0 ? 'This adapter comes from' : 'This adapter builds on the adapter of'} a test run, and must stay on this computer. To share a model, train it on a registered dataset with the permission of a study.`,
-  );
+  throw failureFor('not-permitted', 'testRunStays', { origin: phrase(place === 0 ? 'comesFrom' : 'buildsOn') });
 }
 
 /** Returns the name of the adapter's run or study, or of a model, without its path. */

@@ -4,7 +4,8 @@
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure, Phrase } from '../../../common/base/failure.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-words.ts';
 import type { LabelExport } from '../../../common/ipc/label-calls.ts';
 import { needsReview, valueColumns } from '../../../common/schemas/datasets/dataset-table.ts';
 import { isSignedOff } from '../../../common/schemas/datasets/dataset.ts';
@@ -67,8 +68,7 @@ function columnsOf(
   ];
 }
 
-const tooLarge = (what: string): Failure =>
-  new Failure('option-invalid', `${what} for an Excel workbook. Export the table as CSV instead.`);
+const tooLarge = (what: Phrase): Failure => failureFor('option-invalid', 'tooLargeForExcel', { what });
 
 function plainLines(columns: readonly Column[], { start, line, pack }: TableWriter) {
   // A form may have a field such as "status". Its column comes first, so it keeps its name.
@@ -78,7 +78,7 @@ function plainLines(columns: readonly Column[], { start, line, pack }: TableWrit
   const lineOf = (row: JoinedRow): string => {
     const cells = columns.map(([, cell]) => cell(row));
     if (pack !== null && cells.some((cell) => String(cell).length > maxCellLength))
-      throw tooLarge(`Row ${row.sourceRow ?? row.row + 1} has a text that is too long`);
+      throw tooLarge(phrase('cellTooLong', { row: String(row.sourceRow ?? row.row + 1) }));
     return line(cells);
   };
   return { header: start + line(heads), lineOf };
@@ -93,10 +93,8 @@ export async function exportTable(table: DatasetTable, request: Request, working
   const { format, language, includesText } = request;
   const { dataset, version, contentSha256 } = table.card;
   const isSigned = isSignedOff(table.data.datasets.version(dataset, version).card);
-  if (includesText && !isSigned)
-    throw new Failure('not-permitted', 'Texts can be exported once a data steward has signed the dataset.');
-  if (includesText && format === 'redcap')
-    throw new Failure('option-invalid', 'A REDCap file has no column for the texts. Export them as CSV or Excel.');
+  if (includesText && !isSigned) throw failureFor('not-permitted', 'textsNeedSignature');
+  if (includesText && format === 'redcap') throw failureFor('option-invalid', 'redcapWithoutTexts');
   const all = valueColumns(table.card);
   const values = all.flatMap(({ isText }, at) => (isSigned || !isText ? [at] : []));
   const writer = tableWriter(format === 'xlsx' ? 'xlsx' : 'csv', language);
@@ -110,7 +108,7 @@ export async function exportTable(table: DatasetTable, request: Request, working
       const line = lineOf(row);
       if (needsReview(row.status)) toReview++;
       if (line === '') continue;
-      if (++rows >= writer.maxLines) throw tooLarge('There are too many rows');
+      if (++rows >= writer.maxLines) throw tooLarge(phrase('tooManyLines'));
       if (row.predicted !== null && (format !== 'redcap' || row.human === null)) predictions++;
       yield line;
     }
@@ -118,8 +116,7 @@ export async function exportTable(table: DatasetTable, request: Request, working
   const linesFile = join(working, writer.linesFile);
   const file = writer.pack === null ? linesFile : join(working, 'table');
   await pipeline(lines, createWriteStream(linesFile, { mode: 0o600, flush: true }));
-  if (rows === 0)
-    throw new Failure('option-invalid', 'No row has a value that can be exported yet. Review some rows first.');
+  if (rows === 0) throw failureFor('option-invalid', 'nothingToExport');
   await writer.pack?.(linesFile, file);
   const { log } = table.data;
   const entry = {

@@ -3,11 +3,12 @@
 // https://bdeveer.github.io/REDCap_KB_RAG/RC-IMP-04_Record-Data-CSV-Import/). The file has no place for a status, so it leaves out the
 // predictions that need review and those of a test run.
 
-import { Failure } from '../../../common/base/failure.ts';
+import type { Failure, Phrase } from '../../../common/base/failure.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-words.ts';
 import { redactedValue, type DatasetTable, type JoinedRow } from '../../../data/registry/table/dataset-table.ts';
 import { csvCell, redcapCell } from '../fields/redcap-file.ts';
 
-const refuse = (why: string): Failure => new Failure('option-invalid', `${why} Export it as CSV or Excel instead.`);
+const refuse = (why: Phrase): Failure => failureFor('option-invalid', 'notForRedcap', { why });
 
 const variableOf = (name: string): string =>
   name
@@ -26,13 +27,13 @@ const variableOf = (name: string): string =>
  */
 export function redcapLines(table: DatasetTable, values: readonly number[]) {
   const { form, recordId, title, columns, toLabel, labels } = table.card;
-  if (recordId === undefined) throw refuse(`REDCap needs record IDs, but ${title} was imported without them.`);
+  if (recordId === undefined) throw refuse(phrase('redcapNeedsIds', { title }));
   const [only, another] = columns.filter(({ use }) => use === 'answer');
   const single = only === undefined || another !== undefined ? 'label' : only.name;
   const names = [form?.recordId ?? recordId, ...values.map((at) => form?.fields[at]?.name ?? single)];
   const heads = names.map(variableOf);
   const unfit = heads.findIndex((head, at) => !/^[a-z]/.test(head) || heads.indexOf(head) < at);
-  if (unfit >= 0) throw refuse(`The table’s column "${names[unfit]}" gives no unique REDCap variable name.`);
+  if (unfit >= 0) throw refuse(phrase('redcapVariable', { column: names[unfit] }));
   const isYesNo = /^(?:no,yes|ja,nein)$/i.test((toLabel?.labels ?? labels).toSorted().join());
   const isTestRun = table.model()?.isTestRun === true;
   const seen = new Map<string, number>();
@@ -46,11 +47,8 @@ export function redcapLines(table: DatasetTable, values: readonly number[]) {
     });
     if (cells.every((cell) => cell === '')) return '';
     const number = sourceRow ?? row + 1;
-    if (id === null) throw refuse(`Row ${number} of the table has no record ID, which REDCap needs.`);
-    if (seen.has(id))
-      throw refuse(
-        `REDCap takes one row for each record, but rows ${seen.get(id)} and ${number} of the table have the same record ID.`,
-      );
+    if (id === null) throw refuse(phrase('redcapRowWithoutId', { row: String(number) }));
+    if (seen.has(id)) throw refuse(phrase('redcapSameId', { first: String(seen.get(id)), second: String(number) }));
     seen.set(id, number);
     return `${[csvCell(id), ...cells].join(',')}\r\n`;
   };

@@ -1,0 +1,15 @@
+// Assembles the German error messages. ../failure-words.ts builds failures from them.
+
+import type { failures as english } from '../en/failures.ts';
+import type { Translation } from '../sentence.ts';
+import { registryFailures } from './registry-failures.ts';
+import { rowFailures } from './row-failures.ts';
+import { runFailures } from './run-failures.ts';
+import { sourceFailures } from './source-failures.ts';
+
+export const failures: Translation<typeof english> = {
+  ...sourceFailures,
+  ...rowFailures,
+  ...registryFailures,
+  ...runFailures,
+};

@@ -1,0 +1,114 @@
+// The German error messages about stored datasets, their records and their permissions.
+
+export const registryFailures = {
+  consentUnsignedData:
+    'Die Freigabe lässt sich nicht speichern, weil keine datenverantwortliche Person Version {{version}} von {{dataset}} unterschrieben hat. Unterschreiben Sie den Datensatz unter „Daten“ und verwenden Sie seine neueste Version.',
+  backupOutdated:
+    'Nach dieser Sicherung wurden Patientendaten widerrufen ({{certificates}}), und das Wiederherstellen würde diese Zeilen zurückbringen. Stellen Sie eine neuere Sicherung wieder her, oder importieren Sie die Daten erneut.',
+  resumeWithdrawn:
+    'Dieser Lauf lässt sich nicht fortsetzen, weil seit seinem Start Patientendaten in {{dataset}} widerrufen wurden. Starten Sie einen neuen Lauf. Er lässt diese Zeilen aus.',
+  withdrawn: 'Patientendaten in {{dataset}} widerrufen wurden ({{certificate}})',
+  runWithdrawn: 'Dieser Lauf wurde beendet, weil {{why}}. Starten Sie einen neuen Lauf. Er lässt diese Zeilen aus.',
+  studyWithdrawn:
+    'Dieses Krankenhaus hat das Training angehalten, wie es die Studie verlangt, weil {{why}}. Sie können ohne diese Zeilen fortfahren.',
+  consentOtherTerms:
+    'Die Freigabe von {{dataset}} für die Studie {{study}} deckt die Bedingungen dieser Einladung nicht ab. Eine datenverantwortliche Person kann eine Freigabe für diese Bedingungen unterschreiben.',
+  versionExists: 'Version {{version}} von {{dataset}} existiert bereits. Starten Sie den Import erneut.',
+  datasetMissing: 'Auf diesem Computer gibt es keinen Datensatz {{dataset}}{{version}}.',
+  inVersion: ' in Version {{version}}',
+  tooManyIds: 'Die Liste hat mehr als 1.000.000 Patientenkennungen. Widerrufen Sie stattdessen den ganzen Datensatz.',
+  noIds: 'Es wurden keine Patientenkennungen angegeben. Geben Sie eine Kennung je Zeile ein.',
+  labelsUnsaved:
+    '{{dataset}} hat Labels, die noch in keiner Version des Datensatzes gespeichert sind. Schließen Sie zuerst die Vergabe der Labels ab, oder wählen Sie einen anderen Namen für diesen Import.',
+  importMissing: 'Dieser Import existiert auf diesem Computer nicht mehr. Importieren Sie die Datei erneut.',
+  alreadySigned: '{{title}} ist bereits unterschrieben.',
+  cannotSign: '{{title}} lässt sich nicht unterschreiben, weil der Datensatz den Status „{{state}}“ hat.',
+  'state-ready': 'bereit',
+  'state-awaiting-signature': 'wartet auf Unterschrift',
+  'state-damaged': 'beschädigt',
+  'state-removed': 'entfernt',
+  signAgain: '{{title}} hat eine neue Version. Unterschreiben Sie erneut.',
+  notReadYet: 'Die Daten wurden noch nicht gelesen. Schließen Sie die vorherigen Schritte ab.',
+  stepIncomplete:
+    'Der Importschritt {{step}} ist unvollständig ({{code}}). Schließen Sie ihn ab und unterschreiben Sie dann.',
+  cannotReview: '{{title}} lässt sich nicht prüfen, weil der Datensatz den Status „{{state}}“ hat.',
+  checkOtherTask: 'Labels lassen sich bei Klassifikationsaufgaben prüfen, nicht bei der Aufgabe {{task}}.',
+  rowWithoutLabel:
+    'Diese Zeile hat kein Label, oder die Daten ihres Patienten wurden widerrufen. Öffnen Sie die Seite erneut.',
+  labelsInvalid: 'Die gewählten Labels sind für {{title}} nicht gültig. Öffnen Sie die Seite erneut.',
+  labelsImported:
+    'Die Labels von {{title}} wurden aus einer Datei importiert. Korrigieren Sie sie dort und importieren Sie die Datei als neue Version.',
+  correctAgain: '{{title}} hat sich gerade geändert. Korrigieren Sie das Label erneut.',
+  importedWithLabels:
+    '{{title}} wurde mit Labels importiert. Um die Labels selbst zu vergeben, importieren Sie die Daten ohne Label-Spalte.',
+  cannotLabel: 'Für {{title}} lassen sich keine Labels vergeben, weil der Datensatz den Status „{{state}}“ hat.',
+  twoLabelsNeeded: '{{title}} braucht mindestens zwei verschiedene Labels. Vergeben Sie Labels für weitere Zeilen.',
+  notUsable: '{{dataset}} kann nicht verwendet werden: {{why}}',
+  studyNeedsDataset:
+    'Diese Studie akzeptiert nur registrierte Datensätze. Importieren Sie die Datei mit Ethikvotum und Freigabe und treten Sie dann mit dem Datensatz bei. Es wurden keine Daten gelesen oder gesendet.',
+  onDay: ' am {{day}}',
+  laterDate: 'einem späteren Tag',
+  datasetUnknown: 'Der Datensatz ist nicht auf diesem Computer. Importieren Sie ihn zuerst.',
+  datasetRemoved: 'Die Zeilen wurden entfernt. Importieren Sie eine neue Version.',
+  copyDamaged:
+    'Die gespeicherte Kopie passt nicht zu ihrer Prüfsumme. Importieren Sie den Datensatz erneut, oder stellen Sie eine Sicherung wieder her.',
+  datasetUnsigned:
+    'Dieser Version fehlt die Unterschrift einer datenverantwortlichen Person. Unterschreiben Sie den Datensatz unter „Daten“ und verwenden Sie seine neueste Version.',
+  signOffOverdue:
+    'Die Frist, den Datensatz ohne Unterschrift einer datenverantwortlichen Person zu nutzen, ist{{on}} abgelaufen. Zeilen und Labels bleiben erhalten. Unterschreiben oder löschen Sie den Datensatz unter „Daten“.',
+  datasetUnlabelled: 'Die Zeilen haben noch keine Labels. Vergeben Sie sie unter „Daten“.',
+  projectUnknown: 'Das Projekt {{record}} ist nicht registriert.',
+  projectNotStarted: 'Das Projekt {{record}} läuft erst ab {{firstDay}}.',
+  projectEnded: 'Das Projekt {{record}} wurde{{on}} beendet.',
+  consentMissing:
+    'Diese Version ist für das Projekt {{record}} nicht freigegeben. Eine datenverantwortliche Person kann eine Freigabe hinzufügen.',
+  consentUnsigned: 'Der Freigabe {{record}} fehlt die Unterschrift einer zweiten datenverantwortlichen Person.',
+  consentWithdrawn: 'Die Freigabe {{record}} wurde widerrufen und erlaubt keine Nutzung mehr.',
+  consentExpired:
+    'Die Freigabe {{record}} gilt noch nicht oder ist abgelaufen (sie endet{{on}}). Eine datenverantwortliche Person kann eine neue Freigabe hinzufügen.',
+  approvalMissing: 'Das Ethikvotum {{record}} ist nicht registriert.',
+  approvalNotYet: 'Das Ethikvotum {{record}} gilt erst ab {{firstDay}}.',
+  approvalExpired:
+    'Das Ethikvotum {{record}} ist{{on}} abgelaufen. Fügen Sie das neue Votum und eine Freigabe hinzu, die darauf verweist.',
+  agreementExpired:
+    'Die Datennutzungsvereinbarung {{record}} {{problem}}. Fügen Sie eine gültige Vereinbarung und eine Freigabe hinzu, die darauf verweist.',
+  notRegistered: 'ist nicht registriert',
+  expired: 'ist{{on}} abgelaufen',
+  useConflict: 'Der Projektzweck ist für diesen Datensatz nicht erlaubt ({{record}}).',
+  budgetExceeded:
+    'Dieses Training würde das Privacy-Budget von {{dataset}} überschreiten: ε {{spent}} von {{budget}} ist verbraucht, und die Summe stiege auf {{total}}. Das Training wurde nicht zugelassen. Wählen Sie ein kleineres ε (mehr Rauschen), oder trainieren Sie nicht weiter auf diesem Datensatz.',
+  sharesPatients: '{{dataset}} (mit gemeinsamen Patienten in {{others}})',
+  privacyRequired:
+    '{{dataset}} hat ein Privacy-Budget (ε {{epsilon}}), daher braucht das Training Differential Privacy. Schalten Sie Differential Privacy ein, oder trainieren Sie in einer Studie, die es verwendet.',
+  recordExists: 'Es gibt bereits einen Eintrag mit der Kennung {{id}}. Wählen Sie eine andere Kennung',
+  studyOrder: 'Das Projekt endet vor seinem Beginn',
+  diseaseNeeded: 'Für ein krankheitsspezifisches Projekt muss die Krankheit angegeben sein',
+  approvalOrder: 'Das Votum endet vor seinem Beginn',
+  agreementOrder: 'Die Vereinbarung endet vor ihrer Unterzeichnung',
+  consentOrder: 'Die Freigabe endet vor ihrem Beginn',
+  approvalOtherStudy: 'Das Votum {{approval}} gilt nicht für das Projekt {{study}}',
+  consentOutlives:
+    'Eine Freigabe kann nicht länger gelten als ihr Votum: {{approval}} endet am {{until}}. Wählen Sie diesen Tag oder einen früheren',
+  agreementOtherStudy: 'Die Vereinbarung {{agreement}} gilt nicht für das Projekt {{study}}',
+  sameSigner: 'Die beiden Unterschriften müssen von verschiedenen Personen stammen',
+  signedTwice: 'Die Freigabe hat bereits zwei Unterschriften',
+  recordInvalid: 'Der Eintrag lässt sich nicht speichern: {{problem}}.',
+  onlyRegistered:
+    'Ihre IT erlaubt Training und Auswertung auf diesem Computer nur mit registrierten Datensätzen. Importieren Sie die Datei zuerst unter „Daten“.',
+  notForForms: '{{title}} wurde nicht für die strukturierte Extraktion importiert.',
+  reviewAgain: '{{title}} hat eine neue Version. Beginnen Sie die Prüfung erneut.',
+  letterGone: 'Dieser Brief ist nicht mehr im Datensatz. Überspringen Sie ihn.',
+  formIncomplete:
+    'Dieser Brief hat noch kein Formular, und in der Prüfung fehlt das Feld „{{field}}“, das als „nicht angegeben“ gespeichert würde. Füllen Sie das ganze Formular aus.',
+  formJustSaved: 'Ein Formular von {{title}} wurde gerade gespeichert. Versuchen Sie es erneut.',
+  datasetDamaged:
+    'Der gespeicherte Datensatz passt nicht zu seiner Prüfsumme und wurde nicht verwendet. Importieren Sie ihn erneut, oder stellen Sie eine Sicherung wieder her.',
+  noFilledForms: 'Keine Trainingszeile von {{title}} hat ein ausgefülltes Formular. Prüfen Sie zuerst die Formulare.',
+  noRowsLeft: '{{title}} hat keine Trainingszeilen mehr. Importieren Sie eine Version mit mehr Zeilen.',
+  datasetChanged:
+    '{{title}} hat eine neue Version, oder es wurden gerade Patientendaten darin widerrufen. Versuchen Sie es erneut.',
+  rowGone: 'Diese Zeile ist nicht mehr im Datensatz. Öffnen Sie die Seite erneut.',
+  nothingToRetrain:
+    'Die Bescheinigung {{id}} nennt keinen passenden Lauf, den dieser Computer neu trainieren kann. Eine föderierte Studie muss ihre Studienleitung neu trainieren.',
+  certificateMissing: 'Auf diesem Computer gibt es keine Bescheinigung {{id}}.',
+};

@@ -1,0 +1,8 @@
+// Assembles the English error messages. ../failure-words.ts builds failures from them.
+
+import { registryFailures } from './registry-failures.ts';
+import { rowFailures } from './row-failures.ts';
+import { runFailures } from './run-failures.ts';
+import { sourceFailures } from './source-failures.ts';
+
+export const failures = { ...sourceFailures, ...rowFailures, ...registryFailures, ...runFailures };

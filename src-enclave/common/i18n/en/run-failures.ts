@@ -1,0 +1,161 @@
+// The English error messages about runs, models, studies and the operating system.
+
+export const runFailures = {
+  auditChanged: 'The audit log was not exported because entry {{entry}} was changed or removed.',
+  vaultLocked: 'The stored data is locked. Unlock it on the Data page, then try again.',
+  checkTooManyLabels: 'Likely mistakes can be found for at most {{limit}} different labels.',
+  sampleOpen: 'Another sample is still being labelled. Finish that sample first.',
+  sameAnnotator:
+    'Every labelled row was labelled under this name or is already in a sample. The second annotator must be a different person.',
+  noSample: 'No sample is being labelled. Reopen the page.',
+  rowNotInSample: 'This row is no longer in the sample, so its label was not saved.',
+  randomOrder:
+    '{{title}} was imported to be labelled in random order. To rank it by a description, import it again with proposals.',
+  notATestRun: 'This run is not a test run on a file. Import its file on the Data page.',
+  generativeTestRun:
+    'A generative test run has no virtual hospitals, differential privacy or cross-validation. For the first two, import the file and train on the dataset.',
+  generativeTooFew:
+    'A generative test run needs at least {{minimum}} examples, but the file has {{rows}}. Add more examples.',
+  notAChatModel: 'This model was not trained to respond. Choose a chat model.',
+  messageInvalid: 'Type a message. It must not contain a role line such as ⟦user⟧.',
+  nothingToReport: 'This run has not started yet, so there is nothing to report.',
+  termsNotAgreed: 'This hospital has not agreed to the study’s terms.',
+  fillsNoForms: 'This model does not fill forms.',
+  modelInUse: 'The current run is using the model {{name}}. Wait until the run ends, or stop it.',
+  modelMissing: 'The model {{name}} is not on this computer. Add it first.',
+  predicting: 'The model is making predictions for a file. Wait until it finishes, or stop it.',
+  otherTexts: 'This model was not trained on the current texts of this dataset. Train it again, or predict for a file.',
+  cannotKeep: 'Only a finished test run on a labelled dataset can be kept.',
+  notGenerative: '{{name}} is not a generative model, so it cannot fill a form without training.',
+  runActive: 'A run is in progress. Wait until it ends, or pause or stop it, then try again.',
+  pickled:
+    '{{name}} is not a safetensors or GGUF model. Cloister does not open pickle files, because they can run code. To add a pytorch_model.bin, choose the folder that contains it and its config.json.',
+  textEmpty: 'The text is empty. Type a text to get a prediction.',
+  textTooLong: 'The text exceeds the model’s limit of {{limit}} tokens. Shorten it.',
+  padListUnreadable:
+    'The list of pad books (pads.json in the data folder) cannot be read. Move that file elsewhere and add the pad books again.',
+  padGone: 'This pad book is no longer in the list. Check the list again.',
+  padCopy:
+    'This pad book is a copy of {{name}}, which is already in the list. A copy could reuse one-time pads, so keep one folder and destroy (burn) the other.',
+  padListFull: 'The list is limited to {{limit}} pad books. Remove a used-up pad book from the list first.',
+  padListed:
+    'This pad book is listed automatically because it is in the data folder’s pads folder. To remove it from the list, move its folder elsewhere.',
+  notAPadBook: 'This folder contains no pad book. Choose the folder that contains book.json and pad.bin.',
+  padEmpty: 'This pad book is used up. Ask the study office for a new pad book.',
+  padMissing: 'The folder of this pad book was not found. Connect its drive and check again.',
+  padDamaged: 'This pad book is damaged or incomplete. Destroy (burn) both halves and create a new pad book.',
+  padCloned:
+    'This pad book exists in two folders, so its one-time pads could be used twice. Destroy (burn) one copy and check again.',
+  studyNotEnded: 'This study has not ended yet. Write the report when it has ended.',
+  generativeModelNeeded: 'This task needs a generative model. Add one, such as SmolLM2-135M-Instruct.',
+  thisRunActive: 'This run is in progress. Pause it or wait until it ends.',
+  runGone: 'This run is no longer on this computer. Choose another run from the list.',
+  otherRunActive: 'Another run is in progress. Wait until it ends, or pause or stop it.',
+  measureLater: 'A run is in progress, and measuring now would slow down both. Measure after the run ends.',
+  noSimulatedServer:
+    'This run has no simulated server at the moment. Start the demo, and try again while its hospitals are connected.',
+  noEvidence: 'The study’s server has not sent any attestation evidence yet.',
+  tooFewRows: 'The selected data has too few usable rows. Choose different data, or check its columns.',
+  modelOnServer: 'Under this study’s terms the model stays on the server',
+  noRoundYet: 'This study has not completed a round yet',
+  studyWithoutAdapter: '{{why}}, so this computer has no adapter.',
+  invitationUnreadable: 'The invitation file cannot be read. Choose it again.',
+  attestedHospitalsOnly:
+    'This study admits only hospitals that pass attestation by running Cloister’s measured system image.',
+  termsChanged: 'The study’s terms differ from those that you reviewed. Review them again.',
+  studyLeft: 'This hospital has left the study. Ask the study office for a new invitation.',
+  invitationExpired: 'The invitation expired at {{time}}. Ask the study office for a new invitation.',
+  padNeeded: 'This study encrypts its traffic with one-time pads from a pad book. Choose this hospital’s pad book.',
+  stillInStudy: 'This hospital is still taking part in the study. Leave the study first.',
+  cannotTime:
+    'Training cannot be timed, because this computer has no generative model. Add one, such as SmolLM2-135M-Instruct, and measure again.',
+  membershipTooFew:
+    'The membership inference test needs at least {{training}} training rows and {{heldOut}} validation or test rows. Use a run with more data.',
+  noThreshold:
+    'This model has no decision threshold. A threshold is fitted only for models with two labels that are trained without differential privacy, with at least two held-out rows per label.',
+  thresholdUnknown: 'This model has no results for that threshold. Choose another one.',
+  planDamaged: 'This run’s plan.json is missing or damaged. Start the run again.',
+  noAdapterBeforeRound: 'This run has no adapter yet. Wait until at least one round is complete.',
+  noAdapterBeforeEnd: 'This run has no adapter yet. Wait until the run has finished.',
+  otherBaseModel:
+    'The model {{name}} differs from the base model that this run was trained on. Restore the original model.',
+  rowsTooLong:
+    'Most rows are longer than {{limit}} tokens, the limit for a prompt and its response with this model on this computer. Training on truncated rows teaches a model to make up responses. Shorten the texts, or set a limit with --max-tokens.',
+  formNotPrivate:
+    'Differential privacy does not cover the model’s form, so a form that is inferred from the rows could reveal their values. {{advice}}.',
+  defineForm: 'Define the form with --schema',
+  importWithSchema: 'Import the table again with a schema',
+  labelsNotPrivate:
+    'Fewer than {{minimum}} patients have {{rare}} of the labels. Differential privacy does not cover the model’s list of labels, so the list would reveal that such patients are in the data. List all possible labels with --labels, or remove those rows.',
+  evaluating: 'Evaluating {{rows}} rows',
+  smallerSets: 'smaller validation and test sets (--split)',
+  linearStage: 'The linear stage',
+  smallerModel: 'a smaller model',
+  labelMemory:
+    '{{work}} with {{labels}} labels needs at least {{needed}} of memory, but only {{memory}} can be used here. Choose {{advice}}, or fewer labels.',
+  patientInTwoHospitals:
+    'The split file assigns one patient’s rows to several hospitals, so the --epsilon guarantee would not hold for that patient. Assign each patient to one hospital, or remove the hospitals from the file.',
+  trainingMemory:
+    'Training {{name}} needs at least {{needed}} of memory, {{weights}} of it for the weights, {{rows}} for the rows and {{text}} for the longest text. Only {{memory}} can be used here. It would fit with {{ways}}.',
+  rowMemory:
+    'The data has {{rows}} rows, but the {{memory}} of memory that one process can use for rows holds at most {{limit}}. Use fewer rows, for example with --most-rows.',
+  textColumnEmpty: 'The column "{{column}}" is empty in every row of {{name}}. Choose another text column.',
+  otherLabels:
+    'The column "{{column}}" does not contain this adapter’s labels ({{labels}}). Choose another column for the true labels, or none.',
+  adapterWithoutLabels: 'the adapter has no labels',
+  excelRows: 'An Excel workbook can hold at most {{limit}} rows. Save the predictions as CSV instead.',
+  formWithoutTruth:
+    'A form has no single column of true labels. Choose none, or measure the model with cloister evaluate.',
+  rowWithoutId:
+    'Row {{row}} of {{name}} has no ID, so it cannot be assigned to a patient. Add the ID, or remove the row.',
+  predictAgain: '{{name}} changed while it was being read. Start the prediction again.',
+  foldsRefused:
+    'Cross-validation needs labelled data, a new classification head, and the default learning rate. Remove --folds, or change those settings.',
+  noTestForms:
+    'No form in the test set has been filled in, so the model cannot be evaluated. Fill in or review more forms.',
+  noTestRows:
+    'The split leaves no test rows, so the model cannot be evaluated. Use a split that has a test set, or add more data.',
+  foldsNotRandom:
+    'The training rows of {{title}} were selected by active learning, so cross-validation would not test on a random sample. Turn off cross-validation, or label all rows.',
+  keepReimported:
+    'This model cannot be kept, because {{title}} was imported or redacted again after the test run. Train a new model on its current version.',
+  keepWithdrawn:
+    'This model cannot be kept, because patients were withdrawn from {{title}} after the test run. Train a new model, which will exclude their rows.',
+  keepNotPrivate:
+    'This model cannot be kept, because {{title}} has a privacy budget and the test run did not use differential privacy. Train a new model with differential privacy.',
+  testRunStays:
+    '{{origin}} a test run, and must stay on this computer. To share a model, train it on a registered dataset with the permission of a study.',
+  comesFrom: 'This adapter comes from',
+  buildsOn: 'This adapter builds on the adapter of',
+  otherTask: 'The dataset {{title}} is for the task {{task}}, not {{chosen}}.',
+  unexpectedLabels:
+    '{{name}} contains labels other than the expected ones ({{labels}}). Map them with --map, or import the data with the expected labels.',
+  notADetector:
+    'This adapter cannot detect identifiers. Choose an adapter that was trained with --task spans, on labels such as NAME, PLACE or DATE.',
+  studyGone: 'This study is no longer on this computer. Open its invitation again.',
+  notAgreedNothingSent: 'This hospital has not agreed to the study’s terms. No data was read or sent.',
+  softwareChanged:
+    'The study’s list of accepted server software has changed since it was shown. Review the list again.',
+  softwareNotApproved:
+    'The study office now accepts server software that this hospital has not approved. Nothing was sent to that software. Run the same command again to review the change.',
+  tooLargeForExcel: '{{what}} for an Excel workbook. Export the table as CSV instead.',
+  tooManyLines: 'There are too many rows',
+  cellTooLong: 'Row {{row}} has a text that is too long',
+  textsNeedSignature: 'Texts can be exported once a data steward has signed the dataset.',
+  redcapWithoutTexts: 'A REDCap file has no column for the texts. Export them as CSV or Excel.',
+  nothingToExport: 'No row has a value that can be exported yet. Review some rows first.',
+  notForRedcap: '{{why}} Export it as CSV or Excel instead.',
+  redcapNeedsIds: 'REDCap needs record IDs, but {{title}} was imported without them.',
+  redcapVariable: 'The table’s column "{{column}}" gives no unique REDCap variable name.',
+  redcapRowWithoutId: 'Row {{row}} of the table has no record ID, which REDCap needs.',
+  redcapSameId:
+    'REDCap takes one row for each record, but rows {{first}} and {{second}} of the table have the same record ID.',
+  cannotCombine: 'These settings cannot be combined.',
+  diskFull: 'The disk is full. Free some space and try again.',
+  noPermission:
+    'Cloister has no permission to write to this folder. Change its permissions or choose another folder, and try again.',
+  accessDenied: 'Permission was denied. Choose a folder that you have access to, or change the folder’s permissions.',
+  fileLocked: 'A file was locked by another program. Close that program and try again.',
+  actionFailed: 'The action failed. Try again.',
+  both: '{{first}} {{second}}',
+} as const;
