@@ -94,25 +94,6 @@ export function commandConfig(others: Readonly<Record<string, string>>, folder: 
   return { ...config, build: { ...config.build, outDir: folder } };
 }
 
-/** The server's bundle has programs/server/without-text.ts in place of these modules. */
-const textReaders = [
-  'identifiers/default-redaction.ts',
-  'import/findings-job.ts',
-  'rows/redact-job.ts',
-  'fields/fill-form.ts',
-  'fields/generative.ts',
-  'fields/site-sums.ts',
-];
-
-const withoutText: Plugin = {
-  name: 'without-text',
-  enforce: 'pre',
-  async resolveId(specifier) {
-    if (!textReaders.some((path) => specifier.endsWith(`/${path}`))) return null;
-    return await this.resolve(join(rootFolder, 'src-enclave/programs/server/without-text.ts'));
-  },
-};
-
 /**
  * The bundle of a bootable image, whose init process starts `cloister.js`. In the server image that is a program which can only serve. In
  * the full image it is the whole command line, which can serve or join a study.
@@ -120,11 +101,12 @@ const withoutText: Plugin = {
 export function imageConfig(kind: 'server' | 'full', folder: string): InlineConfig {
   const init = 'src-enclave/programs/server/image/guest/init.ts';
   const server = {
-    ...entriesOf('row-worker', 'onnx-worker'),
+    ...entriesOf('onnx-worker'),
+    'row-worker': 'src-enclave/programs/server/row-worker.ts',
     cloister: 'src-enclave/programs/server/server-process.ts',
     init,
   };
-  const config = kind === 'server' ? nodeConfig(server, 'es', withoutText) : commandConfig({ init }, folder);
+  const config = kind === 'server' ? nodeConfig(server, 'es', { name: 'none' }) : commandConfig({ init }, folder);
   const rolldownOptions = {
     // These comments would name where the sources lie, and the order of imports would go by where a linked node_modules does.
     experimental: { attachDebugInfo: 'none' },

@@ -7,7 +7,7 @@ import { labelsOf } from '../../src-enclave/ml/model/objectives/objective.ts';
 import { revisionFor } from '../../src-enclave/common/wire/linear-sums.ts';
 import { decide } from '../../src-enclave/ml/tasks/multi-label/decision.ts';
 import { fitLinearStage } from '../../src-enclave/ml/training/linear/fit-linear.ts';
-import { LinearSite } from '../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/text-site.ts';
 import { codedRows } from '../support/coded-rows.ts';
 import { adapterLogits, initialAdapter, linearTask, toyEncoder } from '../support/linear-rows.ts';
 

@@ -45,7 +45,7 @@ const permitted = {
   server: {
     paths: names(
       'federation/coordinators/ federation/server/ programs/server/ data/rows/conversation.ts reports/format.ts reports/local-time.ts',
-      'workflows/runs/split/ workflows/runs/run-model.ts workflows/runs/choose-pooling.ts',
+      'workflows/runs/split/ workflows/runs/run-model.ts',
       'federation/local/split-trainer.ts federation/local/linear-course.ts',
       ...names(
         'serve-command evidence-flags read-flags invocation interrupts keep-awake report-error exit-codes own-process',
@@ -103,7 +103,8 @@ describe('the server’s bundle', () => {
 
   it('contains only permitted code, within its size limits', () => {
     expect(notPermitted(contents, permitted.server)).toEqual([]);
-    expect(contents.lines).toBeLessThanOrEqual(65_000);
+    expect(contents.files.filter((file) => /\/i18n\/(de\/|en\/index)/.test(file))).toEqual([]);
+    expect(contents.lines).toBeLessThanOrEqual(62_000);
     expect(contents.packages.length).toBeLessThanOrEqual(30);
   });
 
@@ -136,11 +137,12 @@ describe('the server’s bundle', () => {
     };
     const bag = wordBagOf('cough and fever');
     const context = { kinds: ['words'], hasScopes: false, keepsIdentifiers: false };
-    expect(await ask({ call: 0, kind: 'open', name: 'terms', context })).toEqual({ answer: null });
+    expect(await ask({ call: 0, kind: 'open', name: 'bag-terms', context })).toEqual({ answer: null });
     expect(await ask({ call: 0, kind: 'chunk', inputs: [[[bag]]] })).toHaveProperty('answer.results');
     expect(await ask({ call: 0, kind: 'chunk', inputs: [[['cough and fever']]] })).toMatchObject({
-      error: { message: 'a server has no text to read' },
+      error: { message: 'this site cannot read text' },
     });
+    expect(await ask({ call: 1, kind: 'open', name: 'terms', context })).toHaveProperty('error');
   });
 
   const linear: SplitLinear = { words: true, revision: revisionFor(smallRecipe.labels), epochs: 1, fitted: [] };

@@ -12,7 +12,7 @@ import { FedSgdParticipant } from '../../src-enclave/federation/participants/fed
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { decodeFrame, encodeFrame, type FederationFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
-import { LinearSite } from '../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/text-site.ts';
 import { invited } from '../security/secagg/step-views.ts';
 import { initialAdapter, linearRows, linearTask, shapes, toyEncoder } from '../support/linear-rows.ts';
 import { deliver, fakeClock, memoryJournal, planHash } from './toy-federation.ts';

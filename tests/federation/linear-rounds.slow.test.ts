@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { openLastingKey } from '../../src-enclave/federation/participants/lasting-key.ts';
 import { fitLinearStage } from '../../src-enclave/ml/training/linear/fit-linear.ts';
-import { LinearSite } from '../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/text-site.ts';
 import { initialAdapter, linearTask, toyEncoder } from '../support/linear-rows.ts';
 import { deadlineMs, LinearRounds, shape } from './linear-rounds.ts';
 import { memoryJournal } from './toy-federation.ts';

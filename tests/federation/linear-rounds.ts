@@ -13,7 +13,7 @@ import { Participant, type Train } from '../../src-enclave/federation/participan
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { maxSumBytes } from '../../src-enclave/ml/training/linear/fit-vocabulary.ts';
 import { unpackModel, type PublishedModel } from '../../src-enclave/ml/training/linear/published-model.ts';
-import { LinearSite } from '../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/text-site.ts';
 import { invited } from '../security/secagg/step-views.ts';
 import { initialAdapter, linearRows, linearTask, shapes, toyEncoder, width } from '../support/linear-rows.ts';
 import { deliver, fakeClock, memoryJournal, planHash } from './toy-federation.ts';

@@ -12,7 +12,7 @@ import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federati
 import { addTo } from '../../src-enclave/security/secagg/masks.ts';
 import { fitLinearStage } from '../../src-enclave/ml/training/linear/fit-linear.ts';
 import { packModel, unpackModel } from '../../src-enclave/ml/training/linear/published-model.ts';
-import { LinearSite } from '../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/text-site.ts';
 import { initialAdapter, linearTask, toyEncoder } from '../support/linear-rows.ts';
 import { LinearFederation, shape, startMs, stepDeadlineMs, type LinearHospital } from './linear-federation.ts';
 import { planHash } from './toy-federation.ts';

@@ -3,7 +3,8 @@
 import { labelCheck } from '../../src-enclave/federation/local/label-check.ts';
 import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
 import { fitLinearStage } from '../../src-enclave/ml/training/linear/fit-linear.ts';
-import { LinearSite, type Encoder } from '../../src-enclave/ml/training/linear/site.ts';
+import type { Encoder } from '../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/text-site.ts';
 import { initialAdapter, linearTask, type Shape } from './linear-rows.ts';
 
 /** Returns the labels that each hospital suspects. The sums are those of one site with all rows, which gives the same totals. */

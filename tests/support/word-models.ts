@@ -5,7 +5,7 @@ import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts'
 import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
 import { asWordHead } from '../../src-enclave/ml/training/linear/fit-linear.ts';
 import { fitParts } from '../../src-enclave/ml/training/linear/fit-parts.ts';
-import { LinearSite } from '../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../src-enclave/ml/training/linear/text-site.ts';
 
 /** The row's number stands in for its tokens, which decide its fold. */
 export const labelledText = (text: string, label: number, row: number): EncodedText => ({

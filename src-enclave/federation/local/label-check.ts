@@ -4,7 +4,8 @@
 import { evenlySpread } from '../../ml/training/evaluation/evaluation.ts';
 import { onePerPerson, swappedLabels } from '../../ml/training/evaluation/swapped-labels.ts';
 import { isSoftmax, outputCount, toClasses, type Outputs } from '../../ml/training/linear/outputs.ts';
-import { foldOf, LinearSite, type SiteOptions } from '../../ml/training/linear/site.ts';
+import { foldOf, type SiteOptions } from '../../ml/training/linear/site.ts';
+import { LinearSite } from '../../ml/training/linear/text-site.ts';
 import type { Question } from '../../ml/training/linear/sums.ts';
 
 /** More rows would hardly add to the test's power. */

@@ -11,18 +11,18 @@ import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { linearRows } from '../../ml/recipe/linear-rows.ts';
 import { trainerNumbers, trainerOptions } from '../../ml/recipe/schedule.ts';
 import { splitNumbers } from '../../ml/recipe/split.ts';
-import { evaluatorOf } from '../../ml/tasks/index.ts';
+import { logitEvaluatorOf } from '../../ml/tasks/heads.ts';
 import type { CutStates } from '../../ml/training/activations/cut-states.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { areLong } from '../../ml/training/batching/windows.ts';
 import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import type { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
-import { asLearned } from '../../ml/training/head-first/head-first.ts';
+import { asLearned } from '../../ml/training/head-first/frozen-model.ts';
 import { chooseModel } from '../../ml/training/linear/choose-model.ts';
 import { fitLinearStage } from '../../ml/training/linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../../ml/training/linear/label-prior.ts';
 import { historyAfter, packModel, unpackModel } from '../../ml/training/linear/published-model.ts';
-import { LinearSite, type ProgressOptions } from '../../ml/training/linear/site.ts';
+import { BagSite, type ProgressOptions } from '../../ml/training/linear/site.ts';
 import { passesOverLongTexts, tuningPlan } from '../../ml/training/linear/tuning-plan.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 
@@ -62,9 +62,9 @@ export async function linearCourse(
 ): Promise<Course> {
   const { layout, config, headParameterNames } = frozen.session.definition;
   const [{ labelSpace, encoder }, { revision }, rows] = [frozen, linear, texts.length];
-  const task = { ...evaluatorOf(recipe), ...labelSpace, headTensors: [...headParameterNames], revision };
+  const task = { ...logitEvaluatorOf(recipe), ...labelSpace, headTensors: [...headParameterNames], revision };
   const train = linearRows(texts, linear, { width: config.hiddenSize });
-  const site = new LinearSite({ ...labelSpace, train, validation: heldOut, encoder, revision });
+  const site = new BagSite({ ...labelSpace, train, validation: heldOut, encoder, revision });
   const fit = fitLinearStage(task, splitParameters(layout, frozen.initial), linear.words);
   const stage = await site.run(fit, whileFitting);
   const packed = packModel(stage.model, stage.baseline, { fineTuning: 'not-reached' });

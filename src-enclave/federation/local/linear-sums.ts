@@ -11,7 +11,7 @@ import type { Membership } from '../../common/wire/masked-steps.ts';
 import { linearRows } from '../../ml/recipe/linear-rows.ts';
 import { fingerprintTexts, type EncodedText } from '../../ml/training/batching/encode.ts';
 import type { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
-import { LinearSite } from '../../ml/training/linear/site.ts';
+import { LinearSite } from '../../ml/training/linear/text-site.ts';
 import { labelCheck } from './label-check.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 

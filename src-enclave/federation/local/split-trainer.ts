@@ -9,7 +9,7 @@ import type { TrainingResult } from '../participants/participant.ts';
 import type { ModelDefinition } from '../../ml/model/model-definition.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { trainerNumbers, trainerOptions } from '../../ml/recipe/schedule.ts';
-import { evaluatorOf } from '../../ml/tasks/index.ts';
+import { logitEvaluatorOf } from '../../ml/tasks/heads.ts';
 import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
 import type { DpSgdOptions } from '../../ml/training/dp/dp-sgd.ts';
 import { evaluateModel, evaluationBatch, type Evaluation } from '../../ml/training/evaluation/evaluation.ts';
@@ -71,7 +71,14 @@ function plainCourse(session: ModelSession, training: SplitTraining): Course {
       head && step === 0 ? await head.parameters(progress) : flatParameters(layout, published),
     publish: (tuned) => Promise.resolve(tuned),
     evaluate: (published, { signal }) =>
-      evaluateModel(session, heldOut, evaluatorOf(recipe), flatParameters(layout, published), evaluationBatch, signal),
+      evaluateModel(
+        session,
+        heldOut,
+        logitEvaluatorOf(recipe),
+        flatParameters(layout, published),
+        evaluationBatch,
+        signal,
+      ),
   };
 }
 

@@ -5,7 +5,7 @@ import type { LinearPlan, SteppingPlan } from '../coordinators/coordinator-optio
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { steppingOf } from '../../ml/recipe/schedule.ts';
-import { evaluatorOf } from '../../ml/tasks/index.ts';
+import { logitEvaluatorOf } from '../../ml/tasks/heads.ts';
 import { linearStageIn } from '../../common/wire/linear-sums.ts';
 
 /** Returns undefined if the recipe has no linear stage. @param initial The adapter before any training. */
@@ -13,7 +13,7 @@ export function linearPlanOf(recipe: Recipe, initial: NamedTensors): LinearPlan 
   const linear = recipe.federation && linearStageIn(recipe.federation);
   if (!linear) return undefined;
   const task = {
-    ...evaluatorOf(recipe),
+    ...logitEvaluatorOf(recipe),
     isMultiLabel: hasLabelSets(recipe.task),
     headTensors: linear.headTensors ?? recipe.federation?.steps?.head?.tensors ?? [],
     form: recipe.form,

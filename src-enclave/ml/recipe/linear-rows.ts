@@ -8,7 +8,7 @@ import type { EncodedText } from '../training/batching/encode.ts';
 import { stratifiedSample } from '../training/batching/stratified-sample.ts';
 import { windowCount } from '../training/batching/windows.ts';
 import { evenlySpread } from '../training/evaluation/evaluation.ts';
-import { maxExtractorRows, rowsForExtractor } from '../training/fields/fit-at-site.ts';
+import { maxExtractorRows, rowsForExtractor } from '../training/fields/extractor-rows.ts';
 
 type Terms = Pick<LinearTerms, 'usesAllRows' | 'revision'>;
 

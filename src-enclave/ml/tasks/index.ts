@@ -1,4 +1,4 @@
-// Maps each task to its implementation. This is the only place where tasks are looked up.
+// Maps each task to its implementation. Tasks are looked up only here and, by code that a server runs, in heads.ts.
 
 import type { Example } from '../../data/rows/task-data.ts';
 import type { ModelConfig } from '../model/config.ts';
@@ -6,25 +6,12 @@ import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import type { Task } from '../../common/schemas/tasks/index.ts';
 import type { EncodeOptions, FreshText } from '../training/batching/encode.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
-import { chat, generation, pretraining } from './generation/index.ts';
-import { singleLabel } from './single-label/index.ts';
-import { spans } from './spans/index.ts';
 import type { TaskKind } from './task-kind.ts';
-import { multiLabel } from './multi-label/index.ts';
 import { fields } from './fields/index.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
+import { logitKinds } from './heads.ts';
 
-const kinds: Readonly<Record<Task, TaskKind>> = {
-  classification: singleLabel,
-  pair: singleLabel,
-  context: singleLabel,
-  generation,
-  chat,
-  pretraining,
-  'multi-label': multiLabel,
-  spans,
-  fields,
-};
+const kinds: Readonly<Record<Task, TaskKind>> = { ...logitKinds, fields };
 
 export const kindOf = (task: Task): TaskKind => kinds[task];
 

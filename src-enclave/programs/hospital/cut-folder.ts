@@ -13,13 +13,8 @@ import { describeBytes, expectRoom } from '../../common/base/disk-space.ts';
 import type { StatesProgress } from '../../common/schemas/results/run-events.ts';
 import { nameOfSealed, sealRecords } from '../../security/storage/sealed-records.ts';
 import { areVoided, maybeAtServer, removeParts, statesFiles } from '../../security/storage/sent-states.ts';
-import {
-  bytesOfStates,
-  computePart,
-  partsOf,
-  type CutOptions,
-  type CutTexts,
-} from '../../ml/training/activations/cut-parts.ts';
+import { bytesOfStates, partsOf, type CutOptions, type CutTexts } from '../../ml/training/activations/cut-parts.ts';
+import { computePart } from '../../ml/training/activations/front-model.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
 
 const { madeFor: marker, partSuffix: suffix, served } = statesFiles;

@@ -13,7 +13,7 @@ import type { StudyRecipe } from '../../common/schemas/study/study.ts';
 import { askedText } from '../../workflows/runs/predict/encode-prompt.ts';
 import { streamAnswer } from '../../ml/training/generation/answers.ts';
 import type { AnsweringModel } from '../../ml/training/model-session.ts';
-import { frontModel, type Ask } from '../../ml/training/activations/split-answers.ts';
+import { frontModel, type Ask } from '../../ml/training/activations/front-model.ts';
 import { markedUp } from '../../common/schemas/tasks/spans/offsets.ts';
 import { foundSpans } from '../../ml/tasks/spans/index.ts';
 import { hasOffsets, hasPair, isGenerative, hasLabelSets } from '../../common/schemas/tasks/index.ts';

@@ -1,65 +1,15 @@
-// The entry point of a worker thread that tokenises, de-identifies or adds up rows (base/parallel). It loads only the jobs that it is
-// given, and receives its rows from the thread that started it.
+// The entry point of a worker thread that tokenises, de-identifies or adds up rows.
 
-import { parentPort } from 'node:worker_threads';
-import { expectDefined } from '../../common/base/expect.ts';
-import { asError, Failure, recordOfFailure } from '../../common/base/failure.ts';
-import {
-  doChunk,
-  type Job,
-  type JobName,
-  type OpenJob,
-  type WorkerReply,
-  type WorkerRequest,
-} from '../../common/base/parallel/job.ts';
-import { createSerialQueue } from '../../common/base/serial-queue.ts';
+import { bagJobs, serveJobs, type Jobs } from './job-worker.ts';
 
-const linear = () => import('../../ml/training/linear/site-jobs.ts');
-const manyLabels = () => import('../../ml/training/linear/many-labels/site-sums.ts');
-const jobs: Readonly<Record<JobName, () => Promise<Job<unknown, unknown, unknown>>>> = {
+const texts = () => import('../../ml/training/linear/text-jobs.ts');
+
+serveJobs({
+  ...bagJobs,
   encode: async () => (await import('../../ml/tasks/encode-job.ts')).encodeJob,
   findings: async () => (await import('../../data/import/findings-job.ts')).findingsJob,
   redact: async () => (await import('../../data/rows/redact-job.ts')).redactJob,
-  terms: async () => (await linear()).termsJob,
-  features: async () => (await linear()).featuresJob,
-  candidates: async () => (await linear()).candidatesJob,
+  terms: async () => (await texts()).termsJob,
+  candidates: async () => (await texts()).candidatesJob,
   profile: async () => (await import('../../ml/training/fields/profile.ts')).profileJob,
-  ratios: async () => (await linear()).ratiosJob,
-  gradient: async () => (await linear()).gradientJob,
-  'word-logits': async () => (await linear()).wordLogitsJob,
-  'column-gradient': async () => (await manyLabels()).columnGradientJob,
-  'column-blend': async () => (await manyLabels()).columnBlendJob,
-};
-
-const port = expectDefined(parentPort, 'parent port');
-const open = new Map<number, OpenJob<unknown, unknown>>();
-
-async function answerOf(request: WorkerRequest): Promise<unknown> {
-  const job = open.get(request.call);
-  switch (request.kind) {
-    case 'open':
-      open.set(request.call, await (await jobs[request.name]()).open(request.context));
-      return null;
-    case 'chunk':
-      return doChunk(expectDefined(job, 'job'), request.inputs);
-    case 'close':
-      open.delete(request.call);
-      return job?.sums?.() ?? [];
-  }
-}
-
-async function reply(request: WorkerRequest): Promise<void> {
-  try {
-    port.postMessage({ answer: await answerOf(request) } satisfies WorkerReply);
-  } catch (error) {
-    const failed = error instanceof Failure ? { failure: recordOfFailure(error) } : { error: asError(error) };
-    port.postMessage(failed satisfies WorkerReply);
-  }
-}
-
-// Fail loudly, or the sender of an unreadable request would wait for ever.
-port.on('messageerror', (error) => {
-  throw error;
-});
-const inTurn = createSerialQueue();
-port.on('message', (request: WorkerRequest) => void inTurn(() => reply(request)));
+} satisfies Jobs);

@@ -15,7 +15,8 @@ import type { RunContext } from './run-context.ts';
 import { plannedRecipe } from '../../common/schemas/results/run-events.ts';
 import type { TimedStep } from '../../ml/training/resumable-training.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
-import { fitAtSite, rowsForExtractor } from '../../ml/training/fields/fit-at-site.ts';
+import { fitAtSite } from '../../ml/training/fields/fit-at-site.ts';
+import { rowsForExtractor } from '../../ml/training/fields/extractor-rows.ts';
 import type { Trained } from './evaluation/run-evaluator.ts';
 
 /** The number of windows that the frozen model processes between two progress events. */

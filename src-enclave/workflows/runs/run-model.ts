@@ -17,7 +17,7 @@ import type { Task, Split } from '../../common/schemas/results/run-events.ts';
 import type { SimulateOptions, WeightsChoice } from '../../common/options/run-options.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
 import { choosePooling } from '../../ml/model/heads/declared-pooling.ts';
-import { kindOf } from '../../ml/tasks/index.ts';
+import { newHeadOf } from '../../ml/tasks/heads.ts';
 import type { SharedOptions } from '../../ml/recipe/recipe.ts';
 import { embeddedModels } from '../../ml/model/built-in.ts';
 
@@ -157,7 +157,7 @@ export function defineModel(
   const cut = split?.cut ?? keptLayers ?? 0;
   const adapter = adapterConfig(choices, config, cut);
   const pooling = choices.pooling === 'auto' ? choosePooling(checkpoint) : (choices.pooling ?? null);
-  const head = published ?? kindOf(task).head(checkpoint, classes, { pooling, readsMean: choices.readsMean === true });
+  const head = published ?? newHeadOf(task)(checkpoint, classes, { pooling, readsMean: choices.readsMean === true });
   const plain = new ModelDefinition(config, adapter, head);
   if (sparse === undefined) return plain;
   const behind = plain.linears.filter(({ path }) => (layerOf(path) ?? -1) >= cut);

@@ -7,7 +7,7 @@ import { padBytesNeeded } from '../../../src-enclave/ml/recipe/pad-need.ts';
 import { steppingPlan } from '../../../src-enclave/ml/training/federated/stepping-plan.ts';
 import { fitLinearStage } from '../../../src-enclave/ml/training/linear/fit-linear.ts';
 import { maxSumBytes } from '../../../src-enclave/ml/training/linear/fit-vocabulary.ts';
-import { LinearSite } from '../../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../../src-enclave/ml/training/linear/text-site.ts';
 import type { Fit } from '../../../src-enclave/ml/training/linear/sums.ts';
 import { makeStudyOnDisk } from '../../support/federation/study-on-disk.ts';
 import { initialAdapter, linearRows, linearTask, shapes, toyEncoder, width } from '../../support/linear-rows.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { fitParts } from '../../../src-enclave/ml/training/linear/fit-parts.ts';
-import { LinearSite } from '../../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../../src-enclave/ml/training/linear/text-site.ts';
 import { linearRows, shapes, toyEncoder, width } from '../../support/linear-rows.ts';
 
 /** Fits a head on the totals of many identical sites. */

@@ -5,7 +5,7 @@ import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { countTerms, type TermWeights } from '../../../src-enclave/ml/model/heads/word-head.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { fitLinearStage } from '../../../src-enclave/ml/training/linear/fit-linear.ts';
-import { LinearSite } from '../../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../../src-enclave/ml/training/linear/text-site.ts';
 import { initialAdapter, linearRows, linearTask, shapes, toyEncoder } from '../../support/linear-rows.ts';
 import { fittedWordHead, labelledText } from '../../support/word-models.ts';
 

@@ -6,7 +6,7 @@ import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { fitAtSite } from '../../../src-enclave/ml/training/fields/fit-at-site.ts';
 import { fitLinearStage } from '../../../src-enclave/ml/training/linear/fit-linear.ts';
 import { gradientJob, wordLogitsOf } from '../../../src-enclave/ml/training/linear/site-jobs.ts';
-import { LinearSite } from '../../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../../src-enclave/ml/training/linear/text-site.ts';
 import { codedRows } from '../../support/coded-rows.ts';
 import { filledTexts, surgeryForm } from '../../support/filled-forms.ts';
 import { initialAdapter, linearRows, linearTask, shapes, toyEncoder } from '../../support/linear-rows.ts';

@@ -25,7 +25,7 @@ import { fitParts } from '../../../src-enclave/ml/training/linear/fit-parts.ts';
 import { fitVocabularies, maxSumBytes } from '../../../src-enclave/ml/training/linear/fit-vocabulary.ts';
 import { packModel, unpackModel } from '../../../src-enclave/ml/training/linear/published-model.ts';
 import { keyedPermutation } from '../../../src-enclave/ml/training/linear/site-terms.ts';
-import { LinearSite } from '../../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../../src-enclave/ml/training/linear/text-site.ts';
 import { bucketCount, encodeSums, sum, type Fit } from '../../../src-enclave/ml/training/linear/sums.ts';
 import {
   adapterLogits,

@@ -19,7 +19,7 @@ import { selectTerms } from '../../../src-enclave/ml/training/linear/many-labels
 import { maxSparseSumBytes } from '../../../src-enclave/ml/training/linear/many-labels/sizes.ts';
 import { describeRows } from '../../../src-enclave/ml/training/linear/parts.ts';
 import { packModel, unpackModel } from '../../../src-enclave/ml/training/linear/published-model.ts';
-import { LinearSite } from '../../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../../src-enclave/ml/training/linear/text-site.ts';
 import { codedRows, wordOf } from '../../support/coded-rows.ts';
 import { adapterLogits, initialAdapter, linearTask, toyEncoder, width } from '../../support/linear-rows.ts';
 

@@ -10,7 +10,8 @@ import { ModelDefinition, type HeadConfig } from '../../../src-enclave/ml/model/
 import { cutLimits } from '../../../src-enclave/ml/training/activations/cut-parts.ts';
 import { greedy } from '../../../src-enclave/ml/training/generation/sampling.ts';
 import { ModelSession, type AnsweringModel } from '../../../src-enclave/ml/training/model-session.ts';
-import { BackModel, frontModel, type Ask } from '../../../src-enclave/ml/training/activations/split-answers.ts';
+import { BackModel } from '../../../src-enclave/ml/training/activations/split-answers.ts';
+import { frontModel, type Ask } from '../../../src-enclave/ml/training/activations/front-model.ts';
 import { makeExecutor, openGolden } from '../../support/golden-models.ts';
 import { languageModel, lora, meanHead, someParameters, tinyTexts } from './tiny-models.ts';
 

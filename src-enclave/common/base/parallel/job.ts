@@ -1,4 +1,4 @@
-// Defines work on rows that any thread can do, and the messages of the worker threads that do it (programs/support/row-worker.ts).
+// Defines work on rows that any thread can do, and the messages of the worker threads that do it (programs/support/job-worker.ts).
 
 import type { PlainFailure } from '../failure.ts';
 
@@ -7,6 +7,7 @@ export type JobName =
   | 'findings'
   | 'redact'
   | 'terms'
+  | 'bag-terms'
   | 'features'
   | 'candidates'
   | 'profile'

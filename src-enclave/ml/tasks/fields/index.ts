@@ -3,15 +3,12 @@
 // decoder that is trained on the form's values.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { Failure } from '../../../common/base/failure.ts';
 import { meanOf } from '../../../common/base/sums.ts';
-import { isEncoder, type ModelConfig } from '../../model/config.ts';
-import { newClassifier } from '../../model/heads/published-classifier.ts';
+import type { ModelConfig } from '../../model/config.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../../../common/options/reading.ts';
 import type { Extracted, Form } from '../../../common/schemas/tasks/fields/form.ts';
-import { linearModel } from '../../../common/schemas/tasks/fields/options.ts';
 import { encodeLabelled, type EncodedText, type Prompting } from '../../training/batching/encode.ts';
 import type { Evaluator, Judgement } from '../../training/evaluation/evaluation.ts';
 import { formMetrics, type JudgedForm } from '../../training/evaluation/form-metrics.ts';
@@ -22,6 +19,7 @@ import { Letter } from '../../training/fields/letter.ts';
 import { ModelSession } from '../../training/model-session.ts';
 import { encodeAnswer } from '../generation/encode.ts';
 import type { TaskKind, TrainedModel } from '../task-kind.ts';
+import { fieldsHead } from './head.ts';
 
 function promptingOf(tokenizer: TextTokenizer, config: ModelConfig, { form, maxTokens }: Reading): Prompting {
   const [model, reading] = [{ ...config, maxPositions: Infinity }, { maxTokens: Infinity, whole: true } as const];
@@ -45,7 +43,7 @@ function formEvaluator(labels: readonly string[], form: Form): Evaluator {
     return { metrics: { ...metrics, loss }, confusion: null, logits: [], probabilities: [], said };
   };
   return {
-    labels,
+    ...fieldsHead.evaluator(labels),
     judgeLinear: async (words, texts, progress) => {
       const given = await fillLinearForms(form, words, texts.map(filledOf), progress);
       const losses = given.flat().flatMap(({ loss }) => loss ?? []);
@@ -58,10 +56,6 @@ function formEvaluator(labels: readonly string[], form: Form): Evaluator {
       const given = await generateForms({ session, parameters }, prompting, letters, progress);
       return judged(texts, given, loss);
     },
-    judge: () => {
-      throw new TypeError('a form is not filled from logits');
-    },
-    fitDecision: () => null,
   };
 }
 
@@ -94,14 +88,7 @@ export const fields: TaskKind = {
     return { ...encoded, filled };
   },
   anyTarget: () => ({ kind: 'labels', labels: [0] }),
-  head: (checkpoint, ...rest) => {
-    if (!isEncoder(checkpoint.config)) return { kind: 'languageModel' };
-    if (checkpoint.name === linearModel) return { ...newClassifier(checkpoint, ...rest), isMultiLabel: true };
-    throw new Failure(
-      'model-unsupported',
-      `Structured extraction cannot train an encoder such as ${checkpoint.name}. Use ${linearModel} for the linear extractor, or a generative model.`,
-    );
-  },
+  head: fieldsHead.head,
   evaluator: (labels, form) => formEvaluator(labels, expectDefined(form, 'form')),
   predict: async (model, batch, signal) => {
     const letters = batch.map(({ text }) => text);

@@ -1,19 +1,15 @@
-// Computes a hospital's hidden states for a split model, in chunks ("parts") that are sent and stored one at a time. Each part also carries
+// Divides a hospital's hidden states for a split model into chunks ("parts") that are sent and stored one at a time. Each part also carries
 // what the server needs to know about a text: its length, its labels and the tokens of its response, but never its input tokens.
 // For a linear stage it also carries the fold and, if the terms say so, the words of each text.
 
 import { z } from 'zod';
-import { expectDefined } from '../../../common/base/expect.ts';
 import { splitSchema, type Split } from '../../../common/schemas/results/run-events.ts';
 import { cutTextSchema, type CutText } from '../../../common/wire/split-messages.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { targetKindOf, type ModelDefinition } from '../../model/model-definition.ts';
 import type { Reading } from '../../../common/options/reading.ts';
-import type { ModelSession } from '../model-session.ts';
 import { classTarget, classOf, type Target } from '../../model/objectives/objective.ts';
-import { addNoise, bytesPerToken, encodeStates, type StateFormat } from './state-bytes.ts';
-import { wordBagOf } from '../../model/heads/word-scopes.ts';
-import { foldOf } from '../linear/site.ts';
+import { bytesPerToken, type StateFormat } from './state-bytes.ts';
 
 /** The target size in bytes of one chunk of hidden states. A chunk ends with the text that makes it reach this size. */
 const partBytes = 1 << 22;
@@ -136,38 +132,6 @@ export function bytesOfStates(texts: readonly EncodedText[], width: number, form
   return texts.reduce((sum, { ids }) => sum + ids.length, 0) * bytesPerToken(format, width);
 }
 
-/** Computes one part: the metadata of its texts, and each text's encoded hidden states. */
-export async function computePart(
-  session: ModelSession,
-  texts: readonly EncodedText[],
-  parameters: Float32Array,
-  { cut, format, noise, batchSize, people, linear, isHeldOut = false }: CutOptions & { readonly isHeldOut?: boolean },
-  signal?: AbortSignal,
-): Promise<{ readonly about: PartAbout; readonly records: readonly Uint8Array[] }> {
-  const { config } = session.definition;
-  const width = config.hiddenSize;
-  const records = new Map<EncodedText, Uint8Array>();
-  // Batch texts of similar length, to reduce padding.
-  const sorted = texts.toSorted((left, right) => left.ids.length - right.ids.length);
-  for (let start = 0; start < sorted.length; start += batchSize) {
-    const batch = sorted.slice(start, start + batchSize);
-    const states = await session.hiddenStates(batch, batchSize, cut, parameters, signal);
-    for (const [index, text] of batch.entries()) {
-      const own = expectDefined(states[index], 'states');
-      addNoise(own, width, noise);
-      records.set(text, encodeStates(own, width, format));
-    }
-  }
-  const describe = await textDescriber(linear?.words === true);
-  const told = texts.map((text) => {
-    if (isHeldOut) return describe(text);
-    const person = people?.get(text.person);
-    return { ...describe(text), ...(person === undefined ? {} : { person }), ...(linear && { fold: foldOf(text) }) };
-  });
-  const about = { width, format, isHeldOut, texts: told };
-  return { about, records: texts.map((text) => expectDefined(records.get(text), 'record')) };
-}
-
 /**
  * Returns what the server of a split model learns about a text besides its hidden states: its length, window lengths, labels and response
  * tokens, but not its input tokens.
@@ -178,17 +142,6 @@ export function withoutWords(text: EncodedText): CutText {
   const several =
     target.kind === 'tokens' ? { tags: [...target.tags] } : target.kind === 'labels' && { labels: [...target.labels] };
   return { tokens: ids.length, label: classOf(text), answer, ...several, ...(windows && { windows: [...windows] }) };
-}
-
-/** Returns the function that describes a text to the server. With `sendsWords`, it adds the words outside the detected identifiers. */
-export async function textDescriber(sendsWords: boolean): Promise<(text: EncodedText) => CutText> {
-  if (!sendsWords) return withoutWords;
-  // The redaction module is slow to load, so it is imported only when it is needed.
-  const { withoutIdentifiers } = await import('../../../data/identifiers/default-redaction.ts');
-  return (text) => ({
-    ...withoutWords(text),
-    words: expectDefined(text.source, 'source text').map((one) => wordBagOf(withoutIdentifiers(one))),
-  });
 }
 
 /**

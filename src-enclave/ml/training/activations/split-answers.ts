@@ -1,5 +1,5 @@
-// Inference with a split model. The hospital runs the layers before the cut, and the server runs the remaining layers on the hidden states
-// and returns the prediction. The caller provides the transport.
+// Inference with a split model. The hospital runs the layers before the cut (front-model.ts), and the server runs the remaining layers on
+// the hidden states and returns the prediction. The caller provides the transport.
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
@@ -8,72 +8,18 @@ import { expectPeer } from '../../../security/channel/errors.ts';
 import type { Executor } from '../../engine/executor.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { SplitMessage, SplitQuestion } from '../../../common/wire/split-messages.ts';
-import { labelledCount } from '../batching/collate.ts';
-import { areWithin, textDescriber, textsBehindCut, type CutLimits } from './cut-parts.ts';
+import { areWithin, textsBehindCut, type CutLimits } from './cut-parts.ts';
 import { readingWindows } from './cut-states.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import { chooseFromLogits, TextGenerator, type ChooseNext, type NextTokens } from '../generation/generation.ts';
-import { ModelSession, type AnsweringModel } from '../model-session.ts';
+import { chooseFromLogits, TextGenerator, type NextTokens } from '../generation/generation.ts';
+import { ModelSession } from '../model-session.ts';
 import type { TextBatch } from '../generation/text-batch.ts';
-import { joined } from '../batching/window-steps.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import { alongCurve } from '../evaluation/calibration-curve.ts';
 
-type SplitAnswer = { readonly message: SplitMessage; readonly tensors: NamedTensors | null };
+export type SplitAnswer = { readonly message: SplitMessage; readonly tensors: NamedTensors | null };
 
-export type Ask = (question: SplitQuestion, tensors: NamedTensors, signal?: AbortSignal) => Promise<SplitAnswer>;
-
-const named = (values: Float32Array, shape: readonly number[]) => ({ shape, values });
-
-function asHidden(values: Float32Array, width: number): NamedTensors {
-  return new Map([['hidden', named(values, [values.length / width, width])]]);
-}
-
-/**
- * Returns the hospital's side of a split model.
- * @param parameters The values that the front layers had during training, which are the study's initial values.
- * @param sendsWords True if the study's terms have word features.
- */
-export function frontModel(
-  session: ModelSession,
-  executor: Executor,
-  cut: number,
-  parameters: Float32Array,
-  ask: Ask,
-  sendsWords = false,
-): AnsweringModel {
-  const { definition } = session;
-  const { hiddenSize } = definition.config;
-  const generator = new TextGenerator(definition, executor, { from: 0, to: cut });
-  return {
-    definition,
-    isCut: true,
-    predict: async (texts, batchSize, _, signal) => {
-      const states = await session.hiddenStates(texts, batchSize, cut, parameters, signal);
-      const question = { kind: 'predict', texts: texts.map(await textDescriber(sendsWords)) } as const;
-      const { tensors } = await ask(question, asHidden(joined(states), hiddenSize), signal);
-      return {
-        logits: tensors?.get('logits')?.values ?? new Float32Array(),
-        rowLosses: expectDefined(tensors?.get('rowLosses'), 'rowLosses').values,
-        batch: { labelled: labelledCount(texts, definition.head) },
-      };
-    },
-    generator: {
-      generate: (prompts, _, options, signal) => {
-        const { maxNewTokens, batch = 1, promptTokens = 1, stopIds, sampling, seed } = options;
-        const lengths = prompts.map(({ length }) => length);
-        const sizes = { prompts: lengths, maxNewTokens, batch, promptTokens };
-        let question: SplitQuestion = { kind: 'write', ...sizes, stopIds: [...stopIds], sampling, seed };
-        const choose: ChooseNext = async (output, ended) => {
-          const { message } = await ask(question, asHidden(output, hiddenSize), ended);
-          question = { kind: 'go-on' };
-          return message.kind === 'next' ? message.tokens : null;
-        };
-        return generator.generate(prompts, parameters, options, signal, choose);
-      },
-    },
-  };
-}
+export const named = (values: Float32Array, shape: readonly number[]) => ({ shape, values });
 
 /** Returns the logits [texts, classes] whose softmax, or sigmoid in a multi-label task, gives the calibrated probabilities. */
 function calibrated(logits: Float32Array, classes: number, decision: Decision | null): Float32Array {

@@ -7,7 +7,8 @@ import { isForManyLabels, revisionFor } from '../../../common/wire/linear-sums.t
 import type { EncodedText } from '../batching/encode.ts';
 import type { Judgement, Evaluator } from './evaluation.ts';
 import { fitBaseline, type Baseline } from '../linear/fit-linear.ts';
-import { LinearSite, type ProgressOptions } from '../linear/site.ts';
+import type { ProgressOptions } from '../linear/site.ts';
+import { LinearSite } from '../linear/text-site.ts';
 import { pairedWith } from './paired.ts';
 import { wordLogits } from '../../model/heads/word-head.ts';
 import { expectDefined } from '../../../common/base/expect.ts';

@@ -11,7 +11,7 @@ import { assertions } from '../assertion/assertion.ts';
 import { judgeIn } from '../assertion/judge.ts';
 import type { FilledForm } from '../batching/encode.ts';
 import { malformed, tensorIn } from '../linear/request-tensors.ts';
-import { candidatesJob } from '../linear/site-jobs.ts';
+import { candidatesJob } from '../linear/text-jobs.ts';
 import type { Sums } from '../linear/sums.ts';
 import { assertionsOfNames } from './context.ts';
 import { countCues } from './cues.ts';

@@ -4,7 +4,7 @@ import type { EncodedText } from '../batching/encode.ts';
 import { headOf } from '../linear/fit-linear.ts';
 import { fitParts } from '../linear/fit-parts.ts';
 import { mixOf, priorOffsets, priorShare } from '../linear/label-prior.ts';
-import { LinearSite, type ProgressOptions } from '../linear/site.ts';
+import { BagSite, type ProgressOptions } from '../linear/site.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { shifted, type FrozenModel } from './frozen-model.ts';
 
@@ -16,7 +16,7 @@ export function startFromHead(frozen: FrozenModel, texts: readonly EncodedText[]
     labelOffsets: priorOffsets(prior, 'plain'),
     parameters: async (progress: ProgressOptions): Promise<Float32Array> => {
       const fit = fitParts({ ...labelSpace, parts: ['head'], width: encoder.width, hasFolds: false, lacksBias });
-      const { outputs, parts } = await new LinearSite({ ...labelSpace, train: texts, encoder }).run(fit, progress);
+      const { outputs, parts } = await new BagSite({ ...labelSpace, train: texts, encoder }).run(fit, progress);
       const head = Float64Array.from(headOf(outputs, expectDefined(parts[0], 'head')));
       return frozen.withHead(
         shifted(

@@ -12,11 +12,11 @@ import { foldsOf } from '../evaluation/folds.ts';
 import { canImprove, chooseModel } from '../linear/choose-model.ts';
 import { fitLinearStage, type Baseline, type KeptModel } from '../linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../linear/label-prior.ts';
-import { LinearSite, type ProgressOptions } from '../linear/site.ts';
-import { wordLogitsOf } from '../linear/site-jobs.ts';
+import type { ProgressOptions } from '../linear/site.ts';
+import { LinearSite } from '../linear/text-site.ts';
 import { tuningPlan, type TuningPlan } from '../linear/tuning-plan.ts';
 import type { TrainerOptions } from '../trainer.ts';
-import type { FrozenModel } from './frozen-model.ts';
+import { asLearned, type FrozenModel } from './frozen-model.ts';
 import type { FineTuning } from '../../../common/schemas/results/kept-model.ts';
 
 export type Learned = {
@@ -65,22 +65,6 @@ export type ToLearn<Event> = ProgressOptions & {
 };
 
 const standInFolds = 8;
-
-/** Converts a complete model to the form in which runs evaluate and save it. */
-export function asLearned(
-  frozen: FrozenModel,
-  { adapter, words, decision, baseline }: KeptModel['model'] & Pick<Learned, 'baseline'>,
-  progress: ProgressOptions,
-): Omit<Learned, 'isTuned'> {
-  const parameters = flatParameters(frozen.session.definition.layout, adapter);
-  const logits: Learned['logits'] = async (texts) => {
-    const ofModel = await frozen.logitsAt(parameters, texts, progress);
-    if (words === null) return ofModel;
-    const ofWords = await wordLogitsOf(words, texts, progress);
-    return ofWords.map((row, at) => row.map((logit, label) => logit + (ofModel[at]?.[label] ?? 0)));
-  };
-  return { parameters, words, decision, baseline, logits };
-}
 
 async function* learnWithLinearStage<Event>(toLearn: ToLearn<Event>): AsyncGenerator<Event, Learned, void> {
   const { frozen, evaluator, train, validation, tune, onLinear, revision } = toLearn;

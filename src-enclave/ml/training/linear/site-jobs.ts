@@ -8,7 +8,6 @@ import type { SparseRow, TermKind, Vocabulary, WordHead } from '../../model/head
 import type { WordSource } from '../../model/heads/word-scopes.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import type { EncodedText, FilledForm } from '../batching/encode.ts';
-import { featuresIn, trainingFields } from '../fields/field-sums.ts';
 import { outputCount, type Outputs } from './outputs.ts';
 import { addRowGradient, type PartWeights, type SiteRow } from './site-gradients.ts';
 import { LabelTerms } from './site-terms.ts';
@@ -27,35 +26,30 @@ type Counted = {
   readonly countsProfile?: boolean | undefined;
 };
 
+type Terms = readonly (readonly [TermKind, Int32Array])[];
 /** Returns the distinct terms of each kind in one person's rows. */
-export const termsJob: Job<Counted, readonly (Source | FilledForm)[], readonly (readonly [TermKind, Int32Array])[]> = {
-  name: 'terms',
-  open: async ({ kinds, hasScopes, keepsIdentifiers, form, countsProfile }) => {
-    // The redaction module is slow to load, so it is imported only when it is needed.
-    const redaction = keepsIdentifiers ? null : await import('../../../data/identifiers/default-redaction.ts');
-    // A bag of words was redacted by the hospital that sent it.
-    const redacted = (text: WordSource) =>
-      redaction && typeof text === 'string' ? redaction.withoutIdentifiers(text) : text;
-    const ways = hasScopes ? [false, true] : [false];
-    const termsIn = (kind: TermKind, rows: readonly Source[]): Int32Array => {
-      const terms = new Set<number>();
-      for (const texts of rows)
-        for (const isScoped of ways) for (const term of countTerms(kind, texts, isScoped).keys()) terms.add(term);
-      return Int32Array.from(terms);
-    };
-    return {
-      each: (own) => {
-        if (form !== undefined) {
-          const features = own
-            .filter((row) => 'text' in row)
-            .flatMap((row) => featuresIn(form, row, redaction?.findIdentifiers(row.text) ?? [], countsProfile));
-          return [['words', Int32Array.from(new Set(features))]];
-        }
-        const rows = own.filter((row) => 'length' in row).map((texts) => texts.map(redacted));
-        return kinds.map((kind) => [kind, termsIn(kind, rows)]);
-      },
-    };
-  },
+export type TermsJob = Job<Counted, readonly (Source | FilledForm)[], Terms>;
+
+export function termsIn({ kinds, hasScopes }: Counted, rows: readonly Source[]): Terms {
+  const ways = hasScopes ? [false, true] : [false];
+  return kinds.map((kind) => {
+    const terms = new Set<number>();
+    for (const texts of rows)
+      for (const isScoped of ways) for (const term of countTerms(kind, texts, isScoped).keys()) terms.add(term);
+    return [kind, Int32Array.from(terms)];
+  });
+}
+
+/** Accepts only bags of words, which the sending hospital has redacted. Texts need `termsJob` (text-jobs.ts), which redacts them first. */
+export const bagTermsJob: TermsJob = {
+  name: 'bag-terms',
+  open: (counted) => ({
+    each: (own) => {
+      const bags = own.filter((row) => 'length' in row).filter((row) => row.every((one) => typeof one !== 'string'));
+      if (bags.length < own.length) throw new TypeError('this site cannot read text');
+      return termsIn(counted, bags);
+    },
+  }),
 };
 
 export const featuresJob: Job<Vocabulary & { readonly kind: TermKind; readonly isScoped: boolean }, Source, SparseRow> =
@@ -65,13 +59,6 @@ export const featuresJob: Job<Vocabulary & { readonly kind: TermKind; readonly i
       each: (texts) => tfIdf(vocabulary, countTerms(kind, texts, isScoped)),
     }),
   };
-
-type Extracting = Parameters<typeof trainingFields>[3] & { readonly form: Form; readonly terms: Float32Array };
-
-export const candidatesJob: Job<Extracting, FilledForm, ReturnType<typeof trainingFields>> = {
-  name: 'candidates',
-  open: ({ form, terms, ...counts }) => ({ each: (filled) => trainingFields(form, filled, terms, counts) }),
-};
 
 /** Adds up `LabelTerms`. Each input is one person's rows. */
 export const ratiosJob: Job<

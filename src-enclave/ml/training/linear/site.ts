@@ -27,7 +27,7 @@ import * as jobs from './site-jobs.ts';
 import { SiteTerms } from './site-terms.ts';
 import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type Sums } from './sums.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
-import { extractorSums, withAssertions } from '../fields/site-sums.ts';
+import type { extractorSums, withAssertions } from '../fields/site-sums.ts';
 import { tallyOf } from '../fields/rare-values.ts';
 
 export type ProgressOptions = {
@@ -70,6 +70,13 @@ export type SiteOptions = LabelSpace & {
   readonly keepsIdentifiers?: boolean;
 };
 
+/** The code that reads texts. It is passed in, so that a server does not contain it. */
+type Reader = {
+  readonly termsJob: jobs.TermsJob;
+  readonly extractorSums?: typeof extractorSums;
+  readonly withAssertions?: typeof withAssertions;
+};
+
 type Scoring = Extract<LinearQuery, { scoredBy: unknown }>;
 
 const rowsBetweenPauses = 64;
@@ -90,15 +97,18 @@ function joined(parts: readonly ArrayLike<number>[]): Float64Array {
   return all;
 }
 
-export class LinearSite {
+/** A site whose rows are vectors and bags of words, such as the server of a split model. `LinearSite` extends it to rows of text. */
+export class BagSite {
   readonly #options: SiteOptions;
+  readonly #reader: Reader;
   readonly #folds: readonly number[];
   readonly #cache = new Map<string, { readonly inputs: readonly unknown[]; readonly value: unknown }>();
   readonly #many: ManyLabelSums | undefined;
   #progress: ProgressOptions = {};
 
-  constructor(options: SiteOptions) {
+  constructor(options: SiteOptions, reader: Reader = { termsJob: jobs.bagTermsJob }) {
     this.#options = options;
+    this.#reader = reader;
     this.#folds = options.train.map(foldOf);
     if (!isForManyLabels(options)) return;
     const outputs = this.#outputs(null);
@@ -161,7 +171,7 @@ export class LinearSite {
       case 'traits':
       case 'checks':
       case 'assertions':
-        return await extractorSums(await this.#ofForms(), query.kind, tensors);
+        return await expectDefined(this.#reader.extractorSums, 'extractor')(await this.#ofForms(), query.kind, tensors);
       case 'blend':
       case 'histogram':
         return await this.#ofBlends(query, tensors, takes);
@@ -196,7 +206,7 @@ export class LinearSite {
       const inputOf = (own: Readonly<typeof rows>) => own.map(({ input }) => input);
       const counted = { kinds, hasScopes: Boolean(revision), keepsIdentifiers, form, countsProfile };
       const people = { ...this.#progress, items: byPerson(rows), inputOf };
-      for await (const [, found] of mapInParallel(jobs.termsJob, counted, people))
+      for await (const [, found] of mapInParallel(this.#reader.termsJob, counted, people))
         for (const [kind, own] of found) terms.addTerms(kind, own);
       return terms;
     });
@@ -246,7 +256,7 @@ export class LinearSite {
   async #ofForms() {
     const { train, countsProfile } = this.#options;
     const [form, letters] = [expectDefined(this.#options.form, 'form'), train.map(filledOf)];
-    const read = () => withAssertions(form, letters, this.#progress);
+    const read = () => expectDefined(this.#reader.withAssertions, 'extractor')(form, letters, this.#progress);
     return {
       ...this.#options,
       form,

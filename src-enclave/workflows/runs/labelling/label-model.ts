@@ -10,7 +10,8 @@ import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { windowLogits } from '../../../ml/training/head-first/dense-head.ts';
 import { asWordHead, headOf } from '../../../ml/training/linear/fit-linear.ts';
 import { fitParts } from '../../../ml/training/linear/fit-parts.ts';
-import { LinearSite, type ProgressOptions } from '../../../ml/training/linear/site.ts';
+import type { ProgressOptions } from '../../../ml/training/linear/site.ts';
+import { LinearSite } from '../../../ml/training/linear/text-site.ts';
 import type { ReadText } from './text-reader.ts';
 
 export type LabelShape = {

@@ -5,13 +5,8 @@ import { randomBytes } from 'node:crypto';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { HiddenStates, CutExamples, Offer } from '../../../federation/server/hidden-states.ts';
 import { nameOfSealed, sealRecords } from '../../../security/storage/sealed-records.ts';
-import {
-  bytesOfStates,
-  computePart,
-  numberPeople,
-  partsOf,
-  type CutOptions,
-} from '../../../ml/training/activations/cut-parts.ts';
+import { bytesOfStates, numberPeople, partsOf, type CutOptions } from '../../../ml/training/activations/cut-parts.ts';
+import { computePart } from '../../../ml/training/activations/front-model.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import type { RunContext } from '../run-context.ts';
 

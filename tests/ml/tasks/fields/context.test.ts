@@ -7,7 +7,7 @@ import { sentenceAround } from '../../../../src-enclave/ml/training/assertion/se
 import { formFiller } from '../../../../src-enclave/ml/training/fields/fill-form.ts';
 import { fitAtSite } from '../../../../src-enclave/ml/training/fields/fit-at-site.ts';
 import { fitExtractor } from '../../../../src-enclave/ml/training/fields/fit-extractor.ts';
-import { LinearSite } from '../../../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../../../src-enclave/ml/training/linear/text-site.ts';
 import { assertedSentences, withMention } from '../../../support/asserted-sentences.ts';
 import { newLetters, trainOnCase } from '../../../support/form-cases.ts';
 

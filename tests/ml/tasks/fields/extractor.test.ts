@@ -10,7 +10,7 @@ import { fitAtSite } from '../../../../src-enclave/ml/training/fields/fit-at-sit
 import { feature, Letter } from '../../../../src-enclave/ml/training/fields/letter.ts';
 import { filledTexts, surgeryForm } from '../../../support/filled-forms.ts';
 import { fitExtractor } from '../../../../src-enclave/ml/training/fields/fit-extractor.ts';
-import { LinearSite } from '../../../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../../../src-enclave/ml/training/linear/text-site.ts';
 import { herNote, noteOf } from '../../../support/model-reader.ts';
 
 it('fills a form with every type of field, and marks what is not an exact value', async () => {

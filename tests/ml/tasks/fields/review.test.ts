@@ -10,7 +10,7 @@ import { fitAtSite } from '../../../../src-enclave/ml/training/fields/fit-at-sit
 import { fitExtractor } from '../../../../src-enclave/ml/training/fields/fit-extractor.ts';
 import { mergeWindows } from '../../../../src-enclave/ml/training/fields/generative.ts';
 import { Letter } from '../../../../src-enclave/ml/training/fields/letter.ts';
-import { LinearSite } from '../../../../src-enclave/ml/training/linear/site.ts';
+import { LinearSite } from '../../../../src-enclave/ml/training/linear/text-site.ts';
 import { trainOnCase } from '../../../support/form-cases.ts';
 
 const anyReason: unknown = expect.any(String);

@@ -1,0 +1,25 @@
+// The head of the structured extraction task, without the extractors that read letters (index.ts).
+
+import { Failure } from '../../../common/base/failure.ts';
+import { isEncoder } from '../../model/config.ts';
+import { newClassifier } from '../../model/heads/published-classifier.ts';
+import { linearModel } from '../../../common/schemas/tasks/fields/options.ts';
+import type { TaskKind } from '../task-kind.ts';
+
+export const fieldsHead: Pick<TaskKind, 'head' | 'evaluator'> = {
+  head: (checkpoint, ...rest) => {
+    if (!isEncoder(checkpoint.config)) return { kind: 'languageModel' };
+    if (checkpoint.name === linearModel) return { ...newClassifier(checkpoint, ...rest), isMultiLabel: true };
+    throw new Failure(
+      'model-unsupported',
+      `Structured extraction cannot train an encoder such as ${checkpoint.name}. Use ${linearModel} for the linear extractor, or a generative model.`,
+    );
+  },
+  evaluator: (labels) => ({
+    labels,
+    judge: () => {
+      throw new TypeError('a form is not filled from logits');
+    },
+    fitDecision: () => null,
+  }),
+};
