@@ -3,8 +3,8 @@
 
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
-import { build, mergeConfig, type InlineConfig, type Plugin } from 'vite';
-import { packageFolder } from './bundled-packages.ts';
+import { build, mergeConfig, type InlineConfig } from 'vite';
+import { bundledPackages, packageFolder } from './bundled-packages.ts';
 import { rootFolder } from './configs.ts';
 
 export type BundleContents = {
@@ -16,22 +16,13 @@ export type BundleContents = {
 
 /** Builds a bundle and lists its contents. The bundle is written to its folder only if `isWritten` is set. */
 export async function bundleContents(config: InlineConfig, { isWritten = false } = {}): Promise<BundleContents> {
-  const [files, packages] = [new Set<string>(), new Set<string>()];
-  const plugin: Plugin = {
-    name: 'bundle-contents',
-    renderChunk(_code, { modules }) {
-      for (const [id, { renderedLength }] of Object.entries(modules)) {
-        if (renderedLength === 0) continue;
-        const name = packageFolder(id)?.split('/node_modules/').at(-1);
-        if (name !== undefined) packages.add(name);
-        else if (id.endsWith('.ts')) files.add(id);
-      }
-    },
-  };
+  const { plugin, rendered } = bundledPackages();
   await build(mergeConfig(config, { plugins: [plugin], build: { write: isWritten } }));
+  const files = [...rendered].filter((id) => packageFolder(id) === null && id.endsWith('.ts'));
+  const packages = [...rendered].flatMap((id) => packageFolder(id)?.split('/node_modules/').at(-1) ?? []);
   return {
-    files: [...files].map((file) => relative(rootFolder, file).replaceAll('\\', '/')).sort(),
-    lines: [...files].reduce((sum, file) => sum + readFileSync(file, 'utf8').split('\n').length - 1, 0),
-    packages: [...packages].sort(),
+    files: files.map((file) => relative(rootFolder, file).replaceAll('\\', '/')).sort(),
+    lines: files.reduce((sum, file) => sum + readFileSync(file, 'utf8').split('\n').length - 1, 0),
+    packages: [...new Set(packages)].sort(),
   };
 }
