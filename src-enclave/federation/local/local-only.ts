@@ -18,7 +18,7 @@ import {
 } from '../../ml/training/scale-to-dataset.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 
-export type LocalRecipe = Pick<TrainerNumbers, 'seed' | 'weightDecay' | 'warmup'> & {
+type LocalRecipe = Pick<TrainerNumbers, 'seed' | 'weightDecay' | 'warmup'> & {
   readonly task: Task;
   /** The site's index, which selects its stream of random numbers. */
   readonly stream: number;

@@ -48,7 +48,7 @@ export type Site = Pick<
 };
 
 /** A finished step. `step` and `steps` count within the round; `before` and `ahead` are the steps of earlier and later rounds. */
-export type AnsweredStep = TimedStep & Readonly<Record<'round' | 'before' | 'ahead', number>>;
+type AnsweredStep = TimedStep & Readonly<Record<'round' | 'before' | 'ahead', number>>;
 
 type StepHost<Event> = Pick<MaskingOptions, 'minOtherRows' | 'onMemberRows'> & {
   /** The secret that rows are sampled with. Without it they follow from the seed alone, as in a simulation. */

@@ -29,7 +29,7 @@ import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
 /** The participant id of the server, which is the only participant in the rounds of a split study. */
 export const serverLayersId = 'server';
 
-export type ServerLayersStep = Omit<Extract<SplitMessage, { kind: 'step' }>, 'kind' | 'round'>;
+type ServerLayersStep = Omit<Extract<SplitMessage, { kind: 'step' }>, 'kind' | 'round'>;
 
 /** A round's result with its evaluation on the hospitals' held-out rows. That is null if they sent none, or under differential privacy. */
 type ServerLayersResult = TrainingResult & { readonly evaluation: Evaluation | null };

@@ -45,7 +45,7 @@ import { swapWarning } from './swap-warning.ts';
 
 type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 
-export type TestedResult = {
+type TestedResult = {
   readonly evaluation: Evaluation;
   /** Returns the results that go into the study's counts. The local-only model (`alone`) is trained only when this is called. */
   readonly contenders: () => Promise<Partial<Record<Contender, Tested | null>>>;

@@ -17,7 +17,7 @@ export type Content = Pick<Disclosure, 'kind' | 'protection'> & { readonly topic
 /** A message from the server that asks the hospital to compute something from its rows. */
 export type Question = Extract<FederationMessage, { kind: 'announce' | 'step' | 'linear-question' }>;
 
-export type FrameContext = {
+type FrameContext = {
   readonly isSplit: boolean;
   readonly isSecure: boolean;
   readonly hasNoise: boolean;

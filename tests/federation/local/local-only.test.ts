@@ -4,7 +4,7 @@ import { localTuning, recipeInStudy } from '../../../src-enclave/federation/loca
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 
-const text: EncodedText = { ids: new Int32Array(4), typeIds: new Int32Array(4), target: 0 };
+const text: EncodedText = { ids: new Int32Array(4), typeIds: new Int32Array(4), target: { kind: 'class', label: 0 } };
 
 /** Returns the options that birch's local-only model is trained with. */
 async function optionsOf(terms: StudyTerms, rows: number, isHeadFirst = false) {

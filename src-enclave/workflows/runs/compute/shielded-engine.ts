@@ -2,7 +2,7 @@
 // this process.
 
 import { createExecutor } from '../../../ml/engine/choose-engine.ts';
-import type { Executor, WeightSource } from '../../../ml/engine/executor.ts';
+import type { WeightSource } from '../../../ml/engine/executor.ts';
 import { Accelerator } from '../../../ml/engine/shielded/accelerator.ts';
 import type { OnMisbehaviour } from '../../../ml/engine/shielded/exchanger.ts';
 import { sharingThreads } from '../../../ml/engine/shielded/multiplier.ts';
