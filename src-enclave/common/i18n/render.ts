@@ -2,11 +2,10 @@
 // `{{name, format}}` with a format from this file, and plural keys ending in `_one` and `_other`, which the argument `count` selects.
 
 import { formatIn, type Format } from './number-format.ts';
-import type { ResultLanguage } from './result-numbers.ts';
 import type { Argument, Sentence } from './message.ts';
 
 export type Tree = { readonly [key: string]: string | Tree };
-type Texts = { readonly catalogue: Tree; readonly language: ResultLanguage };
+type Texts = { readonly catalogue: Tree; readonly language: string };
 
 const numberFormats: Readonly<Record<string, (value: number, format: Format) => string>> = {
   bytes: (value, { bytes }) => bytes(value),

@@ -17,7 +17,7 @@ import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { areLong } from '../../ml/training/batching/windows.ts';
 import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import type { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
-import { asLearned } from '../../ml/training/head-first/frozen-model.ts';
+import { asLearned } from '../../ml/training/head-first/learned.ts';
 import { chooseModel } from '../../ml/training/linear/choose-model.ts';
 import { fitLinearStage } from '../../ml/training/linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../../ml/training/linear/label-prior.ts';

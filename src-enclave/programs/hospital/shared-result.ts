@@ -9,7 +9,7 @@ import { withholdBaseline } from '../../common/schemas/results/withheld-baseline
 import { besideWords, judgeWords } from '../../ml/training/evaluation/baseline.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { evenlySpread, type Evaluation, type Judgement } from '../../ml/training/evaluation/evaluation.ts';
-import type { Learned } from '../../ml/training/head-first/head-first.ts';
+import type { Learned } from '../../ml/training/head-first/learned.ts';
 import type { Decision } from '../../common/schemas/results/decision.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { leakageMetrics } from '../../workflows/runs/evaluation/leakage-result.ts';

@@ -15,7 +15,7 @@ import { localOnlyTestRows, quickCheckRows } from '../runs/evaluation/evaluated-
 import { readOnce } from '../runs/centralised.ts';
 import type { Trained } from '../runs/evaluation/run-evaluator.ts';
 import { reportLinearModel } from '../runs/linear-result.ts';
-import { asLearned } from '../../ml/training/head-first/frozen-model.ts';
+import { asLearned } from '../../ml/training/head-first/learned.ts';
 import { unpackModel } from '../../ml/training/linear/published-model.ts';
 import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/plan/round-budget.ts';

@@ -15,9 +15,6 @@ import type { LabelSpace } from '../linear/outputs.ts';
 import type { Encoder, ProgressOptions } from '../linear/site.ts';
 import type { ModelSession } from '../model-session.ts';
 import { addLossGradient, windowLogits, type HeadShape } from './dense-head.ts';
-import type { KeptModel } from '../linear/fit-linear.ts';
-import { wordLogitsOf } from '../linear/site-jobs.ts';
-import type { Learned } from './head-first.ts';
 
 /** Returns true if the head is a new linear layer, applied to one vector per window. */
 export function hasLinearHead({ head }: Pick<ModelDefinition, 'head'>): boolean {
@@ -209,20 +206,4 @@ export class FrozenModel {
     for (const [at, value] of all.entries()) sum[this.#headStart + at] = (sum[this.#headStart + at] ?? 0) + value;
     return loss;
   }
-}
-
-/** Converts a complete model to the form in which runs evaluate and save it. */
-export function asLearned(
-  frozen: FrozenModel,
-  { adapter, words, decision, baseline }: KeptModel['model'] & Pick<Learned, 'baseline'>,
-  progress: ProgressOptions,
-): Omit<Learned, 'isTuned'> {
-  const parameters = flatParameters(frozen.session.definition.layout, adapter);
-  const logits: Learned['logits'] = async (texts) => {
-    const ofModel = await frozen.logitsAt(parameters, texts, progress);
-    if (words === null) return ofModel;
-    const ofWords = await wordLogitsOf(words, texts, progress);
-    return ofWords.map((row, at) => row.map((logit, label) => logit + (ofModel[at]?.[label] ?? 0)));
-  };
-  return { parameters, words, decision, baseline, logits };
 }

@@ -3,38 +3,19 @@
 // it again.
 
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
-import type { WordHead } from '../../model/heads/word-head.ts';
-import type { Decision } from '../../../common/schemas/results/decision.ts';
 import type { Revised } from '../../../common/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { foldsOf } from '../evaluation/folds.ts';
 import { canImprove, chooseModel } from '../linear/choose-model.ts';
-import { fitLinearStage, type Baseline, type KeptModel } from '../linear/fit-linear.ts';
+import { fitLinearStage, type KeptModel } from '../linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../linear/label-prior.ts';
 import type { ProgressOptions } from '../linear/site.ts';
 import { LinearSite } from '../linear/text-site.ts';
 import { tuningPlan, type TuningPlan } from '../linear/tuning-plan.ts';
 import type { TrainerOptions } from '../trainer.ts';
-import { asLearned, type FrozenModel } from './frozen-model.ts';
-import type { FineTuning } from '../../../common/schemas/results/kept-model.ts';
-
-export type Learned = {
-  readonly parameters: Float32Array;
-  readonly words: WordHead | null;
-  /** The calibration and thresholds, fitted on rows that the model was not trained on. */
-  readonly decision: Decision | null;
-  /** The TF-IDF baseline of the same training rows, or null if no words were counted. */
-  readonly baseline: Baseline | null;
-  /** True if more than the head was trained and kept. */
-  readonly isTuned: boolean;
-  /** Absent if the recipe of an earlier release did not record it. */
-  readonly fineTuning?: FineTuning | undefined;
-  /** The linear stage, if a fine-tuned model has replaced it. */
-  readonly linear?: Pick<Learned, 'logits' | 'decision'> | undefined;
-  /** Returns the logits of texts, before calibration. */
-  readonly logits: (texts: readonly EncodedText[]) => Promise<readonly Float64Array[]>;
-};
+import type { FrozenModel } from './frozen-model.ts';
+import { asLearned, type Learned } from './learned.ts';
 
 /** Trains the adapter and the head from `start`. `labelOffsets` are added to the logits in the loss. */
 export type Tune<Event> = (

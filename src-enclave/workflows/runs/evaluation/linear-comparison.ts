@@ -6,8 +6,7 @@ import type { Metrics } from '../../../common/schemas/results/metrics.ts';
 import { besideWords } from '../../../ml/training/evaluation/baseline.ts';
 import type { Judgement } from '../../../ml/training/evaluation/evaluation.ts';
 import type { FrozenModel } from '../../../ml/training/head-first/frozen-model.ts';
-import type { Learned } from '../../../ml/training/head-first/head-first.ts';
-import { asLearned } from '../../../ml/training/head-first/frozen-model.ts';
+import { asLearned, type Learned } from '../../../ml/training/head-first/learned.ts';
 import type { CompleteModel } from '../../../ml/training/linear/fit-linear.ts';
 import type { ProgressOptions } from '../../../ml/training/linear/site.ts';
 

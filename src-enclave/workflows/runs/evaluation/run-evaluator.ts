@@ -13,7 +13,7 @@ import {
   type Judgement,
   type Prediction,
 } from '../../../ml/training/evaluation/evaluation.ts';
-import type { Learned } from '../../../ml/training/head-first/head-first.ts';
+import type { Learned } from '../../../ml/training/head-first/learned.ts';
 import { scoreGeneration } from './score-generation.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';

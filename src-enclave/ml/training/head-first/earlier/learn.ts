@@ -6,7 +6,8 @@ import { wordLogits, plusWords, type WordHead } from '../../../model/heads/word-
 import { countLabels } from '../../collapse-detection.ts';
 import { mixOf, priorOffsets, priorShare } from '../../linear/label-prior.ts';
 import { shifted } from '../frozen-model.ts';
-import type { Learned, ToLearn } from '../head-first.ts';
+import type { ToLearn } from '../head-first.ts';
+import type { Learned } from '../learned.ts';
 import { fitBlend, lossOf, type Blend, type HeldOut } from './blend.ts';
 import { fitHead, fitWords } from './fit-parts.ts';
 
