@@ -110,12 +110,6 @@ export type Conversation<TrainingEvent, Result> = (
   suite?: 1 | 2,
 ) => AsyncGenerator<ParticipantEvent<TrainingEvent>, Result, void>;
 
-export function takingPart<TrainingEvent>(
-  options: Omit<ParticipantOptions<TrainingEvent>, 'transport'>,
-): Conversation<TrainingEvent, NamedTensors> {
-  return (transport, signal, suite) => new Participant({ ...options, transport, hasFarewell: suite === 2 }).run(signal);
-}
-
 export class Participant<TrainingEvent> {
   readonly #options: ParticipantOptions<TrainingEvent>;
   #adapter: NamedTensors | null = null;

@@ -14,7 +14,7 @@ import { memoryTransport } from '../../../src-enclave/security/channel/transport
 import { adapterHash } from '../../../src-enclave/federation/shared/adapter-hash.ts';
 import { runFederation } from '../../../src-enclave/federation/local/local-federation.ts';
 import { maskingOf } from '../../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
-import { takingPart } from '../../../src-enclave/federation/participants/participant.ts';
+import { takingPart } from '../../support/federation/taking-part.ts';
 import type { Stepping } from '../../../src-enclave/federation/participants/fedsgd-participant.ts';
 import { shapesOf } from '../../../src-enclave/federation/shared/tensor-checks.ts';
 import { arraysOf, framesOf } from '../../../src-enclave/federation/flower/carried-frames.ts';

@@ -9,7 +9,7 @@ import { makeRenewal } from '../../../src-enclave/security/channel/policy-renewa
 import { memoryTransport } from '../../../src-enclave/security/channel/transport.ts';
 import { serverKeyOf, serverSigner } from '../../../src-enclave/security/channel/server-identity.ts';
 import { adapterHash } from '../../../src-enclave/federation/shared/adapter-hash.ts';
-import { takingPart } from '../../../src-enclave/federation/participants/participant.ts';
+import { takingPart } from '../../support/federation/taking-part.ts';
 import type { Stepping } from '../../../src-enclave/federation/participants/fedsgd-participant.ts';
 import { shapesOf } from '../../../src-enclave/federation/shared/tensor-checks.ts';
 import { openOfficeLink, type OfficeLink } from '../../../src-enclave/programs/office/office-link.ts';

@@ -12,7 +12,8 @@ import { makeInvitation, readInvitation, termsHash } from '../../../src-enclave/
 import { memoryTransport, type Transport } from '../../../src-enclave/security/channel/transport.ts';
 import { adapterHash } from '../../../src-enclave/federation/shared/adapter-hash.ts';
 import { leaving } from '../../../src-enclave/federation/participants/leaving.ts';
-import { takingPart, type Train } from '../../../src-enclave/federation/participants/participant.ts';
+import type { Train } from '../../../src-enclave/federation/participants/participant.ts';
+import { takingPart } from '../../support/federation/taking-part.ts';
 import { summingOf } from '../../../src-enclave/federation/participants/secure-participant.ts';
 import { shapesOf } from '../../../src-enclave/federation/shared/tensor-checks.ts';
 import {
