@@ -8,13 +8,8 @@ import type { Fork } from '../../src-enclave/workflows/host/enclave-process.ts';
 import type { Shell } from '../services/shell.ts';
 import type { Downloads } from './downloads.ts';
 
-type ProductFiles = {
-  readonly enclaveModule: string;
-  readonly hospitalModule: string;
-  readonly acceleratorModule: string;
-  readonly probeModule: string;
-  readonly rendererFolder: string;
-};
+type Modules = Pick<Shell, 'enclaveModule' | 'hospitalModule' | 'acceleratorModule' | 'probeModule'>;
+type ProductFiles = Required<Modules> & { readonly rendererFolder: string };
 
 /** @param moduleFile The path of the running entry file: a bundle in `dist`, or a source file in src-main/browser-shell. */
 export function productFiles(moduleFile: string): ProductFiles {
@@ -38,12 +33,8 @@ export function productFiles(moduleFile: string): ProductFiles {
   };
 }
 
-export type BrowserShellOptions = {
+export type BrowserShellOptions = Modules & {
   readonly fork: Fork;
-  readonly enclaveModule: string;
-  readonly hospitalModule: string;
-  readonly acceleratorModule: string;
-  readonly probeModule?: string;
   readonly exportsFolder: string;
   /** Offers saved files to the page. If it is absent, they are only kept in the exports folder. */
   readonly downloads?: Downloads;

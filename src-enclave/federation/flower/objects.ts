@@ -1,7 +1,7 @@
 // Builds and reads Flower's content-addressed objects. An object consists of `<class> <comma-separated child ids> <length>`, a zero byte
 // and the body. Its id is the SHA-256 hash of all of that (flwr/supercore/inflatable/inflatable_object.py in flwr 1.42).
 
-import { createHash } from 'node:crypto';
+import { sha256Hex } from '../../common/base/digest.ts';
 import type { ObjectTree } from './fleet-messages.ts';
 
 type ObjectClass = 'Message' | 'RecordDict' | 'ArrayRecord' | 'Array' | 'ArrayChunk' | 'MetricRecord' | 'ConfigRecord';
@@ -12,14 +12,12 @@ export type FlowerObject = {
   readonly children: readonly FlowerObject[];
 };
 
-export const idOf = (content: Uint8Array): string => createHash('sha256').update(content).digest('hex');
-
 /** Builds an object. Identical children are listed only once. */
 export function makeObject(kind: ObjectClass, body: Uint8Array, all: readonly FlowerObject[] = []): FlowerObject {
   const children = [...new Map(all.map((child) => [child.id, child])).values()];
   const head = Buffer.from(`${kind} ${children.map(({ id }) => id).join(',')} ${body.length}\0`);
   const content = new Uint8Array(Buffer.concat([head, body]));
-  return { id: idOf(content), content, children };
+  return { id: sha256Hex(content), content, children };
 }
 
 export function treeOf({ id, children }: FlowerObject): ObjectTree {
@@ -47,7 +45,7 @@ export function readObject(
 ): { readonly children: readonly string[]; readonly body: Uint8Array } {
   const content = contents.get(id);
   if (content === undefined) throw new TypeError('a Flower object is missing');
-  if (idOf(content) !== id) throw new TypeError('a Flower object does not match its id (hash)');
+  if (sha256Hex(content) !== id) throw new TypeError('a Flower object does not match its id (hash)');
   const end = content.indexOf(0);
   const head = headPattern.exec(Buffer.from(content.subarray(0, Math.max(end, 0))).toString('latin1'));
   const body = content.subarray(end + 1);

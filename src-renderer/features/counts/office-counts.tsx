@@ -12,13 +12,11 @@ import {
 import { Button } from '../../components/button.tsx';
 import { ConfirmDialog } from '../../components/confirm-dialog.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
-import { Form } from '../../components/form.tsx';
 import { StatusLine } from '../../components/status-line.tsx';
-import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { invite } from '../office/office-commands.ts';
+import { InviteForm } from '../office/office-hospitals.tsx';
 
 /** Returns the count that determines the study's status line, or undefined if the training rounds or the connection determine it. */
 export function leadingCount({ state, view, study }: OfficeRecord): CountView | undefined {
@@ -75,27 +73,11 @@ export function InviteValidator({
   readonly record: OfficeRecord;
 }): ReactElement | null {
   const { t } = useTexts();
-  const [name, setName] = useState('');
   const hasEnded = view?.state === 'finished' && !isCalledOff(view.counts);
   if (!hasEnded || !study?.mayAddHospitals || study.terms.counts?.results === undefined) return null;
-  const hospital = name.trim();
-  const make = async (): Promise<void> => {
-    if (hospital !== '' && (await invite(id, hospital, true))) setName('');
-  };
   return (
     <Disclosure title={t('counts.invite.title')}>
-      <Form onSubmit={() => void make()}>
-        <TextField label={t('counts.invite.name')} value={name} onChange={setName} maxLength={120} />
-        <div>
-          <Button
-            type="submit"
-            blockedReason={hospital === '' ? t('office.add.nameHelp') : undefined}
-            reasonPlacement="hidden"
-          >
-            {t('counts.invite.button')}
-          </Button>
-        </div>
-      </Form>
+      <InviteForm id={id} validates />
     </Disclosure>
   );
 }

@@ -78,6 +78,11 @@ export function IdentifiersPage(props: PageProps): ReactElement {
         : isIncomplete
           ? t('governance.incomplete')
           : undefined;
+  const toFields = (
+    <Button size="sm" onPress={() => go({ kind: 'import', id: view.id, page: 'fields' })}>
+      {t('importing.identifiers.toFields')}
+    </Button>
+  );
   return (
     <ImportFrame
       {...frame}
@@ -104,11 +109,7 @@ export function IdentifiersPage(props: PageProps): ReactElement {
           tone="danger"
           title={t('importing.identifiers.blockedTitle')}
           isAlert
-          action={
-            <Button size="sm" onPress={() => go({ kind: 'import', id: view.id, page: 'fields' })}>
-              {t('importing.identifiers.toFields')}
-            </Button>
-          }
+          action={toFields}
         >
           {words(problem)}
         </Note>
@@ -121,16 +122,7 @@ export function IdentifiersPage(props: PageProps): ReactElement {
           {t('importing.identifiers.blocked')}
         </Note>
       )}
-      <ImportReading
-        view={view}
-        identifiers={identifiers}
-        onChange={set}
-        action={
-          <Button size="sm" onPress={() => go({ kind: 'import', id: view.id, page: 'fields' })}>
-            {t('importing.identifiers.toFields')}
-          </Button>
-        }
-      />
+      <ImportReading view={view} identifiers={identifiers} onChange={set} action={toFields} />
       <ReadingNotes reading={reading} />
       <div className="split identifiers">
         <div className="stack loose">

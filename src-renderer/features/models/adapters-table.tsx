@@ -11,14 +11,16 @@ import { useResultWords } from '../../app/result-words.ts';
 import { useRunWords } from '../../app/run-words.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { UseModelButton } from './use-model-button.tsx';
+import { useRoundsColumn } from '../runs/runs-table.tsx';
 import { askHowToExport } from '../frame/run-dialogs.tsx';
 
 const runKey = ({ id }: RunSummary): string => id;
 
 export function AdaptersTable({ rows }: { readonly rows: readonly RunSummary[] }): ReactElement {
-  const { t, format } = useTexts();
+  const { t } = useTexts();
   const words = useRunWords();
   const results = useResultWords();
+  const roundsColumn = useRoundsColumn();
   const accuracyCell = (run: RunSummary): ReactNode => {
     const accuracy = results.brief(mainMetrics(run));
     if (accuracy === null) return <span className="t3">{t('models.adapters.notTested')}</span>;
@@ -52,20 +54,7 @@ export function AdaptersTable({ rows }: { readonly rows: readonly RunSummary[] }
           sortBy: (run) => words.adapter(run, null),
           cell: (run) => words.adapter(run, null),
         },
-        {
-          id: 'rounds',
-          header: t('common.rounds'),
-          align: 'end',
-          priority: 4,
-          sortBy: ({ roundsDone }) => roundsDone,
-          cell: ({ roundsDone, rounds }) => (
-            <span className="num">
-              {rounds === 0
-                ? '–'
-                : t('runs.roundsOf', { done: format.count(roundsDone), rounds: format.count(rounds) })}
-            </span>
-          ),
-        },
+        roundsColumn,
         {
           id: 'accuracy',
           header: t('models.adapters.accuracy'),

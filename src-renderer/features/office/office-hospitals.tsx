@@ -45,26 +45,35 @@ export function HospitalMenu({ record, row }: HospitalMenuProps): ReactElement {
 
 export function InviteAnother({ record }: { readonly record: OfficeRecord }): ReactElement | null {
   const { t } = useTexts();
-  const [name, setName] = useState('');
-  const hospital = name.trim();
   if (record.study?.mayAddHospitals !== true || record.view?.state === 'finished') return null;
-  const make = async (): Promise<void> => {
-    if (hospital !== '' && (await invite(record.id, hospital))) setName('');
-  };
   return (
     <Card title={t('office.add.title')} help={t('office.add.help')}>
-      <Form onSubmit={() => void make()}>
-        <TextField label={t('office.add.name')} value={name} onChange={setName} maxLength={120} />
-        <div>
-          <Button
-            type="submit"
-            blockedReason={hospital === '' ? t('office.add.nameHelp') : undefined}
-            reasonPlacement="hidden"
-          >
-            {t('office.add.button')}
-          </Button>
-        </div>
-      </Form>
+      <InviteForm id={record.id} />
     </Card>
+  );
+}
+
+/** The form that invites a hospital by name. If `validates` is set, the hospital only validates the model. */
+export function InviteForm({ id, validates }: { readonly id: string; readonly validates?: true }): ReactElement {
+  const { t } = useTexts();
+  const [name, setName] = useState('');
+  const hospital = name.trim();
+  const texts = validates ? 'counts.invite' : 'office.add';
+  const make = async (): Promise<void> => {
+    if (hospital !== '' && (await invite(id, hospital, validates))) setName('');
+  };
+  return (
+    <Form onSubmit={() => void make()}>
+      <TextField label={t(`${texts}.name`)} value={name} onChange={setName} maxLength={120} />
+      <div>
+        <Button
+          type="submit"
+          blockedReason={hospital === '' ? t('office.add.nameHelp') : undefined}
+          reasonPlacement="hidden"
+        >
+          {t(`${texts}.button`)}
+        </Button>
+      </div>
+    </Form>
   );
 }

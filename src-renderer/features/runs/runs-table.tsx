@@ -13,6 +13,7 @@ import {
 import { Button } from '../../components/button.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { DataTable } from '../../components/data-table.tsx';
+import type { DataColumn } from '../../components/table-rows.ts';
 import { Tag, SimulatedTag, type TagTone } from '../../components/tag.tsx';
 import { go } from '../../app/places.ts';
 import { useResultWords } from '../../app/result-words.ts';
@@ -51,6 +52,22 @@ export function RunStateTag({ run }: { readonly run: RunSummary }): ReactElement
   );
 }
 
+export function useRoundsColumn(): DataColumn<RunSummary> {
+  const { t, format } = useTexts();
+  return {
+    id: 'rounds',
+    header: t('common.rounds'),
+    align: 'end',
+    priority: 4,
+    sortBy: ({ roundsDone }) => roundsDone,
+    cell: ({ roundsDone, rounds }) => (
+      <span className="num">
+        {rounds === 0 ? '–' : t('runs.roundsOf', { done: format.count(roundsDone), rounds: format.count(rounds) })}
+      </span>
+    ),
+  };
+}
+
 type RunsTableProps = {
   readonly runs: readonly RunSummary[];
   readonly chosen: ReadonlySet<string>;
@@ -67,6 +84,7 @@ export function RunsTable({ runs, chosen, onChoose }: RunsTableProps): ReactElem
   const { t, format } = useTexts();
   const words = useRunWords();
   const results = useResultWords();
+  const roundsColumn = useRoundsColumn();
   const notMeasured = <span className="t3">{t('runs.notMeasured')}</span>;
   const accuracyCell = (run: RunSummary): ReactNode => results.brief(mainMetrics(run)) ?? notMeasured;
   const canCompare = chosen.size >= 2 && chosen.size <= maxComparedRuns;
@@ -137,20 +155,7 @@ export function RunsTable({ runs, chosen, onChoose }: RunsTableProps): ReactElem
           sortBy: gain,
           cell: (run) => <GainOverLocalOnly run={run} />,
         },
-        {
-          id: 'rounds',
-          header: t('common.rounds'),
-          align: 'end',
-          priority: 4,
-          sortBy: ({ roundsDone }) => roundsDone,
-          cell: ({ roundsDone, rounds }) => (
-            <span className="num">
-              {rounds === 0
-                ? '–'
-                : t('runs.roundsOf', { done: format.count(roundsDone), rounds: format.count(rounds) })}
-            </span>
-          ),
-        },
+        roundsColumn,
         {
           id: 'exchanged',
           header: t('runs.columns.exchanged'),

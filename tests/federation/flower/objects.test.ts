@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readNpy, writeNpy } from '../../../src-enclave/federation/flower/npy.ts';
-import { allObjects, idOf, idsOf, treeOf } from '../../../src-enclave/federation/flower/objects.ts';
+import { sha256Hex } from '../../../src-enclave/common/base/digest.ts';
+import { allObjects, idsOf, treeOf } from '../../../src-enclave/federation/flower/objects.ts';
 import { readRequestContent, replyObject } from '../../../src-enclave/federation/flower/records.ts';
 
 type Dump = { readonly id: string; readonly objects: Readonly<Record<string, string>> };
@@ -66,7 +67,7 @@ describe('objects of flwr 1.42', () => {
       const changed = new Map(contents).set(id, Uint8Array.of(...content.subarray(0, -1), (content.at(-1) ?? 0) ^ 1));
       expect(() => readRequestContent(changed, golden.asked.id)).toThrow('does not match its id');
     }
-    const renamed = new Map([...contents.values()].map((content) => [idOf(content), content]));
+    const renamed = new Map([...contents.values()].map((content) => [sha256Hex(content), content]));
     renamed.delete([...renamed.keys()][0] ?? '');
     expect(() => readRequestContent(renamed, golden.asked.id)).toThrow('object is missing');
   });
