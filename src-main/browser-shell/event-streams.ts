@@ -36,10 +36,6 @@ export class EventStreams {
     this.#heartbeat.unref();
   }
 
-  get size(): number {
-    return this.#streams.size;
-  }
-
   /** Starts an event stream on the response. Returns false if the maximum number of streams is already open. */
   open(response: ServerResponse): boolean {
     if (this.#streams.size >= this.#limits.maxStreams) return false;

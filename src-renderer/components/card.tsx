@@ -16,18 +16,17 @@ export type CardProps = {
   readonly foot?: ReactNode;
   /** Use `none` for tables and strips that extend to the card's edges. */
   readonly padding?: 'normal' | 'none';
-  readonly tone?: 'plain' | 'danger' | 'caution';
   /** The region's accessible name if there is no title. */
   readonly label?: string;
   readonly className?: string;
 };
 
 export function Card(props: CardProps): ReactElement {
-  const { children, title, tag, help, end, foot, padding = 'normal', tone = 'plain' } = props;
+  const { children, title, tag, help, end, foot, padding = 'normal' } = props;
   const titleId = useId();
   const name = title === undefined ? { 'aria-label': props.label } : { 'aria-labelledby': titleId };
   return (
-    <section className={classNames('card', tone !== 'plain' && tone, props.className)} {...name}>
+    <section className={classNames('card', props.className)} {...name}>
       {title === undefined ? null : (
         <header>
           <h2 id={titleId}>{title}</h2>

@@ -5,7 +5,6 @@ import type { ReactElement, ReactNode } from 'react';
 import '../styles/card.css';
 import { classNames } from './class-names.ts';
 import { Meaning } from './meaning.tsx';
-import { Meter } from './meter.tsx';
 
 export type KeyFigure = {
   readonly id: string;
@@ -16,7 +15,6 @@ export type KeyFigure = {
   /** Small text after the value, such as "of 8". */
   readonly unit?: string;
   readonly detail?: ReactNode;
-  readonly meter?: { readonly value: number; readonly max: number; readonly label: string };
   readonly tone?: 'plain' | 'caution' | 'danger';
 };
 
@@ -29,7 +27,7 @@ export function KeyFigures({ label, figures }: KeyFiguresProps): ReactElement {
       <dl className="key-figures">
         {figures
           .filter((figure) => figure !== false)
-          .map(({ id, label: name, meaning, figure, unit, detail, meter, tone = 'plain' }) => (
+          .map(({ id, label: name, meaning, figure, unit, detail, tone = 'plain' }) => (
             <div key={id}>
               <dt>
                 {name}
@@ -39,11 +37,6 @@ export function KeyFigures({ label, figures }: KeyFiguresProps): ReactElement {
                 {figure}
                 {unit === undefined ? null : <span className="unit"> {unit}</span>}
               </dd>
-              {meter === undefined ? null : (
-                <dd>
-                  <Meter {...meter} isLabelHidden />
-                </dd>
-              )}
               {detail === undefined ? null : <dd className="detail">{detail}</dd>}
             </div>
           ))}

@@ -5,7 +5,7 @@ import { Menu, MenuItem as AriaMenuItem, MenuTrigger } from 'react-aria-componen
 import { Popover } from 'react-aria-components/Popover';
 import { Separator } from 'react-aria-components/Separator';
 import '../styles/overlay.css';
-import { Button, type ButtonSize, type ButtonVariant } from './button.tsx';
+import { Button, type ButtonSize } from './button.tsx';
 import { Icon, type IconName } from './icon.tsx';
 import { IconButton } from './icon-button.tsx';
 import { isSeparator, type MenuEntry } from './menu-entry.ts';
@@ -14,21 +14,18 @@ type MenuButtonProps = {
   readonly label: string;
   /** If set, the button shows only this icon, and `label` becomes its accessible name. */
   readonly icon?: IconName;
-  readonly variant?: ButtonVariant | undefined;
   readonly size?: ButtonSize;
   readonly items: readonly MenuEntry[];
   readonly onAction: (id: string) => void;
 };
 
-export function MenuButton({ label, icon, variant, size = 'md', items, onAction }: MenuButtonProps): ReactElement {
+export function MenuButton({ label, icon, size = 'md', items, onAction }: MenuButtonProps): ReactElement {
   const disabled = items.flatMap((entry) => (!isSeparator(entry) && entry.isDisabled === true ? [entry.id] : []));
   const selected = items.flatMap((entry) => (!isSeparator(entry) && entry.isSelected === true ? [entry.id] : []));
   return (
     <MenuTrigger>
       {icon === undefined ? (
-        <Button size={size} variant={variant}>
-          {label}
-        </Button>
+        <Button size={size}>{label}</Button>
       ) : (
         <IconButton icon={icon} label={label} size={size === 'lg' ? 'md' : size} />
       )}

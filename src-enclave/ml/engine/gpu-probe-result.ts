@@ -62,11 +62,11 @@ function linuxDriver(environment: NodeJS.ProcessEnv): string | null {
 }
 
 /** Returns a fingerprint that changes when the GPU, its driver or the runtime changes. Null if no GPU is visible. */
-function gpuFingerprint(environment: NodeJS.ProcessEnv = process.env): string | null {
+function gpuFingerprint(): string | null {
   const system = `${process.platform} ${release()}, ONNX Runtime ${onnxRuntimeVersion()}`;
   if (process.platform === 'darwin') return system;
-  const drivers = join(environment['SystemRoot'] ?? 'C:\\Windows', 'System32', 'DriverStore', 'FileRepository');
-  const driver = process.platform === 'win32' ? changedAt(drivers) : linuxDriver(environment);
+  const drivers = join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'DriverStore', 'FileRepository');
+  const driver = process.platform === 'win32' ? changedAt(drivers) : linuxDriver(process.env);
   return driver === null ? null : `${system}, ${driver}`;
 }
 

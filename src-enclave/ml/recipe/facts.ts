@@ -32,7 +32,6 @@ export type RecipeOptions = SharedOptions & {
 };
 
 export type ModelFacts = {
-  readonly layers: number;
   readonly hiddenSize: number;
   /** True if the head is a new linear layer on one vector for each text. */
   readonly hasLinearHead: boolean;

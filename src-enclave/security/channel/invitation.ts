@@ -70,13 +70,8 @@ type NewInvitation = Omit<
   'schema' | 'issuedAt' | 'nonce' | 'enrolmentSecret' | 'peersSecret' | 'membership'
 >;
 
-export function makeInvitation(
-  given: NewInvitation,
-  studySecret: Uint8Array,
-  office: KeyObject,
-  now: Date = new Date(),
-): string {
-  const issuedAt = now.toISOString();
+export function makeInvitation(given: NewInvitation, studySecret: Uint8Array, office: KeyObject): string {
+  const issuedAt = new Date().toISOString();
   const nonce = randomBytes(16).toString('base64');
   const { terms, hospital, expiresAt } = given;
   const isValidator =

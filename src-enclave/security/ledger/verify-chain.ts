@@ -43,17 +43,13 @@ export type BrokenChain = {
 
 type ChainVerdict = IntactChain | BrokenChain;
 
-type VerifyOptions = {
-  readonly deposited?: Head;
-  readonly onProgress?: (checked: number) => void;
-  readonly signal?: AbortSignal;
-};
+type VerifyOptions = { readonly deposited?: Head };
 
 const maxAttempts = 3;
 /** Opening the log can add two records before the next head: one for a torn line and one for an unclosed log. */
 const addedByOpening = 2;
 
-/** @throws Failure run-missing, state-newer, no-permission, run-busy, or the signal's abort reason. */
+/** @throws Failure run-missing, state-newer, no-permission, run-busy. */
 export async function verifyChain(folder: string, options: VerifyOptions = {}): Promise<ChainVerdict> {
   try {
     for (let attempt = 1; ; attempt++)
@@ -92,13 +88,12 @@ class ChainWalk {
   }
 
   async walk(): Promise<ChainVerdict> {
-    const { deposited, onProgress, signal } = this.#options;
+    const { deposited } = this.#options;
     if (deposited !== undefined && !isSigned(deposited))
       throw new TypeError('the deposited head has no valid signature');
     const segments = await listSegments(this.#folder);
     let unfinishedBytes = 0;
     for (const [position, segment] of segments.entries()) {
-      signal?.throwIfAborted();
       const isNewest = position === segments.length - 1;
       const expected = segments[position - 1];
       if (expected !== undefined && segment !== expected + 1)
@@ -118,7 +113,6 @@ class ChainWalk {
         return this.#broken({ index: this.#nextIndex(), reason: 'missing' }, segment);
       unfinishedBytes = found.tail.length;
       if (this.#last !== null) this.#ends.set(segment, this.#last);
-      onProgress?.(this.#last?.index ?? 0);
     }
     return this.#conclude(segments, unfinishedBytes);
   }

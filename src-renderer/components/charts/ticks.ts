@@ -1,5 +1,4 @@
-// Chooses axis ticks: steps of 1, 2, 2.5 or 5 times a power of ten for values, integers for training rounds, and clock intervals for
-// seconds.
+// Chooses axis ticks: steps of 1, 2, 2.5 or 5 times a power of ten for values, and integers for training rounds.
 
 const steps = [1, 2, 2.5, 5, 10] as const;
 
@@ -32,13 +31,6 @@ export function roundTicks(min: number, max: number, mostCount: number): readonl
   // The last regular tick is dropped if its label would touch that of the last round.
   const kept = max - last < step * 0.75 ? ticks.slice(0, -1) : ticks;
   return [...kept, max];
-}
-
-const clockSteps = [1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200] as const;
-
-export function clockTicks(maxSeconds: number, mostCount: number): readonly number[] {
-  const step = clockSteps.find((candidate) => maxSeconds / candidate <= mostCount) ?? 14_400;
-  return multiples(0, maxSeconds, step);
 }
 
 /** Returns the number of decimals needed to show a tick exactly, so that adjacent ticks never look the same. */

@@ -60,8 +60,6 @@ export type RunStatus = {
   readonly lead: StatusSentence | null;
   readonly first: StatusSentence;
   readonly second: readonly StatusSentence[];
-  /** True if screen readers should announce the status immediately rather than politely, as for failures. */
-  readonly isAssertive: boolean;
 };
 
 export type StatusInput = {
@@ -122,9 +120,8 @@ const status = (
   verdict: Verdict,
   first: StatusSentence,
   second: readonly StatusSentence[],
-  isAssertive = false,
   lead: StatusSentence | null = null,
-): RunStatus => ({ verdict, lead, first, second, isAssertive });
+): RunStatus => ({ verdict, lead, first, second });
 
 /** The keys of sentences that mention hospitals, rounds or sending. Runs that are not simulations use the variants under `here`. */
 const ofHospitals: ReadonlySet<string> = new Set([
@@ -149,8 +146,7 @@ export function runStatus(input: StatusInput): RunStatus {
 
 function statusOf(input: StatusInput): RunStatus {
   const { summary, now, enclave, link } = input;
-  if (!link.isConnected)
-    return status('offline', say('offline', { since: time(link.sinceMs) }), [say('offlineNext')], true);
+  if (!link.isConnected) return status('offline', say('offline', { since: time(link.sinceMs) }), [say('offlineNext')]);
   switch (summary.state) {
     case 'finished':
       return finished(summary);
@@ -204,18 +200,16 @@ function broken(summary: RunSummary, now: RunNow | null): RunStatus {
   const code = summary.failure === null ? 'internal' : causeOf(summary.failure);
   const second =
     now === null ? say('brokenNext', rounds(summary)) : say('brokenAt', { since: time(now.lastReportAtMs) });
-  return status('broken', say('broken', { failure: { kind: 'failure', code } }), [second], true);
+  return status('broken', say('broken', { failure: { kind: 'failure', code } }), [second]);
 }
 
 function withoutEnclave(enclave: EnclaveStatus): RunStatus {
   if (enclave.state === 'failed' || enclave.state === 'stopped')
-    return status('broken', say('enclaveFailed', { since: time(enclave.sinceMs) }), [say('enclaveFailedNext')], true);
-  return status(
-    'restarting',
-    say('restarting'),
-    [say('restartingSince', { since: time(enclave.sinceMs) }), say('restartingNext')],
-    true,
-  );
+    return status('broken', say('enclaveFailed', { since: time(enclave.sinceMs) }), [say('enclaveFailedNext')]);
+  return status('restarting', say('restarting'), [
+    say('restartingSince', { since: time(enclave.sinceMs) }),
+    say('restartingNext'),
+  ]);
 }
 
 function underWay(input: StatusInput): RunStatus {
@@ -330,7 +324,7 @@ function round(input: StatusInput, now: RunNow, usual: UsualSeconds | null, sinc
     ...roundSoFar(now, nowMs, usual),
   ];
   // The first round is never called on time, because there is no earlier round to compare it with.
-  return status('onTime', first, second, false, isOnTime(now, soFar, usual) ? say('onTime') : null);
+  return status('onTime', first, second, isOnTime(now, soFar, usual) ? say('onTime') : null);
 }
 
 function quiet(now: RunNow, sinceReport: number): RunStatus {

@@ -12,7 +12,6 @@ import { lora, meanHead, tinySession } from '../training/tiny-models.ts';
 
 const headSteps = { steps: 60, rate: 1 / 32, penalty: 1, tensors: ['classifier.weight'] };
 const model: ModelFacts = {
-  layers: 6,
   hiddenSize: 384,
   hasLinearHead: true,
   headTensors: ['classifier.weight', 'classifier.bias'],

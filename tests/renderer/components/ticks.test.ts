@@ -1,12 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  clockTicks,
-  decimalsOf,
-  niceRange,
-  niceTicks,
-  roundTicks,
-} from '../../../src-renderer/components/charts/ticks.ts';
+import { decimalsOf, niceRange, niceTicks, roundTicks } from '../../../src-renderer/components/charts/ticks.ts';
 
 test('neighbouring ticks are never written alike', () => {
   fc.assert(
@@ -58,11 +52,6 @@ describe('roundTicks', () => {
     expect(roundTicks(0, 1, 8)).toEqual([0, 1]);
     expect(roundTicks(0, 500, 8).at(-1)).toBe(500);
   });
-});
-
-test('seconds are divided as a clock divides them', () => {
-  expect(clockTicks(129, 7)).toEqual([0, 20, 40, 60, 80, 100, 120]);
-  expect(clockTicks(600, 7)).toEqual([0, 120, 240, 360, 480, 600]);
 });
 
 test('a range is never empty and ends on round numbers', () => {

@@ -74,7 +74,6 @@ describe('the verdict on a run under way', () => {
       round: { count: 2 },
       rounds: { count: 4 },
     });
-    expect(status.isAssertive).toBe(false);
   });
 
   it('says what is usual as soon as a round has ended', () => {
@@ -141,7 +140,6 @@ describe('the verdict when something is wrong', () => {
     const status = runStatus(input({ link: { isConnected: false, sinceMs: startMs + 1000 } }));
     expect(keys(status)).toEqual(['offline', 'offline', 'offlineNext']);
     expect(status.first.values).toEqual({ since: { kind: 'time', ms: startMs + 1000 } });
-    expect(status.isAssertive).toBe(true);
   });
 
   it('is restarting while the isolated process is', () => {
@@ -162,7 +160,6 @@ describe('the verdict when something is wrong', () => {
     );
     expect(keys(failed)).toEqual(['broken', 'broken', 'brokenNext']);
     expect(failed.first.values).toEqual({ failure: { kind: 'failure', code: 'out-of-memory' } });
-    expect(failed.isAssertive).toBe(true);
   });
 });
 

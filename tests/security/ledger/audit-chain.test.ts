@@ -159,21 +159,6 @@ describe('a log that is broken', () => {
   });
 });
 
-describe('verifying', () => {
-  it('tells how far it is, and can be stopped', async () => {
-    const folder = temporaryFolder();
-    await writeChain(folder, 30);
-    const told: number[] = [];
-    const verdict = await verifyChain(folder, { onProgress: (checked) => told.push(checked) });
-    expect(told.length).toBe(readFiles(folder).size);
-    expect(told).toEqual(told.toSorted((left, right) => left - right));
-    expect(verdict).toMatchObject({ kind: 'intact', last: told.at(-1) });
-    const stop = new AbortController();
-    const stopped = verifyChain(folder, { onProgress: () => stop.abort(new Error('enough')), signal: stop.signal });
-    await expect(stopped).rejects.toThrow('enough');
-  });
-});
-
 describe('two at a time', () => {
   it('cannot write: the second is told so, and the first goes on', async () => {
     const folder = temporaryFolder();

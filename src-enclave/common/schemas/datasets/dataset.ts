@@ -94,7 +94,6 @@ export const signatureSchema = z.strictObject({
   role: z.enum(['steward', 'second-steward']),
   atMs: z.number(),
 });
-export type Signature = z.infer<typeof signatureSchema>;
 
 /** The part of an identifiers check that may be stored. `registry/identifier-report.ts` produces it. */
 const identifierReportSchema = z.strictObject({

@@ -87,7 +87,6 @@ export async function modelFactsOf(
     epsilon === null ? federation !== null && federation.together !== 'rounds' && options.headFirst : isEncoder(config);
   const isMeasured = mayTakeHeadSteps && supports(task, 'head-first') && hasLinearHead(asked);
   return {
-    layers: config.layers,
     hiddenSize: config.hiddenSize,
     hasLinearHead: hasLinearHead(asked),
     headTensors: [...asked.headParameterNames],
