@@ -47,9 +47,8 @@ export type Course = {
   readonly evaluate: (published: NamedTensors, progress: ProgressOptions) => Promise<Evaluation>;
 };
 
-type ToFit = {
+export type CourseInputs = {
   readonly recipe: Recipe;
-  readonly linear: SplitLinear;
   readonly rounds: number;
   readonly examples: SplitExamples;
 };
@@ -57,7 +56,7 @@ type ToFit = {
 /** Fits the linear stage, and plans fine-tuning from its result. @throws Failure cancelled, engine-failed. */
 export async function linearCourse(
   frozen: FrozenModel,
-  { recipe, linear, rounds, examples: { texts, heldOut, states } }: ToFit,
+  { recipe, linear, rounds, examples: { texts, heldOut, states } }: CourseInputs & { readonly linear: SplitLinear },
   whileFitting: ProgressOptions,
 ): Promise<Course> {
   const { layout, config, headParameterNames } = frozen.session.definition;

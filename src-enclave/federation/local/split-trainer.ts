@@ -7,7 +7,6 @@ import type { Executor } from '../../ml/engine/executor.ts';
 import { flatParameters, splitParameters } from '../../ml/engine/parameter-layout.ts';
 import type { TrainingResult } from '../participants/participant.ts';
 import type { ModelDefinition } from '../../ml/model/model-definition.ts';
-import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { trainerNumbers, trainerOptions } from '../../ml/recipe/schedule.ts';
 import { logitEvaluatorOf } from '../../ml/tasks/heads.ts';
 import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
@@ -19,16 +18,13 @@ import type { ProgressOptions } from '../../ml/training/linear/site.ts';
 import { ModelSession } from '../../ml/training/model-session.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../../ml/training/resumable-training.ts';
 import { Trainer, type TrainerSnapshot } from '../../ml/training/trainer.ts';
-import { linearCourse, type Course, type SplitExamples } from './linear-course.ts';
+import { linearCourse, type Course, type CourseInputs } from './linear-course.ts';
 
-type SplitTraining = {
+type SplitTraining = CourseInputs & {
   readonly definition: ModelDefinition;
   readonly executor: Executor;
-  readonly recipe: Recipe;
-  readonly rounds: number;
   /** The parameters before the first round. */
   readonly initial: Float32Array;
-  readonly examples: SplitExamples;
   /** The DP-SGD settings, whose `steps` cover all rounds. Null without differential privacy. */
   readonly privacy: DpSgdOptions | null;
 };
