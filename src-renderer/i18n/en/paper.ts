@@ -1,4 +1,4 @@
-// The English texts of the editor for the report for a journal. The report's own text is in src-enclave/reports/words.
+// The English texts of the editor for the report for a journal. The report's own text is in src-enclave/common/i18n.
 
 import { defineTexts } from '../texts.ts';
 
