@@ -3,12 +3,12 @@
 import { adapterSentence } from '../common/options/recorded.ts';
 import type { RunPlan } from '../common/schemas/results/run-events.ts';
 import type { ResultLanguage } from '../common/i18n/result-numbers.ts';
-import { inWords } from '../common/i18n/sentence.ts';
+import { renderMessage } from '../common/i18n/sentence.ts';
 
 type NamedAdapter = Pick<RunPlan['adapter'], 'kind' | 'rank' | 'virtualTokens' | 'dora'>;
 
 export const adapterName = (adapter: NamedAdapter, language?: ResultLanguage): string =>
-  inWords(adapterSentence({ ...adapter, adapter: adapter.kind }), language);
+  renderMessage(adapterSentence({ ...adapter, adapter: adapter.kind }), language);
 
 /** Returns the adapter's name together with the layers that it targets. */
 export function adapterWithTargets(adapter: RunPlan['adapter']): string {

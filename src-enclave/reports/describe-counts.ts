@@ -2,9 +2,9 @@
 
 import type { CountView, Figures } from '../common/schemas/study/counts.ts';
 import type { StudyTerms } from '../common/schemas/study/study.ts';
-import { describeCount, type WordedTable } from '../common/i18n/count-words.ts';
-import { modelsTable, sayKept } from '../common/i18n/kept-words.ts';
-import { sayLeakage } from '../common/i18n/leakage-words.ts';
+import { describeCount, type WordedTable } from '../common/i18n/count-messages.ts';
+import { modelsTable, sayKept } from '../common/i18n/kept-messages.ts';
+import { sayLeakage } from '../common/i18n/leakage-messages.ts';
 
 function linesOf({ head, rows }: WordedTable): readonly string[] {
   const all = [head, ...rows];

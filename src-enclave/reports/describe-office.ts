@@ -8,8 +8,8 @@ import type { StudyTerms } from '../common/schemas/study/study.ts';
 import { countLines } from './describe-counts.ts';
 import { pendingCount } from '../common/schemas/study/counts.ts';
 import { latenessPhrase } from '../common/schemas/study/lateness.ts';
-import { inWords } from '../common/i18n/sentence.ts';
-import { sayAbandoned } from '../common/i18n/stage-words.ts';
+import { renderMessage } from '../common/i18n/sentence.ts';
+import { sayAbandoned } from '../common/i18n/stage-messages.ts';
 
 const states: Readonly<Record<OfficeHospital['state'], string>> = {
   invited: 'invited, has not joined yet',
@@ -31,7 +31,7 @@ function describeHospital({
   return [
     `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but required for the minimum' : states[state]}`,
     ...(validates ? ['validation only'] : []),
-    ...(late ? [inWords(latenessPhrase(late))] : []),
+    ...(late ? [renderMessage(latenessPhrase(late))] : []),
     ...(isAwaited
       ? [validates ? 'the study is waiting for this hospital' : 'the round is waiting for this hospital']
       : []),
@@ -56,7 +56,7 @@ const isLong = ({ waitingSince, hospitals }: OfficeView, nowMs: number): boolean
   hospitals.some(({ isAwaited }) => isAwaited) && nowMs - Date.parse(waitingSince) >= longWaitMs;
 
 const lateLines = ({ hospitals }: OfficeView): readonly string[] =>
-  hospitals.flatMap(({ hospital, late }) => (late ? `${hospital}: ${inWords(latenessPhrase(late))}.` : []));
+  hospitals.flatMap(({ hospital, late }) => (late ? `${hospital}: ${renderMessage(latenessPhrase(late))}.` : []));
 
 /** Reports the notable changes between successive views of a study, rather than every step. */
 export class StudyNews {

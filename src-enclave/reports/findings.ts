@@ -1,8 +1,8 @@
 // Summarises a run in one figure and one sentence that its numbers support, as chosen by common/schemas/results/run-finding.ts. It makes no
 // claims about patients or care.
 
-import { caseWords, largeFigures } from '../common/i18n/case-words.ts';
-import { findingLines } from '../common/i18n/finding-words.ts';
+import { caseMessages, largeFigures } from '../common/i18n/case-messages.ts';
+import { findingLines } from '../common/i18n/finding-messages.ts';
 import { findingOf, type Finding as Found } from '../common/schemas/results/run-finding.ts';
 import { mainTest, scoreOf, type RunView } from './run-view.ts';
 
@@ -37,7 +37,9 @@ function figureOf(
         verdict: found.kind,
         figure: say.points({ difference: numbers.points(100 * found.difference.difference) }),
         figureLabel:
-          found.measure === undefined ? say.gain : say.gainBy({ measure: caseWords[language].measures[found.measure] }),
+          found.measure === undefined
+            ? say.gain
+            : say.gainBy({ measure: caseMessages[language].measures[found.measure] }),
       };
     case 'perplexity':
     case 'worsePerplexity':

@@ -4,9 +4,9 @@ import { formatIn } from '../common/i18n/number-format.ts';
 import type { ResultLanguage } from '../common/i18n/result-numbers.ts';
 import { html } from './html-escape.ts';
 import { renderPage } from './page.ts';
-import { wordsOf } from '../common/i18n/sentence.ts';
+import { messagesOf } from '../common/i18n/sentence.ts';
 
-const texts = wordsOf('recovery');
+const texts = messagesOf('recovery');
 
 const css = `
 .sheet { max-width: 720px; gap: 16px; }

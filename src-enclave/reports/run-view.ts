@@ -17,7 +17,7 @@ import type {
 } from '../common/schemas/results/run-events.ts';
 import { isGenerative } from '../common/schemas/tasks/index.ts';
 import { RunHistory, type EvaluationEvent, type EventOf } from './run-history.ts';
-import { reportWords, type ReportWords } from './report-words.ts';
+import { reportMessages, type ReportMessages } from './report-messages.ts';
 import type { ResultModel } from '../common/schemas/results/result-model.ts';
 
 export type Hospital = {
@@ -29,7 +29,7 @@ export type Hospital = {
 export type RunView = {
   readonly language: ResultLanguage;
   /** The report's text in that language. */
-  readonly say: ReportWords;
+  readonly say: ReportMessages;
   readonly numbers: Format;
   readonly plan: RunPlan;
   readonly outcome: ResultModel;
@@ -78,7 +78,7 @@ export function viewRun(events: readonly RunEvent[], language: ResultLanguage = 
   const rounds = [...told.rounds.values()].toSorted((a, b) => a.round - b.round);
   return {
     language,
-    say: reportWords[language],
+    say: reportMessages[language],
     numbers: formatIn(language),
     plan,
     outcome,

@@ -41,7 +41,7 @@ export { isLinearExtractor } from '../../src-enclave/common/schemas/tasks/fields
 export { comparable } from '../../src-enclave/common/schemas/tasks/fields/comparable.ts';
 export { parseUnit } from '../../src-enclave/common/schemas/tasks/fields/units.ts';
 export { entryOf, typedValue } from '../../src-enclave/common/schemas/tasks/fields/typed-value.ts';
-export { formWords, typeSentence } from '../../src-enclave/common/i18n/form-words.ts';
+export { formMessages, typeSentence } from '../../src-enclave/common/i18n/form-messages.ts';
 export * from '../../src-enclave/common/schemas/results/test-run.ts';
 export * from '../../src-enclave/common/ipc/generation-calls.ts';
 export * from '../../src-enclave/common/schemas/results/unfit-model.ts';
@@ -57,23 +57,23 @@ export {
   isGenerative,
 } from '../../src-enclave/common/schemas/tasks/index.ts';
 export * from '../../src-enclave/common/schemas/results/tried-models.ts';
-export { saySoftware } from '../../src-enclave/common/i18n/software-words.ts';
-export { sayPredicted } from '../../src-enclave/common/i18n/prediction-words.ts';
+export { saySoftware } from '../../src-enclave/common/i18n/software-messages.ts';
+export { sayPredicted } from '../../src-enclave/common/i18n/prediction-messages.ts';
 export {
   tableFormats,
   type FileColumns,
   type TableFormat,
 } from '../../src-enclave/common/schemas/results/predictions.ts';
 export * from '../../src-enclave/common/schemas/datasets/records.ts';
-export { labelTable, type LabelTable } from '../../src-enclave/common/i18n/label-words.ts';
+export { labelTable, type LabelTable } from '../../src-enclave/common/i18n/label-messages.ts';
 export {
   resultOfHospital,
   resultOfOffice,
   resultOfRun,
 } from '../../src-enclave/common/schemas/results/result-model.ts';
-export { sayStages, stageWords } from '../../src-enclave/common/i18n/stage-words.ts';
-export { modelsTable, sayKept } from '../../src-enclave/common/i18n/kept-words.ts';
-export { sayRefusal } from '../../src-enclave/common/i18n/refusal-words.ts';
+export { sayStages, stageMessages } from '../../src-enclave/common/i18n/stage-messages.ts';
+export { modelsTable, sayKept } from '../../src-enclave/common/i18n/kept-messages.ts';
+export { sayRefusal } from '../../src-enclave/common/i18n/refusal-messages.ts';
 export {
   simulationChoiceSchema,
   trainingChoiceSchema,
@@ -83,18 +83,18 @@ export {
   type SimulationChoice,
 } from '../../src-enclave/common/ipc/run-calls.ts';
 export * from '../../src-enclave/common/schemas/results/case-figures.ts';
-export * from '../../src-enclave/common/i18n/case-words.ts';
+export * from '../../src-enclave/common/i18n/case-messages.ts';
 export type { CaseFigures, Measure } from '../../src-enclave/common/schemas/results/metrics.ts';
 export * from '../../src-enclave/common/schemas/results/confidence-intervals.ts';
 export { minHospitalsInSum, isSecure } from '../../src-enclave/common/wire/aggregation-rule.ts';
-export * from '../../src-enclave/common/i18n/finding-words.ts';
+export * from '../../src-enclave/common/i18n/finding-messages.ts';
 export * from '../../src-enclave/common/i18n/hospital-names.ts';
-export * from '../../src-enclave/common/i18n/mistake-words.ts';
+export * from '../../src-enclave/common/i18n/mistake-messages.ts';
 export { partsOf, type ShownAnswer } from '../../src-enclave/common/schemas/results/generation-metrics.ts';
-export { writtenRows, writtenWords } from '../../src-enclave/common/i18n/generation-words.ts';
+export { writtenRows, writtenMessages } from '../../src-enclave/common/i18n/generation-messages.ts';
 export { recordOfFailure } from '../../src-enclave/common/base/failure.ts';
-export { translatedFailure } from '../../src-enclave/common/i18n/failure-words.ts';
-export { noteInWords, type DataNote } from '../../src-enclave/common/i18n/note-words.ts';
+export { translatedFailure } from '../../src-enclave/common/i18n/failure-messages.ts';
+export { renderNote, type DataNote } from '../../src-enclave/common/i18n/note-messages.ts';
 export { createFormat, formatIn, type Format } from '../../src-enclave/common/i18n/number-format.ts';
 export { gaussianAttackAccuracy } from '../../src-enclave/common/schemas/dp/gaussian-noise.ts';
 export { costlyChoices } from '../../src-enclave/common/schemas/dp/costly-choices.ts';
@@ -171,9 +171,9 @@ export { spanParts, type Span } from '../../src-enclave/common/schemas/tasks/spa
 export {
   catalogues,
   clauses,
-  inWords,
+  renderMessage,
   sentence,
-  wordsFor,
+  messageFor,
   type Sentence,
 } from '../../src-enclave/common/i18n/sentence.ts';
 export {
@@ -185,7 +185,7 @@ export {
   type CountView,
 } from '../../src-enclave/common/schemas/study/counts.ts';
 export { limitParagraphs } from '../../src-enclave/common/schemas/study/schedule-sentences.ts';
-export { describeCount, sayCountStatus } from '../../src-enclave/common/i18n/count-words.ts';
+export { describeCount, sayCountStatus } from '../../src-enclave/common/i18n/count-messages.ts';
 export { neededFor, needsAllHospitals } from '../../src-enclave/common/schemas/study/contributors.ts';
 export { countsAlone } from '../../src-enclave/common/schemas/study/count-terms.ts';
 export { latenessPhrase, ownLatenessSentence } from '../../src-enclave/common/schemas/study/lateness.ts';

@@ -19,7 +19,7 @@ import { watchOutOfMemoryExits } from './out-of-memory.ts';
 import { menuBar } from './menu-bar.ts';
 import { awakeWhile, quitOnSessionEnd } from './power.ts';
 import { guardUtilityProcesses, guardContents } from './session-guard.ts';
-import { wordsFor, type Words } from './words.ts';
+import { messagesFor, type Messages } from './messages.ts';
 
 /** A fallback time limit for shutdown. The services have their own limits, so it applies only if they overrun them. */
 const disposeLimitMs = 20_000;
@@ -86,8 +86,8 @@ export class CloisterApp {
     if (!this.#isShuttingDown) main.bringToFront();
   }
 
-  #words(): Words {
-    return wordsFor(this.#settings.language, systemLocale());
+  #words(): Messages {
+    return messagesFor(this.#settings.language, systemLocale());
   }
 
   #shell() {

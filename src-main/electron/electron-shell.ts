@@ -11,7 +11,7 @@ import { hasNativeFrame } from './main-window.ts';
 import { printToPdf } from './print.ts';
 import { systemSecrets } from './system-keystore.ts';
 import { proxyOf, systemFetch } from './system-network.ts';
-import type { Words } from './words.ts';
+import type { Messages } from './messages.ts';
 
 type ElectronShellOptions = {
   readonly fork: Fork;
@@ -20,7 +20,7 @@ type ElectronShellOptions = {
   readonly acceleratorModule: string;
   readonly probeModule: string;
   readonly locale: string;
-  readonly words: () => Words;
+  readonly words: () => Messages;
   /** Returns the main window, or null before it opens and after it closes. */
   readonly window: () => BrowserWindow | null;
   readonly bringToFront: () => void;

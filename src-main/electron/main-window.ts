@@ -9,7 +9,7 @@ import { appOrigin, startUrl } from './security.ts';
 import { stoppedPage } from './stopped-page.ts';
 import { readWindowPlaces, writeWindowPlaces } from './window-places-file.ts';
 import { displaysKey, minimumSize, placeWindow, rememberPlace } from './window-state.ts';
-import type { Words } from './words.ts';
+import type { Messages } from './messages.ts';
 
 const stoppedUrl = `${appOrigin}/stopped.html`;
 const crashWindowMs = 60_000;
@@ -29,7 +29,7 @@ type MainWindowOptions = {
   readonly placesPath: string;
   readonly iconPath: string;
   readonly hasDevTools: boolean;
-  readonly words: () => Words;
+  readonly words: () => Messages;
   /** Called when the user closes the window. The window closes only if this returns true. */
   readonly mayClose: () => boolean;
 };

@@ -13,7 +13,7 @@ import { isCheckAsked, runCheck } from './check-program.ts';
 import { limitChromium } from './chromium-limits.ts';
 import { refuseClientCertificates } from './client-certificates.ts';
 import { watchFaults } from './faults.ts';
-import { wordsFor } from './words.ts';
+import { messagesFor } from './messages.ts';
 
 /** Must match `appId` in electron-builder.yml. */
 const appId = 'org.cloister.app';
@@ -28,7 +28,7 @@ app.setAppUserModelId(appId);
 function giveUp(error: unknown): void {
   const sentence =
     error instanceof Failure ? error.message : 'Part of the installation is missing or damaged. CL-APP-001';
-  dialog.showErrorBox(wordsFor('system', app.getLocale()).cannotStart, sentence);
+  dialog.showErrorBox(messagesFor('system', app.getLocale()).cannotStart, sentence);
   app.exit(1);
 }
 

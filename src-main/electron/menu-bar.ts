@@ -3,10 +3,10 @@
 
 import type { MenuItemConstructorOptions } from 'electron';
 import { menus, type MenuAction, type MenuEntry } from '../contract/menu.ts';
-import type { Words } from './words.ts';
+import type { Messages } from './messages.ts';
 
 type MenuBarOptions = {
-  readonly words: Words;
+  readonly words: Messages;
   readonly isMac: boolean;
   readonly hasDevTools: boolean;
   readonly onAction: (action: MenuAction) => void;

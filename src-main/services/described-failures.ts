@@ -2,7 +2,7 @@
 // or a command-line flag. For an unexpected error, the renderer learns only that one occurred.
 
 import type { Phrase } from '../../src-enclave/common/base/failure.ts';
-import { inEnglish, phrase } from '../../src-enclave/common/i18n/failure-words.ts';
+import { inEnglish, phrase } from '../../src-enclave/common/i18n/failure-messages.ts';
 import { describeCallError } from '../../src-enclave/workflows/host/enclave-host.ts';
 import type { DescribeError } from '../../src-enclave/common/ipc/contract.ts';
 

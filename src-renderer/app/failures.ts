@@ -15,7 +15,7 @@ import {
 } from '../../src-main/contract/index.ts';
 import { languageOf } from '../i18n/locale.ts';
 
-type FailureWords = {
+type FailureMessages = {
   readonly title: string;
   readonly todo: string;
   /** The public error code, such as `CL-APP-001`. */
@@ -36,7 +36,7 @@ const translated = (failure: FailureRecord): string | null => translatedFailure(
 /** Returns the failure's own message in the user's language, or in English if it has no translation. */
 export const detailOf = (failure: FailureRecord): string => translated(failure) ?? failure.detail;
 
-export function describeFailure(t: TFunction, failure: FailureRecord): FailureWords {
+export function describeFailure(t: TFunction, failure: FailureRecord): FailureMessages {
   const cause = causeOf(failure);
   const unfit = unfitModelOf(failure);
   const words = unfit === null ? (`errors.${knownCode(cause)}` as const) : (`generate.unfit.${unfit}` as const);

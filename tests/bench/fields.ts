@@ -17,7 +17,7 @@ import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { readSidecar } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
 import { metricsSchema, type Metrics } from '../../src-enclave/common/schemas/results/metrics.ts';
 import { isSameValue } from '../../src-enclave/common/schemas/tasks/fields/form.ts';
-import { sayReview } from '../../src-enclave/common/i18n/form-words.ts';
+import { sayReview } from '../../src-enclave/common/i18n/form-messages.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { runRealStudy } from '../support/real-study.ts';
 

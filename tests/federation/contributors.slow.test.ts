@@ -18,7 +18,7 @@ import { minContributors, noiseShare, type SumTerms } from '../../src-enclave/co
 import { hospitalWarnings } from '../../src-enclave/common/schemas/study/sum-cautions.ts';
 import { termRows } from '../../src-enclave/common/schemas/study/term-rows.ts';
 import { decodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
-import { inWords } from '../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../src-enclave/common/i18n/sentence.ts';
 import { contextOf } from '../../src-enclave/security/secagg/sum-hospital.ts';
 import { SecureSum } from '../../src-enclave/security/secagg/sum-server.ts';
 import { invited } from '../security/secagg/step-views.ts';
@@ -188,7 +188,8 @@ it('draws other rows once another hospital has replaced its key, and with it its
 
 describe('what a hospital is told', () => {
   const pooled = sampleTerms({ ...closed, counts: { results: 'pooled', hidesSmallCounts: true } });
-  const said = (...given: Parameters<typeof termRows>): string => inWords(termRows(...given).map(({ says }) => says));
+  const said = (...given: Parameters<typeof termRows>): string =>
+    renderMessage(termRows(...given).map(({ says }) => says));
   const privacy = { epsilon: 3, delta: 1e-5 };
 
   it('says that ε does not hold against the office, which needs no accomplice if it issues the keys', () => {
@@ -227,7 +228,7 @@ describe('what a hospital is told', () => {
     [{ hasOwnEpsilon: true }, ['(ε) covers only the training']],
   ] as const)('before training with %j is %j', (change, expected) => {
     const place = { hospital: 'ash', trainRows: 16, testRows: 5, hasOwnEpsilon: false, ...change };
-    expect(hospitalWarnings(pooled, place).map(({ says }) => inWords(says))).toEqual(
+    expect(hospitalWarnings(pooled, place).map(({ says }) => renderMessage(says))).toEqual(
       expected.map((part) => expect.stringContaining(part)),
     );
   });

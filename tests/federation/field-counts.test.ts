@@ -6,8 +6,8 @@ import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figure
 import { testCounts, testCountsLength } from '../../src-enclave/federation/counts/test-counts.ts';
 import { countsProblem, countTermsOf } from '../../src-enclave/common/schemas/study/count-terms.ts';
 import { termRows } from '../../src-enclave/common/schemas/study/term-rows.ts';
-import { fieldLines } from '../../src-enclave/common/i18n/field-words.ts';
-import { inWords } from '../../src-enclave/common/i18n/sentence.ts';
+import { fieldLines } from '../../src-enclave/common/i18n/field-messages.ts';
+import { renderMessage } from '../../src-enclave/common/i18n/sentence.ts';
 import { addTo } from '../../src-enclave/security/secagg/masks.ts';
 import { writtenMetrics, type Answered } from '../../src-enclave/ml/training/evaluation/generation-metrics.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
@@ -101,7 +101,7 @@ it('states the fields in the terms, and refuses them for a task that generates n
   expect(countsProblem(generating)).toBeNull();
   expect(
     termRows(generating)
-      .map(({ says }) => inWords(says))
+      .map(({ says }) => renderMessage(says))
       .join('\n'),
   ).toMatch(/in these fields only: drug, dose\.mg/);
 });

@@ -6,7 +6,7 @@ import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
 import { coordinatorStateSchema } from '../../src-enclave/federation/coordinators/coordinator-snapshot.ts';
-import { sumTensor, tensorOf, wordsOf } from '../../src-enclave/federation/shared/sum-tensor.ts';
+import { sumTensor, tensorOf, fixedPointOf } from '../../src-enclave/federation/shared/sum-tensor.ts';
 import { hasOnlyFiniteValues } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import { addTo } from '../../src-enclave/security/secagg/masks.ts';
@@ -18,7 +18,7 @@ import { LinearFederation, shape, startMs, stepDeadlineMs, type LinearHospital }
 import { planHash } from './toy-federation.ts';
 
 const wordsIn = (frame: Uint8Array | null) =>
-  wordsOf(decodeFrame(expectDefined(frame, 'answer')).tensors?.get(sumTensor));
+  fixedPointOf(decodeFrame(expectDefined(frame, 'answer')).tensors?.get(sumTensor));
 const leave = ({ id }: LinearHospital) => encodeFrame({ kind: 'leave', participant: id, planHash }, null);
 const isComplete = ({ published }: LinearFederation) => published.map((model) => unpackModel(model, 2).isComplete);
 

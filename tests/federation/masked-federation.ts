@@ -12,7 +12,7 @@ import type {
   DistributedDpSgd,
 } from '../../src-enclave/federation/participants/secure-fedsgd-participant.ts';
 import { FedSgdParticipant } from '../../src-enclave/federation/participants/fedsgd-participant.ts';
-import { sumTensor, wordsOf } from '../../src-enclave/federation/shared/sum-tensor.ts';
+import { sumTensor, fixedPointOf } from '../../src-enclave/federation/shared/sum-tensor.ts';
 import { shapesOf } from '../../src-enclave/federation/shared/tensor-checks.ts';
 import { decodeFrame, encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import { addTo } from '../../src-enclave/security/secagg/masks.ts';
@@ -175,7 +175,10 @@ export class MaskedFederation {
 export function sumOf(frames: readonly (Uint8Array | null)[]): Float64Array {
   const sum = new Uint32Array(width + 1);
   for (const frame of frames)
-    addTo(sum, expectDefined(wordsOf(decodeFrame(expectDefined(frame, 'frame')).tensors?.get(sumTensor)), 'words'));
+    addTo(
+      sum,
+      expectDefined(fixedPointOf(decodeFrame(expectDefined(frame, 'frame')).tensors?.get(sumTensor)), 'words'),
+    );
   return Float64Array.from(new Int32Array(sum.buffer, 0, width));
 }
 

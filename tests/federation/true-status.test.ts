@@ -12,7 +12,7 @@ import {
 import type { CountView } from '../../src-enclave/common/schemas/study/counts.ts';
 import { waitNoteSchema } from '../../src-enclave/common/schemas/study/study.ts';
 import { encodeFrame } from '../../src-enclave/common/wire/federation-messages.ts';
-import { describeCount } from '../../src-enclave/common/i18n/count-words.ts';
+import { describeCount } from '../../src-enclave/common/i18n/count-messages.ts';
 import { Presence } from '../../src-enclave/federation/server/presence.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
 import { LinearFederation, stepDeadlineMs } from './linear-federation.ts';

@@ -8,7 +8,7 @@ import { describeTerms } from '../../src-enclave/programs/cli/describe-terms.ts'
 import { countFrameBody } from '../../src-enclave/common/wire/count-messages.ts';
 import { disclosuresOf, type DisclosureKind } from '../../src-enclave/common/schemas/study/disclosures.ts';
 import { readFrameHeader } from '../../src-enclave/common/wire/tensor-frame.ts';
-import { inWords } from '../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../src-enclave/common/i18n/sentence.ts';
 import { areSealedRecords } from '../../src-enclave/security/storage/sealed-records.ts';
 import { recordStudy } from '../support/federation/recorded-study.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -164,6 +164,6 @@ it.each(Object.entries(modes))('%s sends only what its terms disclose', async (_
     .split('\n')
     .flatMap((line) => line.split(condition).slice(1))
     .join('\n');
-  for (const content of approved.map((entry) => inWords(entry.content)))
+  for (const content of approved.map((entry) => renderMessage(entry.content)))
     expect(content.startsWith(condition) ? conditional : printed).toContain(content.replace(condition, ''));
 });

@@ -10,7 +10,7 @@ import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.t
 import { membershipOf } from '../../src-enclave/security/channel/membership.ts';
 import { DisclosureGate } from '../../src-enclave/programs/hospital/disclosure-gate.ts';
 import { adapterHash } from '../../src-enclave/federation/shared/adapter-hash.ts';
-import { sumTensor, wordsOf } from '../../src-enclave/federation/shared/sum-tensor.ts';
+import { sumTensor, fixedPointOf } from '../../src-enclave/federation/shared/sum-tensor.ts';
 import { decodeFrame, encodeFrame, type FederationFrame } from '../../src-enclave/common/wire/federation-messages.ts';
 import type { Members } from '../../src-enclave/common/wire/masked-steps.ts';
 import type { SumQuestion } from '../../src-enclave/common/wire/secure-sum.ts';
@@ -161,7 +161,7 @@ it.each([
   });
   // The first sum counts the rows, and the second is the first gradient.
   const gradients = () =>
-    hospitals.flatMap((one) => wordsOf(withNumbers(sentBy(one))[1]?.tensors?.get(sumTensor)) ?? []);
+    hospitals.flatMap((one) => fixedPointOf(withNumbers(sentBy(one))[1]?.tensors?.get(sumTensor)) ?? []);
   await expect.poll(() => gradients().length).toBe(hospitals.length);
   const plain = [...parts.values()].map((own) => expectDefined(own[1], 'gradient'));
   const totalOf = (all: readonly Uint32Array[]): Uint32Array =>

@@ -10,7 +10,7 @@ import { sumOf } from '../../src-enclave/common/base/sums.ts';
 import { writeOfficeReport } from '../../src-enclave/programs/office/office-report.ts';
 import { officePaperFolder, writePaperTexts } from '../../src-enclave/workflows/host/paper-texts.ts';
 import { casesIn } from '../../src-enclave/common/schemas/results/case-figures.ts';
-import { expectedPrecision } from '../../src-enclave/common/i18n/count-words.ts';
+import { expectedPrecision } from '../../src-enclave/common/i18n/count-messages.ts';
 import type { Block, Manuscript } from '../../src-enclave/reports/paper/exhibits.ts';
 import { factsOfRun } from '../../src-enclave/reports/paper/facts-of-run.ts';
 import { factsOfHospital, factsOfOffice } from '../../src-enclave/reports/paper/facts-of-study.ts';

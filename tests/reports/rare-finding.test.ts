@@ -4,7 +4,7 @@ import { RunFold } from '../../src-enclave/programs/desktop/runs/run-fold.ts';
 import { closingTable } from '../../src-enclave/programs/cli/closing-table.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { simulationChoiceSchema } from '../../src-enclave/common/ipc/run-calls.ts';
-import { findingLines } from '../../src-enclave/common/i18n/finding-words.ts';
+import { findingLines } from '../../src-enclave/common/i18n/finding-messages.ts';
 import type { Metrics, RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { findingOf } from '../../src-enclave/common/schemas/results/run-finding.ts';
 import { renderReport } from '../../src-enclave/reports/render-report.ts';

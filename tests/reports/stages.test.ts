@@ -11,7 +11,7 @@ import {
   withSums,
 } from '../../src-enclave/common/schemas/results/stage-record.ts';
 import { rowsUsed } from '../../src-enclave/common/schemas/study/rows-used.ts';
-import { sayStages } from '../../src-enclave/common/i18n/stage-words.ts';
+import { sayStages } from '../../src-enclave/common/i18n/stage-messages.ts';
 import { factsOfRun } from '../../src-enclave/reports/paper/facts-of-run.ts';
 import { factsOfOffice } from '../../src-enclave/reports/paper/facts-of-study.ts';
 import type { PaperFacts } from '../../src-enclave/reports/paper/facts.ts';

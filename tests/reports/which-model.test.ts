@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { countedIn, testCountsLength } from '../../src-enclave/federation/counts/test-counts.ts';
 import { describeDisclosures } from '../../src-enclave/common/schemas/study/disclosures.ts';
 import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
-import { inWords } from '../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../src-enclave/common/i18n/sentence.ts';
 import { renderReport } from '../../src-enclave/reports/render-report.ts';
 import { describeModels } from '../../src-enclave/workflows/runs/release/run-result.ts';
 import { historyAfter, packModel, unpackModel } from '../../src-enclave/ml/training/linear/published-model.ts';
@@ -50,7 +50,7 @@ it.each([
   const steps = { ...earlier.steps, linear: { ...earlier.steps?.linear, revision } };
   const terms = termsSchema.parse({ ...earlier, steps, counts: { results: 'pooled' } });
   expect(testCountsLength(countedIn(terms))).toBe((testCountsLength(terms.recipe) / 4) * models);
-  const listed = describeDisclosures(terms, { hasNoise: false }).map(({ says }) => inWords(says));
+  const listed = describeDisclosures(terms, { hasNoise: false }).map(({ says }) => renderMessage(says));
   expect(listed.join().includes('its linear stage')).toBe(models === 5);
   const reveals = JSON.stringify(describeDisclosures(terms, { hasNoise: false }));
   expect(reveals.includes('wordSumsRevealPeople')).toBe(revision === 2);

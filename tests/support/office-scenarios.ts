@@ -2,7 +2,7 @@
 
 import { feasibilityOf } from '../../src-enclave/federation/counts/row-counts.ts';
 import type { CountView, OfficeHospital, OfficeRecord, OfficeView, StudyView } from '../../src-main/contract/index.ts';
-import { refusalReason } from '../../src-enclave/common/i18n/server-words.ts';
+import { refusalReason } from '../../src-enclave/common/i18n/server-messages.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { sampleTerms } from './federation/sample-terms.ts';
 import { datasetEntry, importView, withData } from './data-samples.ts';

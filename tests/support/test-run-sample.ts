@@ -1,6 +1,6 @@
 // The file of a made-up trial, as it is seen before it starts.
 
-import { noteOf } from '../../src-enclave/common/i18n/note-words.ts';
+import { noteOf } from '../../src-enclave/common/i18n/note-messages.ts';
 import { isGenerative, type CheckedReading, type TestRunView } from '../../src-main/contract/index.ts';
 
 const column = { type: 'text' as const, filled: 800, distinct: 798, averageCharacters: 640, identifier: null };

@@ -1,7 +1,7 @@
 // As true-sentences.ts, of the other pages: what left, stored data, a withdrawal, and the page for colleagues.
 
 import { describeDisclosures } from '../../src-enclave/common/schemas/study/disclosures.ts';
-import { inWords } from '../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../src-enclave/common/i18n/sentence.ts';
 import type {
   AppInfo,
   Dataset,
@@ -169,7 +169,7 @@ export function sentencesOfStudyPage(
     `${agreement.fileName}: ${count(agreement.trainRows)} rows in the training set and ${count(agreement.testRows)} in the test set. The test set was not used for training.`,
     `${bytes(relayTotal)} left this computer, encrypted for the study’s server. No rows were sent. The approved terms allow only the following:`,
     ...describeDisclosures(terms, { hasNoise: false }).map(
-      ({ says }) => `${inWords(says).replace(/^./, (first) => first.toUpperCase())}.`,
+      ({ says }) => `${renderMessage(says).replace(/^./, (first) => first.toUpperCase())}.`,
     ),
     `${model.name} ${model.sha256}`,
     `LoRA rank ${recipe.rank}; the base model is unchanged`,

@@ -80,7 +80,7 @@ export const failureCodes = [
 ] as const;
 export type FailureCode = (typeof failureCodes)[number];
 
-/** A key of the message catalogue with its arguments. common/i18n/failure-words.ts builds and renders it. */
+/** A key of the message catalogue with its arguments. common/i18n/failure-messages.ts builds and renders it. */
 export type Phrase = { readonly code: string; readonly args?: Readonly<Record<string, Wording>> | undefined };
 export type Wording = string | number | false | null | undefined | Phrase | readonly Wording[];
 

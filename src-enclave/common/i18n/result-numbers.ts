@@ -3,7 +3,7 @@
 import type { Difference, Interval, MeasuredShare } from '../schemas/results/confidence-intervals.ts';
 import { intervalOf } from '../schemas/results/confidence-intervals.ts';
 import { formatIn } from './number-format.ts';
-import { wordsOf } from './sentence.ts';
+import { messagesOf } from './sentence.ts';
 
 export const resultLanguages = ['en', 'de'] as const;
 export type ResultLanguage = (typeof resultLanguages)[number];
@@ -27,7 +27,7 @@ type ResultNumbers = {
   readonly perplexity: (value: number) => string;
 };
 
-const small = wordsOf('numbers');
+const small = messagesOf('numbers');
 
 function numbersOf(language: ResultLanguage): ResultNumbers {
   const { count, percent, perplexity, points: signed } = formatIn(language);

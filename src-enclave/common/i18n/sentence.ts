@@ -1,5 +1,5 @@
 // Renders translatable messages (message.ts) from the catalogues in en/ and de/, whose syntax render.ts describes. Code that a server runs
-// must import message.ts and server-words.ts instead of this file, which loads both catalogues.
+// must import message.ts and server-messages.ts instead of this file, which loads both catalogues.
 
 import { de } from './de/index.ts';
 import { en, type Catalogue } from './en/index.ts';
@@ -17,11 +17,11 @@ const textsIn = (language: Language) => ({ catalogue: catalogues[language], lang
  * Renders a code that is built from data, such as that of a note or a check. Returns null if the catalogue lacks the code, as it may for
  * one from a newer version.
  */
-export const wordsFor = (code: string, args: Sentence['args'] = {}, language: Language = 'en'): string | null =>
+export const messageFor = (code: string, args: Sentence['args'] = {}, language: Language = 'en'): string | null =>
   renderCode(code, args, textsIn(language));
 
 /** Renders a message or an argument as text. Arguments are never parsed as templates, so user-supplied text stays literal. */
-export const inWords = (said: Argument, language: Language = 'en', style = ''): string =>
+export const renderMessage = (said: Argument, language: Language = 'en', style = ''): string =>
   render(said, textsIn(language), style);
 
 type Names<Text> = Text extends `${string}{{${infer Name}}}${infer Rest}`
@@ -58,12 +58,14 @@ function worded(tree: Tree, language: Language): unknown {
  * which must be declared `as const` so that the compiler can check those arguments. The section need not be listed in the catalogue's
  * index, and is then bundled only with the code that imports it.
  */
-export const wordsIn = <Part>(section: Translation<Part> & Tree, language: Language): Worded<Part> =>
+export const messagesIn = <Part>(section: Translation<Part> & Tree, language: Language): Worded<Part> =>
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   worded(section, language) as Worded<Part>;
 
-/** Returns a section that the catalogue's index lists, in each language and in the form that `wordsIn` gives it. */
-export function wordsOf<Part extends keyof Catalogue>(part: Part): Readonly<Record<Language, Worded<Catalogue[Part]>>> {
+/** Returns a section that the catalogue's index lists, in each language and in the form that `messagesIn` gives it. */
+export function messagesOf<Part extends keyof Catalogue>(
+  part: Part,
+): Readonly<Record<Language, Worded<Catalogue[Part]>>> {
   const trees: Readonly<Record<Language, Readonly<Record<keyof Catalogue, Tree>>>> = catalogues;
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion
   const of = (language: Language) => worded(trees[language][part], language) as Worded<Catalogue[Part]>;

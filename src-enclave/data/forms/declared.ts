@@ -2,7 +2,7 @@
 // caller can refuse it if it was asked for.
 
 import { maxOptions, type Field, type NumberField, type Options } from '../../common/schemas/tasks/fields/form.ts';
-import type { DataNote } from '../../common/i18n/note-words.ts';
+import type { DataNote } from '../../common/i18n/note-messages.ts';
 
 /** A number's decimal places may be left to the data. */
 export type DeclaredField = Exclude<Field, NumberField> | (Omit<NumberField, 'decimals'> & { decimals?: number });

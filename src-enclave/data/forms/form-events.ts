@@ -2,7 +2,7 @@
 // learn that "no fever" says nothing about fever. The forms of such an event therefore count as not filled in.
 
 import { groupBy } from '../../common/base/group-by.ts';
-import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 
 /** If the other events suggest this many values, having none is unlikely to be chance (Poisson, p < 0.05). */
 const minExpectedValues = 3;

@@ -1,7 +1,7 @@
 // Reads the stored values of a registered dataset as those of another form, such as a study's. The dataset may have more fields, and its
 // numbers may be in other units.
 
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { cellReader } from '../../common/schemas/tasks/fields/cells.ts';
 import type { Field, FieldValue, Form } from '../../common/schemas/tasks/fields/form.ts';
 import { findColumn } from '../readers/column-names.ts';

@@ -3,7 +3,7 @@
 
 import { unescape } from 'node:querystring';
 import { z } from 'zod';
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { unitOfField } from '../../common/schemas/tasks/fields/field-unit.ts';
 import { maxDecimals } from '../../common/schemas/tasks/fields/form.ts';
 import { member } from '../readers/json-value.ts';

@@ -1,9 +1,9 @@
 // Loads a table of letters with their filled forms as the examples of structured extraction.
 
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { hasDates, maskingFor } from '../../common/schemas/tasks/fields/form.ts';
 import { formColumn } from '../../common/schemas/tasks/fields/index.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import { loadDataset, type DatasetOptions, type TaskDataset } from '../rows/task-data.ts';
 import type { Watching } from '../rows/task-rows.ts';
 import { readForm, type FormChoice } from './read-form.ts';

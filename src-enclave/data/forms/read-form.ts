@@ -1,11 +1,11 @@
 // Determines the form of a structured extraction from the user's schema or from the columns of the table, and reads each row's values.
 
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { unitInLetters } from '../../common/schemas/tasks/fields/field-unit.ts';
 import { checkedForm, type Field, type Form, type SchemaFile } from '../../common/schemas/tasks/fields/form.ts';
 import { formColumn, outcomeOf, unfilled } from '../../common/schemas/tasks/fields/index.ts';
 import { decimalsIn } from '../../common/schemas/tasks/fields/infer-field.ts';
-import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import { findColumn } from '../readers/column-names.ts';
 import { selectedColumns } from '../readers/read-context.ts';
 import { readRecords } from '../readers/read-records.ts';

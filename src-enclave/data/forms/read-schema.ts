@@ -4,10 +4,10 @@
 import { readFile, stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { asFailure, Failure, failureFromRecord, recordOfFailure } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
 import type { SchemaFile } from '../../common/schemas/tasks/fields/form.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import { decodeHead } from '../readers/encoding.ts';
 import { guessEncoding } from '../readers/guess-encoding.ts';
 import { ReadProgress } from '../readers/read-progress.ts';

@@ -1,9 +1,9 @@
 // Selects the fields of a form from those that a schema declares, and notes each field that is left out.
 
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import { checkedForm, maxFields, type Field, type Form } from '../../common/schemas/tasks/fields/form.ts';
-import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import { findColumn } from '../readers/column-names.ts';
 import type { Declared, Entry } from './declared.ts';
 import { columnsOfFields } from './field-columns.ts';

@@ -1,7 +1,7 @@
 // Reads the first rows of a table of filled forms, from which the types and notations of its fields are inferred.
 
 import { basename } from 'node:path';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { formColumn } from '../../common/schemas/tasks/fields/index.ts';
 import type { CellRow } from '../../common/schemas/tasks/fields/infer-field.ts';
 import { findColumn } from '../readers/column-names.ts';

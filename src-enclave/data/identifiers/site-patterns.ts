@@ -4,7 +4,7 @@
 import { RE2JS } from 're2js';
 
 import type { Failure, Phrase } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
 
 type SitePatternSource = {

@@ -1,6 +1,6 @@
 // Finds the identifiers in the texts of an imported row, on any thread (base/parallel).
 
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Job } from '../../common/base/parallel/job.ts';
 import type { ImportAnswer } from '../../common/schemas/datasets/import-steps.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';

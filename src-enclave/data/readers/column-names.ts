@@ -2,7 +2,7 @@
 // name.
 
 import type { SourceNote } from './source-types.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 
 /** Returns a key that is equal for tables with the same columns, in whatever order they were written. */
 export const columnsKey = (columns: readonly string[]): string => JSON.stringify(columns.toSorted());

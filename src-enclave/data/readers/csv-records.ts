@@ -3,7 +3,7 @@
 
 import { CsvError, parse } from 'csv-parse';
 
-import { phrase, quantity } from '../../common/i18n/failure-words.ts';
+import { phrase, quantity } from '../../common/i18n/failure-messages.ts';
 import { maximumLineBytes } from './limits.ts';
 import { formatBytes, lineFailure } from './source-failure.ts';
 import type { TableRecord } from './header.ts';

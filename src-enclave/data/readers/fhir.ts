@@ -2,7 +2,7 @@
 // patient from the same export. The first of two passes indexes patients, conditions and binaries by ID.
 
 import type { Failure } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { BinaryStore } from './binary-store.ts';
 import { DocumentReader } from './document-reader.ts';
 import { shownOfMarkup } from './documents/marked-up-text.ts';

@@ -4,7 +4,7 @@
 import { basename, join } from 'node:path';
 
 import { groupBy } from '../../common/base/group-by.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import { columnsKey } from './column-names.ts';
 import { maximumJoinRows } from './limits.ts';
 import { probeFile, type ProbedFile } from './probe-file.ts';

@@ -1,7 +1,7 @@
 // Recognises unsupported file formats by their first bytes, and tells the user what to do instead.
 
 import type { Phrase, Wording } from '../../common/base/failure.ts';
-import { phrase } from '../../common/i18n/failure-words.ts';
+import { phrase } from '../../common/i18n/failure-messages.ts';
 import { invalid } from './source-failure.ts';
 import type { SourceFile } from './source-file.ts';
 import { ZipPackage } from './zip-package.ts';

@@ -4,7 +4,7 @@ import { stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
 import { assetPath } from '../../common/base/assets.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { expectMayReadRows } from '../../security/confinement/row-guard.ts';
 import { annotatedFilesIn, annotatedKindOf, isAnnotatedKind, openAnnotated } from './annotations/annotated-files.ts';
 import { annotatorFolders } from './annotations/annotators.ts';
@@ -32,7 +32,7 @@ import { unreadFilesNote } from './table-parts.ts';
 import { mails } from './foreign-formats.ts';
 import { isLetter, onlyOtherXml, otherFilesNote, readLetterFolder, withoutOtherXml } from './letter-folder.ts';
 import { findFileTable } from './file-table.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 
 type IdentifiedSource = {
   readonly kind: SourceKind;

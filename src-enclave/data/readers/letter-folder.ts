@@ -5,8 +5,8 @@
 import { basename, extname, join } from 'node:path';
 
 import type { Failure } from '../../common/base/failure.ts';
-import { phrase } from '../../common/i18n/failure-words.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { phrase } from '../../common/i18n/failure-messages.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import { spansOfStandoff, standoffOf } from './annotations/brat.ts';
 import { DocumentReader, documentKind, maximumDocumentBytes } from './document-reader.ts';
 import { isCda } from './documents/cda-text.ts';

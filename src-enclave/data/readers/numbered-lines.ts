@@ -2,14 +2,14 @@
 // EVENT_ID and BLOB_SEQ_NUM. The pieces can come in any order if the query had no ORDER BY. Rows that differ in more than their text, such
 // as sentences with a label each, are not joined.
 
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import { findColumn, isLineColumn } from './column-names.ts';
 import { maximumLineBytes } from './limits.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import type { SourceRecord } from './source-types.ts';
 import { TextStore } from './text-store.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 
 type Lines = {
   readonly line: string;

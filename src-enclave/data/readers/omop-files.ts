@@ -7,9 +7,9 @@
 import { basename, join } from 'node:path';
 
 import { Failure } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { groupBy } from '../../common/base/group-by.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import { isLetter } from './letter-folder.ts';
 import { cdmTables, isJoined, requireColumns, requiredColumns, tableOf, withoutNotes } from './omop.ts';
 import type { OmopSource, Part, ReadTable } from './omop.ts';

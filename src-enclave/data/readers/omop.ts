@@ -2,7 +2,7 @@
 // the person's CONDITION_OCCURRENCE rows. Concept IDs are not resolved to names.
 
 import type { Failure } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { JoinIndex } from './join-index.ts';
 import { KnownIds, repeatedId } from './known-ids.ts';
 import type { ProbedFile } from './probe-file.ts';

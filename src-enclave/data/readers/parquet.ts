@@ -8,7 +8,7 @@ import type { AsyncBuffer, ColumnMetaData, Compressors, FileMetaData, PageHeader
 import { parquetHeader } from 'hyparquet/src/column.js';
 
 import { Failure } from '../../common/base/failure.ts';
-import { quantity } from '../../common/i18n/failure-words.ts';
+import { quantity } from '../../common/i18n/failure-messages.ts';
 import { isSourceOfTags } from './annotations/token-tags.ts';
 import { isLineColumn } from './column-names.ts';
 import { isSourceOfChat, listsOfMessages } from './chat-messages.ts';

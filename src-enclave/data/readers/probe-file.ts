@@ -2,7 +2,7 @@
 // advice on what to do instead.
 
 import type { Failure } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { encodingNames } from '../../common/schemas/datasets/source-kinds.ts';
 import { isStandoff } from './annotations/brat.ts';
 import { conllNames, isConll } from './annotations/conll.ts';
@@ -24,7 +24,7 @@ import type { WorkbookForm } from './workbook.ts';
 import { damagedDocument } from './xml.ts';
 import type { SourceFile } from './source-file.ts';
 import type { Encoding, ReadOptions, SourceNote } from './source-types.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 
 type FileForm =
   | ({ readonly kind: 'csv' } & DelimitedForm)

@@ -3,7 +3,7 @@
 // empty.
 // The first column is the record ID. An export with labels has "Repeat Instrument" in place of redcap_repeat_instrument.
 
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import { findColumn } from './column-names.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import type { SourceRecord } from './source-types.ts';

@@ -2,11 +2,11 @@
 // because omitting them could bias the data.
 
 import type { Phrase, Wording } from '../../common/base/failure.ts';
-import { englishOr, inEnglish, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, inEnglish, phrase } from '../../common/i18n/failure-messages.ts';
 import { keptRowErrors, maximumBadShare } from './limits.ts';
 import { invalid } from './source-failure.ts';
 import type { ReadSummary, RowError, RowErrorKind, SourceNote, SourceNoteCode } from './source-types.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 
 // Once this many rows are bad, the limit on their share is checked after each further one, without waiting for the end of the file.
 const earlyCheckBadRows = 1000;

@@ -2,7 +2,7 @@
 // for a header and a clinical letter for a label. A value is therefore quoted only if it is short and no identifier is detected in it.
 
 import type { Wording } from '../../common/base/failure.ts';
-import { inEnglish, phrase } from '../../common/i18n/failure-words.ts';
+import { inEnglish, phrase } from '../../common/i18n/failure-messages.ts';
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 
 export const isSafeToQuote = (word: string): boolean =>

@@ -10,7 +10,7 @@ import {
   quantity,
   type ArgumentsOf,
   type FailureKey,
-} from '../../common/i18n/failure-words.ts';
+} from '../../common/i18n/failure-messages.ts';
 import { maximumColumns } from './limits.ts';
 import type { SourceNote } from './source-types.ts';
 

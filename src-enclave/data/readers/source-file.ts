@@ -11,7 +11,7 @@ import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 
 import { hasCode } from '../../common/base/failure.ts';
-import { quantity } from '../../common/i18n/failure-words.ts';
+import { quantity } from '../../common/i18n/failure-messages.ts';
 import { gzipFreeBytes, maximumFileBytes, maximumGzipRatio } from './limits.ts';
 import type { ReadProgress } from './read-progress.ts';
 import { asSourceFailure, changedWhileRead, formatBytes, invalid } from './source-failure.ts';

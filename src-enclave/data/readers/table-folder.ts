@@ -5,7 +5,7 @@
 import { basename, join } from 'node:path';
 
 import { Failure } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { oneRowPerText, sharedTexts } from './annotations/annotators.ts';
 import { isDatasetInfo, withTokenLists } from './annotations/token-lists.ts';
 import { columnsKey } from './column-names.ts';
@@ -18,7 +18,7 @@ import { invalid } from './source-failure.ts';
 import type { FolderListing } from './source-folder.ts';
 import type { ReadOptions, SourceNote } from './source-types.ts';
 import { refuseDeltaLake, refuseMissingParts, unreadFilesNote } from './table-parts.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 
 type Part = ProbedFile & {
   readonly divided: readonly (readonly [string, string])[];

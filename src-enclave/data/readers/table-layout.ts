@@ -6,7 +6,7 @@ import { extent, findHeader, type TableRecord } from './header.ts';
 import { isPageLine } from './page-lines.ts';
 import { checkColumnCount } from './source-failure.ts';
 import type { ReadOptions, SourceNote } from './source-types.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 
 export type TableLayout = {
   readonly hasHeader: boolean;

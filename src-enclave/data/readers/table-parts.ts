@@ -3,7 +3,7 @@
 import { basename, join } from 'node:path';
 
 import { groupBy } from '../../common/base/group-by.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import { invalid } from './source-failure.ts';
 import type { SourceNote } from './source-types.ts';
 

@@ -18,7 +18,7 @@ import { TableRows } from './table-rows.ts';
 import { TextStore } from './text-store.ts';
 import { openXlsx } from './xlsx.ts';
 import { ZipPackage } from './zip-package.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 
 type SheetForm = TableLayout & {
   readonly sheet: number;

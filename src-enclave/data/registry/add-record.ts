@@ -1,6 +1,6 @@
 // Adds a governance record. It is written to the audit log first and stored afterwards.
 
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { AuditEvent } from '../../common/schemas/datasets/audit-event.ts';
 import { isSignedOff } from '../../common/schemas/datasets/dataset.ts';
 import type { GovernanceRecord } from '../../common/schemas/datasets/records.ts';

@@ -4,7 +4,7 @@
 
 import { z } from 'zod';
 import { dataFolders } from '../../common/base/data-root.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import { openAuditLog } from '../../security/ledger/audit-log.ts';
 import { auditEventSchema, type ReadAuditEvent } from '../../common/schemas/datasets/audit-event.ts';

@@ -3,7 +3,7 @@
 // ends.
 
 import { Failure, hasCode } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import type { TaskDataset } from '../rows/task-data.ts';
 import type { AuditEvent } from '../../common/schemas/datasets/audit-event.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';

@@ -1,7 +1,7 @@
 // Matches the person keys of a withdrawal against each dataset version, and reports the keys that match nobody. It changes nothing.
 
 import { createSecretKey, type KeyObject } from 'node:crypto';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { WithdrawalEffect } from '../../common/schemas/datasets/data-view.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { shortHash, personHash } from '../../security/storage/person-key.ts';

@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { sha256OfJson } from '../../common/base/digest.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { labelStateSchema } from '../../common/schemas/datasets/labelling.ts';
 import type { Vault } from '../../security/storage/vault.ts';

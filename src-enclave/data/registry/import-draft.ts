@@ -8,7 +8,7 @@ import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { sha256OfJson } from '../../common/base/digest.ts';
 import { asFailure, type Failure, whileDoing } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { moveInto } from '../../common/base/move.ts';
 import { importFactsSchema } from '../../common/schemas/datasets/import-facts.ts';

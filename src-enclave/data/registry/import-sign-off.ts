@@ -3,7 +3,7 @@
 // only a new, further redacted version is signed, and the labels move to it.
 
 import { z } from 'zod';
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { ContentWriter } from '../import/build-content.ts';
 import { FindingDecisions } from '../import/finding-decisions.ts';
 import { MissedIdentifiers } from '../import/missed-identifiers.ts';

@@ -4,7 +4,7 @@
 import { basename } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure, throwIfCancelled } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { defaultMasked } from '../identifiers/default-redaction.ts';
 import type { Arrangement } from '../import/arrange-rows.ts';
 import { readOptionsOf, readSource } from '../import/read-source.ts';

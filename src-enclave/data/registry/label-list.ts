@@ -1,7 +1,7 @@
 // Holds a dataset's labelled rows in memory, so that they can be checked and corrected without reading the stored version again.
 // It leaves out the rows of withdrawn people. Labels that were imported from a file can be confirmed but not changed.
 
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
 import type { LabelDecision, ListedLabel } from '../../common/schemas/datasets/label-review.ts';
 import { hasLabelSets, specOf, supports } from '../../common/schemas/tasks/index.ts';

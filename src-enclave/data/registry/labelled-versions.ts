@@ -2,7 +2,7 @@
 // in the split that the import gave it. Training, studies and privacy accounts therefore never see an unlabelled row.
 
 import { createHash } from 'node:crypto';
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import { ContentWriter } from '../import/build-content.ts';
 import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';

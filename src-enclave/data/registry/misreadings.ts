@@ -5,7 +5,7 @@ import { fragmentKind, isValueWord, joinedLabels } from '../rows/label-shapes.ts
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { hasLabelSets, hasOffsets, hasTarget, isGenerative } from '../../common/schemas/tasks/index.ts';
 import type { Catalogue } from '../../common/i18n/en/index.ts';
-import { type DataNote, noteOf } from '../../common/i18n/note-words.ts';
+import { type DataNote, noteOf } from '../../common/i18n/note-messages.ts';
 import type { SourceKind } from '../../common/schemas/datasets/source-kinds.ts';
 
 /** The parts of a card that the conditions use. A process that trains receives no `columns` and no `statistics`. */

@@ -3,7 +3,7 @@
 
 import { assertNever } from '../../common/base/expect.ts';
 import type { Failure, Phrase } from '../../common/base/failure.ts';
-import { englishOr, failureFor, inEnglish, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, inEnglish, phrase } from '../../common/i18n/failure-messages.ts';
 import { coversVersion, isSignedOff, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { matchUse } from '../../common/schemas/datasets/duo.ts';
 import {

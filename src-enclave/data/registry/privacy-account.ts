@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import type { Failure, Wording } from '../../common/base/failure.ts';
-import { failureFor, phrase, quantity } from '../../common/i18n/failure-words.ts';
+import { failureFor, phrase, quantity } from '../../common/i18n/failure-messages.ts';
 import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import type { AuditLog } from '../../security/ledger/audit-log.ts';
 import type { HistoryEntry } from '../../security/ledger/data-history.ts';

@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import { Failure, type Phrase, type Wording } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import {
   recordSchema,
   type Approval,

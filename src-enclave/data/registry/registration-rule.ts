@@ -2,7 +2,7 @@
 // withdrawals apply (docs/guides/deploying.md).
 
 import { adminRuleFile, readAdminRule } from '../../common/base/admin-rule.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 
 /** @throws Failure not-permitted if the rule is set to any word other than `optional`. */
 export function expectFilesAllowed(): void {

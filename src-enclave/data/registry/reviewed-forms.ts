@@ -2,7 +2,7 @@
 // has all rows of the previous one except those of withdrawn people, each in the same split.
 
 import type { Failure } from '../../common/base/failure.ts';
-import { englishOr, failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { ContentWriter } from '../import/build-content.ts';
 import type { ReviewedForm } from '../../common/ipc/form-review-calls.ts';
 import { importedVersionOf, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';

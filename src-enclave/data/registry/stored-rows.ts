@@ -1,7 +1,7 @@
 // Reads a version's stored rows, verifies them against its hash, and converts them to a dataset for training.
 
 import { createHash } from 'node:crypto';
-import { failureFor, failureWith, phrase } from '../../common/i18n/failure-words.ts';
+import { failureFor, failureWith, phrase } from '../../common/i18n/failure-messages.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { expectMayReadRows } from '../../security/confinement/row-guard.ts';
 import { linesOf } from '../import/staging.ts';
@@ -17,7 +17,7 @@ import {
 import { maskingOfReport } from '../../common/schemas/datasets/masking.ts';
 import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import { readSealedWithFileKey } from '../../security/storage/sealed-stream.ts';
 import { misreadWarning } from './misreadings.ts';
 

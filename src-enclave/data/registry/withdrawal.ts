@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import { canonicalJson } from '../../common/base/digest.ts';
 import { orFail } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import { verifierOf } from '../../security/ledger/device-key.ts';

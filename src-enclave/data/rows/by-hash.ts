@@ -4,7 +4,7 @@
 
 import { createHash } from 'node:crypto';
 import { expectDefined } from '../../common/base/expect.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { createRandom } from '../../common/base/random.ts';
 import type { Parts } from './split.ts';
 import type { RowTexts } from './task-rows.ts';

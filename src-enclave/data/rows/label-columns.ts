@@ -2,7 +2,7 @@
 // lists of labels, multi-hot vectors, or answers for the one label that the column is named after. A value is never given a guessed meaning.
 
 import { Failure, type Phrase } from '../../common/base/failure.ts';
-import { englishOr, failureFor, inEnglish, phrase, sentenceOf } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, inEnglish, phrase, sentenceOf } from '../../common/i18n/failure-messages.ts';
 import { labelOf } from '../../common/schemas/datasets/label-spelling.ts';
 import {
   areCommaSeparated,
@@ -22,7 +22,7 @@ import {
   type ValueQuestion,
 } from '../../common/schemas/tasks/multi-label/label-values.ts';
 import { hasListSyntax } from '../../common/schemas/tasks/multi-label/list-syntax.ts';
-import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import type { PlausibilityCheck } from './plausibility.ts';
 import type { NumberedRecord } from '../readers/source-types.ts';
 

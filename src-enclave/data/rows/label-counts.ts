@@ -1,7 +1,7 @@
 // Restricts multi-label rows to the labels that are to be learned, and produces notes on omitted, rare and similar labels.
 
 import { multiLabel, outcomeOf } from '../../common/schemas/tasks/multi-label/index.ts';
-import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import { withFields } from '../../security/storage/row-store.ts';
 import type { Raw } from './task-rows.ts';
 

@@ -2,11 +2,11 @@
 // of codes, or a second table joined by an ID. In every case they become a single list in the label field.
 
 import { basename } from 'node:path';
-import { failureFor, failureWith, phrase } from '../../common/i18n/failure-words.ts';
+import { failureFor, failureWith, phrase } from '../../common/i18n/failure-messages.ts';
 import { labelOf } from '../../common/schemas/datasets/label-spelling.ts';
 import { outcomeOf, unknownLabels } from '../../common/schemas/tasks/multi-label/index.ts';
 import type { ValueQuestion } from '../../common/schemas/tasks/multi-label/label-values.ts';
-import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import { LabelColumns, type LabelHints } from './label-columns.ts';
 import type { PlausibilityCheck } from './plausibility.ts';
 import { findColumn } from '../readers/column-names.ts';

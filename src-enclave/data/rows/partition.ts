@@ -3,7 +3,7 @@
 
 import { groupBy } from '../../common/base/group-by.ts';
 import { expectDefined, expectPositiveInteger } from '../../common/base/expect.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { Random } from '../../common/base/random.ts';
 import type { RowTarget } from '../../common/schemas/tasks/spec.ts';
 

@@ -2,7 +2,7 @@
 // while the rows stream past, and keeps no text. Only strong evidence becomes a doubt (common/schemas/datasets/plausibility.ts), because scripts
 // that train on unusual but correct data must keep working. The readers report what only they can see, such as where they split a cell.
 
-import { englishOr, failureFor, notesPhrase, phrase } from '../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, notesPhrase, phrase } from '../../common/i18n/failure-messages.ts';
 import { numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { isDoubt } from '../../common/schemas/datasets/plausibility.ts';
 import {
@@ -14,7 +14,7 @@ import {
   type Task,
 } from '../../common/schemas/tasks/index.ts';
 import type { WordCuts } from '../../common/schemas/tasks/spans/span-cell.ts';
-import { noteOf, type CodedNote, type DataNote } from '../../common/i18n/note-words.ts';
+import { noteOf, type CodedNote, type DataNote } from '../../common/i18n/note-messages.ts';
 import { ignoredFieldTest } from './ignored-fields.ts';
 import { fragmentKind, isValueWord, joinedLabels } from './label-shapes.ts';
 import type { SourceRecord } from '../readers/source-types.ts';

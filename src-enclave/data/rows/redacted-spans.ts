@@ -1,7 +1,7 @@
 // Adds a note if annotated spans contain redaction placeholders. A model would then learn the placeholder instead of the words, so a model
 // that should find identifiers must be trained on unredacted text.
 
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import type { TaskDataset } from './task-data.ts';
 
 export async function withMaskedSpansNoted(dataset: TaskDataset): Promise<TaskDataset> {

@@ -1,9 +1,9 @@
 // Parses each row's target during one read of a source. Targets with offsets into the text are validated against it, and any warnings are
 // reported with the first affected rows.
 
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { TargetSpec } from '../../common/schemas/tasks/spec.ts';
-import { type DataNote, noteOf } from '../../common/i18n/note-words.ts';
+import { type DataNote, noteOf } from '../../common/i18n/note-messages.ts';
 import type { PlausibilityCheck } from './plausibility.ts';
 import { hashOf } from '../readers/column-stats.ts';
 import type { NumberedRecord } from '../readers/source-types.ts';

@@ -7,7 +7,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { z } from 'zod';
 
 import { asFailure, type Failure, hasCode, type Phrase } from '../../common/base/failure.ts';
-import { failureFor, phrase } from '../../common/i18n/failure-words.ts';
+import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import type { Random } from '../../common/base/random.ts';
 import { groupByLabel } from './partition.ts';

@@ -5,7 +5,7 @@
 import { basename } from 'node:path';
 
 import { expectDefined } from '../../common/base/expect.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { createRandom } from '../../common/base/random.ts';
 import type { Masking } from '../../common/schemas/datasets/masking.ts';
 import type { Task } from '../../common/schemas/results/run-events.ts';
@@ -29,7 +29,7 @@ import {
   type RowTexts,
   type Watching,
 } from './task-rows.ts';
-import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import type { LabelValues } from '../../common/schemas/tasks/multi-label/label-values.ts';
 import { matchLabels } from './match-labels.ts';
 import { restrictToLabels, rareLabels, zerosNotes } from './label-counts.ts';

@@ -3,10 +3,10 @@
 
 import { basename } from 'node:path';
 
-import { failureFor, failureWith, notesPhrase, phrase } from '../../common/i18n/failure-words.ts';
+import { failureFor, failureWith, notesPhrase, phrase } from '../../common/i18n/failure-messages.ts';
 import { createRandom } from '../../common/base/random.ts';
 import type { MaskStyle } from '../../common/schemas/datasets/masking.ts';
-import type { DataNote } from '../../common/i18n/note-words.ts';
+import type { DataNote } from '../../common/i18n/note-messages.ts';
 import type { Task } from '../../common/schemas/results/run-events.ts';
 import { hasOffsets, isGenerative, specOf, hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
@@ -20,7 +20,7 @@ import { PlausibilityCheck } from './plausibility.ts';
 import { RowReservoir } from './row-draw.ts';
 import { RowOutcomes } from './row-outcomes.ts';
 import type { FixedSplit } from './split.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import type { LabelHints } from './label-columns.ts';
 import { readLabelSets, type LabelTable } from './label-sets.ts';
 import { readFilledForms, type TableForm } from '../forms/read-form.ts';

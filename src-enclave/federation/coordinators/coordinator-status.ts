@@ -6,7 +6,7 @@ import { leftSentence, shortageSentences, type Shortage } from '../../common/sch
 import type { WaitNote } from '../../common/schemas/study/study.ts';
 import type { SumQuestion } from '../../common/wire/secure-sum.ts';
 import { sentences } from '../../common/i18n/message.ts';
-import { inServerWords } from '../../common/i18n/server-words.ts';
+import { renderOnServer } from '../../common/i18n/server-messages.ts';
 import { hasModel, linearStateOf, remainingOf, type CoordinatorState } from './coordinator-snapshot.ts';
 import { awaitedIn, deadlineOf, shortageOf } from './office-orders.ts';
 import { membersOf, tuningRounds } from './adaptive-schedule.ts';
@@ -23,7 +23,7 @@ export const allRoundsAreComplete = (rounds: number, planned = rounds): string =
       : `All ${rounds} rounds are complete`;
 
 export const describeShortage = (shortage: Shortage): string =>
-  `${inServerWords(sentences(...shortageSentences(shortage)))}.`;
+  `${renderOnServer(sentences(...shortageSentences(shortage)))}.`;
 
 export const waitsForAll = 'the study needs every hospital, so it keeps waiting';
 
@@ -223,11 +223,11 @@ export function describeWait({ hospitals, others, sinceMs, deadlineMs }: WaitNot
 /** Turns the server's notice about late, awaited or departed hospitals into sentences. Returns null if it only says that a wait is over. */
 export function describeWaitNote(note: WaitNote, terms?: SumTerms): string | null {
   const { hospitals, shortage, left = [], late } = note;
-  const own = late ? [`${late.state === 'back' ? '' : 'warning: '}${inServerWords(ownLatenessSentence(late))}.`] : [];
+  const own = late ? [`${late.state === 'back' ? '' : 'warning: '}${renderOnServer(ownLatenessSentence(late))}.`] : [];
   if (shortage) return [...own, describeShortage(shortage)].join(' ');
   const said = [
     ...own,
-    ...(left.length > 0 ? [`${inServerWords(leftSentence(left))}.`] : []),
+    ...(left.length > 0 ? [`${renderOnServer(leftSentence(left))}.`] : []),
     ...(hospitals.length > 0 ? [`Waiting ${describeWait(note, terms)}`] : []),
   ];
   return said.join(' ') || null;

@@ -15,7 +15,7 @@ import type { MessageOf } from './common-coordinator.ts';
 import type { LinearPlan } from './coordinator-options.ts';
 import { linearStateOf, linearStateSchema, type CoordinatorState, type LinearState } from './coordinator-snapshot.ts';
 import { awaitedIn, heardFrom, isOverdue, openedAt } from './office-orders.ts';
-import { sumTensor, wordsOf } from '../shared/sum-tensor.ts';
+import { sumTensor, fixedPointOf } from '../shared/sum-tensor.ts';
 import { hasOnlyFiniteValues } from '../shared/tensor-checks.ts';
 import { TimedCoordinator } from './timed-coordinator.ts';
 import { FitOverHospitals } from './fit-over-hospitals.ts';
@@ -89,7 +89,7 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
 
   protected takeSum({ participant, sum }: MessageOf<'linear-answer'>, tensors: NamedTensors | null): void {
     this.state = heardFrom(this.state, participant);
-    if (this.#sums.take(participant, sum, wordsOf(tensors?.get(sumTensor))) === 'declined')
+    if (this.#sums.take(participant, sum, fixedPointOf(tensors?.get(sumTensor))) === 'declined')
       this.#declined.add(participant);
   }
 

@@ -7,7 +7,7 @@ import {
   type FederationMessage,
   type RefusalCode,
 } from '../../common/wire/federation-messages.ts';
-import { refusalReason } from '../../common/i18n/server-words.ts';
+import { refusalReason } from '../../common/i18n/server-messages.ts';
 import {
   hasModel,
   remainingOf,

@@ -22,7 +22,7 @@ import { initialState } from './initial-state.ts';
 import { FedAvgBase } from './fedavg-base.ts';
 import { readSent } from './decode-participant-frame.ts';
 import { awaitedIn, heardFrom, isOverdue, openedAt } from './office-orders.ts';
-import { sumTensor, tensorOf, wordsOf } from '../shared/sum-tensor.ts';
+import { sumTensor, tensorOf, fixedPointOf } from '../shared/sum-tensor.ts';
 import { readTotals, summandLength, maxRowsOf, unattestedParameters, type Totals } from '../shared/summand.ts';
 import { hasOnlyFiniteValues } from '../shared/tensor-checks.ts';
 
@@ -51,7 +51,7 @@ export class SecureFedAvgCoordinator extends FedAvgBase<State> {
     options: Pick<SumCoordinatorOptions, 'clock' | 'aggregation' | 'isUnattested' | 'linear'>,
   ): SecureFedAvgCoordinator {
     const { summing, quorum } = state;
-    const words = wordsOf(memory.get(maskedSum));
+    const words = fixedPointOf(memory.get(maskedSum));
     const closed = summing?.closed ?? null;
     if (summing === undefined || adapterHash(adapter) !== state.adapterHash || (closed !== null && words === null))
       throw damagedSnapshot();
@@ -113,7 +113,7 @@ export class SecureFedAvgCoordinator extends FedAvgBase<State> {
       case 'trained':
         return this.#trained(message);
       case 'sum-answer':
-        return this.#answered(message, wordsOf(tensors?.get(sumTensor)));
+        return this.#answered(message, fixedPointOf(tensors?.get(sumTensor)));
       case 'leave':
         return this.#leave(participant);
       default:

@@ -6,7 +6,7 @@ import { assertNever } from '../../common/base/expect.ts';
 import { splitParameters } from '../../ml/engine/parameter-layout.ts';
 import type { Member } from '../../common/wire/masked-steps.ts';
 import { addTo } from '../../security/secagg/masks.ts';
-import { meanOfNoisyWords, meanOfWords } from '../../security/secagg/step-words.ts';
+import { meanOfNoisyFixedPoint, meanOfFixedPoint } from '../../security/secagg/step-fixed-point.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import type { Pool } from './coordinator-snapshot.ts';
 import { layoutOfSum, sumId } from '../participants/secure-fedsgd-participant.ts';
@@ -14,7 +14,7 @@ import { readSent } from './decode-participant-frame.ts';
 import { heardFrom } from './office-orders.ts';
 import { withAway } from './adaptive-schedule.ts';
 import { FedSgdBase, type RoundTotals } from './fedsgd-base.ts';
-import { sumTensor, wordsOf } from '../shared/sum-tensor.ts';
+import { sumTensor, fixedPointOf } from '../shared/sum-tensor.ts';
 import { shapesOf } from '../shared/tensor-checks.ts';
 import { recordSums } from './record-stages.ts';
 
@@ -53,7 +53,7 @@ export class SecureFedSgdCoordinator extends FedSgdBase {
       case 'join':
         return this.#join(message);
       case 'masked-gradient':
-        return this.#take(message, wordsOf(tensors?.get(sumTensor)));
+        return this.#take(message, fixedPointOf(tensors?.get(sumTensor)));
       case 'linear-answer':
         return this.takeSum(message, tensors);
       default:
@@ -125,7 +125,7 @@ export class SecureFedSgdCoordinator extends FedSgdBase {
       this.planLength();
       return this.openStep(1);
     }
-    const { gradient, loss } = this.plan.hasNoise === true ? meanOfNoisyWords(words) : meanOfWords(words);
+    const { gradient, loss } = this.plan.hasNoise === true ? meanOfNoisyFixedPoint(words) : meanOfFixedPoint(words);
     const { counted, sums, lossSum } = this.#pool;
     this.#changePool({ counted: [...new Set([...counted, ...asked])], sums: sums + 1, lossSum: lossSum + loss });
     this.state = recordSums(this.state, 'steps', asked);

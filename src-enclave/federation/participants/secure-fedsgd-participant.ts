@@ -33,7 +33,7 @@ import {
   type StepSum,
 } from '../../common/wire/masked-steps.ts';
 import { StepMasks } from '../../security/secagg/step-masks.ts';
-import { noisyWords, wordsOfMean } from '../../security/secagg/step-words.ts';
+import { noisyFixedPoint, fixedPointOfMean } from '../../security/secagg/step-fixed-point.ts';
 import type { Draw, Sampling } from '../../ml/training/federated/step-gradients.ts';
 import { adapterHash } from '../shared/adapter-hash.ts';
 import type { MessageOf } from '../coordinators/common-coordinator.ts';
@@ -268,7 +268,7 @@ export class SecureFedSgdParticipant {
     const { weight, ...taken } = takenRows(question, { place, rows, own: this.#own.rows }, { always, minOtherRows });
     return {
       draw: taken.count === 0 ? null : { kind: 'rows', order: order + replacedKeysIn(membership), ...taken },
-      wordsOf: (gradient, loss) => wordsOfMean({ gradient, loss }, weight),
+      wordsOf: (gradient, loss) => fixedPointOfMean({ gradient, loss }, weight),
     };
   }
 
@@ -297,7 +297,7 @@ export class SecureFedSgdParticipant {
         // the same random draws at two scales would let the server subtract the noise.
         const scale = share === 1 / (ids.length - 1) ? '' : ` ${share}`;
         const { normal } = secretDraws(await noise.key(), `share ${digest}${scale}`);
-        return noisyWords(gradient, { ...noise, share }, normal);
+        return noisyFixedPoint(gradient, { ...noise, share }, normal);
       },
     };
   }

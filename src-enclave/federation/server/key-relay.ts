@@ -15,7 +15,7 @@ import {
 } from '../../common/wire/key-messages.ts';
 import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
 import { sentence } from '../../common/i18n/message.ts';
-import { inServerWords } from '../../common/i18n/server-words.ts';
+import { renderOnServer } from '../../common/i18n/server-messages.ts';
 import type { DurableRounds } from './durable-rounds.ts';
 import type { StudyCounts } from './study-counts.ts';
 import type { StudyDatabase } from './study-database.ts';
@@ -93,7 +93,7 @@ export class KeyRelay {
   /** Returns a status sentence if the study is waiting for the key exchange, and otherwise null. */
   status(): string | null {
     const hospitals = this.awaited()?.map((hospital) => hospitalNameIn(this.#options.terms, hospital));
-    return hospitals === undefined ? null : `${inServerWords(sentence('members.waiting', { hospitals }))}.`;
+    return hospitals === undefined ? null : `${renderOnServer(sentence('members.waiting', { hospitals }))}.`;
   }
 
   #takeKey(hospital: string, { own: key, connection }: Extract<KeyMessage, { kind: 'own-key' }>): void {

@@ -7,7 +7,7 @@ import type { Clock } from '../../common/base/clock.ts';
 import { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { CountSum, keptSumSchema, unopened } from '../counts/count-sum.ts';
-import { sumTensor, wordsOf } from '../shared/sum-tensor.ts';
+import { sumTensor, fixedPointOf } from '../shared/sum-tensor.ts';
 import { minContributors } from '../../common/schemas/study/contributors.ts';
 import { countTopics, namedFor, resultsWaitSeconds, type CountTopic } from '../../common/schemas/study/count-terms.ts';
 import { countStatus, isCalledOff, pendingCount, type CountView } from '../../common/schemas/study/counts.ts';
@@ -20,7 +20,7 @@ import {
   isCountFrame,
   type CountMessage,
 } from '../../common/wire/count-messages.ts';
-import { inServerWords } from '../../common/i18n/server-words.ts';
+import { renderOnServer } from '../../common/i18n/server-messages.ts';
 import type { DurableRounds } from './durable-rounds.ts';
 import type { StudyDatabase } from './study-database.ts';
 import { withHospitalNames } from '../../common/i18n/hospital-names.ts';
@@ -103,7 +103,7 @@ export class StudyCounts {
   receive(hospital: string, frame: Uint8Array): boolean {
     if (this.#sums.size === 0 || !isCountFrame(frame)) return this.validates(hospital);
     const { message, tensors } = decodeCountFrame(frame) ?? {};
-    if (message !== undefined) this.#take(hospital, message, wordsOf(tensors?.get(sumTensor)));
+    if (message !== undefined) this.#take(hospital, message, fixedPointOf(tensors?.get(sumTensor)));
     this.#tick();
     return true;
   }
@@ -147,7 +147,7 @@ export class StudyCounts {
     const views = this.views();
     const isOver = isCalledOff(views) || this.#options.terms.counts?.given !== undefined;
     const count = pendingCount(views) ?? (isOver ? views[0] : undefined);
-    return count === undefined ? null : inServerWords(countStatus(withHospitalNames(this.#options.terms, count)));
+    return count === undefined ? null : renderOnServer(countStatus(withHospitalNames(this.#options.terms, count)));
   }
 
   /** Adds the counts to the office's view of the rounds. */

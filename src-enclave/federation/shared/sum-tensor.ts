@@ -10,7 +10,7 @@ export function tensorOf(words: Uint32Array): NamedTensor {
 }
 
 /** Returns an integer view of the tensor's memory, or null if there is no tensor. */
-export function wordsOf(tensor: NamedTensor | undefined): Uint32Array | null {
+export function fixedPointOf(tensor: NamedTensor | undefined): Uint32Array | null {
   if (tensor === undefined) return null;
   const { buffer, byteOffset, length } = tensor.values;
   return new Uint32Array(buffer, byteOffset, length);

@@ -13,16 +13,16 @@ import {
   plural,
 } from '../../reports/format.ts';
 import { rareFinding } from '../../common/schemas/results/case-figures.ts';
-import { caseWords, figureRows } from '../../common/i18n/case-words.ts';
-import { findingLines } from '../../common/i18n/finding-words.ts';
+import { caseMessages, figureRows } from '../../common/i18n/case-messages.ts';
+import { findingLines } from '../../common/i18n/finding-messages.ts';
 import { formatIn } from '../../common/i18n/number-format.ts';
 import { findingOf, mainMetrics } from '../../common/schemas/results/run-finding.ts';
 import { partsOf, type ShownAnswer } from '../../common/schemas/results/generation-metrics.ts';
-import { reportWords } from '../../reports/report-words.ts';
-import { labelTable } from '../../common/i18n/label-words.ts';
+import { reportMessages } from '../../reports/report-messages.ts';
+import { labelTable } from '../../common/i18n/label-messages.ts';
 import { printable } from './invocation.ts';
 import { settingTitle } from './describe-event.ts';
-import { modelsTable } from '../../common/i18n/kept-words.ts';
+import { modelsTable } from '../../common/i18n/kept-messages.ts';
 
 type Figures = Partial<Metrics>;
 type Column = { readonly title: string; readonly cell: (metrics: Figures) => string | null };
@@ -145,15 +145,15 @@ export function alignColumns(rows: readonly (readonly string[])[]): readonly str
 
 function checkpointLine({ epoch, measure, score }: EpochScore): string {
   const figure =
-    measure === 'loss' ? `loss ${formatScore(score)}` : caseWords.en.score[measure]({ score: formatPercent(score) });
-  return `${reportWords.en.learning.checkpoint({ epoch: String(epoch) })} On the validation set, its adapter alone reached ${figure}.`;
+    measure === 'loss' ? `loss ${formatScore(score)}` : caseMessages.en.score[measure]({ score: formatPercent(score) });
+  return `${reportMessages.en.learning.checkpoint({ epoch: String(epoch) })} On the validation set, its adapter alone reached ${figure}.`;
 }
 
 function closingLines(result: RunResult): readonly string[] {
   const tested = result.command === 'evaluate' ? 'chosen' : 'heldOut';
   const lines = findingLines(findingOf(result), 'en', 'each', tested).map(printable);
   if (result.hiding !== undefined && result.localOnly !== undefined)
-    lines.push(reportWords.en.hospitals.besideNoise.trim());
+    lines.push(reportMessages.en.hospitals.besideNoise.trim());
   if (result.checkpoint !== undefined) lines.push(checkpointLine(result.checkpoint));
   lines.push(
     `Took ${formatDuration(result.seconds)} on ${plural(result.environment.threads, 'thread', 'threads')}. ` +

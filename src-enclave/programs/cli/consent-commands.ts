@@ -13,7 +13,7 @@ import { requiredText, optionalText, readGiven } from './read-flags.ts';
 import { withHospital } from './open-hospital.ts';
 import { readJson, writeOut } from './record-commands.ts';
 import { runWithdrawal } from './withdraw-command.ts';
-import { describeMisses, describeUnconfirmed } from './withdrawal-words.ts';
+import { describeMisses, describeUnconfirmed } from './withdrawal-messages.ts';
 import { localDate } from '../../reports/local-time.ts';
 
 type ConsentAction = 'check' | 'add' | 'list' | 'withdraw' | 'certificate' | 'verify';

@@ -14,7 +14,7 @@ import type { Invocation } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { withHospital } from './open-hospital.ts';
 import { localDate, localTime } from '../../reports/local-time.ts';
-import { splitWords } from './import-words.ts';
+import { splitWords } from './import-messages.ts';
 
 type DatasetAction = 'list' | 'show' | 'verify' | 'remove';
 

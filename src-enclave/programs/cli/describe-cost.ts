@@ -6,7 +6,7 @@ import { expectCombination } from '../../common/options/combinations/refusals.ts
 import { maxExpected } from '../../common/schemas/study/expected-size.ts';
 import { costRows, costWarnings, type StudyCost } from '../../common/schemas/study/study-cost.ts';
 import type { InvitationBody } from '../../common/schemas/study/study.ts';
-import { inWords, sentence } from '../../common/i18n/sentence.ts';
+import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 import type { Invocation } from './invocation.ts';
 import { parseTrainOptions } from './parse-options.ts';
 import { wholeNumber } from './read-flags.ts';
@@ -16,14 +16,14 @@ function describeCost(cost: StudyCost): readonly string[] {
     .filter(({ memoryBytes }) => memoryBytes < 0.9 * cost.memoryBytes)
     .map(
       ({ weights, memoryBytes }) =>
-        `${''.padEnd(10)}${inWords(memoryBytes, 'en', 'bytes')} with cloister join --weights ${weights}`,
+        `${''.padEnd(10)}${renderMessage(memoryBytes, 'en', 'bytes')} with cloister join --weights ${weights}`,
     );
   const isAssumed = cost.rows.source === 'assumed' || cost.tokens.source === 'assumed';
   return [
-    `${inWords(sentence('cost.title'))}${isAssumed ? ' (state the size with --expected-rows and --expected-tokens)' : ''}:`,
-    ...costRows(cost).map(({ topic, says }) => `${inWords(topic).padEnd(10)}${inWords(says)}`),
+    `${renderMessage(sentence('cost.title'))}${isAssumed ? ' (state the size with --expected-rows and --expected-tokens)' : ''}:`,
+    ...costRows(cost).map(({ topic, says }) => `${renderMessage(topic).padEnd(10)}${renderMessage(says)}`),
     ...smaller,
-    ...costWarnings(cost).map((said) => `warning: ${inWords(said)}`),
+    ...costWarnings(cost).map((said) => `warning: ${renderMessage(said)}`),
   ];
 }
 

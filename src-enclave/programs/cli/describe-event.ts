@@ -17,11 +17,11 @@ import {
   type Setting,
 } from '../../common/schemas/results/run-events.ts';
 import { rareFinding } from '../../common/schemas/results/case-figures.ts';
-import { sayCases } from '../../common/i18n/case-words.ts';
+import { sayCases } from '../../common/i18n/case-messages.ts';
 import { areTooFewForVerdict } from '../../common/schemas/results/confidence-intervals.ts';
 import { aggregationNames } from '../../common/wire/aggregation-rule.ts';
 import { findingOf, isGuessing, onlyLabelOf } from '../../common/schemas/results/run-finding.ts';
-import { writtenFigures } from '../../common/i18n/generation-words.ts';
+import { writtenFigures } from '../../common/i18n/generation-messages.ts';
 import {
   formatCount,
   formatDuration,
@@ -30,13 +30,13 @@ import {
   formatScore,
   plural,
 } from '../../reports/format.ts';
-import { describeSplit, reportWords } from '../../reports/report-words.ts';
+import { describeSplit, reportMessages } from '../../reports/report-messages.ts';
 import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
 import { linearForm, isReadWhole } from '../../common/options/reading.ts';
 import { printable } from './invocation.ts';
-import { inWords } from '../../common/i18n/sentence.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 import { aggregationClauses } from '../../common/wire/aggregation-clauses.ts';
-import { fieldSentence } from '../../common/i18n/form-words.ts';
+import { fieldSentence } from '../../common/i18n/form-messages.ts';
 
 export function settingTitle(setting: Setting): string {
   switch (setting) {
@@ -161,7 +161,7 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
   const { adapter, data, federation, model } = plan;
   const rows = `Data     ${data.name} (${data.task}): ${plural(data.train, 'training example', 'training examples')}, ${formatCount(data.validation)} validation, ${formatCount(data.test)} test`;
   const fields = (data.form?.fields ?? []).map(
-    (field, at) => `${at === 0 ? 'Fields  ' : '        '} ${inWords(fieldSentence(field))}`,
+    (field, at) => `${at === 0 ? 'Fields  ' : '        '} ${renderMessage(fieldSentence(field))}`,
   );
   if (linearForm(data)) {
     const hospitals = federation
@@ -193,13 +193,13 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
   if (plan.privacy && noise)
     lines.push(
       `Privacy  ${describePrivacy(plan.privacy, plan.adapter.from)}`,
-      `         ${inWords(costSentence(...noise))}`,
-      ...choiceSentences(noise[0], plan.adapter).map((said) => `         ${inWords(said)}`),
+      `         ${renderMessage(costSentence(...noise))}`,
+      ...choiceSentences(noise[0], plan.adapter).map((said) => `         ${renderMessage(said)}`),
     );
   if (federation?.split !== undefined)
     lines.push(
       `Split    ${describeSplit(federation.split, 'en')}`,
-      `         ${reportWords.en.exchange.readable.states}`,
+      `         ${reportMessages.en.exchange.readable.states}`,
     );
   if (federation)
     lines.push(
@@ -216,6 +216,8 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
       `         the fine-tuned adapter${plan.training.headFirst.words ? ', combined with the word features,' : ''} is kept unless the validation set favours the linear model`,
     );
   if (federation && aggregationNames(federation.aggregation) !== 'mean')
-    lines.push(`         aggregation: ${inWords(aggregationClauses(federation.aggregation, federation.together))}`);
+    lines.push(
+      `         aggregation: ${renderMessage(aggregationClauses(federation.aggregation, federation.together))}`,
+    );
   return lines.map(printable).join('\n');
 }

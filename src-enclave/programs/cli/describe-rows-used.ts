@@ -2,8 +2,8 @@
 
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { isLinearRound, passesIn, type RowsUsed } from '../../common/schemas/study/rows-used.ts';
-import { ownParts } from '../../common/i18n/stage-words.ts';
-import { inWords } from '../../common/i18n/sentence.ts';
+import { ownParts } from '../../common/i18n/stage-messages.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 
 const describePasses = (passes: number): string =>
   `${Number(passes.toFixed(1))} ${passes.toFixed(1) === '1.0' ? 'epoch' : 'epochs'}`;
@@ -33,6 +33,7 @@ export function describeRowsUsed(
   const isLinearOnly = passes === 0 && rounds.length === 1 && rounds.every((round) => isLinearRound(terms, round));
   const detail = isLinearOnly ? ' (linear stage only)' : passes === null ? '' : ` (${describePasses(passes)})`;
   const hasSums = participation?.stages.some(({ stage }) => stage !== 'rounds');
-  const sums = participation && hasSums ? ` It was in ${inWords(ownParts(participation, 'en'), 'en', 'list')}.` : '';
+  const sums =
+    participation && hasSums ? ` It was in ${renderMessage(ownParts(participation, 'en'), 'en', 'list')}.` : '';
   return `${used}${detail}.${sums}`;
 }

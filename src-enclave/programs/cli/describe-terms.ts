@@ -2,7 +2,7 @@
 
 import type { InvitationBody, StudyTerms } from '../../common/schemas/study/study.ts';
 import { termRows } from '../../common/schemas/study/term-rows.ts';
-import { inWords, sentence } from '../../common/i18n/sentence.ts';
+import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 
 export function describeTerms(
   terms: StudyTerms,
@@ -19,7 +19,7 @@ export function describeTerms(
       : []),
     `Study     ${terms.title}`,
     ...termRows(terms, recipe.privacy, reader).map(({ topic, says }) => {
-      const line = `${inWords(sentence(`terms.topics.${topic}`)).padEnd(10)}${inWords(says)}`;
+      const line = `${renderMessage(sentence(`terms.topics.${topic}`)).padEnd(10)}${renderMessage(says)}`;
       return topic === 'people' ? line + asking : line;
     }),
   ];

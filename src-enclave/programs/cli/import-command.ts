@@ -27,7 +27,7 @@ import { optionalText, readGivenOrInput } from './read-flags.ts';
 import { withLabelValues } from './import-label-prompts.ts';
 import { answerOnTerminal } from './import-prompts.ts';
 import { describeLabels } from './import-reading.ts';
-import { describeProblem, describeReading, describeSource, describeSplit } from './import-words.ts';
+import { describeProblem, describeReading, describeSource, describeSplit } from './import-messages.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { openHospital } from './open-hospital.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';

@@ -14,7 +14,7 @@ import { askAfterReading } from './import-reading.ts';
 import { askLabelNames, askLabelValues } from './import-label-prompts.ts';
 import { readSample, reviewFindings } from './import-review.ts';
 import { askHiddenRows, checkSource } from './import-source-prompts.ts';
-import { describeProblem, describeReading, describeSplit, describeTraining } from './import-words.ts';
+import { describeProblem, describeReading, describeSplit, describeTraining } from './import-messages.ts';
 import type { Prompter } from './prompter.ts';
 import { taskSchema } from '../../common/schemas/results/run-events.ts';
 import type { ImportSession } from './import-session.ts';

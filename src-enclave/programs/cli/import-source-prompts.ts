@@ -4,7 +4,7 @@ import { Failure } from '../../common/base/failure.ts';
 import { hasHiddenRows } from '../../common/schemas/datasets/import-steps.ts';
 import type { ImportView } from '../../common/schemas/datasets/import-view.ts';
 import { encodingNames, encodings } from '../../common/schemas/datasets/source-kinds.ts';
-import { describeFirstRows, describeSource } from './import-words.ts';
+import { describeFirstRows, describeSource } from './import-messages.ts';
 import type { Prompter } from './prompter.ts';
 import type { ImportSession } from './import-session.ts';
 

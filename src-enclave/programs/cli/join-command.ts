@@ -36,7 +36,7 @@ import { createJoinProgress, describeEvaluation } from './join-progress.ts';
 import { agreeToSoftware, describeProof, describeSoftware, logAgreement } from './join-software.ts';
 import { confirmByHash } from './types-hash.ts';
 import { withDatasets, type WithDatasets } from './run-datasets.ts';
-import { sayCountStatus } from '../../common/i18n/count-words.ts';
+import { sayCountStatus } from '../../common/i18n/count-messages.ts';
 import { countLines, keptLines } from '../../reports/describe-counts.ts';
 import { localDate, localTime, withLocalTimes } from '../../reports/local-time.ts';
 

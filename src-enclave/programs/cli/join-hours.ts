@@ -8,7 +8,7 @@ import {
   localHours,
   type TrainingHours,
 } from '../../common/schemas/study/training-hours.ts';
-import { inWords, sentence } from '../../common/i18n/sentence.ts';
+import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 import type { GivenFlags } from './invocation.ts';
 import { optionalText } from './read-flags.ts';
 
@@ -18,7 +18,7 @@ export function hoursFlag(given: GivenFlags, terms: StudyTerms): { readonly hour
   if (text === null) return {};
   if (text === 'always') return { hours: undefined };
   if (!allowsHours(terms))
-    throw new Failure('option-invalid', `${inWords(sentence('hours.notInSplit'))}. Remove --hours.`);
+    throw new Failure('option-invalid', `${renderMessage(sentence('hours.notInSplit'))}. Remove --hours.`);
   const [, from = '', until = '', weekends] = /^([\d: ]+)[-–]([\d: ]+)(, ?weekends)?$/.exec(text) ?? [];
   const hours = localHours(from, until, weekends !== undefined);
   if (hours !== null) return { hours };
@@ -31,5 +31,5 @@ export function hoursFlag(given: GivenFlags, terms: StudyTerms): { readonly hour
 export function describeHours(hours: TrainingHours, { terms, validates }: InvitationBody): string {
   const { from, until, hasWeekends, timeZone } = hours;
   const when = `${from} to ${until}${hasWeekends ? ', and all day at weekends' : ''} (${timeZone})`;
-  return `Training hours: ${when}. ${inWords(hoursConsequences(hours, terms, validates))}.`;
+  return `Training hours: ${when}. ${renderMessage(hoursConsequences(hours, terms, validates))}.`;
 }

@@ -9,7 +9,7 @@ import {
   type MembersView,
 } from '../../common/schemas/study/members.ts';
 import type { InvitationBody } from '../../common/schemas/study/study.ts';
-import { inWords } from '../../common/i18n/sentence.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 import type { GivenFlags } from './invocation.ts';
 import { optionalText } from './read-flags.ts';
 
@@ -34,13 +34,13 @@ export function membersCodeFlag(
 /** Returns the line for a study in which the office issues the keys, or null for any other. */
 export function describeIssuedKeys(invitation: InvitationBody): string | null {
   const caution = issuedKeysCaution(invitation.terms, invitation);
-  return caution && `${inWords(caution)}.`;
+  return caution && `${renderMessage(caution)}.`;
 }
 
 /** @param view Has the hospitals' names in place of their identifiers. */
 export function describeMembers(view: MembersView): string {
   const text = membersSentences(view, {})
-    .map((says) => `${inWords(says)}.`)
+    .map((says) => `${renderMessage(says)}.`)
     .join(' ');
   const line = `The members’ code is ${view.code}. ${text}`;
   return view.state === 'unconfirmed' ? `warning: ${line} Then pass the code to --members-code.` : line;

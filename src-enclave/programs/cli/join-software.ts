@@ -8,7 +8,7 @@ import { Failure } from '../../common/base/failure.ts';
 import type { CheckedInvitation } from '../../security/channel/invitation.ts';
 import { openAuditLog } from '../../security/ledger/audit-log.ts';
 import type { ServerProof } from '../../common/schemas/study/hospital-events.ts';
-import { saySoftware } from '../../common/i18n/software-words.ts';
+import { saySoftware } from '../../common/i18n/software-messages.ts';
 import { approveSoftware, softwareOfStudy } from '../../workflows/runs/study-software.ts';
 import type { Invocation } from './invocation.ts';
 import { optionalText } from './read-flags.ts';

@@ -2,8 +2,8 @@
 // rows.
 
 import { rareFinding } from '../../common/schemas/results/case-figures.ts';
-import { sayCases } from '../../common/i18n/case-words.ts';
-import { resultNumbers, sayFinding } from '../../common/i18n/finding-words.ts';
+import { sayCases } from '../../common/i18n/case-messages.ts';
+import { resultNumbers, sayFinding } from '../../common/i18n/finding-messages.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { accuracyOf, findingOf } from '../../common/schemas/results/run-finding.ts';
 import type { CliContext } from './cli-context.ts';

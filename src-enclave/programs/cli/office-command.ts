@@ -14,9 +14,9 @@ import { countLines } from '../../reports/describe-counts.ts';
 import { withLocalTimes } from '../../reports/local-time.ts';
 import { identifierOf, tidyName } from '../../common/schemas/study/real-names.ts';
 import { withHospitalNames } from '../../common/i18n/hospital-names.ts';
-import { sayKept } from '../../common/i18n/kept-words.ts';
+import { sayKept } from '../../common/i18n/kept-messages.ts';
 import { resultOfOffice } from '../../common/schemas/results/result-model.ts';
-import { sayStages } from '../../common/i18n/stage-words.ts';
+import { sayStages } from '../../common/i18n/stage-messages.ts';
 
 /** @throws Failure option-invalid. */
 function orderOf(action: OfficeAction, given: GivenFlags, nowMs: number): OfficeOrder | null {

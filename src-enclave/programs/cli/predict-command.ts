@@ -5,7 +5,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve, sep } from 'node:path';
 import { Failure, isAbort } from '../../common/base/failure.ts';
 import { keepHeapFlat } from '../../common/base/source-program.ts';
-import { sayPredicted } from '../../common/i18n/prediction-words.ts';
+import { sayPredicted } from '../../common/i18n/prediction-messages.ts';
 import type { PredictionProgress, PredictionSummary } from '../../common/schemas/results/predictions.ts';
 import { formatCount } from '../../reports/format.ts';
 import { planPrediction, predictFile } from '../../workflows/runs/predict/predict-file.ts';

@@ -37,7 +37,7 @@ import { unattestedAdvice } from './unattested-advice.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
 import { likeSentence } from '../../common/schemas/study/like-topics.ts';
-import { inWords } from '../../common/i18n/sentence.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 import { localDate } from '../../reports/local-time.ts';
 import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
 import { describeNameProblem, identifierOf, nameProblem, tidyName } from '../../common/schemas/study/real-names.ts';
@@ -77,7 +77,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   const warnings = [
     ...aboutForm,
     ...aboutAdapter,
-    ...unattestedCautions(terms).map((caution) => `${inWords(caution)}.`),
+    ...unattestedCautions(terms).map((caution) => `${renderMessage(caution)}.`),
     ...flowerAppWarnings(given, terms),
   ];
   const advice = unattestedAdvice(terms);
@@ -109,7 +109,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...(terms.linear === undefined ? [] : ['', costOfRounds]),
       ...reason,
       ...cost,
-      ...(differences === null ? [] : ['', inWords(likeSentence(differences), 'en')]),
+      ...(differences === null ? [] : ['', renderMessage(likeSentence(differences), 'en')]),
       ...secureAggregationHint(terms),
       ...(terms.channel === 'pad' ? ['', ...padBookAdvice(terms)] : []),
       ...(advice.length === 0 ? [] : ['', ...advice]),

@@ -1,7 +1,7 @@
 // Implements `cloister threshold`, which shows the possible decision thresholds of a binary classifier and changes the threshold.
 
 import { Failure } from '../../common/base/failure.ts';
-import { sayCases } from '../../common/i18n/case-words.ts';
+import { sayCases } from '../../common/i18n/case-messages.ts';
 import {
   minTargetSensitivity,
   pointAtSensitivity,

@@ -4,7 +4,7 @@ import { sizeSentence } from '../../common/schemas/dp/noise-costs.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import { noisyStudy } from '../../common/schemas/study/term-rows.ts';
 import { isUnattested, recommendedEpsilon as epsilon } from '../../common/schemas/study/unattested.ts';
-import { inWords } from '../../common/i18n/sentence.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 
 export function unattestedAdvice(terms: StudyTerms): readonly string[] {
   if (!isUnattested(terms)) return [];
@@ -17,7 +17,7 @@ export function unattestedAdvice(terms: StudyTerms): readonly string[] {
       ? []
       : [
           `Recommended: create this study with --epsilon ${epsilon}. Only differential privacy bounds what a dishonest server learns about a patient from training.`,
-          `It lowered accuracy by 8 to 21 points in benchmarks with 500 to 1,000 patients, and costs more in rounds (docs/reference/accuracy.md). ${inWords(sizeSentence(run, null))} To measure the cost on your data, use cloister simulate --epsilon ${epsilon}.`,
+          `It lowered accuracy by 8 to 21 points in benchmarks with 500 to 1,000 patients, and costs more in rounds (docs/reference/accuracy.md). ${renderMessage(sizeSentence(run, null))} To measure the cost on your data, use cloister simulate --epsilon ${epsilon}.`,
         ]),
   ];
 }

@@ -125,14 +125,14 @@ const checkNames: Readonly<Record<CheckId, string>> = {
   connection: 'Connection binding',
   machine: 'Machine identity',
 };
-const verdictWords: Readonly<Record<Check['verdict'], string>> = {
+const verdictMessages: Readonly<Record<Check['verdict'], string>> = {
   proved: 'verified',
   failed: 'FAILED',
   'not-checked': 'not checked (no expected value was given)',
 };
 
 function describeChecks(checks: readonly Check[]): readonly string[] {
-  return checks.map(({ id, verdict }) => `  ${checkNames[id].padEnd(26)}${verdictWords[verdict]}`);
+  return checks.map(({ id, verdict }) => `  ${checkNames[id].padEnd(26)}${verdictMessages[verdict]}`);
 }
 
 function describeFact(fact: Fact): string {

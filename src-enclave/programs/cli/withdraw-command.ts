@@ -16,7 +16,7 @@ import { optionalText, readGivenOrInput } from './read-flags.ts';
 import { withHospital } from './open-hospital.ts';
 import { terminalPrompter } from './prompter.ts';
 import { expectNewFile, writeOut } from './record-commands.ts';
-import { describeKeys, describeWithdrawal } from './withdrawal-words.ts';
+import { describeKeys, describeWithdrawal } from './withdrawal-messages.ts';
 
 /** One request for each possible decoding of the keys file, the most likely first. A file in a legacy code page has several. */
 type Requests = readonly [WithdrawalRequest, ...WithdrawalRequest[]];

@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
 import { Failure, failureFromRecord, hasCode, recordOfFailure, type Phrase } from '../../common/base/failure.ts';
-import { failureWith, phrase } from '../../common/i18n/failure-words.ts';
+import { failureWith, phrase } from '../../common/i18n/failure-messages.ts';
 import { createSerialQueue } from '../../common/base/serial-queue.ts';
 import {
   bookSchema,

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
 import { Failure } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
 import type { Accelerators } from '../../workflows/host/accelerator-host.ts';
 import { openAuditLog } from '../../security/ledger/audit-log.ts';

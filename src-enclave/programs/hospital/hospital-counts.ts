@@ -17,7 +17,7 @@ import {
 import type { CountView } from '../../common/schemas/study/counts.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { hospitalWarnings } from '../../common/schemas/study/sum-cautions.ts';
-import { inWords } from '../../common/i18n/sentence.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 import { labelledCount } from '../../ml/training/batching/collate.ts';
 import type { DisclosureGate } from './disclosure-gate.ts';
 import type { Credentials, KeyedLink } from './key-exchange.ts';
@@ -48,7 +48,7 @@ export class HospitalCounts {
     const { invitation, job, model } = this.#opened;
     const rows = { trainRows: model.train.length, testRows: model.test.length };
     return hospitalWarnings(invitation.terms, { ...invitation, ...rows, hasOwnEpsilon: job.privacy !== undefined })
-      .map(({ code, says }) => ({ kind: 'warning', code, message: `${inWords(says)}.` }) as const)
+      .map(({ code, says }) => ({ kind: 'warning', code, message: `${renderMessage(says)}.` }) as const)
       .filter(({ message }) => !this.#warned.has(message));
   }
 

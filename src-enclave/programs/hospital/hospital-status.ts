@@ -12,7 +12,7 @@ import type { StudyProgress } from '../../common/schemas/study/study-record.ts';
 import { needsAllHospitals } from '../../common/schemas/study/contributors.ts';
 import { outsideHoursCode } from '../../common/schemas/study/training-hours.ts';
 import { countAwaited } from '../../common/schemas/study/counts.ts';
-import { sayCountStatus } from '../../common/i18n/count-words.ts';
+import { sayCountStatus } from '../../common/i18n/count-messages.ts';
 import { hospitalNameIn, withHospitalNames } from '../../common/i18n/hospital-names.ts';
 
 export type StudyPlace = Pick<InvitationBody, 'hospital' | 'terms'>;

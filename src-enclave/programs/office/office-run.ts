@@ -24,7 +24,7 @@ import { isNetworkFailure } from '../hospital/relay-pipe.ts';
 import { openOfficeLink, type OfficeLink } from './office-link.ts';
 import { OfficeResults } from './office-results.ts';
 import { isCalledOff, pendingCount, type CountView } from '../../common/schemas/study/counts.ts';
-import { sayCountStatus } from '../../common/i18n/count-words.ts';
+import { sayCountStatus } from '../../common/i18n/count-messages.ts';
 import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
 import { withExactCounts } from '../../common/schemas/results/result-model.ts';
 

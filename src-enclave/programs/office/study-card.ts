@@ -10,7 +10,7 @@ import { termsHash } from '../../security/channel/invitation.ts';
 import { bullets, type CardContent, type CardSection } from '../../workflows/runs/release/model-card.ts';
 import { escaped } from '../../workflows/runs/release/privacy-statements.ts';
 import { hospitalNameIn, withHospitalNames } from '../../common/i18n/hospital-names.ts';
-import { inWords, sentence } from '../../common/i18n/sentence.ts';
+import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 import { resultOfOffice, type ResultModel } from '../../common/schemas/results/result-model.ts';
 import { stagesSection } from '../../workflows/runs/release/run-result.ts';
 
@@ -97,7 +97,7 @@ function fromTerms(terms: StudyTerms, result: ResultModel, moreParts: readonly s
       `Purpose: ${escaped(purpose)}. Study office: ${escaped(office)}.`,
       whatWasSent(terms, result),
       ...(isSimulated ? ['The server was not attested.'] : []),
-      ...(terms.unattested ? [inWords(sentence('terms.unattested.notice'))] : []),
+      ...(terms.unattested ? [renderMessage(sentence('terms.unattested.notice'))] : []),
     ],
     sections: [stagesSection(result), { title: 'Model details', lines: bullets([...parts, ...moreParts]) }],
   };

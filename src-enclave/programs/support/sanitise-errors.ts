@@ -2,7 +2,7 @@
 // other error is a bug whose message may quote data, so only the fact that it happened is reported.
 
 import { asFailure, Failure } from '../../common/base/failure.ts';
-import { sentenceOf } from '../../common/i18n/failure-words.ts';
+import { sentenceOf } from '../../common/i18n/failure-messages.ts';
 import type { DescribeError } from '../../common/ipc/contract.ts';
 import type { FailureRecord } from '../../common/schemas/results/run-record.ts';
 

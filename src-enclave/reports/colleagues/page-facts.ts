@@ -6,10 +6,10 @@ import type { Confusion, Metrics, RunPlan, Task } from '../../common/schemas/res
 import type { RowsUsed } from '../../common/schemas/study/rows-used.ts';
 import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
 import type { Sentence } from '../../common/i18n/sentence.ts';
-import type { WordedCount } from '../../common/i18n/count-words.ts';
+import type { WordedCount } from '../../common/i18n/count-messages.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { besideEpsilon, type ResultModel } from '../../common/schemas/results/result-model.ts';
-import { sayStages } from '../../common/i18n/stage-words.ts';
+import { sayStages } from '../../common/i18n/stage-messages.ts';
 
 /** A withdrawal of people or datasets whose rows had been used. It holds counts, never identities. */
 export type TakenOut = {

@@ -4,21 +4,21 @@
 import { accuracyOf, findingOf } from '../../common/schemas/results/run-finding.ts';
 import { rareFinding } from '../../common/schemas/results/case-figures.ts';
 import { intervalOf } from '../../common/schemas/results/confidence-intervals.ts';
-import { findingLines } from '../../common/i18n/finding-words.ts';
-import { labelConfusionsOf, sayCalibration, sayLabelConfusion } from '../../common/i18n/mistake-words.ts';
+import { findingLines } from '../../common/i18n/finding-messages.ts';
+import { labelConfusionsOf, sayCalibration, sayLabelConfusion } from '../../common/i18n/mistake-messages.ts';
 import { formatIn } from '../../common/i18n/number-format.ts';
 import { resultNumbers } from '../../common/i18n/result-numbers.ts';
-import { inWords } from '../../common/i18n/sentence.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
 import { renderPage } from '../page.ts';
 import { figuresTable, byLabelTable } from '../sections/cases.ts';
-import { reportWords } from '../report-words.ts';
+import { reportMessages } from '../report-messages.ts';
 import { dataTable, definitions, namedNumbers, type Cell, type Definition } from '../tables.ts';
-import { labelTable } from '../../common/i18n/label-words.ts';
+import { labelTable } from '../../common/i18n/label-messages.ts';
 import type { PageFacts } from './page-facts.ts';
-import { dataLines, learnedLines, limitations, pageWords, withdrawals, type PageWords } from './page-words.ts';
+import { dataLines, learnedLines, limitations, pageMessages, withdrawals, type PageMessages } from './page-messages.ts';
 
 /** The maximum number of kinds of misclassification to list. */
 const maxConfusions = 3;
@@ -65,7 +65,7 @@ function pooledSection({ pooled }: PageFacts): Html | null {
   );
 }
 
-function performanceSection(facts: PageFacts, words: PageWords): Html {
+function performanceSection(facts: PageFacts, words: PageMessages): Html {
   const { language, metrics, localOnly, worseOff, privacy } = facts;
   const isStudy = facts.kind === 'study';
   const finding = findingOf({ [isStudy ? 'test' : 'federated']: metrics, localOnly, hiding: privacy });
@@ -91,7 +91,7 @@ function performanceSection(facts: PageFacts, words: PageWords): Html {
   );
 }
 
-function mistakes({ kind, language, confusion, metrics }: PageFacts, words: PageWords): Html | null {
+function mistakes({ kind, language, confusion, metrics }: PageFacts, words: PageMessages): Html | null {
   if (confusion === null || accuracyOf(metrics) === null) return null;
   const mixes = labelConfusionsOf(confusion).slice(0, maxConfusions);
   const calibration = metrics === null ? null : sayCalibration(metrics, language);
@@ -105,10 +105,10 @@ function mistakes({ kind, language, confusion, metrics }: PageFacts, words: Page
   );
 }
 
-function whatLeft({ left, language }: PageFacts, { heads, left: say }: PageWords): Html {
+function whatLeft({ left, language }: PageFacts, { heads, left: say }: PageMessages): Html {
   if (left === null) return section(heads.left, paragraphs([say.nothing]));
   const [where, what] = [left.isFlower ? say.flower : say.server, left.sendsTexts ? say.states : say.noRows];
-  const disclosures = left.disclosures.map((said) => inWords(said, language));
+  const disclosures = left.disclosures.map((said) => renderMessage(said, language));
   const asSentences = disclosures.map((said) => `${said.charAt(0).toUpperCase()}${said.slice(1)}.`);
   return section(
     heads.left,
@@ -117,7 +117,7 @@ function whatLeft({ left, language }: PageFacts, { heads, left: say }: PageWords
   );
 }
 
-function modelCard(facts: PageFacts, words: PageWords): Html {
+function modelCard(facts: PageFacts, words: PageMessages): Html {
   const [{ terms }, { language, trainedNumbers: count }] = [words, facts];
   const adapter = [adapterName(facts.adapter, language), count !== null && words.parameters({ count })];
   const code = (hash: string | null): Cell | null => (hash === null ? null : html`<code>${hash}</code>`);
@@ -128,7 +128,7 @@ function modelCard(facts: PageFacts, words: PageWords): Html {
     [terms.adapter, words.adapter({ adapter })],
     [terms.data, code(facts.data.sha256)],
     [terms.length, facts.maxTokens === null ? null : words.length({ tokens: facts.maxTokens })],
-    [terms.repeat, reportWords[language].title.seed({ seed: String(facts.seed) })],
+    [terms.repeat, reportMessages[language].title.seed({ seed: String(facts.seed) })],
     [terms.version, `Cloister ${facts.version}`],
   ];
   return section(words.heads.card, html`<div class="columns">${definitions(rows)}</div>`);
@@ -136,7 +136,7 @@ function modelCard(facts: PageFacts, words: PageWords): Html {
 
 /** Renders a self-contained page without scripts, in the language given in the facts. */
 export function renderColleaguesPage(facts: PageFacts): string {
-  const words = pageWords[facts.language];
+  const words = pageMessages[facts.language];
   const day = formatIn(facts.language).longDateOf;
   const state = facts.finishedAtMs === null ? words.unfinished : words.finished({ day: day(facts.finishedAtMs) });
   const { heads } = words;

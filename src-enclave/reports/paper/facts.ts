@@ -9,7 +9,7 @@ import type { Contender, CountView, Feasibility, Figures } from '../../common/sc
 import { isGenerative, type Task } from '../../common/schemas/tasks/index.ts';
 import type { Aggregation } from '../../common/wire/aggregation-rule.ts';
 import type { Argument } from '../../common/i18n/sentence.ts';
-import { otherLinearStage } from '../../common/i18n/kept-words.ts';
+import { otherLinearStage } from '../../common/i18n/kept-messages.ts';
 import type { ResultModel } from '../../common/schemas/results/result-model.ts';
 
 export type ModelName = Contender | 'centralised' | 'meanAlone';

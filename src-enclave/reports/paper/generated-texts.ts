@@ -6,15 +6,15 @@ import { minShownCount } from '../../common/schemas/study/count-terms.ts';
 import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { aggregationNames, isSecure } from '../../common/wire/aggregation-rule.ts';
 import { minTermPeople } from '../../common/wire/linear-sums.ts';
-import { expectedPrecision } from '../../common/i18n/count-words.ts';
-import { inWords, sentence } from '../../common/i18n/sentence.ts';
-import { quoted } from '../report-words.ts';
+import { expectedPrecision } from '../../common/i18n/count-messages.ts';
+import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
+import { quoted } from '../report-messages.ts';
 import { hasGeneratedText, hasGenerativeModel, type PaperFacts, type Training } from './facts.ts';
 import { paragraphOf, type Wording } from './wording.ts';
-import { fieldSentence, formWords } from '../../common/i18n/form-words.ts';
-import { sayKept } from '../../common/i18n/kept-words.ts';
+import { fieldSentence, formMessages } from '../../common/i18n/form-messages.ts';
+import { sayKept } from '../../common/i18n/kept-messages.ts';
 import { splitUnitOf } from '../../common/schemas/datasets/dataset.ts';
-import { sayStages } from '../../common/i18n/stage-words.ts';
+import { sayStages } from '../../common/i18n/stage-messages.ts';
 
 function outcome(
   { title, study, local, labels, task }: PaperFacts,
@@ -91,7 +91,7 @@ function trainingSentences(
   const { mode, aggregation, linear, privacy, from, fineTuning, epochs, epochsRun = 0 } = training;
   const run = number(epochsRun);
   const sites = sitesOf(training, notice, wording);
-  const adapter = `${inWords(training.adapter, language)}${training.isLora ? '; Hu et al. 2022' : ''}`;
+  const adapter = `${renderMessage(training.adapter, language)}${training.isLora ? '; Hu et al. 2022' : ''}`;
   const isRevised = linear?.revision !== undefined && fineTuning !== 'not-needed' && fineTuning !== 'not-reached';
   const isPlain = mode !== 'rounds' || /^mean(?:, secure)?$/u.test(aggregationNames(aggregation));
   return [
@@ -132,7 +132,7 @@ function trainingSentences(
 function model(facts: PaperFacts, wording: Wording): string {
   const { methods } = wording.say;
   const { baseModel, reading, training, study, evaluations, task } = facts;
-  const words = formWords[wording.language].methods;
+  const words = formMessages[wording.language].methods;
   if (reading.form !== undefined && reading.extractor === undefined) {
     return paragraphOf(
       words.extractor({ fields: reading.form.fields.map(fieldSentence) }),
@@ -175,7 +175,7 @@ function analysis(facts: PaperFacts, { say: { methods }, language, preciseDurati
     models.some(({ finding }) => finding !== undefined) && methods.binaryMeasures,
     has('baseline') &&
       !isGenerative(task) &&
-      (reading.form ? formWords[language].methods.linearBaseline : methods.baseline),
+      (reading.form ? formMessages[language].methods.linearBaseline : methods.baseline),
     (has('alone') || has('meanAlone')) && methods.alone,
     evaluations.some(({ hospitals }) => hospitals.length > 1) && methods.pooling,
     isBinned &&
@@ -201,7 +201,7 @@ function ethics({ approvals = [], study }: PaperFacts, { say: { methods, toCompl
       hospital,
       committee,
       reference: number,
-      basis: inWords(sentence(`lawfulBases.${lawfulBasis}`), language),
+      basis: renderMessage(sentence(`lawfulBases.${lawfulBasis}`), language),
     }),
   );
   const hasOthers = study !== null && study.trainers.length + study.validators.length > 1;

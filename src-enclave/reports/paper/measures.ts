@@ -4,7 +4,7 @@ import { intervalOf, type Interval } from '../../common/schemas/results/confiden
 import type { Figures } from '../../common/schemas/study/counts.ts';
 import { aurocIntervalOf } from '../../common/schemas/results/auroc.ts';
 import type { Wording } from './wording.ts';
-import { reviewCost, wholeForms } from '../../common/i18n/form-words.ts';
+import { reviewCost, wholeForms } from '../../common/i18n/form-messages.ts';
 
 export type Estimate = { readonly value: number; readonly range: Interval | null };
 

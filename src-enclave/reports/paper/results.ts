@@ -18,10 +18,10 @@ import { localFlow, studyFlow } from './flows.ts';
 import { drawForest, type ForestRow } from './forest-plot.ts';
 import { estimateOf, mainMeasures, measureNames, measureText } from './measures.ts';
 import { paragraphOf, type Wording } from './wording.ts';
-import { formWords, fieldTable } from '../../common/i18n/form-words.ts';
-import { sayKept } from '../../common/i18n/kept-words.ts';
-import { sayAurocError } from '../../common/i18n/count-words.ts';
-import { sayPublishedLeakage } from '../../common/i18n/leakage-words.ts';
+import { formMessages, fieldTable } from '../../common/i18n/form-messages.ts';
+import { sayKept } from '../../common/i18n/kept-messages.ts';
+import { sayAurocError } from '../../common/i18n/count-messages.ts';
+import { sayPublishedLeakage } from '../../common/i18n/leakage-messages.ts';
 
 export type Writing = { readonly facts: PaperFacts; readonly wording: Wording; readonly exhibits: Exhibits };
 
@@ -64,7 +64,7 @@ function performanceTable({ kind, model, others, hospitals }: Evaluation, where:
     ]);
   const heading = (name: ModelName): string =>
     name === 'baseline' && facts.reading.form
-      ? formWords[wording.language].linearHead
+      ? formMessages[wording.language].linearHead
       : name === 'baseline' && isGenerative(facts.task)
         ? say.models.untrained
         : say.models[name];

@@ -2,13 +2,13 @@
 // precision-recall curves. For multi-label tasks, it shows the metrics of each label.
 
 import {
-  caseWords,
+  caseMessages,
   curvesOf,
   figureRows,
   sayCases,
   withFolds,
   type FindingCurve,
-} from '../../common/i18n/case-words.ts';
+} from '../../common/i18n/case-messages.ts';
 import type { Metrics } from '../../common/schemas/results/metrics.ts';
 import type { ResultLanguage } from '../../common/i18n/result-numbers.ts';
 import { lineChart } from '../charts/line.ts';
@@ -16,11 +16,11 @@ import { seriesStyle, sharedStyle } from '../charts/series-style.ts';
 import { html, type Html } from '../html-escape.ts';
 import { mainTest, type RunView } from '../run-view.ts';
 import { card, cardRow, dataTable, namedNumbers, numberColumn, tableUnder, textColumn } from '../tables.ts';
-import { labelTable, type LabelTable } from '../../common/i18n/label-words.ts';
-import { modelsTable } from '../../common/i18n/kept-words.ts';
+import { labelTable, type LabelTable } from '../../common/i18n/label-messages.ts';
+import { modelsTable } from '../../common/i18n/kept-messages.ts';
 
 export function figuresTable(metrics: Metrics, language: ResultLanguage): Html {
-  const { title, columns, interval: range } = caseWords[language];
+  const { title, columns, interval: range } = caseMessages[language];
   const beside = metrics.baseline === undefined ? [] : [numberColumn(columns.words)];
   return dataTable(
     title({ label: metrics.finding?.label ?? '' }),
@@ -43,7 +43,7 @@ export function figuresTable(metrics: Metrics, language: ResultLanguage): Html {
 
 function curveCard({ id, title, xLabel, yLabel, values, chance, mark }: FindingCurve, view: RunView): Html {
   const { numbers } = view;
-  const words = caseWords[view.language];
+  const words = caseMessages[view.language];
   const line = (ys: readonly number[]) => ({ points: ys.map((y, x) => ({ x, y })), hasMarkers: false, isCurve: true });
   const rows = values.flatMap((y, x) => (x % 10 === 0 ? [[numbers.count(x), numbers.percent(y)]] : []));
   const chart = lineChart({
@@ -86,7 +86,7 @@ export function caseCards(view: RunView): Html | null {
   const { finding } = metrics;
   const figures = card({
     id: 'cases',
-    heading: caseWords[language].title({ label: finding.label }),
+    heading: caseMessages[language].title({ label: finding.label }),
     help: withFolds(sayCases(finding, language), metrics, language),
     content: figuresTable(metrics, language),
     className: 'card-table',

@@ -5,7 +5,7 @@ import { confusionTable } from '../charts/heatmap.ts';
 import { html, type Html } from '../html-escape.ts';
 import type { Confusion } from '../../common/schemas/results/run-events.ts';
 import { mainTest, type RunView } from '../run-view.ts';
-import { anyOf } from '../report-words.ts';
+import { anyOf } from '../report-messages.ts';
 import { card, dataTable, namedNumbers, scrollable, tableUnder } from '../tables.ts';
 
 /** From this many labels on, the matrix takes the page's whole width. */

@@ -1,7 +1,7 @@
 // Renders the metrics of a generative model's responses on the test set. The generated text itself counts as patient data and is never part
 // of a report.
 
-import { writtenRows, writtenWords } from '../../common/i18n/generation-words.ts';
+import { writtenRows, writtenMessages } from '../../common/i18n/generation-messages.ts';
 import { resultNumbers } from '../../common/i18n/result-numbers.ts';
 import type { Html } from '../html-escape.ts';
 import { mainTest, type RunView } from '../run-view.ts';
@@ -10,7 +10,7 @@ import { tableCard } from './cases.ts';
 export function generatedTextCard(view: RunView): Html | null {
   const metrics = mainTest(view)?.metrics;
   if (metrics?.answers === undefined) return null;
-  const { title, help, columns } = writtenWords[view.language];
+  const { title, help, columns } = writtenMessages[view.language];
   return tableCard('written', {
     title,
     help: help({ rows: resultNumbers(view.language).testRows(metrics.answers) }),

@@ -6,10 +6,10 @@ import { areaSwatch, lineSwatch, seriesStyle, sharedStyle } from '../charts/seri
 import { html, type Html } from '../html-escape.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, type RunView } from '../run-view.ts';
 import { card, dataTable, legend, namedNumbers, tableUnder, type Cell } from '../tables.ts';
-import { caseWords } from '../../common/i18n/case-words.ts';
+import { caseMessages } from '../../common/i18n/case-messages.ts';
 import type { Measure } from '../../common/schemas/results/metrics.ts';
 import { compareWithLocalOnly, type Comparison } from '../../common/schemas/results/run-finding.ts';
-import { resultNumbers } from '../../common/i18n/finding-words.ts';
+import { resultNumbers } from '../../common/i18n/finding-messages.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { localOnlyMetrics } from './learning.ts';
 
@@ -57,7 +57,7 @@ function comparedBy(view: RunView): Measure {
 
 function measureName(view: RunView): string {
   const measure = comparedBy(view);
-  return measure === 'accuracy' ? view.say.hospitals.accuracy : caseWords[view.language].measures[measure];
+  return measure === 'accuracy' ? view.say.hospitals.accuracy : caseMessages[view.language].measures[measure];
 }
 
 function meanScores(view: RunView): Score {

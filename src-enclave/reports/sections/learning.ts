@@ -4,7 +4,7 @@
 import { meanOf } from '../../common/base/sums.ts';
 import { groupBy } from '../../common/base/group-by.ts';
 import { scoreBy } from '../../common/schemas/results/case-figures.ts';
-import { caseWords } from '../../common/i18n/case-words.ts';
+import { caseMessages } from '../../common/i18n/case-messages.ts';
 import type { Metrics } from '../../common/schemas/results/run-events.ts';
 import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
 import { lineChart, type LineSeries, type Point, type ReferenceLine } from '../charts/line.ts';
@@ -123,7 +123,7 @@ export function scoreCard(view: RunView): Html | null {
   });
   const drawn = series.filter((one) => one.points.length > 1);
   if (drawn.length === 0) return null;
-  const name = isGeneration ? figures.perplexity : caseWords[view.language].measures[measure];
+  const name = isGeneration ? figures.perplexity : caseMessages[view.language].measures[measure];
   const unit = hasRounds(view) ? say.round : say.step;
   const format = (value: number): string => (isGeneration ? numbers.perplexity(value) : numbers.percent(value));
   const lines = references(view);

@@ -1,16 +1,16 @@
 // Renders the top of the report: what was run, whether it was simulated, the gain from federated training, and the key figures.
 
 import { adapterName } from '../adapter-name.ts';
-import { largeFigures, sayScore } from '../../common/i18n/case-words.ts';
+import { largeFigures, sayScore } from '../../common/i18n/case-messages.ts';
 import { intervalOf } from '../../common/schemas/results/confidence-intervals.ts';
-import { resultNumbers } from '../../common/i18n/finding-words.ts';
+import { resultNumbers } from '../../common/i18n/finding-messages.ts';
 import { findMain } from '../findings.ts';
 import { formatMoment } from '../format.ts';
 import { html, type Html } from '../html-escape.ts';
 import { macroF1OfOccurring } from '../../ml/training/evaluation/confusion.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, sentIn, type RunView } from '../run-view.ts';
 import { isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
-import { formWords } from '../../common/i18n/form-words.ts';
+import { formMessages } from '../../common/i18n/form-messages.ts';
 import { linearForm } from '../../common/options/reading.ts';
 
 const hatchMark = html`<svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
@@ -30,7 +30,7 @@ export function titleBlock(view: RunView): Html {
   const federation = plan.federation;
   const facts = [
     linearForm(plan.data)
-      ? formWords[language].extractor
+      ? formMessages[language].extractor
       : title.adapterOn({ adapter: adapterName(plan.adapter, view.language), model: plan.model.name }),
     federation &&
       `${title.hospitals({ count: federation.hospitals.length })}, ${title.rounds({ count: federation.rounds })}`,

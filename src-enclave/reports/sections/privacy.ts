@@ -1,7 +1,7 @@
 // Renders the differential privacy guarantee: how much the model can reveal about individual people, and to whom.
 
 import { costSentence, plannedNoise } from '../../common/schemas/dp/noise-costs.ts';
-import { inWords, sentence } from '../../common/i18n/sentence.ts';
+import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 import { describePrivacy } from '../describe-privacy.ts';
 import { html, type Html } from '../html-escape.ts';
 import type { RunView } from '../run-view.ts';
@@ -31,8 +31,8 @@ export function privacyCard(view: RunView): Html | null {
     heading: title,
     help,
     content: html`<p>${describePrivacy(privacy, plan.adapter.from, say.people)}</p>
-      <p>${inWords(costSentence(...noise), view.language)}</p>
-      ${labels ? html`<p>${inWords(sentence('noise.described', { labels }), view.language)}</p>` : null}
+      <p>${renderMessage(costSentence(...noise), view.language)}</p>
+      ${labels ? html`<p>${renderMessage(sentence('noise.described', { labels }), view.language)}</p>` : null}
       ${tableUnder(view, table)}`,
   });
 }

@@ -1,18 +1,18 @@
 // Renders what determined the results: the approved plan, warnings, the machine and software versions. This is enough to repeat the run.
 
 import { areEpochsOpen, integerBits, plannedRecipe } from '../../common/schemas/results/run-events.ts';
-import { noteInWords } from '../../common/i18n/note-words.ts';
+import { renderNote } from '../../common/i18n/note-messages.ts';
 import { isReadWhole } from '../../common/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
 import { html, type Html } from '../html-escape.ts';
 import { combinedBy, type RunView } from '../run-view.ts';
-import { describeSplit } from '../report-words.ts';
+import { describeSplit } from '../report-messages.ts';
 import { card, definitions, type Definition } from '../tables.ts';
 import { optionRows } from '../../common/options/recorded.ts';
-import { inWords, wordsFor } from '../../common/i18n/sentence.ts';
+import { renderMessage, messageFor } from '../../common/i18n/sentence.ts';
 import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
-import { typeSentence, formWords } from '../../common/i18n/form-words.ts';
-import { sayStages, stageWords } from '../../common/i18n/stage-words.ts';
+import { typeSentence, formMessages } from '../../common/i18n/form-messages.ts';
+import { sayStages, stageMessages } from '../../common/i18n/stage-messages.ts';
 
 type Rows = readonly Definition[];
 
@@ -62,8 +62,8 @@ function dataGroup(view: RunView): Html {
 
 function optionsOf({ language }: RunView, ...of: Parameters<typeof optionRows>): Rows {
   return optionRows(...of).map(([name, value]) => [
-    inWords(name, language),
-    inWords(value ?? { code: 'values.yes' }, language),
+    renderMessage(name, language),
+    renderMessage(value ?? { code: 'values.yes' }, language),
   ]);
 }
 
@@ -117,15 +117,15 @@ function trainingGroup(view: RunView): Html {
 export function stagesCard({ outcome, language }: RunView): Html | null {
   const lines = sayStages(outcome, language).map((line) => html`<p>${line}</p>`);
   if (lines.length === 0) return null;
-  return card({ id: 'stages', heading: stageWords[language].title, help: null, content: html`${lines}` });
+  return card({ id: 'stages', heading: stageMessages[language].title, help: null, content: html`${lines}` });
 }
 
 export function planCard(view: RunView): Html {
   const { form } = view.plan.data;
   // The linear extractor uses neither the language model nor the training settings.
-  const fields = form?.fields.map((field) => [field.name, inWords(typeSentence(field), view.language)] as const);
+  const fields = form?.fields.map((field) => [field.name, renderMessage(typeSentence(field), view.language)] as const);
   const columns = fields
-    ? [dataGroup(view), group(formWords[view.language].fields, fields)]
+    ? [dataGroup(view), group(formMessages[view.language].fields, fields)]
     : [[modelGroup(view), adapterGroup(view)], dataGroup(view), trainingGroup(view)];
   return card({
     id: 'plan',
@@ -175,7 +175,7 @@ export function warningNotes({ warnings: all, plan, language, say: { page } }: R
   const args = { count: truncated, all: train + validation + test, maxTokens };
   const items = warnings.map(({ code, message, note }) => {
     const isStored = language === 'en' && !interimWarningCodes.has(code);
-    const own = isStored ? null : note ? noteInWords(note, language) : wordsFor(`remarks.${code}`, args, language);
+    const own = isStored ? null : note ? renderNote(note, language) : messageFor(`remarks.${code}`, args, language);
     return html`<li>
       ${cautionMark}<span><b>${page.note}</b> ${own ?? html`<span lang="en">${message}</span>`}</span>
     </li>`;

@@ -1,6 +1,6 @@
 // Explains why a hospital's relay could not connect and how to fix it. The messages never contain proxy credentials.
 
-import { inWords, sentence } from '../../common/i18n/sentence.ts';
+import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 import { basicLogin } from './proxy-address.ts';
 
 export type WhyUnreached = { readonly code: 'server-unreachable' | 'proxy-login'; readonly message: string };
@@ -29,7 +29,10 @@ export function explainLogin(
   const { host } = new URL(server);
   const isKnown = schemes.length === 0 || schemes.some((scheme) => scheme.toLowerCase() === 'basic');
   const cause = basicLogin(url) === null ? 'proxy-password' : 'proxy-password-wrong';
-  const found = inWords(sentence(`networkChecks.server.failed.${cause}`, { proxy: shown, host })).replace(/\.$/, '');
+  const found = renderMessage(sentence(`networkChecks.server.failed.${cause}`, { proxy: shown, host })).replace(
+    /\.$/,
+    '',
+  );
   return {
     code: 'proxy-login',
     message: isKnown

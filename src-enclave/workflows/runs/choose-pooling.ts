@@ -6,7 +6,7 @@ import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import { choosePooling, declaredPooling } from '../../ml/model/heads/declared-pooling.ts';
 import { sentencePoolingSchema } from '../../common/options/pooling.ts';
-import { noteOf, type DataNote } from '../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../common/i18n/note-messages.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
 
 /**

@@ -4,7 +4,7 @@
 import { workerPool } from '../../common/base/parallel/worker-pool.ts';
 import { createHash } from 'node:crypto';
 import { expectDefined } from '../../common/base/expect.ts';
-import { failureFor, failureWith, phrase } from '../../common/i18n/failure-words.ts';
+import { failureFor, failureWith, phrase } from '../../common/i18n/failure-messages.ts';
 import { createRandom } from '../../common/base/random.ts';
 import { partitionByHash } from '../../data/rows/by-hash.ts';
 import { summariseLabels, suppressed } from '../../data/rows/label-summary.ts';
@@ -18,7 +18,7 @@ import type { Executor } from '../../ml/engine/executor.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import { isPromptMethod, type ModelDefinition } from '../../ml/model/model-definition.ts';
 import { poolingNote, withPooling } from './choose-pooling.ts';
-import type { DataNote } from '../../common/i18n/note-words.ts';
+import type { DataNote } from '../../common/i18n/note-messages.ts';
 import type { RunPlan } from '../../common/schemas/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../common/options/run-options.ts';
 import { fingerprintTexts, type EncodedText } from '../../ml/training/batching/encode.ts';

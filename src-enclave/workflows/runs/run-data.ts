@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expectDefined } from '../../common/base/expect.ts';
 import { assetPath } from '../../common/base/assets.ts';
 import { Failure } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { ReadingReport } from '../../data/rows/label-summary.ts';
 import { matchLabels } from '../../data/rows/match-labels.ts';
 import { loadDataset, type DatasetOptions, type Example, type TaskDataset } from '../../data/rows/task-data.ts';
@@ -22,7 +22,7 @@ import {
 } from '../../common/schemas/datasets/samples.ts';
 import type { AccessRequest, OpenDataset, OpenDatasets } from '../../data/registry/dataset-access.ts';
 import { isGenerative, hasFields, hasLabelSets } from '../../common/schemas/tasks/index.ts';
-import { noteOf } from '../../common/i18n/note-words.ts';
+import { noteOf } from '../../common/i18n/note-messages.ts';
 import { loadForms } from '../../data/forms/load-forms.ts';
 import { inForm } from '../../data/forms/in-form.ts';
 import { expectFilesAllowed } from '../../data/registry/registration-rule.ts';

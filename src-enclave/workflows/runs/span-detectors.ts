@@ -3,7 +3,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { namesIdentifiers, type SecondDetector } from '../../data/identifiers/second-detector.ts';
 import { readSidecar } from '../../ml/model/adapters/adapter-files.ts';
 import { hasOffsets } from '../../common/schemas/tasks/index.ts';

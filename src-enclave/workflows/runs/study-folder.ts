@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { dataFolders } from '../../common/base/data-root.ts';
 import { Failure, hasCode, orFail } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { jsonOrNull, parseJsonBytes } from '../../common/base/json.ts';
 import { readIfThere } from '../../common/base/read-if-exists.ts';

@@ -2,7 +2,7 @@
 // that the other began.
 
 import { dataFolders } from '../../common/base/data-root.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { readInvitation } from '../../security/channel/invitation.ts';
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import {

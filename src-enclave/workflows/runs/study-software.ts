@@ -17,7 +17,7 @@ import {
 } from '../../security/attestation/policy-software.ts';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { orFail, whileDoing } from '../../common/base/failure.ts';
-import { failureFor } from '../../common/i18n/failure-words.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { readTextIfThere } from '../../common/base/read-if-exists.ts';
 import { ownRelease, type Release } from '../../common/base/release.ts';
 import type { CheckedInvitation } from '../../security/channel/invitation.ts';

@@ -5,7 +5,7 @@ import { publicCode, settingsSchema } from '../../../src-main/contract/index.ts'
 import { DataTable } from '../../components/data-table.tsx';
 import { Link } from '../../components/link.tsx';
 import { formatPlace } from '../../app/places.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import type { ActivityRow } from './activity-rows.ts';
@@ -72,7 +72,7 @@ export function ActivityTable({ rows, toolbar }: ActivityTableProps): ReactEleme
  */
 function useObjectWords(): (row: ActivityRow) => string {
   const { t, say } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const runs = useApp((state) => state.runs);
   const names = new Map((runs ?? []).map((run) => [run.id, words.name(run)]));
   return ({ kind, object }) => {

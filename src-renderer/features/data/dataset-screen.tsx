@@ -2,7 +2,7 @@
 // never rows.
 
 import { useState, type ReactElement } from 'react';
-import { noteInWords, type DatasetEntry } from '../../../src-main/contract/index.ts';
+import { renderNote, type DatasetEntry } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -25,7 +25,7 @@ import { DatasetNeeds, GivePermission } from './give-permission.tsx';
 import { LineageCard, VersionsCard } from './lineage-card.tsx';
 import { MisreadNote } from './misread-note.tsx';
 import { NextStep } from './next-step.tsx';
-import { PermissionLine, usePermissionWords } from './permission-verdict.tsx';
+import { PermissionLine, usePermissionMessages } from './permission-verdict.tsx';
 import { PrivacyCard } from './privacy-card.tsx';
 import { VaultUnlock } from './vault-forms.tsx';
 import { TestRunButton } from '../generate/test-run-button.tsx';
@@ -111,7 +111,7 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
           figure: format.count((filled?.rows ?? rowsLeft)[part]),
         }))}
       />
-      {filled && <Note>{noteInWords({ code: 'forms-unfilled', args: { count: filled.unfilled } }, language)}</Note>}
+      {filled && <Note>{renderNote({ code: 'forms-unfilled', args: { count: filled.unfilled } }, language)}</Note>}
       <PermissionsCard entry={entry} />
       <div className="split">
         <FactsCard card={card} withdrawn={withdrawn} />
@@ -127,7 +127,7 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
 
 function PermissionsCard({ entry }: { readonly entry: DatasetEntry }): ReactElement {
   const { t } = useTexts();
-  const words = usePermissionWords();
+  const words = usePermissionMessages();
   const [isGiving, setGiving] = useState(false);
   return (
     <Card

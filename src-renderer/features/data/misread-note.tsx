@@ -1,7 +1,7 @@
 // Warns that an older version of Cloister may have misread a dataset's file, and explains how to fix that.
 
 import type { ReactElement } from 'react';
-import { noteInWords, type DatasetEntry } from '../../../src-main/contract/index.ts';
+import { renderNote, type DatasetEntry } from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -12,7 +12,7 @@ export function MisreadNote({ entry: { card, misread } }: { readonly entry: Data
     <Note tone="caution" title={t('data.card.misread')}>
       <ul className="misread-list">
         {misread.map((note) => (
-          <li key={note.code}>{noteInWords(note, language) ?? note.message}</li>
+          <li key={note.code}>{renderNote(note, language) ?? note.message}</li>
         ))}
       </ul>
       {t('data.card.misreadRemedy', { file: card.source.fileName })}

@@ -7,7 +7,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 
 type PermissionWords = (permission: Permission) => string;
 
-export function usePermissionWords(): PermissionWords {
+export function usePermissionMessages(): PermissionWords {
   const { t, format } = useTexts();
   return (permission) => {
     // `untilMs` is exclusive, so one millisecond is subtracted to get the last valid day.
@@ -21,7 +21,7 @@ export function usePermissionWords(): PermissionWords {
 
 export function PermissionVerdict({ entry }: { readonly entry: DatasetEntry }): ReactElement {
   const { t } = useTexts();
-  const words = usePermissionWords();
+  const words = usePermissionMessages();
   const all = entry.permissions.map(({ permission }) => permission);
   const permitted = all.filter((one) => one.kind === 'permitted').toSorted((a, b) => b.untilMs - a.untilMs)[0];
   const shown = permitted ?? all.at(-1);

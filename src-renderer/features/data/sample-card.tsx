@@ -7,7 +7,7 @@ import { DataTable } from '../../components/data-table.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { Tag } from '../../components/tag.tsx';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { HashValue } from '../models/hash-value.tsx';
@@ -41,7 +41,7 @@ function DatasetsTable({ datasets }: { readonly datasets: readonly Dataset[] }):
     used: format.count(columnsUsed.length),
     all: format.count(columns.length),
   });
-  const words = useRunWords();
+  const words = useRunMessages();
   const runs = useApp((state) => state.runs);
   const usedIn = (dataset: Dataset): string => {
     // The cell stays empty until the runs have loaded.
@@ -105,7 +105,7 @@ function DatasetCard({ dataset }: { readonly dataset: Dataset }): ReactElement {
       ? label
       : t('data.detail.answerValue', { answer: t(`data.answers.${answer}`), label });
   });
-  const name = useRunWords().data(dataset.id);
+  const name = useRunMessages().data(dataset.id);
   return (
     <Card title={name} help={t('data.detail.title')}>
       <div className="stack">

@@ -21,7 +21,7 @@ export function VaultUnlock(): ReactElement {
   const failure = useApp((state) => state.vaultFailure);
   const { fields, open, isPending } = useVaultFields();
   if (vault === null) return <Unread failure={failure} shapes={['lines']} />;
-  const words = formWords[vault.state === 'locked' ? 'unlock' : vault.isKeystoreAvailable ? 'keystore' : 'create'];
+  const words = formMessages[vault.state === 'locked' ? 'unlock' : vault.isKeystoreAvailable ? 'keystore' : 'create'];
   return (
     <Card title={t(words.title)}>
       <Form className="stack loose vault-form" onSubmit={() => void open()}>
@@ -37,7 +37,7 @@ export function VaultUnlock(): ReactElement {
   );
 }
 
-const formWords = {
+const formMessages = {
   unlock: { title: 'governance.vault.lockedTitle', text: 'governance.vault.locked', button: 'governance.vault.unlock' },
   create: { title: 'governance.vault.newTitle', text: null, button: 'governance.vault.create' },
   keystore: { title: 'governance.vault.firstTitle', text: 'governance.vault.first', button: 'common.proceed' },

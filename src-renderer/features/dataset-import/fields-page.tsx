@@ -22,7 +22,7 @@ import { columnCounts, problemsOf, usesFor, withUse } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
 import { LabelNamesCard, LabelValuesCard } from './label-values-card.tsx';
 import { PreviewDialog } from './preview-dialog.tsx';
-import { useProblemWords } from './problem-words.ts';
+import { useProblemMessages } from './problem-messages.ts';
 import { RecordIdSelect } from './record-id-select.tsx';
 import { SchemaCard } from './schema-card.tsx';
 import type { PageProps } from './page-props.ts';
@@ -35,7 +35,7 @@ type Column = SourceFacts['columns'][number];
 
 export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, frame }: PageProps): ReactElement {
   const { t, format } = useTexts();
-  const words = useProblemWords();
+  const words = useProblemMessages();
   const [isPreviewing, setPreviewing] = useState(false);
   const { columns, recordId } = forms.fields;
   const all = view.facts.source?.columns ?? [];

@@ -23,7 +23,7 @@ import { ImportFrame } from './import-frame.tsx';
 import { problemsOf } from './import-forms.ts';
 import { ModelCard } from './model-card.tsx';
 import { PatternsCard } from './patterns-card.tsx';
-import { useProblemWords } from './problem-words.ts';
+import { useProblemMessages } from './problem-messages.ts';
 import { ImportReading } from './reading-check.tsx';
 import { ReadingNotes } from './reading-notes.tsx';
 import { ReviewDialog } from './review-dialog.tsx';
@@ -36,7 +36,7 @@ const refusing = new Set(['language-not-covered']);
 export function IdentifiersPage(props: PageProps): ReactElement {
   const { view, forms, change, next, save, isSaving, frame } = props;
   const { t, say, format } = useTexts();
-  const words = useProblemWords();
+  const words = useProblemMessages();
   const choices = useDecisionChoices();
   const [reviewed, setReviewed] = useState<ReadingFacts['identifiers'][number] | null>(null);
   const { reading } = view.facts;

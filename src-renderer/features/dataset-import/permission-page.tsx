@@ -22,13 +22,13 @@ import { approvalsFor, firstDay, momentOf, recordDates, studiesOf } from '../gov
 import { UseFields } from '../governance/use-fields.tsx';
 import { dateProblem, isWhole, problemsOf } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
-import { useProblemWords } from './problem-words.ts';
+import { useProblemMessages } from './problem-messages.ts';
 import type { PageProps } from './page-props.ts';
 
 export function PermissionPage(props: PageProps): ReactElement {
   const { view, forms, change, next, isSaving, frame } = props;
   const { t } = useTexts();
-  const words = useProblemWords();
+  const words = useProblemMessages();
   const { permission } = forms;
   const set = (changed: Partial<PermissionForm>): void => change({ permission: { ...permission, ...changed } });
   const isReady = permission.when !== null && isWhole('permission', forms);
@@ -102,7 +102,7 @@ export function PermissionFields({ form, onChange }: FieldsProps): ReactElement 
   const records = useApp((state) => state.governanceRecords) ?? [];
   const studies = studiesOf(records);
   const study = studies.find(({ id }) => id === form.study) ?? null;
-  const words = useProblemWords();
+  const words = useProblemMessages();
   const wrongDate = dateProblem(form, records);
   const approvals = approvalsFor(records, form.study);
   const chooseStudy = (id: string): void => onChange({ study: id, approval: null, validUntil: '' });

@@ -24,7 +24,7 @@ import { keepImport, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useVaultFields } from '../data/vault-forms.tsx';
 import { chooseForTestRun } from '../test-run/test-run-store.ts';
-import { useNoteWords, useProblemWords } from './problem-words.ts';
+import { useNoteMessages, useProblemMessages } from './problem-messages.ts';
 import { quickStartAnswers, type QuickStart } from './quick-start-answers.ts';
 import { RecordIdSelect } from './record-id-select.tsx';
 import { SourceRefused } from './source-choosing.tsx';
@@ -57,8 +57,8 @@ export async function beginImport(
 
 export function QuickStartForm({ view, ticket, reading, readingChoice }: QuickStartFormProps): ReactElement {
   const { t } = useTexts();
-  const problemWords = useProblemWords();
-  const noteWords = useNoteWords();
+  const problemWords = useProblemMessages();
+  const noteWords = useNoteMessages();
   const vault = useVaultFields();
   const [description, setDescription] = useState('');
   const [labelLine, setLabelLine] = useState<string>(t('labelling.source.usual'));

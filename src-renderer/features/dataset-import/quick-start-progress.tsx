@@ -14,14 +14,14 @@ import { keepImport, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Loading } from '../frame/loading.tsx';
 import { Discard } from './import-frame.tsx';
-import { useProblemWords } from './problem-words.ts';
+import { useProblemMessages } from './problem-messages.ts';
 import { ImportReading } from './reading-check.tsx';
 import { ReadingNotes } from './reading-notes.tsx';
 import { WorkLine } from './work-line.tsx';
 
 export function QuickStartProgress({ view }: { readonly view: ImportView }): ReactElement {
   const { t } = useTexts();
-  const words = useProblemWords();
+  const words = useProblemMessages();
   const { id, facts, state, failure } = view;
   const { reading, source } = facts;
   const { identifiers } = view.answers;

@@ -15,7 +15,7 @@ import { Checkbox } from '../../components/checkbox.tsx';
 import { Note } from '../../components/note.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { PreviewDialog } from './preview-dialog.tsx';
-import { useNoteWords } from './problem-words.ts';
+import { useNoteMessages } from './problem-messages.ts';
 
 const maxLabelsShown = 12;
 
@@ -45,7 +45,7 @@ type DoubtsProps = {
 
 export function Doubts({ notes, isConfirmed, onConfirm, action }: DoubtsProps): ReactElement | null {
   const { t } = useTexts();
-  const words = useNoteWords();
+  const words = useNoteMessages();
   const doubts = notes.filter(isDoubt);
   if (doubts.length === 0) return null;
   return (

@@ -4,12 +4,12 @@ import type { ReactElement } from 'react';
 import { isDoubt, type ReadingFacts } from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useNoteWords, useRowErrorWords } from './problem-words.ts';
+import { useNoteMessages, useRowErrorMessages } from './problem-messages.ts';
 
 export function ReadingNotes({ reading }: { readonly reading: ReadingFacts }): ReactElement {
   const { t, format } = useTexts();
-  const errorWords = useRowErrorWords();
-  const noteWords = useNoteWords();
+  const errorWords = useRowErrorMessages();
+  const noteWords = useNoteMessages();
   // Unreadable rows get their own note, with line numbers, and so do doubts about the reading.
   const notes = reading.notes.filter((note) => note.code !== 'row-errors' && !isDoubt(note));
   const firstErrors = reading.firstRowErrors.slice(0, 5);

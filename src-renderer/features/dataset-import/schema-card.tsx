@@ -15,14 +15,14 @@ import { FieldEditor } from '../forms/field-editor.tsx';
 import { FormFields } from '../forms/form-fields.tsx';
 import { SchemaButton } from '../forms/schema-pick.tsx';
 import type { PageProps } from './page-props.ts';
-import { useNoteWords } from './problem-words.ts';
+import { useNoteMessages } from './problem-messages.ts';
 import { withSchema } from './schema-answer.ts';
 
 type SchemaCardProps = Pick<PageProps, 'view' | 'forms' | 'change' | 'whileSaving'>;
 
 export function SchemaCard({ view, forms, change, whileSaving }: SchemaCardProps): ReactElement | null {
   const { t } = useTexts();
-  const noteWords = useNoteWords();
+  const noteWords = useNoteMessages();
   const [error, setError] = useState<string>();
   const newest = useRef(forms.fields);
   useEffect(() => {

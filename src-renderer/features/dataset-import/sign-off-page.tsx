@@ -22,14 +22,14 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { studiesOf } from '../governance/record-facts.ts';
 import { ImportFrame } from './import-frame.tsx';
 import { Draft } from './permission-page.tsx';
-import { useProblemWords } from './problem-words.ts';
+import { useProblemMessages } from './problem-messages.ts';
 import { WorkLine } from './work-line.tsx';
 import type { PageProps } from './page-props.ts';
 
 export function SignOffPage(props: PageProps): ReactElement {
   const { view, forms, change, save, isSaving, frame } = props;
   const { t } = useTexts();
-  const words = useProblemWords();
+  const words = useProblemMessages();
   const form = forms['sign-off'];
   const needsSecond = needsSecondSignature(view);
   const second = form.secondName ?? view.answers.identifiers?.override?.confirmedBy ?? '';

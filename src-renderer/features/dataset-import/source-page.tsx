@@ -22,7 +22,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { FirstRowsCard } from './first-rows.tsx';
 import { ImportFrame } from './import-frame.tsx';
 import { isWhole } from './import-forms.ts';
-import { useNoteWords } from './problem-words.ts';
+import { useNoteMessages } from './problem-messages.ts';
 import { SheetSelect } from './sheet-select.tsx';
 import type { PageProps } from './page-props.ts';
 
@@ -148,7 +148,7 @@ const delimiterNames = ['comma', 'semicolon', 'tab', 'pipe'] as const;
 
 function Found({ source, form, onChange }: FoundProps): ReactElement {
   const { t, say, format, language } = useTexts();
-  const noteWords = useNoteWords();
+  const noteWords = useNoteMessages();
   const { kind, encoding, delimiter, hasHeader, notes } = source;
   const delimiterName = delimiterNames.find((name) => delimiters[name] === delimiter);
   return (

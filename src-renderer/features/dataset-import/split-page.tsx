@@ -23,7 +23,7 @@ import { LabelCountsTable } from '../data/answers-table.tsx';
 import { FormCard } from '../forms/form-fields.tsx';
 import { problemsOf } from './import-forms.ts';
 import { ImportFrame } from './import-frame.tsx';
-import { useProblemWords, useRowErrorWords } from './problem-words.ts';
+import { useProblemMessages, useRowErrorMessages } from './problem-messages.ts';
 import { WorkLine } from './work-line.tsx';
 import type { PageProps } from './page-props.ts';
 
@@ -40,7 +40,7 @@ function shareOf({ split }: ImportAnswer<'split'>): Share | null {
 
 export function SplitPage({ view, forms, change, next, save, isSaving, frame }: PageProps): ReactElement {
   const { t } = useTexts();
-  const words = useProblemWords();
+  const words = useProblemMessages();
   const { split } = view.facts;
   const problems = problemsOf('split', view, forms);
   const first = problems.find(({ isBlocking }) => isBlocking);
@@ -197,7 +197,7 @@ function CostCard({ view }: { readonly view: ImportView }): ReactElement | null 
 
 function ReadCard({ view }: { readonly view: ImportView }): ReactElement | null {
   const { t, format } = useTexts();
-  const errorWords = useRowErrorWords();
+  const errorWords = useRowErrorMessages();
   const { reading, split } = view.facts;
   if (reading === null) return null;
   const { lengths, firstRowErrors } = reading;

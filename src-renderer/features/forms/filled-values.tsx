@@ -1,7 +1,7 @@
 // Shows the form that a model filled from a typed text.
 
 import type { ReactElement } from 'react';
-import { formWords, type FilledForm, type FilledValue } from '../../../src-main/contract/index.ts';
+import { formMessages, type FilledForm, type FilledValue } from '../../../src-main/contract/index.ts';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useAnnounce } from '../../components/use-announce.ts';
@@ -9,9 +9,9 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { MarkedLetter } from './marked-letter.tsx';
 
 /** Returns a function that writes a value with its unit, in the user's language. */
-export function useValueWords(): (filled: Pick<FilledValue, 'field' | 'value'>) => string {
+export function useValueMessages(): (filled: Pick<FilledValue, 'field' | 'value'>) => string {
   const { language } = useTexts();
-  const words = formWords[language].values;
+  const words = formMessages[language].values;
   return ({ field, value }) => {
     if (value === null) return words.notStated;
     if (typeof value !== 'number') return typeof value === 'string' ? value : value ? words.yes : words.no;
@@ -22,8 +22,8 @@ export function useValueWords(): (filled: Pick<FilledValue, 'field' | 'value'>) 
 
 export function FilledValues({ filled }: { readonly filled: FilledForm }): ReactElement {
   const { t, format, language } = useTexts();
-  const valueWords = useValueWords();
-  const { heads, doubts } = formWords[language];
+  const valueWords = useValueMessages();
+  const { heads, doubts } = formMessages[language];
   useAnnounce(filled.values.map((one) => `${one.field.name}: ${valueWords(one)}`).join(', '), { topic: 'try it' });
   return (
     <>

@@ -3,8 +3,8 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactElement, type ReactNode } from 'react';
 import {
   entryOf,
-  formWords,
-  inWords,
+  formMessages,
+  renderMessage,
   typedValue,
   typeSentence,
   type FormToReview,
@@ -16,7 +16,7 @@ import { Tag } from '../../components/tag.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FormsKeeper } from '../dataset-import/forms-keeper.ts';
-import { useValueWords } from './filled-values.tsx';
+import { useValueMessages } from './filled-values.tsx';
 import { MarkedLetter } from './marked-letter.tsx';
 
 type Entry = { readonly name: string; readonly entry: string };
@@ -116,8 +116,8 @@ type ValueFieldProps = {
 function ValueField({ filled, entry, isInvalid, onChange }: ValueFieldProps): ReactElement {
   const { t, format, language } = useTexts();
   const { field, value, score, review, isHidden } = filled;
-  const valueWords = useValueWords();
-  const { values: words, doubts } = formWords[language];
+  const valueWords = useValueMessages();
+  const { values: words, doubts } = formMessages[language];
   const name = field.title ?? field.name;
   const help =
     field.description || isHidden || score ? (
@@ -137,7 +137,7 @@ function ValueField({ filled, entry, isInvalid, onChange }: ValueFieldProps): Re
   if (field.type !== 'category' && field.type !== 'boolean')
     return (
       <TextField
-        label={`${name} (${inWords(typeSentence(field), language)})`}
+        label={`${name} (${renderMessage(typeSentence(field), language)})`}
         value={entry}
         maxLength={200}
         help={help}

@@ -13,7 +13,7 @@ import { detailOf, failureOf } from '../../app/failures.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useVaultFields } from '../data/vault-forms.tsx';
-import { useNoteWords } from '../dataset-import/problem-words.ts';
+import { useNoteMessages } from '../dataset-import/problem-messages.ts';
 import { quickStartAnswers } from '../dataset-import/quick-start-answers.ts';
 import {
   beginImport,
@@ -34,7 +34,7 @@ type Definition = { readonly schema: SchemaFile; readonly valueColumns: readonly
 /** Returns the card in which the form is defined, and `define`, which returns the definition unless a field has a problem. */
 function useDefinition({ view, isSample }: OwnSource, others: string[], isAsked: boolean) {
   const { t, format } = useTexts();
-  const noteWords = useNoteWords();
+  const noteWords = useNoteMessages();
   const [drafts, setDrafts] = useState<readonly FieldDraft[]>(isSample ? sampleFields : [newField]);
   const [file, setFile] = useState<SchemaFile | null>(null);
   const [refusal, setRefusal] = useState<string>();
@@ -132,7 +132,7 @@ function formAnswers({ schema, valueColumns }: Definition, { isSample }: OwnSour
 export function FormStart({ source }: { readonly source: OwnSource }): ReactElement {
   const { t } = useTexts();
   const { view, ticket, reading } = source;
-  const [noteWords, vault, knownName] = [useNoteWords(), useVaultFields(), useKnownName()];
+  const [noteWords, vault, knownName] = [useNoteMessages(), useVaultFields(), useKnownName()];
   const [typedName, setTypedName] = useState<string | null>(null);
   const [chosen, setChosen] = useState<Partial<Columns>>({});
   const [isAsked, setAsked] = useState(false);

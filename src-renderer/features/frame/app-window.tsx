@@ -13,7 +13,7 @@ import { formatPlace, go, usePlace, type Place } from '../../app/places.ts';
 import { homeRun, liveRun } from '../../app/run-facts.ts';
 import { connectionSummaryOf, homeStudy } from '../../app/study-facts.ts';
 import { allStudies, findStudy } from '../../app/study-roles.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useIsNewHere } from '../home/waiting-card.tsx';
@@ -111,7 +111,7 @@ export function AppWindow(): ReactElement {
 
 function useTitle(isWelcome: boolean): { readonly title: string; readonly isSimulated: boolean } {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const place = usePlace((state) => state.place);
   const runs = useApp((state) => state.runs);
   const startedAtMs = useApp(({ info }) => info?.startedAtMs ?? null);

@@ -14,7 +14,7 @@ import { api } from '../../app/api.ts';
 import { withoutEntry } from '../../app/app-state.ts';
 import { attempt, succeeds } from '../../app/attempt.ts';
 import { go, usePlace } from '../../app/places.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { appStore, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { ExportFormatDialog, type Exportable } from './export-dialog.tsx';
@@ -73,7 +73,7 @@ export function RunDialogs(): ReactElement | null {
 
 function RenameDialog({ id }: { readonly id: string }): ReactElement {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const run = useApp(({ runs }) => runs?.find((one) => one.id === id) ?? null);
   const [name, setName] = useState(() => (run === null ? '' : words.title(run)));
   const rename = async (): Promise<void> => {
@@ -113,7 +113,7 @@ function RenameDialog({ id }: { readonly id: string }): ReactElement {
 
 function ExportDialog({ what, ids }: { readonly what: ExportedThing; readonly ids: readonly string[] }): ReactElement {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const runs = useApp((state) => state.runs) ?? [];
   const [chosen, setChosen] = useState(ids[0] ?? null);
   const save = async (): Promise<void> => {
@@ -178,7 +178,7 @@ function StopDialog({ id }: { readonly id: string }): ReactElement {
 
 function DeleteDialog({ id }: { readonly id: string }): ReactElement {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const run = useApp(({ runs }) => runs?.find((one) => one.id === id) ?? null);
   const name = run === null ? id : words.name(run);
   const remove = (): void => {

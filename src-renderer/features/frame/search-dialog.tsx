@@ -8,7 +8,7 @@ import { SearchField } from 'react-aria-components/SearchField';
 import { create } from 'zustand';
 import { Dialog } from '../../components/dialog.tsx';
 import { go, type Place } from '../../app/places.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { allStudies } from '../../app/study-roles.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -25,7 +25,7 @@ const places = ['home', 'data', 'studies', 'runs', 'models', 'activity', 'settin
 
 function useEverything(): readonly Found[] {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const runs = useApp((state) => state.runs) ?? [];
   const studies = useApp((state) => state.studies);
   const offices = useApp((state) => state.offices);

@@ -12,14 +12,14 @@ import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { PermissionLine, usePermissionWords } from '../data/permission-verdict.tsx';
+import { PermissionLine, usePermissionMessages } from '../data/permission-verdict.tsx';
 import { studiesOf } from './record-facts.ts';
 
 type Asked = { readonly what: 'withdraw' | 'sign'; readonly consent: Consent };
 
 export function ConsentsCard(): ReactElement | null {
   const { t, format } = useTexts();
-  const words = usePermissionWords();
+  const words = usePermissionMessages();
   const governanceRecords = useApp((state) => state.governanceRecords) ?? [];
   const registered = useApp((state) => state.registered) ?? [];
   const [asked, setAsked] = useState<Asked | null>(null);

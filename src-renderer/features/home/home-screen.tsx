@@ -7,7 +7,7 @@ import { PageHeader } from '../../components/page-header.tsx';
 import { homeRun } from '../../app/run-facts.ts';
 import { homeStudy, isBeforeRun } from '../../app/study-facts.ts';
 import { rolesOfHospital } from '../../app/study-roles.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { readAll, useApp, useRunRecord } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { startSample } from '../frame/run-commands.ts';
@@ -74,7 +74,7 @@ function HomeOfStudy({ study }: { readonly study: StudyView }): ReactElement {
 
 function HomeOfRun({ id }: { readonly id: string }): ReactElement {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const { record, failure, retry } = useRunRecord(id);
   if (record === null) return <HomeUnread failure={failure} onRetry={retry} />;
   const { summary } = record;

@@ -8,8 +8,8 @@ import { KeyFigures } from '../../components/key-figures.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { StatusLine } from '../../components/status-line.tsx';
 import { go } from '../../app/places.ts';
-import { useResultWords } from '../../app/result-words.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { startSample } from '../frame/run-commands.ts';
@@ -68,8 +68,8 @@ function useReadyWords(): string | null {
 
 function LastResult({ run }: { readonly run: RunSummary }): ReactElement {
   const { t, format } = useTexts();
-  const results = useResultWords();
-  const words = useRunWords();
+  const results = useResultMessages();
+  const words = useRunMessages();
   const said = results.finding(findingOf(run));
   const when = t('home.idle.lastWhen', {
     run: words.title(run),

@@ -7,7 +7,7 @@ import { Note } from '../../components/note.tsx';
 import { PageHeader, type Crumb } from '../../components/page-header.tsx';
 import { go } from '../../app/places.ts';
 import { isLive } from '../../app/run-facts.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useThrottled } from '../../app/use-throttled.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { acceleratorState } from '../runs/accelerator-state.ts';
@@ -138,7 +138,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
 
 function RunSubline({ record }: { readonly record: RunRecord }): ReactElement {
   const { t, format } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const { summary, now, plan } = record;
   const time = format.time(summary.createdAtMs, false);
   if (plan === null) return <>{t('home.sub.preparing', { time })}</>;

@@ -6,23 +6,23 @@ import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { go, type Place } from '../../app/places.ts';
 import { isLive } from '../../app/run-facts.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { allStudies } from '../../app/study-roles.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useStudyStatusWords } from '../studies/study-status-line.tsx';
+import { useStudyStatusMessages } from '../studies/study-status-line.tsx';
 import { stateKey } from '../studies/study-tag.tsx';
 import { nextSteps } from '../study-page/next-steps.ts';
 
 type Other = { readonly id: string; readonly name: string; readonly state: ReactNode; readonly place: Place };
 
 const StudySentence = ({ study }: { readonly study: StudyView }): string =>
-  useStudyStatusWords(study, Date.now()).firstLine;
+  useStudyStatusMessages(study, Date.now()).firstLine;
 
 /** @param shown The ID of the run or study that the page already features. */
 export function AlsoGoingOn({ shown }: { readonly shown?: string }): ReactElement | null {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const runs = useApp((state) => state.runs) ?? [];
   const studies = useApp((state) => state.studies);
   const offices = useApp((state) => state.offices);

@@ -11,12 +11,12 @@ import { go } from '../../app/places.ts';
 import { rowsOfRun } from '../../app/run-facts.ts';
 import { readAll, useApp } from '../../app/use-app.ts';
 import { useNow } from '../../app/use-now.ts';
-import { useResultWords } from '../../app/result-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { lastCombined, measureOfRun, runLines } from '../runs/run-lines.ts';
 import { resumeRun } from '../frame/run-commands.ts';
 import { runStatus, type Verdict } from './status-verdict.ts';
-import { useStatusWords } from './status-words.ts';
+import { useStatusMessages } from './status-messages.ts';
 
 const tones: Readonly<Record<Verdict, StatusTone>> = {
   preparing: 'preparing',
@@ -44,7 +44,7 @@ type RunStatusLineProps = {
 export function RunStatusLine({ record, hidesAction = false }: RunStatusLineProps): ReactElement {
   const { summary, now, roundRows } = record;
   const nowMs = useNow();
-  const words = useStatusWords('home.status');
+  const words = useStatusMessages('home.status');
   const enclave = useApp((state) => state.enclave);
   const link = useApp((state) => state.link);
   const rows = useApp(({ datasets }) => rowsOfRun(summary, datasets));
@@ -123,7 +123,7 @@ function useRoundAnnouncement(record: RunRecord): void {
     // eslint-disable-next-line react-hooks/exhaustive-deps
   }, [summary.id]);
   const measure = measureOfRun(record);
-  const results = useResultWords();
+  const results = useResultMessages();
   const combined = row === undefined ? null : lastCombined(runLines(record.points, measure));
   const values = {
     round: format.count(row?.round ?? 0),

@@ -6,7 +6,7 @@ import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Link } from '../../components/link.tsx';
 import { formatPlace, go, type Place } from '../../app/places.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useSeenResults } from '../../app/seen-results.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -55,7 +55,7 @@ async function act(item: WaitingItem): Promise<void> {
 /** @param shownRun The run that the page features, which has its own button to resume it. */
 export function WaitingForYou({ shownRun }: { readonly shownRun?: string }): ReactElement | null {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const seen = useSeenResults(({ ids }) => ids);
   const state = useApp(
     useShallow(({ studies, offices, runs, imports, registered, vault }) => ({

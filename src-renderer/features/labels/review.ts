@@ -1,7 +1,7 @@
 // The state that the parts of a dataset's table page share.
 
 import {
-  formWords,
+  formMessages,
   type DatasetCard,
   type PredictedValue,
   type ReviewSummary,
@@ -29,9 +29,9 @@ export function useLabelNames({ summary }: Review): (labels: readonly number[]) 
 }
 
 /** Returns a function that writes one value of a row. */
-export function useValueWords(): (value?: PredictedValue['value']) => string {
+export function useValueMessages(): (value?: PredictedValue['value']) => string {
   const { t, language } = useTexts();
-  const { yes, no, notStated } = formWords[language].values;
+  const { yes, no, notStated } = formMessages[language].values;
   return (value = null) => {
     if (typeof value === 'number')
       return value.toLocaleString(language, { useGrouping: false, maximumFractionDigits: 6 });

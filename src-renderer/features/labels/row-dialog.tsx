@@ -1,7 +1,7 @@
 // Opens one row of a dataset's table with its whole redacted text, so that its label or form can be corrected.
 
 import { useState, type ReactElement } from 'react';
-import { entryOf, inWords, typedValue, typeSentence, type TableRow } from '../../../src-main/contract/index.ts';
+import { entryOf, renderMessage, typedValue, typeSentence, type TableRow } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
@@ -13,7 +13,7 @@ import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { LabelPicker } from './label-picker.tsx';
 import { RowText } from './label-table.tsx';
-import { useValueWords, type Review } from './review.ts';
+import { useValueMessages, type Review } from './review.ts';
 
 type RowProps = { readonly review: Review; readonly row: TableRow };
 type RowDialogProps = RowProps & { readonly version: number; readonly title: string; readonly onClose: () => void };
@@ -32,7 +32,7 @@ export function RowLabel({ review, row }: RowProps): ReactElement {
 export function RowDialog(props: RowDialogProps): ReactElement {
   const { review, row, title, onClose } = props;
   const { t } = useTexts();
-  const word = useValueWords();
+  const word = useValueMessages();
   const { card, isEditable } = review;
   if (card.form !== undefined) return <FormDialog {...props} />;
   return (
@@ -59,7 +59,7 @@ export function RowDialog(props: RowDialogProps): ReactElement {
 
 function FormDialog({ review, row: { row, human, predicted }, version, title, onClose }: RowDialogProps): ReactElement {
   const { t, language } = useTexts();
-  const word = useValueWords();
+  const word = useValueMessages();
   const { dataset, form } = review.card;
   const { answer: text } = useCallResult(async () => await api.labels.text({ dataset, row }));
   const [typed, setTyped] = useState<Readonly<Record<number, string>>>({});
@@ -114,7 +114,7 @@ function FormDialog({ review, row: { row, human, predicted }, version, title, on
                 <TextField
                   key={field.name}
                   {...common}
-                  label={`${label} (${inWords(typeSentence(field), language)})`}
+                  label={`${label} (${renderMessage(typeSentence(field), language)})`}
                   maxLength={200}
                   error={isChecked && isInvalid ? t(`forms.review.invalid.${field.type}`) : undefined}
                 />

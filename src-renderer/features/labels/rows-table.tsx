@@ -17,13 +17,13 @@ import { Pager } from '../../components/table-tools.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { RowDialog, RowLabel } from './row-dialog.tsx';
-import { useValueWords, type Review } from './review.ts';
+import { useValueMessages, type Review } from './review.ts';
 
 type RowsTableProps = { readonly review: Review; readonly shown: TablePage; readonly onPage: (page: number) => void };
 
 export function RowsTable({ review, shown, onPage }: RowsTableProps): ReactElement {
   const { t, format } = useTexts();
-  const word = useValueWords();
+  const word = useValueMessages();
   const [opened, setOpened] = useState<number | null>(null);
   const { card, isEditable } = review;
   const open = shown.rows.find(({ row }) => row === opened);

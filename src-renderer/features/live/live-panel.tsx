@@ -9,7 +9,7 @@ import { Icon } from '../../components/icon.tsx';
 import { Meter } from '../../components/meter.tsx';
 import { VerdictShape } from '../../components/verdict-shape.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import type { ServerWords } from '../trust/two-sides.tsx';
+import type { ServerMessages } from '../trust/two-sides.tsx';
 import './live.css';
 
 const shapes = {
@@ -37,7 +37,7 @@ export type Lane = {
 
 type LivePanelProps = {
   readonly lanes: readonly Lane[];
-  readonly server: ServerWords;
+  readonly server: ServerMessages;
   readonly end?: ReactNode;
   readonly foot: string;
   /** The learning curve. */

@@ -8,7 +8,7 @@ import { MenuButton } from '../../components/menu-button.tsx';
 import { StatusLine } from '../../components/status-line.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { AccuracyCard } from '../runs/accuracy-card.tsx';
 import { styleOf } from '../runs/run-chart-data.ts';
@@ -18,7 +18,7 @@ const tamper = (id: string, tampering: Tampering | null): void => void attempt(a
 
 function useLanes({ summary, plan, now, links }: RunRecord): readonly Lane[] {
   const { t, format } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   // Only training in rounds gives each hospital a curve of its own, for which its name is the legend.
   const hasCurves = plan?.federation?.together !== 'steps' && plan?.federation?.split === undefined;
   return (plan?.federation?.hospitals ?? []).map(({ id, examples }, index): Lane => {

@@ -6,7 +6,7 @@ import { hospitalNameOf, type StudyRoles } from '../../app/study-roles.ts';
 import { useThrottled } from '../../app/use-throttled.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { hospitalsOf } from '../studies/hospitals-tab.tsx';
-import { useServerWords } from '../trust/two-sides.tsx';
+import { useServerMessages } from '../trust/two-sides.tsx';
 import { pads, usePads } from '../trust/use-pads.ts';
 import { LivePanel, type Lane } from './live-panel.tsx';
 import { ownLink } from './study-lanes.ts';
@@ -29,7 +29,7 @@ export function StudyPanel({ roles, children }: StudyPanelProps): ReactElement |
   const { t } = useTexts();
   const { study, terms } = roles;
   const book = usePadBook(study);
-  const verified = useServerWords(study);
+  const verified = useServerMessages(study);
   if (terms === null) return null;
   const lanes = hospitalsOf(roles).map(({ hospital: id, state }): Lane => {
     const name = hospitalNameOf(roles, id);

@@ -7,8 +7,8 @@ import { DataTable } from '../../components/data-table.tsx';
 import { Link } from '../../components/link.tsx';
 import { SimulatedTag } from '../../components/tag.tsx';
 import { formatPlace } from '../../app/places.ts';
-import { useResultWords } from '../../app/result-words.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { UseModelButton } from './use-model-button.tsx';
 import { useRoundsColumn } from '../runs/runs-table.tsx';
@@ -18,8 +18,8 @@ const runKey = ({ id }: RunSummary): string => id;
 
 export function AdaptersTable({ rows }: { readonly rows: readonly RunSummary[] }): ReactElement {
   const { t } = useTexts();
-  const words = useRunWords();
-  const results = useResultWords();
+  const words = useRunMessages();
+  const results = useResultMessages();
   const roundsColumn = useRoundsColumn();
   const accuracyCell = (run: RunSummary): ReactNode => {
     const accuracy = results.brief(mainMetrics(run));

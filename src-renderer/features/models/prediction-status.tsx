@@ -1,7 +1,7 @@
 // Shows the progress and outcome of a batch prediction. It shows counts only, never the file's texts.
 
 import type { ReactElement } from 'react';
-import { noteInWords, sayPredicted, type PredictionState } from '../../../src-main/contract/index.ts';
+import { renderNote, sayPredicted, type PredictionState } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
 import { ProgressLine } from '../../components/progress-line.tsx';
@@ -58,7 +58,7 @@ export function PredictionStatus({ prediction, blockedReason }: PredictionStatus
 function Predicted({ summary, saved }: NonNullable<PredictionState['result']>): ReactElement {
   const { t, format, language } = useTexts();
   const { done, cautions, remarks } = sayPredicted(summary, language);
-  const notes = summary.notes.map((note) => noteInWords(note, language) ?? note.message);
+  const notes = summary.notes.map((note) => renderNote(note, language) ?? note.message);
   const { labels } = summary;
   type Counts = (typeof labels)[number];
   const found = {

@@ -3,7 +3,7 @@
 
 import { useState, type ReactElement } from 'react';
 import {
-  caseWords,
+  caseMessages,
   sayCases,
   type CaseFigures,
   type Metrics,
@@ -168,7 +168,7 @@ function Preview({
     figure: all === 0 ? '–' : format.percent(part / all, 0),
     detail: ofRows(part, all),
   });
-  const { sensitivity, specificity } = caseWords[language].figures;
+  const { sensitivity, specificity } = caseMessages[language].figures;
   return (
     <KeyFigures
       label={t('results.threshold.preview')}

@@ -8,7 +8,7 @@ import {
   type StudyView,
   type TriedModel,
 } from '../../../src-main/contract/index.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { roundsDone } from '../studies/study-numbers.ts';
@@ -43,7 +43,7 @@ export function modelOfOffice({ id, state, study, view }: OfficeRecord): TriedCh
 /** Returns the models that can be tried. Studies come before runs, because they are the results that users wait for. */
 export function useTriedChoices(runs: readonly RunSummary[]): readonly TriedChoice[] {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const studies = useApp((state) => state.studies) ?? [];
   const samples = useApp((state) => state.datasets) ?? [];
   const offices = useApp((state) => state.offices) ?? [];

@@ -16,7 +16,7 @@ import { Select } from '../../components/select.tsx';
 import { formatPlace } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { PermissionLine, usePermissionWords } from '../data/permission-verdict.tsx';
+import { PermissionLine, usePermissionMessages } from '../data/permission-verdict.tsx';
 
 export type DataChoice = Pick<SimulationChoice, 'dataset' | 'study' | 'sample'>;
 
@@ -31,7 +31,7 @@ export function useSample({ dataset, sample = 'letters' }: DataChoice): Dataset 
 /** Returns why the chosen data may not be used, or undefined if it may. */
 export function useDataRefusal({ dataset, study }: DataChoice): string | undefined {
   const { t } = useTexts();
-  const words = usePermissionWords();
+  const words = usePermissionMessages();
   const registered = useApp((state) => state.registered) ?? [];
   if (dataset === null) return undefined;
   const permission = permissionOf(registered, { dataset, study });
@@ -72,7 +72,7 @@ type DataFieldsProps = { readonly value: DataChoice; readonly onChange: (value: 
 
 export function DataFields({ value, onChange }: DataFieldsProps): ReactElement {
   const { t } = useTexts();
-  const words = usePermissionWords();
+  const words = usePermissionMessages();
   const registered = (useApp((state) => state.registered) ?? []).filter(({ state }) => state !== 'removed');
   const offered = useApp((state) => state.datasets)?.flatMap(({ id }) => sampleOfFile(id) ?? []) ?? [];
   const isLocked = useApp(({ vault }) => vault?.state === 'locked');

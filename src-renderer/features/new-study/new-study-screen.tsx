@@ -6,12 +6,12 @@ import {
   choicesOfForm,
   isLinearExtractor,
   problemsOfForm,
-  wordsFor,
+  messageFor,
   type FailureRecord,
   type FormProblem,
   type StudyForm,
   type StudyTerms,
-  inWords,
+  renderMessage,
   likeSentence,
   type LikeTopic,
 } from '../../../src-main/contract/index.ts';
@@ -90,7 +90,7 @@ function NewStudy({
   const problems = found === null ? [] : [...problemsOfForm(form), ...found];
   const words = ({ code, what }: FormProblem): string =>
     code === 'combination'
-      ? (wordsFor(`combinations.${what}`, {}, language) ?? what)
+      ? (messageFor(`combinations.${what}`, {}, language) ?? what)
       : t(`newStudy.problems.${code}`, { what });
   const act = async (work: () => Promise<void>): Promise<void> => {
     setPending(true);
@@ -127,7 +127,7 @@ function NewStudy({
         <BroughtIntoView>
           <PageHeader title={terms.title} help={t('newStudy.termsHelp')} breadcrumb={breadcrumb} />
         </BroughtIntoView>
-        {differences === null ? null : <Note tone="info">{inWords(likeSentence(differences), language)}</Note>}
+        {differences === null ? null : <Note tone="info">{renderMessage(likeSentence(differences), language)}</Note>}
         <PlainTerms study={study} />
         <CostCard terms={terms} />
         <AllTerms study={study} />

@@ -3,7 +3,7 @@
 import type { ReactElement, ReactNode } from 'react';
 import {
   hospitalNameIn,
-  inWords,
+  renderMessage,
   latenessPhrase,
   withHospitalNames,
   type OfficeRecord,
@@ -61,7 +61,7 @@ export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactEl
   const lateLines = (state === 'connected' && view?.state === 'running' ? view.hospitals : []).flatMap(
     ({ hospital, late }) =>
       late && late.state !== 'back'
-        ? `${hospitalNameIn(record, hospital)}: ${inWords(latenessPhrase(late), language)}.`
+        ? `${hospitalNameIn(record, hospital)}: ${renderMessage(latenessPhrase(late), language)}.`
         : [],
   );
   return (

@@ -4,7 +4,7 @@
 import type { ReactElement } from 'react';
 import type { PaperSubject } from '../../../src-main/contract/index.ts';
 import { go } from '../../app/places.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { allStudies, findStudy } from '../../app/study-roles.ts';
 import { useApp } from '../../app/use-app.ts';
 import { Button } from '../../components/button.tsx';
@@ -27,7 +27,7 @@ export function ReportMenu({
   label,
 }: SubjectProps & { readonly label: string }): ReactElement | null {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const canPrint = useApp(({ info }) => info?.canPrintToPdf ?? false);
   const run = useApp(({ runs }) => (of === 'run' ? runs?.find((one) => one.id === id) : undefined));
   const [studies, offices] = [useApp((state) => state.studies), useApp((state) => state.offices)];

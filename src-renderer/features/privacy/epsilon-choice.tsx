@@ -5,7 +5,7 @@ import type { ReactElement, ReactNode } from 'react';
 import {
   costlyChoices,
   costSentence,
-  inWords,
+  renderMessage,
   attackAccuracyPercent,
   sizeSentence,
   fallbackDelta,
@@ -76,7 +76,7 @@ export function EpsilonChoice({
           {isDescribed !== undefined &&
             costlyChoices(trained, isDescribed).map(({ advice }) => (
               <Note key={advice.code} tone="caution">
-                {inWords(advice, language)}
+                {renderMessage(advice, language)}
               </Note>
             ))}
         </>
@@ -90,8 +90,10 @@ function Cost({ run, people }: { readonly run: NoisyRun; readonly people: number
   const size = sizeSentence(run, people);
   return (
     <>
-      <p className="t2 sm">{inWords(costSentence(run, people), language)}</p>
-      {size === null ? null : <Note tone={people === null ? 'neutral' : 'caution'}>{inWords(size, language)}</Note>}
+      <p className="t2 sm">{renderMessage(costSentence(run, people), language)}</p>
+      {size === null ? null : (
+        <Note tone={people === null ? 'neutral' : 'caution'}>{renderMessage(size, language)}</Note>
+      )}
     </>
   );
 }

@@ -4,7 +4,7 @@
 import type { ReactElement } from 'react';
 import {
   describeServerView,
-  inWords,
+  renderMessage,
   isSecure,
   lacksEvidence,
   type StudyView,
@@ -67,7 +67,10 @@ export function WhoSees({ study }: { readonly study: Pick<StudyView, 'terms' | '
     <Card title={t('privacy.sees.title')} help={t('privacy.sees.help')}>
       <KeyValues
         items={[
-          line('server', `${inWords(describeServerView(terms, { ...study, hasNoise: epsilon !== null }), language)}.`),
+          line(
+            'server',
+            `${renderMessage(describeServerView(terms, { ...study, hasNoise: epsilon !== null }), language)}.`,
+          ),
           line('operator', t(`privacy.sees.${seen.operator}`)),
           line('others', canWorkOutOthers(terms) ? `${others} ${t('privacy.sees.othersTwo')}` : others),
           ...(seen.office === null ? [] : [line('office', t(`privacy.sees.${seen.office}`))]),

@@ -2,13 +2,13 @@
 // perplexity for a generative model. Reference lines mark the majority-class, local-only and word-count baselines once they are known.
 
 import { memo, useMemo, type ReactElement } from 'react';
-import { caseWords, mainMetrics, scoreBy, isGenerative, type RunRecord } from '../../../src-main/contract/index.ts';
+import { caseMessages, mainMetrics, scoreBy, isGenerative, type RunRecord } from '../../../src-main/contract/index.ts';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
 import type { ChartReference } from '../../components/charts/chart-model.ts';
 import { decimalsOf } from '../../components/charts/ticks.ts';
 import { Tag } from '../../components/tag.tsx';
-import { useResultWords } from '../../app/result-words.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { lineNumbers } from './run-chart-data.ts';
 import { lastCombined, measureOfRun, runLines } from './run-lines.ts';
@@ -24,8 +24,8 @@ const maxLabelledHospitals = 6;
 
 export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: AccuracyCardProps): ReactElement {
   const { t, format, language } = useTexts();
-  const words = useRunWords();
-  const results = useResultWords();
+  const words = useRunMessages();
+  const results = useResultMessages();
   const { view, onViewChange } = useChartView();
   const { summary, plan, points, version } = record;
   const isGeneration = summary.task !== null && isGenerative(summary.task);
@@ -68,7 +68,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
         },
         counted !== null && {
           id: 'words',
-          label: `${caseWords[language].columns.words} ${format.percent(counted)}`,
+          label: `${caseMessages[language].columns.words} ${format.percent(counted)}`,
           value: counted,
         },
         result !== null && {

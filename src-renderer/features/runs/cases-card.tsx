@@ -3,7 +3,7 @@
 
 import type { ReactElement } from 'react';
 import {
-  caseWords,
+  caseMessages,
   curvesOf,
   figureRows,
   sayCases,
@@ -35,7 +35,7 @@ export function CasesCards({ metrics, tried, isSimulated }: CasesCardsProps): Re
   if (table !== null) return <TableCard {...table} />;
   if (metrics?.finding === undefined) return null;
   const { finding, baseline } = metrics;
-  const { title, columns, interval } = caseWords[language];
+  const { title, columns, interval } = caseMessages[language];
   const number = (id: 'value' | 'interval' | 'words', header: string): DataColumn<FigureRow> => ({
     id,
     header,
@@ -110,7 +110,7 @@ function CurveCard({ curve, of, isSimulated }: CurveCardProps): ReactElement {
   const { t, format, language } = useTexts();
   const { view, onViewChange } = useChartView();
   const { id, title, xLabel, yLabel, values, chance, mark } = curve;
-  const words = caseWords[language];
+  const words = caseMessages[language];
   return (
     <ChartWithTable
       title={title}

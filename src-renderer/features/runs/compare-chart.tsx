@@ -4,8 +4,8 @@ import type { ReactElement } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
 import { decimalsOf } from '../../components/charts/ticks.ts';
-import { useResultWords } from '../../app/result-words.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { lineNumbers } from './run-chart-data.ts';
 import { measureOfRun, runLines } from './run-lines.ts';
@@ -13,10 +13,10 @@ import { useChartView } from './use-chart-view.ts';
 
 export function CompareChart({ records }: { readonly records: readonly RunRecord[] }): ReactElement | null {
   const { t, format } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const { view, onViewChange } = useChartView();
   const names = new Map(records.map(({ summary }) => [summary.id, words.name(summary)]));
-  const results = useResultWords();
+  const results = useResultMessages();
   const measures = new Set(records.map(measureOfRun));
   // If the runs use different metrics, macro-F1 is shown, because every classifier has it.
   const [measure = 'macroF1'] = measures.size === 1 ? measures : [];

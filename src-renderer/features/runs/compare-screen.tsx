@@ -7,8 +7,8 @@ import { EmptyState } from '../../components/empty-state.tsx';
 import { Note } from '../../components/note.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { formatPlace, go } from '../../app/places.ts';
-import { useResultWords } from '../../app/result-words.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { keepRecord, readAll, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FailurePanel } from '../frame/failure-panel.tsx';
@@ -72,8 +72,8 @@ function Compared({ records }: { readonly records: readonly RunRecord[] }): Reac
 
 function PairNotes({ records }: { readonly records: readonly RunRecord[] }): ReactElement {
   const { t } = useTexts();
-  const words = useRunWords();
-  const results = useResultWords();
+  const words = useRunMessages();
+  const results = useResultMessages();
   const testedOn = new Map(records.map((record) => [record.summary.id, testRowsOf(record)]));
   return (
     <div className="stack">

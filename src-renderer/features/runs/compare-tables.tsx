@@ -7,8 +7,8 @@ import { Link } from '../../components/link.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import type { DataColumn } from '../../components/table-rows.ts';
 import { formatPlace } from '../../app/places.ts';
-import { useResultWords } from '../../app/result-words.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { differingSettings } from './comparison.ts';
 import { GainOverLocalOnly } from './federated-gain.tsx';
@@ -18,7 +18,7 @@ type Row = { readonly id: string; readonly name: string; readonly values: readon
 type ComparedProps = { readonly records: readonly RunRecord[] };
 
 function useColumns(head: string, records: readonly RunRecord[]): readonly DataColumn<Row>[] {
-  const words = useRunWords();
+  const words = useRunMessages();
   return [
     { id: 'name', header: head, isRowHeader: true, cell: ({ name }) => <span className="med">{name}</span> },
     ...records.map(({ summary }, index): DataColumn<Row> => ({
@@ -32,8 +32,8 @@ function useColumns(head: string, records: readonly RunRecord[]): readonly DataC
 
 export function FiguresCompared({ records }: ComparedProps): ReactElement {
   const { t, format } = useTexts();
-  const words = useRunWords();
-  const results = useResultWords();
+  const words = useRunMessages();
+  const results = useResultMessages();
   const runs = records.map(({ summary }) => summary);
   const share = (metrics: Metrics | null): ReactNode => {
     const accuracy = results.brief(metrics);
@@ -84,7 +84,7 @@ export function FiguresCompared({ records }: ComparedProps): ReactElement {
 
 export function SettingsCompared({ records }: ComparedProps): ReactElement {
   const { t, format } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const rows = differingSettings(records, words, t, format).map(({ name, values }): Row => ({
     id: name,
     name: t(`runs.comparison.short.${name}`),

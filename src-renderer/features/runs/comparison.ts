@@ -3,8 +3,8 @@
 import type { TFunction } from 'i18next';
 import { isReadWhole, type RunRecord } from '../../../src-main/contract/index.ts';
 import type { Format } from '../../i18n/use-texts.ts';
-import type { RunWords } from '../../app/run-words.ts';
-import { epochWords, partitionWords, rateWords, rowsOf } from './plan-words.ts';
+import type { RunMessages } from '../../app/run-messages.ts';
+import { describeEpochs, describePartition, describeRates, rowsOf } from './plan-messages.ts';
 
 const settingNames = [
   'model',
@@ -28,7 +28,7 @@ type SettingRow = { readonly name: SettingName; readonly values: readonly string
 
 type Settings = Readonly<Record<SettingName, string>>;
 
-function settingsOf({ plan, summary }: RunRecord, words: RunWords, t: TFunction, format: Format): Settings | null {
+function settingsOf({ plan, summary }: RunRecord, words: RunMessages, t: TFunction, format: Format): Settings | null {
   if (plan === null) return null;
   const { model, data, adapter, training, federation, seed } = plan;
   return {
@@ -39,11 +39,11 @@ function settingsOf({ plan, summary }: RunRecord, words: RunWords, t: TFunction,
     adapter: words.adapter(summary, plan),
     targets: adapter.targets.length === 0 ? t('common.none') : adapter.targets.join(', '),
     hospitals: format.count(summary.hospitals),
-    partition: federation === null ? t('common.none') : partitionWords(federation.partition, t, format),
+    partition: federation === null ? t('common.none') : describePartition(federation.partition, t, format),
     rounds: format.count(summary.rounds),
-    epochs: epochWords(plan, summary, t, format),
+    epochs: describeEpochs(plan, summary, t, format),
     batch: format.count(training.batchSize),
-    learningRate: rateWords(training.learningRate, format),
+    learningRate: describeRates(training.learningRate, format),
     maxTokens: isReadWhole(data) ? t('runs.length.whole') : format.count(data.maxTokens),
     seed: String(seed),
   };
@@ -52,7 +52,7 @@ function settingsOf({ plan, summary }: RunRecord, words: RunWords, t: TFunction,
 /** Returns the settings whose values differ between the runs. Runs that have no plan yet are ignored. */
 export function differingSettings(
   records: readonly RunRecord[],
-  words: RunWords,
+  words: RunMessages,
   t: TFunction,
   format: Format,
 ): readonly SettingRow[] {

@@ -2,12 +2,12 @@
 
 import type { ReactElement } from 'react';
 import { compareWithLocalOnly, mainMetrics, verdictOn, type RunSummary } from '../../../src-main/contract/index.ts';
-import { useResultWords } from '../../app/result-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 export function GainOverLocalOnly({ run }: { readonly run: RunSummary }): ReactElement {
   const { t } = useTexts();
-  const results = useResultWords();
+  const results = useResultMessages();
   const comparison = compareWithLocalOnly(mainMetrics(run), run.localOnly);
   if (run.kind === 'train') return <span className="t3">–</span>;
   if (comparison === null) return <span className="t3">{t('runs.notMeasured')}</span>;

@@ -15,8 +15,8 @@ import { Note, type NoteTone } from '../../components/note.tsx';
 import { PageHeader, type Crumb } from '../../components/page-header.tsx';
 import { StatusLine, type StatusTone } from '../../components/status-line.tsx';
 import { Tag } from '../../components/tag.tsx';
-import { useResultWords } from '../../app/result-words.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { LossCurves } from '../generate/loss-curves.tsx';
 import { SimulationBanner } from '../home/simulation-banner.tsx';
@@ -24,7 +24,7 @@ import { useLabelNames } from '../models/use-answer-words.ts';
 import { TestRunNote } from '../test-run/test-run-note.tsx';
 import { findingTones, finishedLook } from './finished-look.ts';
 import { hospitalRows, worseOff } from './hospital-rows.ts';
-import { rowsOf } from './plan-words.ts';
+import { rowsOf } from './plan-messages.ts';
 import { ResultTabs } from './result-tabs.tsx';
 import { RunPageActions } from './run-page-actions.tsx';
 import { summaryFigures } from './summary-figures.ts';
@@ -41,8 +41,8 @@ type FinishedRunProps = {
 
 export function FinishedRun({ record, plan, breadcrumb }: FinishedRunProps): ReactElement {
   const { t, format, language } = useTexts();
-  const words = useRunWords();
-  const results = useResultWords();
+  const words = useRunMessages();
+  const results = useResultMessages();
   const { summary } = record;
   const metrics = withLabelWords(mainMetrics(summary), useLabelNames(summary));
   const finding = findingOf({ ...summary, federated: metrics });

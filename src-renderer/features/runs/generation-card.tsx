@@ -5,7 +5,7 @@ import {
   partsOf,
   resultNumbers,
   writtenRows,
-  writtenWords,
+  writtenMessages,
   type Metrics,
   type ShownAnswer,
   type TriedModel,
@@ -24,7 +24,7 @@ type GenerationCardProps = {
 export function GenerationCard({ metrics, tried }: GenerationCardProps): ReactElement | null {
   const { t, language } = useTexts();
   if (metrics?.answers === undefined) return null;
-  const { title, help, columns } = writtenWords[language];
+  const { title, help, columns } = writtenMessages[language];
   const rows = writtenRows(metrics, language);
   return (
     <Card title={title} help={help({ rows: resultNumbers(language).testRows(metrics.answers) })}>

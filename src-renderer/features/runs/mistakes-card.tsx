@@ -20,7 +20,7 @@ import { Card } from '../../components/card.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
-import { useResultWords } from '../../app/result-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { VaultUnlock } from '../data/vault-forms.tsx';
 import { FailureNote } from '../models/failure-text.tsx';
@@ -76,7 +76,7 @@ export function WrongCard({ confusion, metrics, children }: WrongCardProps): Rea
 
 function Groups({ groups }: { readonly groups: NonNullable<Metrics['groups']> }): ReactElement {
   const { t } = useTexts();
-  const results = useResultWords();
+  const results = useResultMessages();
   const measured = groups.map(({ group, examples, right }) => ({ group, examples, share: right / examples }));
   return (
     <SimpleTable

@@ -10,13 +10,13 @@ import {
   type RunRecord,
 } from '../../../src-main/contract/index.ts';
 import { Note } from '../../components/note.tsx';
-import { useResultWords } from '../../app/result-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
 import { isLive } from '../../app/run-facts.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 export function NotLearningNote({ points, summary }: Pick<RunRecord, 'points' | 'summary'>): ReactElement | null {
   const { t, format, language } = useTexts();
-  const results = useResultWords();
+  const results = useResultMessages();
   if (!isLive(summary.state)) return null;
   const validated = ({ hospital, split, setting }: RunPoint): boolean =>
     hospital === null && split === 'validation' && (summary.kind === 'train' || setting === 'federated');

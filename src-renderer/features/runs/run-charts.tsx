@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
 import { decimalsOf } from '../../components/charts/ticks.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { byteNumbers, lineNumbers } from './run-chart-data.ts';
 import { runLines } from './run-lines.ts';
@@ -12,7 +12,7 @@ import { useChartView } from './use-chart-view.ts';
 
 export function LossCard({ record }: { readonly record: RunRecord }): ReactElement {
   const { t, format } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const { view, onViewChange } = useChartView();
   const { summary, points } = record;
   return (

@@ -8,8 +8,8 @@ import { SimpleTable } from '../../components/simple-table.tsx';
 import type { DataColumn } from '../../components/table-rows.ts';
 import type { VerdictKind } from '../../components/verdict-shape.tsx';
 import { Verdict } from '../../components/verdict.tsx';
-import { useResultWords } from '../../app/result-words.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { hospitalRows, type HospitalRow } from './hospital-rows.ts';
 import { styleOf } from './run-chart-data.ts';
@@ -24,8 +24,8 @@ const shapes: Readonly<Record<ReturnType<typeof verdictOn>, VerdictKind>> = {
 
 export function RunHospitalsCard({ record }: { readonly record: RunRecord }): ReactElement {
   const { t, format } = useTexts();
-  const words = useRunWords();
-  const results = useResultWords();
+  const words = useRunMessages();
+  const results = useResultMessages();
   const { summary, plan } = record;
   const wordOf = useLabelNames(summary);
   const rows = hospitalRows(record);

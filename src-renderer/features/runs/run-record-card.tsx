@@ -2,12 +2,12 @@
 
 import type { ReactElement } from 'react';
 import {
-  noteInWords,
+  renderNote,
   attackAccuracyPercent,
   type RunPlan,
   type RunRecord,
   aggregationClauses,
-  inWords,
+  renderMessage,
   isSecure,
   adapterSentence,
   clauses,
@@ -15,14 +15,14 @@ import {
   plannedRecipe,
   resultOfRun,
   sayStages,
-  stageWords,
+  stageMessages,
   isGenerative,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { HashValue } from '../models/hash-value.tsx';
-import { epochWords, partitionWords, rateWords, rowsOf } from './plan-words.ts';
+import { describeEpochs, describePartition, describeRates, rowsOf } from './plan-messages.ts';
 
 export function RunRecordCard({ record, plan }: { readonly record: RunRecord; readonly plan: RunPlan }): ReactElement {
   const { t, format, language } = useTexts();
@@ -44,7 +44,7 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
           ? together === 'steps' && !isSecure(plan.federation.aggregation)
             ? t('runs.record.aggregationSteps')
             : t('runs.record.aggregationValue', {
-                how: inWords(aggregationClauses(plan.federation.aggregation, together), language),
+                how: renderMessage(aggregationClauses(plan.federation.aggregation, together), language),
               })
           : t('method.combinedSplit', { layers: format.count(split.cut) }),
     },
@@ -112,7 +112,7 @@ export function useRemarks(
     .filter(({ code }) => !shownElsewhere.has(code))
     .map(({ code, message, note }) => {
       const known = remarkCodes.find((one) => one === code);
-      const text = known === undefined ? note && noteInWords(note, language) : t(`runs.remarks.${known}`);
+      const text = known === undefined ? note && renderNote(note, language) : t(`runs.remarks.${known}`);
       return text == null ? { text: message, isEnglish: true } : { text, isEnglish: false };
     });
 }
@@ -146,33 +146,36 @@ function useTrainingItems(plan: RunPlan, { summary }: RunRecord): KeyValueList {
     ...(isGenerative(plan.data.task) && { headLearningRate: null }),
   };
   const withOptions = (group: 'adapter' | 'training', said: string): string =>
-    inWords(clauses(said, optionClauses(group, { ...recipe, ...saidApart })), language);
+    renderMessage(clauses(said, optionClauses(group, { ...recipe, ...saidApart })), language);
   const { adapter, training, data, federation, seed } = plan;
   // The linear extractor has no adapter and takes no training steps.
   const isTuned = data.form === undefined || adapter.kind !== 'head';
   const stages = sayStages(resultOfRun(plan, summary), language);
   return [
-    stages.length > 0 && { term: stageWords[language].title, value: stages.join(' ') },
+    stages.length > 0 && { term: stageMessages[language].title, value: stages.join(' ') },
     isTuned && {
       term: t('common.adapter'),
       meaning: t('runs.meaning.adapter'),
       value: withOptions(
         'adapter',
         t('runs.record.adapterValue', {
-          adapter: inWords(adapterSentence(recipe), language),
+          adapter: renderMessage(adapterSentence(recipe), language),
           parameters: format.count(adapter.trainableParameters),
         }),
       ),
     },
-    federation !== null && { term: t('runs.record.partition'), value: partitionWords(federation.partition, t, format) },
+    federation !== null && {
+      term: t('runs.record.partition'),
+      value: describePartition(federation.partition, t, format),
+    },
     isTuned && {
       term: t('runs.record.training'),
       value: withOptions(
         'training',
         t('runs.record.trainingValue', {
-          epochs: epochWords(plan, summary, t, format),
+          epochs: describeEpochs(plan, summary, t, format),
           batch: format.count(training.batchSize),
-          rate: rateWords(training.learningRate, format),
+          rate: describeRates(training.learningRate, format),
         }),
       ),
     },

@@ -8,7 +8,7 @@ import { EmptyState } from '../../components/empty-state.tsx';
 import { PageHeader, type Crumb } from '../../components/page-header.tsx';
 import { formatPlace, go } from '../../app/places.ts';
 import { isLive } from '../../app/run-facts.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useRunRecord } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { LiveRun } from '../home/live-run.tsx';
@@ -43,7 +43,7 @@ type KnownRunProps = { readonly record: RunRecord; readonly breadcrumb: readonly
 
 function KnownRun({ record, breadcrumb }: KnownRunProps): ReactElement {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const { summary, plan } = record;
   if (summary.state === 'finished' && plan !== null)
     return <FinishedRun record={record} plan={plan} breadcrumb={breadcrumb} />;

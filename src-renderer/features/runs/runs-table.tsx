@@ -16,8 +16,8 @@ import { DataTable } from '../../components/data-table.tsx';
 import type { DataColumn } from '../../components/table-rows.ts';
 import { Tag, SimulatedTag, type TagTone } from '../../components/tag.tsx';
 import { go } from '../../app/places.ts';
-import { useResultWords } from '../../app/result-words.ts';
-import { useRunWords } from '../../app/run-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { finishedLook } from './finished-look.ts';
 import { GainOverLocalOnly } from './federated-gain.tsx';
@@ -37,7 +37,7 @@ const tones: Readonly<Record<Exclude<RunState, 'finished'>, TagTone>> = {
 /** A badge with a run's state. A finished run that learned nothing is not shown as a success. */
 export function RunStateTag({ run }: { readonly run: RunSummary }): ReactElement {
   const { t } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   if (run.state !== 'finished')
     return (
       <Tag tone={tones[run.state]} verdict={run.state === 'failed' ? 'failed' : undefined}>
@@ -82,8 +82,8 @@ const gain = (run: RunSummary): number | null =>
 
 export function RunsTable({ runs, chosen, onChoose }: RunsTableProps): ReactElement {
   const { t, format } = useTexts();
-  const words = useRunWords();
-  const results = useResultWords();
+  const words = useRunMessages();
+  const results = useResultMessages();
   const roundsColumn = useRoundsColumn();
   const notMeasured = <span className="t3">{t('runs.notMeasured')}</span>;
   const accuracyCell = (run: RunSummary): ReactNode => results.brief(mainMetrics(run)) ?? notMeasured;

@@ -13,7 +13,7 @@ import {
   type RunSummary,
 } from '../../../src-main/contract/index.ts';
 import type { KeyFigure } from '../../components/key-figures.tsx';
-import type { ResultWords } from '../../app/result-words.ts';
+import type { ResultMessages } from '../../app/result-messages.ts';
 import type { Format } from '../../i18n/use-texts.ts';
 import { lastCombined, measureOfRun, runLines } from './run-lines.ts';
 
@@ -23,7 +23,7 @@ export function summaryFigures(
   record: RunRecord | null,
   t: TFunction,
   format: Format,
-  results: ResultWords,
+  results: ResultMessages,
 ): readonly KeyFigure[] {
   return [
     ...(results.large(mainMetrics(run)) ?? [qualityFigure(run, record, t, format, results)]),
@@ -58,7 +58,7 @@ function qualityFigure(
   record: RunRecord | null,
   t: TFunction,
   format: Format,
-  results: ResultWords,
+  results: ResultMessages,
 ): KeyFigure {
   const metrics = mainMetrics(run);
   const accuracy = accuracyOf(metrics);
@@ -95,7 +95,7 @@ function qualityFigure(
   };
 }
 
-function gainFigure(run: RunSummary, t: TFunction, results: ResultWords): KeyFigure {
+function gainFigure(run: RunSummary, t: TFunction, results: ResultMessages): KeyFigure {
   const comparison = compareWithLocalOnly(mainMetrics(run), run.localOnly);
   const label = t('runs.figures.gain');
   const [shared, own] = [mainMetrics(run)?.rouge1, run.localOnly?.rouge1];

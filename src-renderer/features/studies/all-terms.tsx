@@ -2,7 +2,7 @@
 
 import type { ReactElement } from 'react';
 import {
-  inWords,
+  renderMessage,
   limitParagraphs,
   sentence,
   termRows,
@@ -15,7 +15,7 @@ import { Disclosure } from '../../components/disclosure.tsx';
 import { KeyValues, type KeyValueList } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { WhoSees } from '../privacy/who-sees.tsx';
-import type { TermsReader } from '../counts/study-count-words.ts';
+import type { TermsReader } from '../counts/study-count-messages.ts';
 
 type AllTermsProps = { readonly study: Pick<StudyView, 'hidingEpsilon'> & TermsReader; readonly more?: KeyValueList };
 
@@ -50,8 +50,8 @@ export function AllTerms({ study, more = [] }: AllTermsProps): ReactElement {
     ...(terms.channel === 'pad' && { channel: t('studies.terms.padMeaning') }),
   };
   const rows = termRows(terms, privacy, study).map(({ topic, says }) => ({
-    term: inWords(sentence(`terms.topics.${topic}`), language),
-    value: topic === 'limits' ? <Limits says={says} /> : inWords(says, language),
+    term: renderMessage(sentence(`terms.topics.${topic}`), language),
+    value: topic === 'limits' ? <Limits says={says} /> : renderMessage(says, language),
     ...(meanings[topic] !== undefined && { meaning: meanings[topic] }),
   }));
   return (

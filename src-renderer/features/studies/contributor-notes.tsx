@@ -5,7 +5,7 @@ import type { ReactElement, ReactNode } from 'react';
 import {
   countsOutsideOwnEpsilon,
   hospitalWarnings,
-  inWords,
+  renderMessage,
   ownLatenessSentence,
   shortageSentences,
   type Shortage,
@@ -27,8 +27,8 @@ export function ShortageLine({
   return (
     <StatusLine
       tone="serverSilent"
-      firstLine={`${inWords(problem, language)}.`}
-      secondLine={`${inWords(remedy, language)}.`}
+      firstLine={`${renderMessage(problem, language)}.`}
+      secondLine={`${renderMessage(remedy, language)}.`}
       action={action}
     />
   );
@@ -37,7 +37,7 @@ export function ShortageLine({
 export function OwnEpsilonNote({ terms }: Pick<StudyView, 'terms'>): ReactElement | null {
   const { language } = useTexts();
   const caution = countsOutsideOwnEpsilon(terms);
-  return caution ? <Note tone="caution">{`${inWords(caution, language)}.`}</Note> : null;
+  return caution ? <Note tone="caution">{`${renderMessage(caution, language)}.`}</Note> : null;
 }
 
 /** Shows this hospital's warnings, from the moment it has agreed until its part in the study ends. */
@@ -51,11 +51,11 @@ export function HospitalWarnings({ study }: { readonly study: StudyView }): Reac
       {late && (
         <Note
           tone={late.state === 'back' ? 'info' : 'caution'}
-        >{`${inWords(ownLatenessSentence(late), language)}.`}</Note>
+        >{`${renderMessage(ownLatenessSentence(late), language)}.`}</Note>
       )}
       {hospitalWarnings(terms, { ...study, ...agreement, hasOwnEpsilon: agreement.epsilon !== null }).map(
         ({ says }) => (
-          <Note tone="caution" key={says.code}>{`${inWords(says, language)}.`}</Note>
+          <Note tone="caution" key={says.code}>{`${renderMessage(says, language)}.`}</Note>
         ),
       )}
     </>

@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import {
   costRows,
   costWarnings,
-  inWords,
+  renderMessage,
   roughly,
   sentence,
   type CostRequest,
@@ -25,7 +25,7 @@ type CostCardProps = CostRequest & { readonly onWeights?: (weights: CostRequest[
 export function CostCard({ onWeights, ...request }: CostCardProps): ReactElement {
   const { t, format, language } = useTexts();
   const { answer: cost, failure } = useCallResult(() => api.studies.cost(request), JSON.stringify(request), true);
-  const say = (code: Parameters<typeof sentence>[0]): string => inWords(sentence(code), language);
+  const say = (code: Parameters<typeof sentence>[0]): string => renderMessage(sentence(code), language);
   return (
     <Card title={say('cost.title')}>
       <div className={onWeights ? 'study-cost with-weights' : 'study-cost'}>
@@ -39,13 +39,13 @@ export function CostCard({ onWeights, ...request }: CostCardProps): ReactElement
           <div className="stack loose">
             <KeyValues
               items={costRows(cost).map(({ topic, says }) => ({
-                term: inWords(topic, language),
-                value: inWords(says, language),
+                term: renderMessage(topic, language),
+                value: renderMessage(says, language),
               }))}
             />
             {costWarnings(cost).map((said) => (
               <Note tone="caution" key={said.code}>
-                {inWords(said, language)}
+                {renderMessage(said, language)}
               </Note>
             ))}
             {onWeights && cost.choices.length > 1 ? (

@@ -2,7 +2,12 @@
 // and can continue without a hospital, invite it again or let it join from a new computer.
 
 import type { ReactElement, ReactNode } from 'react';
-import { inWords, latenessPhrase, type OfficeHospital, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  renderMessage,
+  latenessPhrase,
+  type OfficeHospital,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
@@ -60,7 +65,7 @@ export function HospitalsTab({ roles }: { readonly roles: StudyRoles }): ReactEl
       header: t('common.state'),
       isWrapping: true,
       cell: ({ state, late }) =>
-        inWords([state && t(`office.hospitals.states.${state}`), late && latenessPhrase(late)], language),
+        renderMessage([state && t(`office.hospitals.states.${state}`), late && latenessPhrase(late)], language),
     },
     {
       id: 'heard',

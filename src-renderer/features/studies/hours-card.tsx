@@ -4,7 +4,7 @@ import { useState, type ReactElement } from 'react';
 import {
   allowsHours,
   hoursConsequences,
-  inWords,
+  renderMessage,
   localHours,
   type StudyView,
 } from '../../../src-main/contract/index.ts';
@@ -64,7 +64,7 @@ function HoursForm({ study: { id, agreement, terms, validates } }: { readonly st
             </Checkbox>
           </>
         )}
-        {hours && <p className="t2">{`${inWords(hoursConsequences(hours, terms, validates), language)}.`}</p>}
+        {hours && <p className="t2">{`${renderMessage(hoursConsequences(hours, terms, validates), language)}.`}</p>}
         {problem === undefined && JSON.stringify(hours) !== JSON.stringify(current) && (
           <div>
             <Button onPress={() => void save()}>{t('unattended.hours.save')}</Button>

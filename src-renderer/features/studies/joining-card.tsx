@@ -17,7 +17,7 @@ import { Note } from '../../components/note.tsx';
 import { ProgressLine } from '../../components/progress-line.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { useResultWords } from '../../app/result-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { findingTones } from '../runs/finished-look.ts';
 import { compareStudy } from './study-commands.ts';
@@ -90,7 +90,7 @@ function Comparing({ study: { id, progress } }: { readonly study: StudyView }): 
 
 function Compared({ together, alone, hiding }: NonNullable<StudyView['progress']['compared']>): ReactElement | null {
   const { t } = useTexts();
-  const results = useResultWords();
+  const results = useResultMessages();
   const finding = findingOf({ test: together, localOnly: alone, hiding });
   const said = results.finding(finding, 'own');
   const comparison = compareWithLocalOnly(together, alone);

@@ -2,7 +2,12 @@
 // issues the keys, a note says what that allows it to do.
 
 import { useState, type ReactElement } from 'react';
-import { inWords, issuedKeysCaution, membersSentences, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  renderMessage,
+  issuedKeysCaution,
+  membersSentences,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { Button } from '../../components/button.tsx';
@@ -17,7 +22,7 @@ export function MembersCard({ study }: { readonly study: StudyView }): ReactElem
   const { members } = progress;
   if (members === undefined) {
     const caution = issuedKeysCaution(terms, study);
-    return caution && <Note>{`${inWords(caution, language)}.`}</Note>;
+    return caution && <Note>{`${renderMessage(caution, language)}.`}</Note>;
   }
   return (
     <Card title={t('studies.members.title')}>
@@ -25,7 +30,7 @@ export function MembersCard({ study }: { readonly study: StudyView }): ReactElem
         <span className="key-code mono">{members.code}</span>
         <ul className="sentences">
           {membersSentences(members, terms)
-            .map((says) => `${inWords(says, language)}.`)
+            .map((says) => `${renderMessage(says, language)}.`)
             .map((text) => (
               <li key={text}>{text}</li>
             ))}

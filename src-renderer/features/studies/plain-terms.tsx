@@ -18,7 +18,7 @@ import { KeyValues } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { correctGuessesPerHundred } from '../privacy/epsilon-choice.tsx';
 import { canWorkOutOthers } from '../privacy/who-sees.tsx';
-import { useCountSentences, type TermsReader } from '../counts/study-count-words.ts';
+import { useCountSentences, type TermsReader } from '../counts/study-count-messages.ts';
 import { UnattestedNote } from './unattested.tsx';
 
 /** The maximum number of label definitions shown. More would push the agreement form off the screen. */

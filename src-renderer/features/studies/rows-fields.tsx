@@ -22,7 +22,7 @@ import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { DatasetNeeds } from '../data/give-permission.tsx';
-import { usePermissionWords } from '../data/permission-verdict.tsx';
+import { usePermissionMessages } from '../data/permission-verdict.tsx';
 import { termKey } from '../governance/record-facts.ts';
 import { FileReading, studyFile, useFileReading, type FileReadingState } from '../test-run/file-reading.tsx';
 import { isComplete, suggestColumns } from './columns.ts';
@@ -235,7 +235,7 @@ export function RowsFields({ study, rows }: FieldsProps): ReactElement {
 
 function useDatasetOptions(offered: readonly Offered[]): readonly RadioOption<string>[] {
   const { t, say, format } = useTexts();
-  const words = usePermissionWords();
+  const words = usePermissionMessages();
   const helpOf = (entry: Offered, permission: Permission | null): string | undefined => {
     if (hasNoLabels(entry)) return t('studies.agree.unlabelled');
     if (isLabelledHere(entry) && (entry.hasNewLabels || permission === null)) return t('studies.agree.newestLabels');

@@ -5,18 +5,18 @@ import { outsideHoursCode, withHospitalNames, type StudyView } from '../../../sr
 import { StatusLine, type StatusTone } from '../../components/status-line.tsx';
 import { useNow } from '../../app/use-now.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useStatusWords } from '../home/status-words.ts';
+import { useStatusMessages } from '../home/status-messages.ts';
 import { awaitsComparison } from '../study-page/next-steps.ts';
 import { ShortageLine } from './contributor-notes.tsx';
 import { studyStatus } from './study-status.ts';
-import { useCountStatus } from '../counts/study-count-words.ts';
+import { useCountStatus } from '../counts/study-count-messages.ts';
 
 type StatusWords = { readonly tone: StatusTone; readonly firstLine: string; readonly secondLine?: string | undefined };
 
 /** Returns the status of a study at this hospital in the user's language. */
-export function useStudyStatusWords(study: StudyView, nowMs: number): StatusWords {
+export function useStudyStatusMessages(study: StudyView, nowMs: number): StatusWords {
   const { t, format } = useTexts();
-  const words = useStatusWords('studies.status');
+  const words = useStatusMessages('studies.status');
   const { tone, lead, first, second } = studyStatus(study, nowMs);
   const counting = useCountStatus(study);
   const { failure, retryAtMs } = study.progress.link;
@@ -48,7 +48,7 @@ export function StudyStatusLine({
   readonly study: StudyView;
   readonly action?: ReactNode;
 }): ReactElement {
-  const words = useStudyStatusWords(study, useNow());
+  const words = useStudyStatusMessages(study, useNow());
   const shortage = useCountStatus(study) === null && isConnected(study) && study.progress.waiting?.shortage;
   return shortage && !awaitsComparison(study) ? (
     <ShortageLine shortage={withHospitalNames(study.terms, shortage)} action={action} />

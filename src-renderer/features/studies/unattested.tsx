@@ -3,7 +3,7 @@
 import type { ReactElement } from 'react';
 import {
   allowsProbing,
-  inWords,
+  renderMessage,
   isSecure,
   isUnattested,
   unattestedCautions,
@@ -31,7 +31,7 @@ export function UnattestedNote({ study: { terms, hidingEpsilon, validates } }: N
   const { t, language } = useTexts();
   if (!isUnattested(terms)) return null;
   const canProbe = allowsProbing(terms, hidingEpsilon !== null && !validates);
-  const cautions = unattestedCautions(terms).map((caution) => `${inWords(caution, language)}.`);
+  const cautions = unattestedCautions(terms).map((caution) => `${renderMessage(caution, language)}.`);
   return (
     <Note tone="caution" title={t('studies.unattested.title')}>
       {t('studies.unattested.text')}

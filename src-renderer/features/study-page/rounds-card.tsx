@@ -12,7 +12,7 @@ import {
 import { Card } from '../../components/card.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { filledColumns, type DataColumn } from '../../components/table-rows.ts';
-import { useResultWords } from '../../app/result-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { valueBy, type StudyMeasure } from '../studies/study-numbers.ts';
 
@@ -28,7 +28,7 @@ type RoundsCardProps = {
 /** It is memoised, because its rows change once per round while the page updates at every step. */
 export const RoundsCard = memo(({ names, recorded, reported, measure }: RoundsCardProps): ReactElement | null => {
   const { t, format } = useTexts();
-  const results = useResultWords();
+  const results = useResultMessages();
   const byHospital = new Map(recorded?.map((one) => [one.round, one]));
   const byServer = new Map(reported?.map((one) => [one.round, one]));
   const rows = [...new Set([...byHospital.keys(), ...byServer.keys()])]

@@ -4,7 +4,7 @@ import { memo, type ReactElement } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
 import { decimalsOf } from '../../components/charts/ticks.ts';
-import { useResultWords } from '../../app/result-words.ts';
+import { useResultMessages } from '../../app/result-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useChartView } from '../runs/use-chart-view.ts';
 import { heldOutRows, measureOfStudy, studyLines, valueBy } from '../studies/study-numbers.ts';
@@ -16,7 +16,7 @@ export const RoundsChart = memo(({ id, terms, rounds, test }: RoundsChartProps):
   const study = { progress: { rounds, test } };
   const { t, format } = useTexts();
   const { view, onViewChange } = useChartView();
-  const results = useResultWords();
+  const results = useResultMessages();
   const measure = measureOfStudy(study);
   const isShare = measure !== 'loss';
   // This score comes from the test set, like the headline result. The chart's curves by round come from the validation set.

@@ -6,7 +6,7 @@ import type { Fact } from '../../components/fact-list.tsx';
 import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { usePermissionWords } from '../data/permission-verdict.tsx';
+import { usePermissionMessages } from '../data/permission-verdict.tsx';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { OtherSoftware } from '../studies/other-software.tsx';
 import { resumeStudy, resumeWithoutWithdrawn } from '../studies/study-commands.ts';
@@ -72,7 +72,7 @@ function NotPermitted(props: {
 }): ReactElement {
   const { study, failure, facts } = props;
   const { t } = useTexts();
-  const words = usePermissionWords();
+  const words = usePermissionMessages();
   const registered = useApp((state) => state.registered) ?? [];
   const { dataset, study: record } = study.agreement?.registered ?? { dataset: '', study: '' };
   const [name = ''] = dataset.split('@');

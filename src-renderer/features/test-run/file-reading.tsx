@@ -14,7 +14,7 @@ import { detailOf } from '../../app/failures.ts';
 import { api } from '../../app/api.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useNoteWords } from '../dataset-import/problem-words.ts';
+import { useNoteMessages } from '../dataset-import/problem-messages.ts';
 import { Doubts, LabelsAsRead } from '../dataset-import/reading-check.tsx';
 
 type ChosenColumns = Parameters<typeof api.trials.check>[0];
@@ -59,7 +59,7 @@ export function useFileReading(chosen: ChosenColumns | null): FileReadingState {
 
 export function FileReading({ checked, failure, isConfirmed, onConfirm }: FileReadingState): ReactElement | null {
   const { t, format } = useTexts();
-  const words = useNoteWords();
+  const words = useNoteMessages();
   if (failure !== null) return <Note tone="danger">{detailOf(failure)}</Note>;
   if (checked === null) return null;
   const warnings = checked.notes.filter((note) => !isDoubt(note));

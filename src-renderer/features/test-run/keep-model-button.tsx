@@ -8,7 +8,7 @@ import { attempt } from '../../app/attempt.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { GivePermission } from '../data/give-permission.tsx';
-import { usePermissionWords } from '../data/permission-verdict.tsx';
+import { usePermissionMessages } from '../data/permission-verdict.tsx';
 
 type KeepModelButtonProps = {
   readonly id: string;
@@ -18,7 +18,7 @@ type KeepModelButtonProps = {
 
 export function KeepModelButton({ id, dataset }: KeepModelButtonProps): ReactElement {
   const { t } = useTexts();
-  const permissionWords = usePermissionWords();
+  const permissionWords = usePermissionMessages();
   const [name, version] = dataset.split('@');
   const card = useApp(({ registered }) => registered?.find((entry) => entry.card.dataset === name)?.card);
   const [state, setState] = useState<'idle' | 'keeping' | 'asking'>('idle');

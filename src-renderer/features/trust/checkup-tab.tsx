@@ -12,7 +12,7 @@ import { VerdictShape } from '../../components/verdict-shape.tsx';
 import { copyText } from '../../app/copy-text.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FailurePanel } from '../frame/failure-panel.tsx';
-import { checkWords, shapeOf, sortLines, summaryOf } from './checkup-words.ts';
+import { checkMessages, shapeOf, sortLines, summaryOf } from './checkup-messages.ts';
 import { TrustHead } from './trust-head.tsx';
 import { trust, useTrust } from './use-trust.ts';
 
@@ -77,7 +77,7 @@ function Lines({
 
 function Line({ line }: { readonly line: CheckLine }): ReactElement {
   const { t, say, format } = useTexts();
-  const { title, found, why, fix } = checkWords(line, say, format);
+  const { title, found, why, fix } = checkMessages(line, say, format);
   return (
     <li>
       <VerdictShape kind={shapeOf(line)} size={18} />

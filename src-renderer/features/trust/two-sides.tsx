@@ -9,7 +9,7 @@ import { classOf, kindOf } from './server-chain.ts';
 
 export function TwoSides({ study }: { readonly study: StudyView | null }): ReactElement {
   const { t } = useTexts();
-  const server = useServerWords(study);
+  const server = useServerMessages(study);
   const isOpen = study?.progress.link.state === 'open';
   const channel = t(study?.terms.channel === 'pad' ? 'trust.server.pad' : 'trust.server.keystream');
   return (
@@ -71,14 +71,14 @@ function Channel({ study, name }: { readonly study: StudyView; readonly name: st
   );
 }
 
-export type ServerWords = {
+export type ServerMessages = {
   readonly look: 'absent' | 'simulated' | 'unattested' | 'proved';
   readonly name: string;
   readonly detail: string;
   readonly more: string;
 };
 
-export function useServerWords(study: StudyView | null): ServerWords {
+export function useServerMessages(study: StudyView | null): ServerMessages {
   const { t } = useTexts();
   const proof = study?.progress.proof ?? null;
   if (study === null)

@@ -2,7 +2,7 @@
 // gate.
 
 import type { ReactElement } from 'react';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 const rooms = [
@@ -32,7 +32,7 @@ const bars = [242, 251, 260, 269, 278] as const;
 
 export function CloisterPlan(): ReactElement {
   const { t } = useTexts();
-  const { hospital } = useRunWords();
+  const { hospital } = useRunMessages();
   return (
     <svg className="cloister-plan" viewBox="0 0 520 520" role="img" aria-label={t('home.welcome.plan')}>
       <rect className="wall-outer" x="14" y="14" width="492" height="492" rx="34" />

@@ -5,7 +5,7 @@ import type { WithdrawalEffect } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { FactList } from '../../components/fact-list.tsx';
-import { useRunWords } from '../../app/run-words.ts';
+import { useRunMessages } from '../../app/run-messages.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { KeysNotes } from './keys-notes.tsx';
@@ -63,7 +63,7 @@ export function EffectCard({ effect, isPending, onReplaceKey, onWithdraw }: Effe
 
 function Stays({ notUndone }: Pick<WithdrawalEffect, 'notUndone'>): ReactElement {
   const { t, format } = useTexts();
-  const words = useRunWords();
+  const words = useRunMessages();
   const runs = useApp((state) => state.runs) ?? [];
   const studies = useApp((state) => state.studies) ?? [];
   const nameOf = (run: string): string => {

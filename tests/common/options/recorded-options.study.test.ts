@@ -19,7 +19,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { describeTerms } from '../../../src-enclave/programs/cli/describe-terms.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
-import { inWords } from '../../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 
 /** What an option needs beside it to mean something. */
 const beside: Readonly<Record<string, GivenFlags>> = {
@@ -66,7 +66,7 @@ async function recordsOf(flags: GivenFlags) {
     plan,
     report,
     terminal: describeTerms(terms),
-    screen: termRows(terms).map(({ says }) => inWords(says, 'de')),
+    screen: termRows(terms).map(({ says }) => renderMessage(says, 'de')),
   };
 }
 

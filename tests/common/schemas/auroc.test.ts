@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { caseFigures } from '../../../src-enclave/common/schemas/results/case-figures.ts';
 import { exactCurves } from '../../../src-enclave/common/schemas/results/exact-curves.ts';
-import { figureRows, sayAuroc } from '../../../src-enclave/common/i18n/case-words.ts';
+import { figureRows, sayAuroc } from '../../../src-enclave/common/i18n/case-messages.ts';
 
 const finding = caseFigures({ label: 'yes', cases: 4, others: 4, found: 3, falseAlarms: 1 });
 

@@ -9,8 +9,8 @@ import {
   sizeSentence,
   type NoisyRun,
 } from '../../../src-enclave/common/schemas/dp/noise-costs.ts';
-import { noteInWords } from '../../../src-enclave/common/i18n/note-words.ts';
-import { inWords } from '../../../src-enclave/common/i18n/sentence.ts';
+import { renderNote } from '../../../src-enclave/common/i18n/note-messages.ts';
+import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 
 const run: NoisyRun = { epsilon: 3, task: 'pair', labels: 2, adapter: 'head', noise: 'once', hospitals: 4 };
 
@@ -44,7 +44,7 @@ it('needs more positives for a smaller ε and where each hospital adds all the n
 });
 
 it('states the positives that are needed where the data is not known', () => {
-  expect(inWords(sizeSentence(run, null))).toContain('about 280 patients in total, and about 70 with each label');
+  expect(renderMessage(sizeSentence(run, null))).toContain('about 280 patients in total, and about 70 with each label');
   expect(sizeSentence({ ...run, task: 'generation' }, null)?.code).toBe('noise.needs');
 });
 
@@ -60,7 +60,8 @@ it.each([
   [{ task: 'generation', adapter: 'lora', noise: 'each' }, {}, []],
 ] as const)('recommends only the better choices that are open to %j with %j', (chosen, start, flags) => {
   const said = choiceSentences({ ...run, task: 'classification', ...chosen }, start);
-  for (const language of ['en', 'de'] as const) expect(inWords(said, language).match(/--[^.]+/g) ?? []).toEqual(flags);
+  for (const language of ['en', 'de'] as const)
+    expect(renderMessage(said, language).match(/--[^.]+/g) ?? []).toEqual(flags);
 });
 
 it('finds the noise for an ε just below where the accountant returns infinity', () => {
@@ -75,6 +76,6 @@ const withPositives = (positives: number | null) => [
 it('warns about the rarest label, however many people there are', () => {
   expect(rareLabelNote(run, withPositives(70))).toBeNull();
   const [rare, hidden] = [rareLabelNote(run, withPositives(69)), rareLabelNote(run, withPositives(null))];
-  expect(rare && noteInWords(rare, 'en')).toMatch(/“yes” has too few positives for ε 3: .* has 69, and about 70/);
-  expect(hidden && noteInWords(hidden, 'de')).toMatch(/„yes“ .* enthalten < \d+, nötig sind etwa 70/);
+  expect(rare && renderNote(rare, 'en')).toMatch(/“yes” has too few positives for ε 3: .* has 69, and about 70/);
+  expect(hidden && renderNote(hidden, 'de')).toMatch(/„yes“ .* enthalten < \d+, nötig sind etwa 70/);
 });

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Metrics } from '../../../src-enclave/common/schemas/results/run-events.ts';
-import { sayFinding } from '../../../src-enclave/common/i18n/finding-words.ts';
+import { sayFinding } from '../../../src-enclave/common/i18n/finding-messages.ts';
 import {
   findingOf,
   hasLearnedNothing,

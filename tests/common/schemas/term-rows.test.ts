@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { describeTerms } from '../../../src-enclave/programs/cli/describe-terms.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
-import { inWords, sentence } from '../../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage, sentence } from '../../../src-enclave/common/i18n/sentence.ts';
 import { studyView } from '../../support/study-views.ts';
 
 const { steps: _steps, ...plain } = studyView().terms;
@@ -82,12 +82,12 @@ it.each([
   expect(describeTerms(terms).join('\n')).toMatch(expected);
   for (const language of ['en', 'de'] as const)
     expect(
-      inWords(
+      renderMessage(
         termRows(terms).map(({ says }) => says),
         language,
       ),
     ).not.toMatch(/en[ck]lave/i);
-  for (const { says } of termRows(terms)) expect(inWords(says, 'de')).toMatch(/^[^{}]+$/);
+  for (const { says } of termRows(terms)) expect(renderMessage(says, 'de')).toMatch(/^[^{}]+$/);
 });
 
 it('says once what is sent only if the linear stage is abandoned', () => {
@@ -115,5 +115,5 @@ it('counts a hospital’s own ε as protection on Flower', () => {
 });
 
 it('leaves what a person wrote as it is', () => {
-  expect(inWords(sentence('terms.labels', { labels: ['{{labels}}', '$&'] }))).toMatch(/^\{\{labels\}\}, \$&\. /);
+  expect(renderMessage(sentence('terms.labels', { labels: ['{{labels}}', '$&'] }))).toMatch(/^\{\{labels\}\}, \$&\. /);
 });

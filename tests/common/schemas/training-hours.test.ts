@@ -6,7 +6,7 @@ import {
   hoursTest,
   nextOpeningMs,
 } from '../../../src-enclave/common/schemas/study/training-hours.ts';
-import { inWords } from '../../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 
 const nights = { from: '19:00', until: '07:00', hasWeekends: false, timeZone: 'Europe/Berlin' };
@@ -45,5 +45,5 @@ it.each<[Partial<StudyTerms>, RegExp]>([
   [{ deadlineSeconds: 86_400 }, /wait for you/],
 ])('says what the hours mean under the terms %j', (change, words) => {
   const terms = { ...sampleTerms(), hospitals: ['ash', 'birch', 'cedar'], minimumHospitals: 2, ...change };
-  expect(inWords(hoursConsequences(nights, terms))).toMatch(words);
+  expect(renderMessage(hoursConsequences(nights, terms))).toMatch(words);
 });

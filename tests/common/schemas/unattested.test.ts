@@ -14,7 +14,7 @@ import { disclosuresOf } from '../../../src-enclave/common/schemas/study/disclos
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
 import { noPolicy, unattestedProblem } from '../../../src-enclave/common/schemas/study/unattested.ts';
-import { inWords } from '../../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -99,7 +99,7 @@ it.each([
   for (const reader of [{}, { hospital: 'ash', validates: true as const }]) {
     const rows = termRows(terms, undefined, reader).filter(({ topic }) => topic === 'server');
     expect(rows).toHaveLength(5);
-    expect(inWords(rows[0]?.says, language)).toMatch(new RegExp(`^${words}.*${serverKeyOf(secret)}`));
+    expect(renderMessage(rows[0]?.says, language)).toMatch(new RegExp(`^${words}.*${serverKeyOf(secret)}`));
   }
 });
 
@@ -109,7 +109,7 @@ it.each<[StudyTerms['counts'], boolean]>([
   [{ results: 'pooled' }, true],
 ])('with ε and the counts %j, the warning about probing is shown: %s', (counts, isShown) => {
   const rows = termRows({ ...terms, counts }, { epsilon: 3, delta: 1e-5 });
-  expect(inWords(rows.map(({ says }) => says)).includes('a dishonest operator')).toBe(isShown);
+  expect(renderMessage(rows.map(({ says }) => says)).includes('a dishonest operator')).toBe(isShown);
 });
 
 it('the administrator’s file overrides the variable, and anything but “optional” requires attestation', () => {

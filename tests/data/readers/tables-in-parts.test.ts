@@ -2,7 +2,7 @@
 
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { noteInWords } from '../../../src-enclave/common/i18n/note-words.ts';
+import { renderNote } from '../../../src-enclave/common/i18n/note-messages.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fieldsIn, lines, readAll, write, type Content } from './reading.ts';
 
@@ -106,7 +106,7 @@ describe('OMOP', () => {
     };
     const note = await unreadIn({ 'note.csv': part(0), ...others });
     expect(note?.args).toEqual({ count: 4, files: 'measurement/…, note_labels.csv, note_nlp_1.csv' });
-    expect(note && noteInWords(note, 'de')).toContain('4 Dateien');
+    expect(note && renderNote(note, 'de')).toContain('4 Dateien');
   });
 
   it.each<[string, Files, RegExp]>([

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { fragmentKind } from '../../../src-enclave/data/rows/label-shapes.ts';
 import { PlausibilityCheck } from '../../../src-enclave/data/rows/plausibility.ts';
 import type { Task } from '../../../src-enclave/common/schemas/tasks/index.ts';
-import { noteInWords } from '../../../src-enclave/common/i18n/note-words.ts';
+import { renderNote } from '../../../src-enclave/common/i18n/note-messages.ts';
 
 type Rows = {
   readonly texts?: readonly string[];
@@ -80,7 +80,7 @@ it.each<[string, Task, Rows, readonly string[]]>([
 ])('judges %s', async (_, task, rows, expected) => {
   const notes = await notesOf(task, rows);
   expect(notes.map(({ code, args }) => `${args['evidence']} ${code}`)).toEqual(expected);
-  for (const note of notes) expect(noteInWords(note, 'de')).toMatch(/^[^{}]+(?:“.*”.*)?$/);
+  for (const note of notes) expect(renderNote(note, 'de')).toMatch(/^[^{}]+(?:“.*”.*)?$/);
 });
 
 it('accepts signs, intervals, list numbers and clinical names as labels', () => {

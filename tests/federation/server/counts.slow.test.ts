@@ -17,7 +17,7 @@ import {
   encodeCountFrame,
   type CountMessage,
 } from '../../../src-enclave/common/wire/count-messages.ts';
-import { inWords } from '../../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 import { countsOfRows, judged, madeUpRows } from '../../support/counted-rows.ts';
 import { openGate } from '../../support/federation/open-gate.ts';
 import { simulatedPolicy } from '../../support/federation/study-on-disk.ts';
@@ -238,7 +238,7 @@ describe('figures', () => {
       byHospital: [{ hospital: 'fir', pooled: { model: { examples: 30 } } }],
     });
     const said = (hospital: string): string =>
-      inWords(termRows(terms, undefined, { hospital, validates: true }).map(({ says }) => says));
+      renderMessage(termRows(terms, undefined, { hospital, validates: true }).map(({ says }) => says));
     expect(said('fir')).toContain('secure aggregation is not possible');
     expect(said('fir')).not.toContain('sent with secure aggregation');
     expect(said('ash')).toContain('only the total of 3 or more hospitals');

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { menuActions } from '../../../src-main/contract/menu.ts';
 import { menuBar } from '../../../src-main/electron/menu-bar.ts';
-import { wordsFor } from '../../../src-main/electron/words.ts';
+import { messagesFor } from '../../../src-main/electron/messages.ts';
 
 type Item = ReturnType<typeof menuBar>[number];
 
@@ -11,7 +11,7 @@ function allItems(items: readonly Item[]): readonly Item[] {
 
 const chosen: string[] = [];
 const options = {
-  words: wordsFor('en', 'en-GB'),
+  words: messagesFor('en', 'en-GB'),
   hasDevTools: false,
   onAction: (action: string) => {
     chosen.push(action);
@@ -59,5 +59,7 @@ describe('the language of native words', () => {
     ['de', 'en-US', 'Datei'],
     ['en', 'de-DE', 'File'],
     ['pseudo', 'de-DE', 'File'],
-  ] as const)('%s on %s', (language, locale, file) => expect(wordsFor(language, locale).menu.groups.file).toBe(file));
+  ] as const)('%s on %s', (language, locale, file) =>
+    expect(messagesFor(language, locale).menu.groups.file).toBe(file),
+  );
 });

@@ -6,7 +6,7 @@ import {
   textsByPerson,
   type DpSgdOptions,
 } from '../../../src-enclave/ml/training/dp/dp-sgd.ts';
-import { noisyWords } from '../../../src-enclave/security/secagg/step-words.ts';
+import { noisyFixedPoint } from '../../../src-enclave/security/secagg/step-fixed-point.ts';
 import { Trainer } from '../../../src-enclave/ml/training/trainer.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import type { ModelSession } from '../../../src-enclave/ml/training/model-session.ts';
@@ -123,7 +123,7 @@ it.each([0, 1])(
     const { sum } = await new ClippedSums(texts, options).of(session, '1', parameters);
     expect(gradientNorm(sum)).toBeCloseTo(0.01, 6);
     const noise = await new DpSgdGradients(texts, { ...options, sampleRate: 1e-9 }).of(session, '1', parameters);
-    const share = noisyWords(new Float32Array(sum.length), { ...options, share: 1 }, () => 1).subarray(0, -1);
+    const share = noisyFixedPoint(new Float32Array(sum.length), { ...options, share: 1 }, () => 1).subarray(0, -1);
     for (const values of [sum, noise.gradients, share])
       expect(Array.from(values, (value) => value !== 0)).toEqual(isTrained);
   },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import { findingOf } from '../../../src-enclave/common/schemas/results/run-finding.ts';
-import { findingLines } from '../../../src-enclave/common/i18n/finding-words.ts';
+import { findingLines } from '../../../src-enclave/common/i18n/finding-messages.ts';
 import { labelMetrics, type Matches } from '../../../src-enclave/ml/training/evaluation/label-metrics.ts';
 import { pairedWith } from '../../../src-enclave/ml/training/evaluation/paired.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { findingOf } from '../../../src-enclave/common/schemas/results/run-finding.ts';
-import { findingLines } from '../../../src-enclave/common/i18n/finding-words.ts';
+import { findingLines } from '../../../src-enclave/common/i18n/finding-messages.ts';
 import { jsonScores } from '../../../src-enclave/ml/training/evaluation/json-fields.ts';
 import { rougeN } from '../../../src-enclave/ml/training/evaluation/text-metrics.ts';
 import { unsupportedIn } from '../../../src-enclave/ml/training/evaluation/unsupported.ts';

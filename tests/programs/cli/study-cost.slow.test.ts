@@ -8,7 +8,7 @@ import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
 import { costRows, costWarnings, studyCostSchema } from '../../../src-enclave/common/schemas/study/study-cost.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
-import { inWords } from '../../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 import { padBytesNeeded } from '../../../src-enclave/ml/recipe/pad-need.ts';
 import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';
 import { sampleCost } from '../../support/cost-sample.ts';
@@ -27,7 +27,7 @@ it('says whether a size is assumed, stated by the office or the hospital’s own
   expect(plain).not.toHaveProperty('expected');
   expect(stated.expected).toEqual({ rows: 5000 });
   const requests = [{ terms: plain }, { terms: stated, own: { tokens: 90 } }];
-  expect(requests.map((request) => inWords(costRows(sampleCost(request))[0]?.says))).toEqual([
+  expect(requests.map((request) => renderMessage(costRows(sampleCost(request))[0]?.says))).toEqual([
     '1,000 training rows (assumed) of 500 tokens (assumed)',
     '5,000 training rows (stated by the study office) of 90 tokens (your data)',
   ]);
@@ -54,7 +54,7 @@ it('counts the hidden states of a split study, and warns of truncation', async (
   const terms = await termsOf({ cut: '3', maxTokens: '100', expectedRows: '8000', expectedTokens: '300' });
   const cost = sampleCost({ terms });
   expect(cost.bytesUp / (9000 * 100 * 384 * 2)).toBeCloseTo(1, 2);
-  expect(inWords(costWarnings(cost))).toContain('truncated to 100 tokens');
+  expect(renderMessage(costWarnings(cost))).toContain('truncated to 100 tokens');
 });
 
 it('names the weights and the length that fit into the memory', async () => {
@@ -66,7 +66,7 @@ it('names the weights and the length that fit into the memory', async () => {
   const terms: StudyTerms = { ...rest, recipe: { ...recipe, task: 'generation', maxTokens: 4096, batch: 1 } };
   const weightBytes = { stored: 16e9, int8: 8e9, int4: 5e9 };
   const warned = (availableBytes: number, weights?: 'int4'): string =>
-    inWords(costWarnings(sampleCost({ terms, weights }, { availableBytes, weightBytes })));
+    renderMessage(costWarnings(sampleCost({ terms, weights }, { availableBytes, weightBytes })));
   expect(warned(32e9)).toBe('');
   expect(warned(18e9)).toMatch(/allows 4,096 tokens per text, but only 2,\d+ fit/);
   expect(warned(12e9)).toContain('Choose int8 weights');

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
-import { translatedFailure } from '../../../src-enclave/common/i18n/failure-words.ts';
+import { translatedFailure } from '../../../src-enclave/common/i18n/failure-messages.ts';
 import { questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { importByWizard } from '../cli/support/import-both-ways.ts';

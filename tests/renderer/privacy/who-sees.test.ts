@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeServerView, inWords } from '../../../src-main/contract/index.ts';
+import { describeServerView, renderMessage } from '../../../src-main/contract/index.ts';
 import { correctGuessesPerHundred } from '../../../src-renderer/features/privacy/epsilon-choice.tsx';
 import { seenBy } from '../../../src-renderer/features/privacy/who-sees.tsx';
 import { hardwareStudy, invitedStudy, keptStudy, noisyStudy, sendingStudy } from '../../support/study-views.ts';
@@ -18,7 +18,7 @@ it('says of each way to train together what the server’s operator, the other h
 it('takes what the server reads from the table of disclosures', () => {
   const steps = { leastRows: 4, passes: 1, fitted: [], rates: {}, restarts: 1 };
   const view = ({ terms }: ReturnType<typeof hardwareStudy>, hasNoise: boolean, language: 'en' | 'de' = 'en') =>
-    inWords(describeServerView({ ...terms, steps }, { hasNoise }), language);
+    renderMessage(describeServerView({ ...terms, steps }, { hasNoise }), language);
   expect(view(hardwareStudy(), false)).toMatch(
     /^From your hospital alone: the number of rows, label counts,? and gradients\. Text/,
   );

@@ -3,7 +3,7 @@
 import { createElement } from 'react';
 import { renderToString } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import { sayForms } from '../../../src-enclave/common/i18n/form-words.ts';
+import { sayForms } from '../../../src-enclave/common/i18n/form-messages.ts';
 import { describeCount, sayCalibration, type RunPoint, type RunState } from '../../../src-main/contract/index.ts';
 import { NotLearningNote } from '../../../src-renderer/features/runs/not-learning-note.tsx';
 import { initI18n } from '../../../src-renderer/i18n/init.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isWithin, softwareOfPolicy } from '../../../src-enclave/security/attestation/policy-software.ts';
-import { saySoftware } from '../../../src-enclave/common/i18n/software-words.ts';
+import { saySoftware } from '../../../src-enclave/common/i18n/software-messages.ts';
 
 const dates = { validFrom: '2026-01-01T00:00:00Z', validUntil: '2027-01-01T00:00:00Z' };
 const accept = { measurement: ['aa', 'bb'], pcrs: { 4: ['cc'] }, akPublicSha256: ['dd'], allowVmpl: [0] };

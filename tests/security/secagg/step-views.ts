@@ -5,7 +5,7 @@ import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { membershipOf } from '../../../src-enclave/security/channel/membership.ts';
 import { addTo } from '../../../src-enclave/security/secagg/masks.ts';
 import { StepMasks } from '../../../src-enclave/security/secagg/step-masks.ts';
-import { meanOfWords, wordsOfMean } from '../../../src-enclave/security/secagg/step-words.ts';
+import { meanOfFixedPoint, fixedPointOfMean } from '../../../src-enclave/security/secagg/step-fixed-point.ts';
 
 const office = generateKeyPairSync('ed25519').privateKey;
 
@@ -17,7 +17,7 @@ export function stepViews(gradients: readonly Float32Array[]): Readonly<Record<'
   const hospitals = gradients.map((gradient, place) => {
     const id = `h${place}`;
     const masks = new StepMasks({ id, termsHash: '', membership: invited(id) }, 1);
-    return { id, masks, words: wordsOfMean({ gradient, loss: 0 }, 1 / gradients.length) };
+    return { id, masks, words: fixedPointOfMean({ gradient, loss: 0 }, 1 / gradients.length) };
   });
   const members = hospitals.map(({ id, masks }) => ({ id, ...masks.member }));
   const first = expectDefined(hospitals[0], 'hospital').words;
@@ -26,5 +26,5 @@ export function stepViews(gradients: readonly Float32Array[]): Readonly<Record<'
     masks.hide(words, members, 'step');
     addTo(sum, words);
   }
-  return { message: meanOfWords(first).gradient, sum: meanOfWords(sum).gradient };
+  return { message: meanOfFixedPoint(first).gradient, sum: meanOfFixedPoint(sum).gradient };
 }

@@ -19,7 +19,7 @@ import {
   type FederationMessage,
 } from '../../../src-enclave/common/wire/federation-messages.ts';
 import { readFrameHeader } from '../../../src-enclave/common/wire/tensor-frame.ts';
-import { inWords } from '../../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 import { StudyNews } from '../../../src-enclave/reports/describe-office.ts';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { fakeContext } from '../../programs/cli/support/fake-context.ts';
@@ -167,7 +167,7 @@ export async function expectTrueRecord(event: LifeEvent, others = ['ash', 'birch
   expect([...new Set(totals)]).toEqual(isAbandoned ? [] : [String(24 * trainers.length)]);
 
   const agreed = termRows(terms)
-    .map(({ says }) => inWords(says))
+    .map(({ says }) => renderMessage(says))
     .join('\n');
   const stated = /continues without the missing hospitals, if at least (\d+)/.exec(agreed)?.[1];
   const smallest = Math.min(...[...linear, ...steps, ...selection].map(({ length }) => length));

@@ -11,7 +11,7 @@ import { meaningsFlag } from '../../../src-enclave/common/schemas/dp/description
 import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
 import { termsSchema, type StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
-import { inWords } from '../../../src-enclave/common/i18n/sentence.ts';
+import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf } from '../../support/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -133,7 +133,7 @@ async function studyWith(flags: readonly string[]): Promise<{ terms: StudyTerms;
   return {
     terms,
     printed: termRows(terms)
-      .map(({ says }) => inWords(says))
+      .map(({ says }) => renderMessage(says))
       .join('\n'),
   };
 }

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { leaks } from '../../../src-enclave/data/rows/leakage/find-leakage.ts';
 import { classTarget } from '../../../src-enclave/ml/model/objectives/objective.ts';
-import { sayLeakage } from '../../../src-enclave/common/i18n/leakage-words.ts';
+import { sayLeakage } from '../../../src-enclave/common/i18n/leakage-messages.ts';
 import { leakageMetrics, leakageWarnings } from '../../../src-enclave/workflows/runs/evaluation/leakage-result.ts';
 import { describeFinding } from '../../../src-enclave/workflows/runs/release/run-result.ts';
 import { judgeLogits } from '../../../src-enclave/ml/tasks/single-label/evaluator.ts';

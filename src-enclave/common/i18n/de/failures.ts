@@ -1,4 +1,4 @@
-// Assembles the German error messages. ../failure-words.ts builds failures from them.
+// Assembles the German error messages. ../failure-messages.ts builds failures from them.
 
 import type { failures as english } from '../en/failures.ts';
 import type { Translation } from '../sentence.ts';

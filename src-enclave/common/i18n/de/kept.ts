@@ -1,4 +1,4 @@
-// The German messages that say which model a training kept (../kept-words.ts).
+// The German messages that say which model a training kept (../kept-messages.ts).
 
 export const kept = {
   outcomes: {

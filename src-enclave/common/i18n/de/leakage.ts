@@ -1,4 +1,4 @@
-// The German sentences about test rows that overlap with the training set (see ../leakage-words.ts).
+// The German sentences about test rows that overlap with the training set (see ../leakage-messages.ts).
 
 export const leakage = {
   found_one:

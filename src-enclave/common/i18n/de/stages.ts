@@ -1,4 +1,4 @@
-// The German messages that say which stages ran, and who contributed to each (../stage-words.ts).
+// The German messages that say which stages ran, and who contributed to each (../stage-messages.ts).
 
 export const stages = {
   title: 'Trainingsstufen',

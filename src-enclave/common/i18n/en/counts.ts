@@ -1,5 +1,5 @@
 // The English messages about the counts that hospitals add up, in the terms (common/schemas/study/term-rows.ts) and in the results
-// (../count-words.ts).
+// (../count-messages.ts).
 
 export const counts = {
   terms: {

@@ -1,4 +1,4 @@
-// Assembles the English error messages. ../failure-words.ts builds failures from them.
+// Assembles the English error messages. ../failure-messages.ts builds failures from them.
 
 import { registryFailures } from './registry-failures.ts';
 import { rowFailures } from './row-failures.ts';

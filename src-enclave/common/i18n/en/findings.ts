@@ -1,4 +1,4 @@
-// The English verdicts on a run (see ../finding-words.ts and ../verdict-words.ts). They must never claim more than the numbers show, or
+// The English verdicts on a run (see ../finding-messages.ts and ../verdict-messages.ts). They must never claim more than the numbers show, or
 // claim anything about patients or care.
 
 const ofPerplexity =

@@ -1,4 +1,4 @@
-// The English messages about a study's pooled results for the fields of JSON responses (../field-words.ts).
+// The English messages about a study's pooled results for the fields of JSON responses (../field-messages.ts).
 
 export const jsonFields = {
   valid: 'Valid JSON – {{scores, clauses}}.',

@@ -1,4 +1,4 @@
-// The English sentences about test rows that overlap with the training set (see ../leakage-words.ts).
+// The English sentences about test rows that overlap with the training set (see ../leakage-messages.ts).
 
 export const leakage = {
   found_one:

@@ -1,4 +1,4 @@
-// The English text of the notes that arise from reading a hospital's data, by note code (see ../note-words.ts).
+// The English text of the notes that arise from reading a hospital's data, by note code (see ../note-messages.ts).
 
 import { plausibilityNotes } from './plausibility.ts';
 

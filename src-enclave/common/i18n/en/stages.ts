@@ -1,4 +1,4 @@
-// The English messages that say which stages ran, and who contributed to each (../stage-words.ts).
+// The English messages that say which stages ran, and who contributed to each (../stage-messages.ts).
 
 export const stages = {
   title: 'Training stages',

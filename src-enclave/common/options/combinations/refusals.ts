@@ -1,7 +1,7 @@
 // Looks up a user's choices in the table of combinations. It needs neither data nor a model.
 
-import { englishOr, failureFor, phrase } from '../../i18n/failure-words.ts';
-import { inWords, sentence, type catalogues } from '../../i18n/sentence.ts';
+import { englishOr, failureFor, phrase } from '../../i18n/failure-messages.ts';
+import { renderMessage, sentence, type catalogues } from '../../i18n/sentence.ts';
 import { definitionOf, type Choices, type Setting } from './settings.ts';
 import { rules, type Reason } from './table.ts';
 
@@ -19,7 +19,7 @@ export function refusalsOf(choices: Choices): readonly Refusal[] {
 }
 
 export const reasonText = (reason: Reason, language: Language = 'en'): string =>
-  inWords(sentence(`combinations.${reason}`), language);
+  renderMessage(sentence(`combinations.${reason}`), language);
 
 /**
  * Returns why the choices are refused, or undefined if they are allowed.

@@ -1,4 +1,4 @@
-// The stored form of a note about a hospital's data (common/i18n/note-words.ts).
+// The stored form of a note about a hospital's data (common/i18n/note-messages.ts).
 
 import { z } from 'zod';
 

@@ -3,7 +3,7 @@
 
 import { z } from 'zod';
 import type { ImportFacts } from './import-facts.ts';
-import type { DataNote } from '../../i18n/note-words.ts';
+import type { DataNote } from '../../i18n/note-messages.ts';
 import { dataNoteSchema } from './notes.ts';
 
 export const isDoubt = ({ args }: DataNote): boolean => args['evidence'] === 'strong';

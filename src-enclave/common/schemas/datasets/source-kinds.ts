@@ -1,7 +1,7 @@
 // The file formats, folder layouts and text encodings that hospital data can be imported from. Only the first four encodings can be
 // recognised reliably from the file; the rest are legacy encodings of various platforms and programs.
 
-import { wordsOf } from '../../i18n/sentence.ts';
+import { messagesOf } from '../../i18n/sentence.ts';
 
 export const sourceKinds = [
   'csv',
@@ -51,7 +51,7 @@ export const encodings = [
 /** A supported text encoding. Windows-1252 is Latin-1 with printable characters in place of some control characters. */
 export type Encoding = (typeof encodings)[number];
 
-const namesIn = wordsOf('encodings');
+const namesIn = messagesOf('encodings');
 export const encodingNames: Readonly<Record<Encoding, string>> = namesIn.en;
 
 /** Returns the encodings with their display names in the given language, for a selection list. */

@@ -1,5 +1,5 @@
 // Derives the verdict on a run from its metrics, once for the terminal, the report and the app: whether there are enough test rows, whether
-// the model learned anything, and whether federation helped. The functions are pure, and the wording is in words/finding-words.ts.
+// the model learned anything, and whether federation helped. The functions are pure, and the wording is in words/finding-messages.ts.
 
 import { minCasesForVerdict, rareFinding, withConfusion } from './case-figures.ts';
 import {

@@ -2,7 +2,7 @@
 
 import { minRowsInSum } from '../../wire/masked-steps.ts';
 import type { ResultLanguage } from '../../i18n/result-numbers.ts';
-import { clauses, inWords, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
+import { clauses, renderMessage, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
 import { disclosuresOf, type Discloser, type DisclosureKind } from './disclosures.ts';
 import { assumedRows, maxDuplicates } from './response-limits.ts';
 import type { StudyTerms } from './study.ts';
@@ -39,8 +39,8 @@ const partsOf = (said: Argument): readonly Sentence[] =>
 /** Words the result of `describeLimits` as one paragraph for each sentence, with the maxima as the items of a list. */
 export function limitParagraphs(limits: Argument, language: ResultLanguage): { text: string; items: string[] }[] {
   return partsOf(limits).map(({ code, args: { maxima, ...args } = {} }) => {
-    const text = inWords(sentence(code, args), language).trimEnd();
-    const items = partsOf(maxima).map((item) => inWords(item, language));
+    const text = renderMessage(sentence(code, args), language).trimEnd();
+    const items = partsOf(maxima).map((item) => renderMessage(item, language));
     return { text: `${text.charAt(0).toUpperCase()}${text.slice(1)}${items.length > 0 ? '' : '.'}`, items };
   });
 }

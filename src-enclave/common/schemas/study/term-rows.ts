@@ -22,7 +22,7 @@ import { sumCautions } from './sum-cautions.ts';
 import { allowsProbing, isUnattested, unattestedCautions } from './unattested.ts';
 import { hospitalNameIn } from '../../i18n/hospital-names.ts';
 import { hasDates } from '../tasks/fields/form.ts';
-import { fieldSentence } from '../../i18n/form-words.ts';
+import { fieldSentence } from '../../i18n/form-messages.ts';
 import type { SplitLinear } from '../results/run-events.ts';
 
 /** One row of the terms. Its heading is the catalogue entry `terms.topics.<topic>`. */

@@ -3,7 +3,7 @@
 
 import { basename, dirname, join } from 'node:path';
 
-import { quantity } from '../../../common/i18n/failure-words.ts';
+import { quantity } from '../../../common/i18n/failure-messages.ts';
 import { sha256Hex } from '../../../common/base/digest.ts';
 import { groupBy } from '../../../common/base/group-by.ts';
 import { maximumDocumentBytes } from '../document-reader.ts';

@@ -3,7 +3,7 @@
 // (universaldependencies.org/format.html), and corpora put entity tags in the tenth, as in `NER=B-PER`, or in further columns.
 
 import type { Phrase } from '../../../common/base/failure.ts';
-import { phrase } from '../../../common/i18n/failure-words.ts';
+import { phrase } from '../../../common/i18n/failure-messages.ts';
 import { isTag } from './token-tags.ts';
 
 export type ConllLayout = {

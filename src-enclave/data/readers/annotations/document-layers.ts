@@ -2,7 +2,7 @@
 // name. If there is more to choose from, each layer and each of its features also has a column, such as `Drug` and `Drug.route`.
 
 import { spansCell } from '../../../common/schemas/tasks/spans/span-cell.ts';
-import { noteOf } from '../../../common/i18n/note-words.ts';
+import { noteOf } from '../../../common/i18n/note-messages.ts';
 import { maximumColumns } from '../limits.ts';
 import type { ReadContext } from '../read-context.ts';
 import type { RowLog } from '../row-log.ts';

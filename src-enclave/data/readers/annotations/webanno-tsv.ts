@@ -3,7 +3,7 @@
 // with offsets in UTF-16 units. "|" separates stacked annotations, and "[N]" identifies an annotation that covers several tokens.
 
 import type { Phrase } from '../../../common/base/failure.ts';
-import { phrase } from '../../../common/i18n/failure-words.ts';
+import { phrase } from '../../../common/i18n/failure-messages.ts';
 import { lineFailure } from '../source-failure.ts';
 import { isLinguistic, type AnnotatedDocument, type Mark, type Passage } from './annotated-document.ts';
 

@@ -2,7 +2,7 @@
 // its rows all read this one join. It leaves out withdrawn people, and needs the same permission as labelling.
 
 import { z } from 'zod';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { fieldAt, findInValues } from '../../forms/form-identifiers.ts';
 import {
   predictedValueSchema,

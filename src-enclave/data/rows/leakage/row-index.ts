@@ -1,6 +1,6 @@
 // An in-memory index of all rows, for finding duplicates and splitting. It takes 102 bytes a row and holds no text.
 
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { signatureBins, sketchBins, type Signature } from './text-signatures.ts';
 
 /** The maximum number of rows in one import, which bounds the memory used. */

@@ -1,7 +1,7 @@
 // Tells the user which parts of the training conversations a trained model does not keep.
 
 import type { Reading } from '../../../common/options/reading.ts';
-import { noteOf, type DataNote } from '../../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 
 export const reasoningLeftOut = (texts: readonly EncodedText[]): number =>

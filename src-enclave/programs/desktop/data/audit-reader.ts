@@ -4,7 +4,7 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { Failure } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { exportLines } from '../../../security/ledger/export-lines.ts';
 import { readEntries, readLastIndex, type AuditEntry } from '../../../security/ledger/read-chain.ts';
 import { verifyChain } from '../../../security/ledger/verify-chain.ts';

@@ -3,7 +3,7 @@
 
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import { Failure } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { VaultState } from '../../../common/schemas/datasets/data-view.ts';
 import { openHospitalData, type HospitalData } from '../../../data/registry/hospital-data.ts';
 import type { Keystore } from '../../../security/storage/keystore.ts';

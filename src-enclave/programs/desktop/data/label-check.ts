@@ -1,7 +1,7 @@
 // Checks one batch of a dataset's training rows for likely labelling mistakes, in the background. The model's outputs stay in memory.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { createRandom } from '../../../common/base/random.ts';
 import type { LikelyMistakes } from '../../../common/schemas/datasets/label-review.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';

@@ -1,7 +1,7 @@
 // Manages one review of a dataset's labels: it runs the check for likely mistakes, and leads a second annotator
 // through a random sample without revealing the first labels.
 
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { createRandom } from '../../../common/base/random.ts';
 import type {
   AgreementView,

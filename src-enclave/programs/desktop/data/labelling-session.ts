@@ -4,7 +4,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
 import { importerOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { LabelAnswer, LabellingProgress, LabellingView } from '../../../common/schemas/datasets/labelling.ts';

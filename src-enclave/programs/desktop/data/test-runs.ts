@@ -4,7 +4,7 @@
 import { cp, mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { dataFolders } from '../../../common/base/data-root.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { checkFile } from '../../../data/rows/check-file.ts';
 import { firstRows } from '../../../data/import/sample-rows.ts';
 import { readOptionsOf } from '../../../data/import/read-source.ts';

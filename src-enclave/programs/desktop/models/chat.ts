@@ -2,7 +2,7 @@
 // stored.
 
 import { setImmediate } from 'node:timers/promises';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { conversationText, holdsRoleLine, messagesIn, type Message } from '../../../data/rows/conversation.ts';
 import { editedAs } from '../../../data/identifiers/default-redaction.ts';
 import type { Emit } from '../../../common/ipc/contract.ts';

@@ -2,7 +2,7 @@
 // stored records.
 
 import { productVersion } from '../../../common/base/assets.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { withLabelWords } from '../../../common/schemas/results/case-figures.ts';
 import type { StudyEgress } from '../../../common/schemas/datasets/data-view.ts';
 import { describeDisclosures } from '../../../common/schemas/study/disclosures.ts';
@@ -23,7 +23,7 @@ import { renderColleaguesPage } from '../../../reports/colleagues/render-page.ts
 import { strictest } from '../../../workflows/runs/plan/plan-dp-sgd.ts';
 import { sendsTexts } from '../../../reports/sends-texts.ts';
 import { mainCount } from '../../../common/schemas/study/counts.ts';
-import { describeCount } from '../../../common/i18n/count-words.ts';
+import { describeCount } from '../../../common/i18n/count-messages.ts';
 import { resultOfHospital, resultOfRun } from '../../../common/schemas/results/result-model.ts';
 import { progressOf } from '../../../common/schemas/study/study-progress.ts';
 

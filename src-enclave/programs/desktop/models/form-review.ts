@@ -1,7 +1,7 @@
 // Leads a person through the forms of a dataset's letters. A form is blank except for the fields in which a model has been measured to be
 // useful (./form-suggestions.ts). No text stays in memory between calls.
 
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { cellOf } from '../../../data/forms/in-form.ts';
 import { findColumn } from '../../../data/readers/column-names.ts';
 import type { FormFiller, FormQueue, FormToReview } from '../../../common/ipc/form-review-calls.ts';

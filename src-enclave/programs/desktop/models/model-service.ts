@@ -3,7 +3,7 @@
 
 import { basename } from 'node:path';
 import { Failure, failureFromRecord } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelCommands, ModelSummary } from '../../../ml/model/store/model-catalogue.ts';
 import type { AddProgress } from '../../../ml/model/store/model-store.ts';
 import type { Job, ModelRecord } from '../../../common/ipc/app-records.ts';

@@ -3,7 +3,7 @@
 
 import { join, parse } from 'node:path';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { AuditLog } from '../../../security/ledger/audit-log.ts';
 import type { Emit, Handlers } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';

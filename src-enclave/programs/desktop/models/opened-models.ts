@@ -3,7 +3,7 @@
 
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import { readDecision } from '../../../ml/model/adapters/decision-file.ts';
 import type { TriedModel } from '../../../common/schemas/results/tried-models.ts';

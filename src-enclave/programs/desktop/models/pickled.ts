@@ -4,7 +4,7 @@
 import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 import type { Failure } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { weightFilesAmong } from '../../../common/base/weight-files.ts';
 
 const pickledNames = new Set(['.bin', '.pt', '.pth', '.ckpt', '.pkl', '.pickle']);

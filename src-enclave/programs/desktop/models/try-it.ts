@@ -1,7 +1,7 @@
 // Predicts a text that the user typed and attributes the prediction to words. The text is not stored.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { wordLogits } from '../../../ml/model/heads/word-head.ts';
 import type { FilledForm } from '../../../common/schemas/results/filled-form.ts';
 import type { DecidingWords, TryItResult } from '../../../common/schemas/results/tried-models.ts';

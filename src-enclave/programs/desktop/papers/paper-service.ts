@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
 import { dataFolders } from '../../../common/base/data-root.ts';
 import type { Failure } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { jsonOrNull } from '../../../common/base/json.ts';
 import { readTextIfThere } from '../../../common/base/read-if-exists.ts';
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';

@@ -4,7 +4,7 @@ import type { Metrics, RunPlan } from '../../../common/schemas/results/run-event
 import type { RunSummary } from '../../../common/schemas/results/run-record.ts';
 import { adapterWithTargets } from '../../../reports/adapter-name.ts';
 import { combinedBy } from '../../../reports/run-view.ts';
-import { reportWords } from '../../../reports/report-words.ts';
+import { reportMessages } from '../../../reports/report-messages.ts';
 import { bullets, type CardContent } from '../../../workflows/runs/release/model-card.ts';
 import { describeFinding, describeModels, stagesSection } from '../../../workflows/runs/release/run-result.ts';
 import { resultOfRun } from '../../../common/schemas/results/result-model.ts';
@@ -19,7 +19,7 @@ type RunFacts = {
 
 export function runCardContent({ summary, plan, round, metrics }: RunFacts): CardContent {
   const { federation, data, model, seed } = plan;
-  const combined = combinedBy({ plan, say: reportWords.en });
+  const combined = combinedBy({ plan, say: reportMessages.en });
   const isFinished = summary.state === 'finished';
   const result = resultOfRun(plan, summary);
   const test = metrics ?? (isFinished ? result.test : null);

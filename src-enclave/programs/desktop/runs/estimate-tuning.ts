@@ -2,7 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { Failure } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { bufferBytes } from '../../../common/base/memory.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import { isEncoder, type ModelConfig } from '../../../ml/model/config.ts';

@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
 import { loadAdapter } from '../../../ml/model/adapters/adapter-files.ts';
 import type { Saved } from '../../../common/ipc/app-records.ts';

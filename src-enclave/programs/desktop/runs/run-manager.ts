@@ -3,7 +3,7 @@
 // when another run starts.
 
 import { Failure, isAbort } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { RunPatch, RunRecord, RunState, RunSummary } from '../../../common/schemas/results/run-record.ts';

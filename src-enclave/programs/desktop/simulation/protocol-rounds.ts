@@ -3,7 +3,7 @@
 
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import { noLinks, type Tampering } from '../../../common/schemas/results/run-links.ts';
 import type { RunRounds } from '../../../workflows/simulation/simulation-parts.ts';

@@ -4,7 +4,7 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { z } from 'zod';
 import { orFail } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { decodeEvidence } from '../../../security/channel/evidence-message.ts';
 import { savingFailure, underFreeName } from '../../../workflows/host/save-place.ts';
 import type { Saved } from '../../../common/ipc/app-records.ts';

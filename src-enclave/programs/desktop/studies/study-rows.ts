@@ -1,6 +1,6 @@
 // Reads the rows that a hospital brings to a study. They are read once before it agrees, so that problems are reported at that point.
 
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { expectPlausible } from '../../../data/rows/plausibility.ts';
 import type { StudyTerms } from '../../../common/schemas/study/study.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';

@@ -7,7 +7,7 @@ import { basename, extname, join } from 'node:path';
 import { describePolicy } from '../../../security/attestation/policy-file.ts';
 import { dataFolders } from '../../../common/base/data-root.ts';
 import { asFailure, Failure, hasCode } from '../../../common/base/failure.ts';
-import { failureFor, phrase } from '../../../common/i18n/failure-words.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { choicesOfHospital } from '../../../common/options/combinations/choices.ts';
 import { expectCombination } from '../../../common/options/combinations/refusals.ts';
 import { move } from '../../../common/base/move.ts';
@@ -21,7 +21,7 @@ import type { Handlers } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
 import { studyIdSchema, type PolicySummary, type StudyRecord } from '../../../common/schemas/study/study-record.ts';
 import { allowsHours } from '../../../common/schemas/study/training-hours.ts';
-import { inWords, sentence } from '../../../common/i18n/sentence.ts';
+import { renderMessage, sentence } from '../../../common/i18n/sentence.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
 import { strictest } from '../../../workflows/runs/plan/plan-dp-sgd.ts';
 import { logRefused, logUsed } from '../../../workflows/runs/compute/shielded-engine.ts';
@@ -241,7 +241,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     async setHours({ id, hours }) {
       const { folder, agreement } = await agreed(id);
       if (hours !== null && !allowsHours((await folder.invitation()).invitation.terms))
-        throw new Failure('option-invalid', `${inWords(sentence('hours.notInSplit'))}.`);
+        throw new Failure('option-invalid', `${renderMessage(sentence('hours.notInSplit'))}.`);
       await folder.keepAgreement({ ...agreement, hours: hours ?? undefined });
       return await recordOf(id);
     },

@@ -3,7 +3,7 @@
 
 import type { CheckCause, CheckLine } from '../../../common/ipc/app-records.ts';
 import type { Catalogue } from '../../../common/i18n/en/index.ts';
-import { wordsFor, wordsOf } from '../../../common/i18n/sentence.ts';
+import { messageFor, messagesOf } from '../../../common/i18n/sentence.ts';
 
 export type CheckState = 'ok' | 'caution' | 'failed' | 'not-checked';
 
@@ -63,11 +63,11 @@ export const notChecked = (found: string, reason: CheckReason | null = null): Fi
 /** Converts a state to the verdict that the app's contract uses. */
 export const verdictOf = (state: CheckState): CheckLine['verdict'] => (state === 'ok' ? 'proved' : state);
 
-export const machineWords = wordsOf('machineChecks').en;
+export const machineMessages = messagesOf('machineChecks').en;
 
 /** @param moreWhy Extra explanation for the terminal, appended to the text that it shares with the app. */
-export function textsOf<Id extends keyof typeof machineWords>(id: Id, moreWhy = ''): CheckTexts<Id> {
-  return { id, title: machineWords[id].title, why: joined(machineWords[id].why, moreWhy) };
+export function textsOf<Id extends keyof typeof machineMessages>(id: Id, moreWhy = ''): CheckTexts<Id> {
+  return { id, title: machineMessages[id].title, why: joined(machineMessages[id].why, moreWhy) };
 }
 
 type More = { readonly found?: string | false; readonly fix?: string | false };
@@ -75,7 +75,7 @@ const joined = (...parts: readonly (string | false | null | undefined)[]): strin
 
 /** Builds the texts and findings of a network check from the catalogue that the app also uses. `more` adds text for the terminal. */
 export function networkCheckTexts<const Id extends keyof Catalogue['networkChecks']>(id: Id, moreWhy = '') {
-  const words = (key: string, args = {}): string => wordsFor(`networkChecks.${id}.${key}`, args) ?? '';
+  const words = (key: string, args = {}): string => messageFor(`networkChecks.${id}.${key}`, args) ?? '';
   return {
     texts: { id, title: words('title'), why: joined(words('why'), moreWhy) },
     finding: (state: CheckState, cause: CheckCause, args: CheckLine['args'], more: More = {}): Finding => ({

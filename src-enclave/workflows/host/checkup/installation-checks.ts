@@ -1,7 +1,7 @@
 // Checks that the installation is intact: that it can verify attestation evidence and that the system keystore works. The tests are passed
 // in because the desktop app runs them in another process, which has the components under test.
 
-import { type Check, caution, codeOf, failed, fine, machineWords, makeCheck, textsOf } from './check.ts';
+import { type Check, caution, codeOf, failed, fine, machineMessages, makeCheck, textsOf } from './check.ts';
 
 export type InstallationTests = {
   /** Returns the number of roots of trust. Throws if one is missing or was changed. */
@@ -24,7 +24,7 @@ const fix =
 
 async function rootsFinding(roots: InstallationTests['roots']) {
   try {
-    return fine(machineWords.roots.proved({ keys: await roots() }));
+    return fine(machineMessages.roots.proved({ keys: await roots() }));
   } catch (error) {
     return failed(`A root key for attestation is missing or was changed (${codeOf(error)}).`, fix);
   }
@@ -32,7 +32,7 @@ async function rootsFinding(roots: InstallationTests['roots']) {
 
 async function evidenceFinding(document: InstallationTests['document']) {
   try {
-    return fine(machineWords.evidence.proved({ day: await document() }));
+    return fine(machineMessages.evidence.proved({ day: await document() }));
   } catch (error) {
     return failed(`The self-test of attestation verification failed (${codeOf(error)}).`, fix);
   }

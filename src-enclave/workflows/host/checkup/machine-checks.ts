@@ -3,7 +3,7 @@
 
 import { describeBytes } from '../../../common/base/disk-space.ts';
 import { failedPrimitives, knownAnswers } from '../../../security/channel/self-test.ts';
-import { type Check, caution, codeOf, failed, fine, machineWords, makeCheck, textsOf } from './check.ts';
+import { type Check, caution, codeOf, failed, fine, machineMessages, makeCheck, textsOf } from './check.ts';
 import { type MemoryFacts, memoryFacts, type ProcessorFacts, processorFacts } from './machine-facts.ts';
 
 /** Returns the engine's name and whether its results match the reference. */
@@ -32,9 +32,9 @@ function processorFinding({ state, cores, model, avx2 }: ProcessorFacts) {
 
 function memoryFinding({ state, freeBytes, totalBytes }: MemoryFacts) {
   const sizes = { freeBytes: describeBytes(freeBytes), totalBytes: describeBytes(totalBytes) };
-  if (state === 'ok') return fine(machineWords.memory.proved(sizes));
+  if (state === 'ok') return fine(machineMessages.memory.proved(sizes));
   return caution(
-    machineWords.memory.caution(sizes),
+    machineMessages.memory.caution(sizes),
     'Please close programs that use a lot of memory, or add memory to this computer. Cloister should have at least 2 GB free.',
   );
 }
@@ -53,7 +53,7 @@ async function engineFinding(test: EngineTest) {
     'Please reinstall Cloister, and check whether security software is blocking or changing its native libraries (onnxruntime). On Windows, also check that the Visual C++ runtime is installed.';
   try {
     const { name, agrees } = await test();
-    if (agrees) return fine(machineWords.engine.proved({ engine: name }));
+    if (agrees) return fine(machineMessages.engine.proved({ engine: name }));
     return failed(`${name} runs, but its results differ from the reference results.`, fix);
   } catch (error) {
     // This covers any reason why the engine cannot run, such as a missing library, a worker that exited or a rejected model.

@@ -4,7 +4,7 @@
 import { openCheckpoint, type Checkpoint } from '../../../ml/model/checkpoint.ts';
 import { isEncoder } from '../../../ml/model/config.ts';
 import { createModelStore } from '../../../ml/model/store/model-store.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { TrainingProbe } from '../../../common/schemas/datasets/import-facts.ts';
 import { resolveRunOptions, trainSchema } from '../../../common/options/run-options.ts';
 import type { TryTraining } from '../../../data/registry/training-sample.ts';

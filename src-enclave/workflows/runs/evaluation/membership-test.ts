@@ -4,7 +4,7 @@
 
 import { join } from 'node:path';
 import { expectDefined } from '../../../common/base/expect.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { createRandom } from '../../../common/base/random.ts';
 import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
 import { loadAdapter } from '../../../ml/model/adapters/adapter-files.ts';

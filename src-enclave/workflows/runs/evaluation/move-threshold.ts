@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { appendFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { Failure, whileDoing } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { takeFolder } from '../../../common/base/folder-lock.ts';
 import { readDecision, writeDecision } from '../../../ml/model/adapters/decision-file.ts';
 import { casesIn, withConfusion } from '../../../common/schemas/results/case-figures.ts';

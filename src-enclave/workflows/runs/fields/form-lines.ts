@@ -5,7 +5,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import type { Tally } from '../../../common/schemas/results/predictions.ts';
 import type { Extracted, FieldValue, Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { movedSpans, invertEdits } from '../../../common/schemas/tasks/spans/offsets.ts';
-import { formWords } from '../../../common/i18n/form-words.ts';
+import { formMessages } from '../../../common/i18n/form-messages.ts';
 import type { ResultLanguage } from '../../../common/i18n/result-numbers.ts';
 import type { ReadCase } from '../../../ml/tasks/task-kind.ts';
 import type { Cell } from '../predict/table-formats.ts';
@@ -35,11 +35,11 @@ export function filledValues(
 }
 
 export function valueCell(value: FieldValue, language: ResultLanguage): Cell {
-  return typeof value === 'boolean' ? formWords[language].values[value ? 'yes' : 'no'] : (value ?? '');
+  return typeof value === 'boolean' ? formMessages[language].values[value ? 'yes' : 'no'] : (value ?? '');
 }
 
 export function formHeads({ fields }: Form, language: ResultLanguage): readonly (readonly string[])[] {
-  const { passage, confidence, review } = formWords[language].table;
+  const { passage, confidence, review } = formMessages[language].table;
   return fields.map(({ name }) => [name, ...[passage, confidence, review].map((head) => `${name} (${head})`)]);
 }
 
@@ -51,7 +51,7 @@ export function fieldCells(filled: FilledValue | undefined, language: ResultLang
     valueCell(value, language),
     passage,
     Number(confidence.toFixed(4)),
-    review === null ? '' : formWords[language].doubts[review],
+    review === null ? '' : formMessages[language].doubts[review],
   ];
 }
 

@@ -4,7 +4,7 @@
 import { unitInLetters, type ValueInLetter } from '../../../common/schemas/tasks/fields/field-unit.ts';
 import type { Field, Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { converted, parseUnit } from '../../../common/schemas/tasks/fields/units.ts';
-import { noteOf, type DataNote } from '../../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { candidatesOf } from '../../../ml/training/fields/candidates.ts';
 import { placesOfValue } from '../../../ml/training/fields/extractor.ts';

@@ -7,8 +7,8 @@ import { createInterface } from 'node:readline';
 import { Failure } from '../../../common/base/failure.ts';
 import { findColumn } from '../../../data/readers/column-names.ts';
 import { fieldFailure, type Form } from '../../../common/schemas/tasks/fields/form.ts';
-import { formWords } from '../../../common/i18n/form-words.ts';
-import { noteOf, type DataNote } from '../../../common/i18n/note-words.ts';
+import { formMessages } from '../../../common/i18n/form-messages.ts';
+import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 import type { ResultLanguage } from '../../../common/i18n/result-numbers.ts';
 import type { NewRow, Survey } from '../predict/new-rows.ts';
 import type { Cell, TableWriter } from '../predict/table-formats.ts';
@@ -183,7 +183,7 @@ export function patientWriter(
         redcapFile(form, { ...(project ?? form), recordId }, [...(first?.place.keys() ?? [])], patients),
       );
     }
-    const words = formWords[language].table;
+    const words = formMessages[language].table;
     const heads = [
       'id',
       words.letters,

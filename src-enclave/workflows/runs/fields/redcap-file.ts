@@ -13,7 +13,7 @@ import {
   type FieldValue,
   type Form,
 } from '../../../common/schemas/tasks/fields/form.ts';
-import { noteOf, type DataNote } from '../../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 import { tableWriter, type Cell } from '../predict/table-formats.ts';
 import type { FilledValue } from './form-lines.ts';
 

@@ -5,7 +5,7 @@ import { computingFor } from '../compute/model-computing.ts';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Failure } from '../../../common/base/failure.ts';
-import { failureFor, failureWith, phrase } from '../../../common/i18n/failure-words.ts';
+import { failureFor, failureWith, phrase } from '../../../common/i18n/failure-messages.ts';
 import { openJournal } from '../../../common/base/journal.ts';
 import { createExecutor } from '../../../ml/engine/choose-engine.ts';
 import type { Executor } from '../../../ml/engine/executor.ts';

@@ -1,7 +1,7 @@
 // Decides how a run or study reads its texts (token limit, windows, system prompt), from the user's options and the model's context length.
 
 import { Failure } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { isClinicalClassifier } from '../../../common/options/built-in-models.ts';
 import { maxTextTokens, plainReading, readingOf, type Reading } from '../../../common/options/reading.ts';

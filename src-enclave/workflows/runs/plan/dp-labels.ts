@@ -1,11 +1,11 @@
 // Checks the list of labels in a run with differential privacy. The list is stored in the adapter without noise, so if it is derived from
 // the rows, it reveals that somebody in the data has each label.
 
-import { englishOr, failureFor, phrase } from '../../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { readSplit } from '../../../data/rows/split.ts';
 import type { TaskDataset } from '../../../data/rows/task-data.ts';
 import type { TrainOptions } from '../../../common/options/run-options.ts';
-import { noteOf, type DataNote } from '../../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 
 /** The minimum number of people per label. A rarer label could identify them. */
 const minPeople = 5;

@@ -1,6 +1,6 @@
 // Checks before training starts whether the arrays that grow with the number of labels fit into memory.
 
-import { failureFor, phrase, quantity } from '../../../common/i18n/failure-words.ts';
+import { failureFor, phrase, quantity } from '../../../common/i18n/failure-messages.ts';
 import { bufferBytes } from '../../../common/base/memory.ts';
 import { isForManyLabels } from '../../../common/wire/linear-sums.ts';
 import type { Recipe } from '../../../ml/recipe/recipe.ts';

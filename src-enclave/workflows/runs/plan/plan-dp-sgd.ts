@@ -2,7 +2,7 @@
 // would not hold is refused before training begins.
 
 import { Failure } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { noiseKeyIn } from '../../../security/privacy/noise-key.ts';
 import { planNoise } from '../../../security/privacy/plan-noise.ts';

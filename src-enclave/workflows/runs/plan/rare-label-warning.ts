@@ -4,7 +4,7 @@
 import { labelsOf } from '../../../ml/model/objectives/objective.ts';
 import { plannedNoise, rareLabelNote } from '../../../common/schemas/dp/noise-costs.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
-import { noteOf } from '../../../common/i18n/note-words.ts';
+import { noteOf } from '../../../common/i18n/note-messages.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import type { RunWarning } from './run-warnings.ts';
 

@@ -1,7 +1,7 @@
 // Checks before training starts whether it fits this computer. If memory is insufficient, the run is refused with suggestions that would
 // fit. For a long run it estimates the duration.
 
-import { englishOr, failureFor, phrase, quantity } from '../../../common/i18n/failure-words.ts';
+import { englishOr, failureFor, phrase, quantity } from '../../../common/i18n/failure-messages.ts';
 import { bufferBytes } from '../../../common/base/memory.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';

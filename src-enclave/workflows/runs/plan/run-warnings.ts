@@ -3,13 +3,13 @@
 import type { Metrics, RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { plannedNoise, sizeSentence } from '../../../common/schemas/dp/noise-costs.ts';
 import { remarks } from '../../../common/i18n/en/findings.ts';
-import { inWords, sentence } from '../../../common/i18n/sentence.ts';
+import { renderMessage, sentence } from '../../../common/i18n/sentence.ts';
 import { findingOf, type Finding } from '../../../common/schemas/results/run-finding.ts';
-import { type CodedNote, noteOf } from '../../../common/i18n/note-words.ts';
+import { type CodedNote, noteOf } from '../../../common/i18n/note-messages.ts';
 import { minCasesForVerdict } from '../../../common/schemas/results/case-figures.ts';
-import { sayCases } from '../../../common/i18n/case-words.ts';
+import { sayCases } from '../../../common/i18n/case-messages.ts';
 import { findingLabel, rareBelow } from '../../../common/schemas/results/decision.ts';
-import { learningAdvice } from '../../../common/i18n/finding-words.ts';
+import { learningAdvice } from '../../../common/i18n/finding-messages.ts';
 import { formatCount, formatPercent, formatPerplexity, plural } from '../../../reports/format.ts';
 import { windowCount } from '../../../ml/training/batching/windows.ts';
 import { Trainer } from '../../../ml/training/trainer.ts';
@@ -31,7 +31,7 @@ export const earlierAdapterPrivacyWarning = remarks['earlier-adapter'];
 
 /** Returns the warning that some texts were truncated. @param all The total number of texts. */
 export const truncatedTextsMessage = (count: number, all: number, maxTokens: number): string =>
-  inWords(sentence('remarks.text-truncated', { count, all, maxTokens }));
+  renderMessage(sentence('remarks.text-truncated', { count, all, maxTokens }));
 
 /** Returns the warning that a single input text was truncated at inference. */
 export function truncatedQuestionMessage(maxTokens: number): string {
@@ -123,7 +123,7 @@ export function warningsOf({
     });
   const noise = plannedNoise(plan);
   const tooFew = noise && sizeSentence(...noise);
-  if (tooFew) warnings.push({ code: 'people-few', message: inWords(tooFew) });
+  if (tooFew) warnings.push({ code: 'people-few', message: renderMessage(tooFew) });
   if (plan.privacy !== undefined && plan.data.labels.length > 0 && !plan.data.form)
     warnings.push({
       code: 'not-calibrated',

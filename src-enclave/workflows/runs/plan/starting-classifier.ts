@@ -10,7 +10,7 @@ import {
 } from '../../../ml/model/heads/published-classifier.ts';
 import { withLabels } from '../run-data.ts';
 import { supports } from '../../../common/schemas/tasks/index.ts';
-import { noteOf, type DataNote } from '../../../common/i18n/note-words.ts';
+import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 
 type StartingClassifier = {
   /** The dataset, with its labels in the classifier's order. */

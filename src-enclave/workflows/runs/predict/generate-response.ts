@@ -21,7 +21,7 @@ import { foundSpans } from '../../../ml/tasks/spans/index.ts';
 import { hasOffsets, hasPair, hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import { encodeExamples } from '../../../ml/tasks/index.ts';
 import { decide as decideEach } from '../../../ml/tasks/multi-label/decision.ts';
-import { formWords } from '../../../common/i18n/form-words.ts';
+import { formMessages } from '../../../common/i18n/form-messages.ts';
 import { valueCell } from '../fields/form-lines.ts';
 import { extractForms } from '../../../ml/tasks/fields/index.ts';
 
@@ -89,7 +89,7 @@ async function* classesOf(
   if (hasPair(task))
     throw new Failure('option-invalid', 'This adapter needs a pair of texts. Run it on a file with cloister evaluate.');
   if (sidecar?.form !== undefined) {
-    const { values, doubts } = formWords.en;
+    const { values, doubts } = formMessages.en;
     const [filled = []] = await extractForms({ ...sidecar, checkpoint, session, parameters }, [text], signal);
     const lines = filled.map(
       ({ value, confidence, review }, at) =>

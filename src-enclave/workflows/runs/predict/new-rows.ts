@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { failureFor, phrase } from '../../../common/i18n/failure-words.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { matchLabels } from '../../../data/rows/match-labels.ts';
 import { PlausibilityCheck } from '../../../data/rows/plausibility.ts';
 import { readRecords } from '../../../data/readers/read-records.ts';
@@ -12,7 +12,7 @@ import { placeOf } from '../../../data/readers/redcap-rows.ts';
 import type { ReadControls } from '../../../data/readers/source-types.ts';
 import { ColumnFinder } from '../../../data/rows/task-rows.ts';
 import { labelOf, LabelSpelling } from '../../../common/schemas/datasets/label-spelling.ts';
-import type { DataNote } from '../../../common/i18n/note-words.ts';
+import type { DataNote } from '../../../common/i18n/note-messages.ts';
 import type { PredictionRequest } from '../../../common/schemas/results/predictions.ts';
 import type { HiddenRows } from '../../../common/schemas/datasets/source-kinds.ts';
 import type { ModelFacts } from '../../../common/schemas/results/tried-models.ts';

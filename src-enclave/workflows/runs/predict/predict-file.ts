@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import { sha256Hex, sha256OfJson } from '../../../common/base/digest.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { asFailure, Failure, throwIfCancelled } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { prefetchOne } from '../../../common/base/prefetch.ts';
 import type { ReadControls } from '../../../data/readers/source-types.ts';
 import {

@@ -10,11 +10,11 @@ import type { NewRow } from './new-rows.ts';
 import type { Prediction } from './predict-texts.ts';
 import type { Cell } from './table-formats.ts';
 import { labelsCell, trueLabels } from './label-lines.ts';
-import { wordsOf } from '../../../common/i18n/sentence.ts';
+import { messagesOf } from '../../../common/i18n/sentence.ts';
 import { fieldCells, filledValues, formHeads } from '../fields/form-lines.ts';
 import { letterLine, type PatientOptions } from '../fields/patient-table.ts';
 
-const words = wordsOf('table');
+const words = messagesOf('table');
 
 type Column = readonly [head: string, cell: (row: NewRow, prediction: Prediction) => Cell];
 

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { writeFileAtomically } from '../../../common/base/atomic-file.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { whileDoing } from '../../../common/base/failure.ts';
-import { failureFor } from '../../../common/i18n/failure-words.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { importedVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { Permission } from '../../../common/schemas/datasets/records.ts';
 import { rowsOf } from '../../../data/registry/card-facts.ts';

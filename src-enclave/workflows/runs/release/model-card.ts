@@ -15,7 +15,7 @@ import {
   withdrawalStatements,
   type Withdrawals,
 } from './privacy-statements.ts';
-import { sayKept } from '../../../common/i18n/kept-words.ts';
+import { sayKept } from '../../../common/i18n/kept-messages.ts';
 
 export type CardSection = {
   readonly title: string;

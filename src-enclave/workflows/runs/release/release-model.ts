@@ -3,7 +3,7 @@
 // audit entry.
 
 import { basename, resolve } from 'node:path';
-import { failureFor, phrase } from '../../../common/i18n/failure-words.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { auditName } from '../../../common/schemas/datasets/audit-event.ts';
 import { guaranteeOf, type Lineage } from '../../../common/schemas/results/provenance.ts';

@@ -3,18 +3,18 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { findingOf, showsLearning, mainMetrics } from '../../../common/schemas/results/run-finding.ts';
-import { sayFinding } from '../../../common/i18n/finding-words.ts';
+import { sayFinding } from '../../../common/i18n/finding-messages.ts';
 import { readEvents } from '../../../reports/read-events.ts';
-import { modelsTable } from '../../../common/i18n/kept-words.ts';
+import { modelsTable } from '../../../common/i18n/kept-messages.ts';
 import type { Metrics } from '../../../common/schemas/results/metrics.ts';
 import { hasSmallTotal, suppressedLabels } from '../../../common/schemas/results/small-counts.ts';
 import { minShownCount } from '../../../common/schemas/study/count-terms.ts';
 import type { ResultModel } from '../../../common/schemas/results/result-model.ts';
-import { sayStages, stageWords } from '../../../common/i18n/stage-words.ts';
+import { sayStages, stageMessages } from '../../../common/i18n/stage-messages.ts';
 import { RunHistory } from '../../../reports/run-history.ts';
 import { bullets, type CardSection } from './model-card.ts';
 import { escaped } from './privacy-statements.ts';
-import { sayPublishedLeakage } from '../../../common/i18n/leakage-words.ts';
+import { sayPublishedLeakage } from '../../../common/i18n/leakage-messages.ts';
 
 const suppressed = `**Not fit for use.** The test results are suppressed, because they would reveal a group of fewer than ${minShownCount} test rows with or without a label.`;
 
@@ -39,7 +39,7 @@ export function describeModels(metrics: Metrics | null): readonly string[] {
 }
 
 export const stagesSection = (result: ResultModel): CardSection => ({
-  title: stageWords.en.title,
+  title: stageMessages.en.title,
   lines: bullets(sayStages(result, 'en').map(escaped)),
 });
 

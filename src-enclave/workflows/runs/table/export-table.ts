@@ -5,12 +5,12 @@ import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { Failure, Phrase } from '../../../common/base/failure.ts';
-import { failureFor, phrase } from '../../../common/i18n/failure-words.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import type { LabelExport } from '../../../common/ipc/label-calls.ts';
 import { needsReview, valueColumns } from '../../../common/schemas/datasets/dataset-table.ts';
 import { isSignedOff } from '../../../common/schemas/datasets/dataset.ts';
 import { hasPair, specOf } from '../../../common/schemas/tasks/index.ts';
-import { wordsOf } from '../../../common/i18n/sentence.ts';
+import { messagesOf } from '../../../common/i18n/sentence.ts';
 import { SecondLabels } from '../../../data/registry/second-labels.ts';
 import { labelsValue, type DatasetTable, type JoinedRow } from '../../../data/registry/table/dataset-table.ts';
 import { valueCell } from '../fields/form-lines.ts';
@@ -31,7 +31,7 @@ function columnsOf(
   { language, includesText }: Request,
 ): readonly Column[] {
   const { card } = table;
-  const [say, { use, testRun }] = [wordsOf('labelTable')[language], wordsOf('table')[language]];
+  const [say, { use, testRun }] = [messagesOf('labelTable')[language], messagesOf('table')[language]];
   const [model, { names, annotators }, all] = [table.model(), table.summary(), valueColumns(card)];
   const named = (labels: readonly number[] = []): string => labelsValue(labels.map((label) => names[label] ?? ''));
   const compared = new Map(new SecondLabels(table.data.vault, card).compared().map((one) => [one.row, one]));

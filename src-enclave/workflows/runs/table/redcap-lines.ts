@@ -4,7 +4,7 @@
 // predictions that need review and those of a test run.
 
 import type { Failure, Phrase } from '../../../common/base/failure.ts';
-import { failureFor, phrase } from '../../../common/i18n/failure-words.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { redactedValue, type DatasetTable, type JoinedRow } from '../../../data/registry/table/dataset-table.ts';
 import { csvCell, redcapCell } from '../fields/redcap-file.ts';
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { formFiguresOf } from '../../../../src-enclave/federation/counts/form-counts.ts';
 import { wordHeadOf, wordTensors } from '../../../../src-enclave/ml/model/adapters/word-file.ts';
 import type { Field, FieldValue, Form } from '../../../../src-enclave/common/schemas/tasks/fields/form.ts';
-import { sayReview } from '../../../../src-enclave/common/i18n/form-words.ts';
+import { sayReview } from '../../../../src-enclave/common/i18n/form-messages.ts';
 import { linearExtractor } from '../../../../src-enclave/ml/training/fields/extractor.ts';
 import { fitAtSite } from '../../../../src-enclave/ml/training/fields/fit-at-site.ts';
 import { fitExtractor } from '../../../../src-enclave/ml/training/fields/fit-extractor.ts';

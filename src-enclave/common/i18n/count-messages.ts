@@ -1,0 +1,279 @@
+// Describes the hospitals' summed counts in sentences and tables, for the terminal, the app and the report.
+
+import { costSentence, rareLabelNote, sizeSentence } from '../schemas/dp/noise-costs.ts';
+import { minCasesForVerdict, measureOf, rareFinding } from '../schemas/results/case-figures.ts';
+import {
+  areTooFewForVerdict,
+  aurocMargin,
+  minTestRowsForVerdict,
+  intervalOf,
+  type Interval,
+} from '../schemas/results/confidence-intervals.ts';
+import { isGuessing } from '../schemas/results/run-finding.ts';
+import { needsAllHospitals } from '../schemas/study/contributors.ts';
+import { minShownCount } from '../schemas/study/count-terms.ts';
+import {
+  countStatus,
+  otherContenders,
+  type Contender,
+  type CountView,
+  type Feasibility,
+  type Figures,
+} from '../schemas/study/counts.ts';
+import type { StudyTerms } from '../schemas/study/study.ts';
+import { noisyStudy } from '../schemas/study/term-rows.ts';
+import { isGenerative } from '../schemas/tasks/index.ts';
+import { sayAuroc } from './case-messages.ts';
+import { fieldLines } from './field-messages.ts';
+import { labelMessages } from './label-messages.ts';
+import { renderNote } from './note-messages.ts';
+import { formatIn } from './number-format.ts';
+import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
+import { renderMessage, messagesOf } from './sentence.ts';
+import { formMessages, sayReview, wholeForms } from './form-messages.ts';
+import { verdictMessages } from './verdict-messages.ts';
+
+const words = messagesOf('counts');
+const maxNamed = 5;
+/** A smaller error is lost when an interval is rounded to two decimal places. */
+const minStatedAurocError = 0.005;
+
+/** A table of formatted text. The first cell of each row is its heading. */
+export type WordedTable = { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
+
+export type WordedCount = {
+  readonly title: string;
+  readonly headline: string;
+  /** Present if the figures in the headline do not show that the model works. */
+  readonly doubt?: { readonly kind: 'few' | 'guessing'; readonly text: string };
+  readonly table: WordedTable | null;
+  readonly notes: readonly string[];
+};
+
+export const sayCountStatus = (count: CountView, language: ResultLanguage): string =>
+  renderMessage(countStatus(count), language);
+
+type Described = Omit<WordedCount, 'title'>;
+const given = (notes: readonly (string | false | null | undefined)[]): string[] =>
+  notes.filter((note) => typeof note === 'string');
+
+/** The performance that is assumed when the expected precision is stated. */
+const assumed = { sensitivity: 0.8, auroc: 0.85 };
+
+/**
+ * States how wide the 95% intervals of the sensitivity and the AUROC will be for the rarest label that occurs. Returns no sentences if no
+ * label does, or if one of two labels has no count: the other label's interval would then overstate the precision.
+ * @param rows The number of test rows.
+ */
+export function expectedPrecision(
+  labels: readonly { readonly label: string; readonly cases: number }[],
+  rows: number,
+  language: ResultLanguage,
+): readonly string[] {
+  const [rarest] = labels.filter(({ cases }) => cases > 0).toSorted((a, b) => a.cases - b.cases);
+  if (rarest === undefined || (labels.length === 2 && labels.some(({ cases }) => cases === 0))) return [];
+  const { label, cases } = rarest;
+  const [say, { interval, wholePercent }, { number }] = [words[language], resultNumbers(language), formatIn(language)];
+  const range = interval(intervalOf({ share: assumed.sensitivity, examples: cases }));
+  const sensitivity = say.precision({ label, count: cases, sensitivity: wholePercent(assumed.sensitivity), range });
+  if (labels.length !== 2 || rows <= cases) return [sensitivity, say.formula];
+  const margin = number(aurocMargin(assumed.auroc, cases, rows - cases), 2);
+  return [sensitivity, say.aurocPrecision({ auroc: number(assumed.auroc, 2), margin }), say.formulas];
+}
+
+function describeFeasibility(
+  { training, test, people, isRounded }: Feasibility,
+  hospitals: readonly string[],
+  terms: StudyTerms,
+  language: ResultLanguage,
+): Described {
+  const say = words[language];
+  const { count } = resultNumbers(language);
+  const { labels, privacy } = terms.recipe;
+  const shown = (value: number | null = null): string => (value === null ? `< ${minShownCount}` : count(value));
+  const scarce = ({ byLabel }: Feasibility['test']): string[] => {
+    const all = labels.filter((_, at) => (byLabel[at] ?? 0) < minCasesForVerdict);
+    return all.length > maxNamed ? [...all.slice(0, maxNamed), say.more({ count: all.length - maxNamed })] : all;
+  };
+  const sizes = { test: shown(test.rows), hospitals: hospitals.length };
+  const [fewRows, fewOf] = [areTooFewForVerdict(test.rows ?? 0), scarce(test)];
+  const tested = labels.map((label, at) => ({ label, cases: test.byLabel[at] ?? 0 }));
+  const total = say.total({ ...sizes, rows: say.rows({ count: (training.rows ?? 0) + (test.rows ?? 0) }) });
+  const [headline = total, ...precision] = given([
+    fewRows ? say.fewRows(sizes) : fewOf.length > 0 && say.fewCases({ labels: fewOf }),
+    ...expectedPrecision(tested, test.rows ?? 0, language),
+    !fewRows && total,
+  ]);
+  const run = privacy && { ...noisyStudy(terms), epsilon: privacy.epsilon };
+  const positives = labels.map((name, at) => ({ label: name, positives: training.byLabel[at] ?? null }));
+  const rare = run && rareLabelNote(run, positives, terms.recipe.describedLabels);
+  return {
+    headline,
+    table: {
+      head: [say.columns.label, say.columns.training, say.columns.test],
+      rows: [
+        [say.columns.all, shown(training.rows), shown(test.rows)],
+        ...labels.map((name, at) => [name, shown(training.byLabel[at]), shown(test.byLabel[at])]),
+      ],
+    },
+    notes: given([
+      (fewRows || fewOf.length > 0) &&
+        labels.length > 0 &&
+        say.needed({ cases: minCasesForVerdict, rows: minTestRowsForVerdict }),
+      ...precision,
+      scarce(training).length > 0 && say.fewToLearn({ cases: minCasesForVerdict, labels: scarce(training) }),
+      run && renderMessage(sizeSentence(run, people ?? 0) ?? costSentence(run, people ?? 0), language),
+      rare && renderNote(rare, language),
+      isRounded && say[terms.counts?.hidesSmallCounts ? 'approximate' : 'rounded']({ smallest: minShownCount }),
+      say.inSum({ names: hospitals }),
+    ]),
+  };
+}
+
+type Column = keyof (typeof words)['en']['columns'];
+
+/** Formats each metric as a table cell, which is null if the figures do not include that metric. */
+function cellsOf(figures: Figures, language: ResultLanguage) {
+  const { percent, interval, perplexity } = resultNumbers(language);
+  const share = (value: number | undefined, range?: Interval | null): string | null =>
+    value === undefined ? null : `${percent(value)}${range ? ` (${interval(range)})` : ''}`;
+  const { finding, accuracy, examples } = figures;
+  const isRare = rareFinding(figures) !== null;
+  const whole = figures.form && wholeForms(figures.form, examples);
+  return {
+    forms: share(whole?.share, whole),
+    sensitivity: share(finding?.sensitivity?.value, finding?.sensitivity),
+    specificity: share(finding?.specificity?.value, finding?.specificity),
+    ppv: isRare ? share(finding?.ppv?.value, finding?.ppv) : null,
+    accuracy: isRare || accuracy === undefined ? null : share(accuracy, intervalOf({ share: accuracy, examples })),
+    microF1: share(figures.microF1, figures.microF1Interval),
+    precision: share(figures.microPrecision),
+    recall: share(figures.microRecall),
+    macroF1: finding === undefined ? share(figures.macroF1) : null,
+    auroc: sayAuroc(figures, language),
+    rouge1: share(figures.rouge1),
+    rougeL: share(figures.rougeL),
+    perplexity: figures.perplexity === undefined ? null : perplexity(figures.perplexity),
+  } satisfies Partial<Record<Column, string | null>>;
+}
+
+const figureColumns = [
+  'forms',
+  'accuracy',
+  'sensitivity',
+  'specificity',
+  'ppv',
+  'microF1',
+  'precision',
+  'recall',
+  'macroF1',
+  'auroc',
+  'rouge1',
+  'rougeL',
+  'perplexity',
+] as const;
+
+function leadOf(figures: Figures, language: ResultLanguage): string {
+  const say = words[language];
+  const rare = rareFinding(figures);
+  if (rare !== null) return say.found({ ...rare, alarms: rare.falseAlarms });
+  const cells = cellsOf(figures, language);
+  const column =
+    (['forms', 'rouge1', 'perplexity'] as const).find((name) => cells[name] !== null) ?? measureOf(figures);
+  if (column === 'f1') return '';
+  return `${say.columns[column]} ${cells[column] ?? resultNumbers(language).percent(figures.macroF1 ?? 0)}`;
+}
+
+/** Says how binned scores affect the AUROC. Returns null if it was computed from exact scores. */
+export function sayAurocError({ aurocError, finding }: Figures, language: ResultLanguage): string | null {
+  if (aurocError === undefined) return null;
+  const error = formatIn(language).number(Math.ceil(1000 * aurocError) / 1000, 3);
+  return finding === undefined ? words[language].aurocError({ error }) : words[language].aurocWidened;
+}
+
+function doubtOf(
+  figures: Figures,
+  baseline: Figures | undefined,
+  language: ResultLanguage,
+): Pick<WordedCount, 'doubt'> {
+  if (areTooFewForVerdict(figures.examples) || (rareFinding(figures)?.cases ?? Infinity) < minCasesForVerdict)
+    return { doubt: { kind: 'few', text: words[language].fewToTell } };
+  // The baseline of a generative model is the model before training.
+  if (
+    (figures.rouge1 ?? Infinity) <= (baseline?.rouge1 ?? -1) ||
+    (figures.perplexity ?? 0) >= (baseline?.perplexity ?? Infinity)
+  )
+    return { doubt: { kind: 'guessing', text: labelMessages[language].nothing } };
+  return isGuessing(figures) ? { doubt: { kind: 'guessing', text: verdictMessages[language].chance } } : {};
+}
+
+function describeFigures(
+  { pooled, byHospital, hospitals }: CountView,
+  terms: StudyTerms,
+  language: ResultLanguage,
+): Described | null {
+  const say = words[language];
+  const [first] = byHospital;
+  const whole = pooled ?? (byHospital.length === 1 ? first?.pooled : undefined);
+  const lead = whole?.model ?? first?.pooled.model;
+  if (lead === undefined) return null;
+  const nameOf = (contender: Contender): string =>
+    contender === 'baseline' && terms.recipe.form
+      ? formMessages[language].linearHead
+      : say.contenders[contender === 'baseline' && isGenerative(terms.recipe.task) ? 'untrained' : contender];
+  const rows = [
+    ...(['model', ...otherContenders] as const).flatMap((name) =>
+      whole?.[name] ? [{ name: nameOf(name), figures: whole[name] }] : [],
+    ),
+    ...byHospital
+      .filter((one) => one.pooled !== whole)
+      .map(({ hospital, pooled: own }) => ({ name: say.contenders.at({ hospital }), figures: own.model })),
+  ]
+    .map(({ name, figures }) => ({ name, figures, rows: figures.examples, cells: cellsOf(figures, language) }))
+    // Leave out the row for per-hospital thresholds if they do not change any result.
+    .filter(
+      ({ name, cells }, _, [model]) =>
+        name !== say.contenders.tuned ||
+        figureColumns.some((column) => column !== 'auroc' && cells[column] !== model?.cells[column]),
+    );
+  const columns = figureColumns.filter((column) => rows.some(({ cells }) => cells[column] !== null));
+  const names = pooled === undefined ? (first?.hospital ?? '') : say.hospitals({ count: hospitals.length });
+  return {
+    headline: say.on({ figure: leadOf(lead, language), rows: say.rows({ count: lead.examples }), names }),
+    ...doubtOf(lead, whole?.baseline, language),
+    table: {
+      head: [say.columns.what, say.columns.rows, ...columns.map((column) => say.columns[column])],
+      rows: rows.map(({ name, rows: count, cells }) => [
+        name,
+        renderMessage(count, language),
+        ...columns.map((column) => cells[column] ?? '–'),
+      ]),
+    },
+    notes: given([
+      lead.form && sayReview(lead.form, lead.examples, language),
+      ...fieldLines(terms.counts?.jsonFields, rows, language),
+      terms.recipe.privacy && say.exact,
+      !isGenerative(terms.recipe.task) && say.intervals,
+      (lead.aurocError ?? 0) >= minStatedAurocError && sayAurocError(lead, language),
+      terms.counts?.hidesSmallCounts &&
+        terms.recipe.labels.length > 0 &&
+        byHospital.some(({ hospital }) => !hospitals.includes(hospital)) &&
+        say.rareLabels({ smallest: minShownCount }),
+      pooled && say.inSum({ names: hospitals }),
+    ]),
+  };
+}
+
+export function describeCount(count: CountView, terms: StudyTerms, language: ResultLanguage): WordedCount {
+  const say = words[language];
+  const { topic, feasibility, hospitals, deadline, state } = count;
+  const title = say.titles[topic === 'results' && count.pooled ? 'pooled' : topic];
+  const described = feasibility
+    ? describeFeasibility(feasibility, hospitals, terms, language)
+    : describeFigures(count, terms, language);
+  if (described !== null) return { title, ...described };
+  const atDeadline = needsAllHospitals(terms, topic) ? say.untilAll : say.until;
+  const until = deadline !== null && atDeadline({ time: formatIn(language).dateTime(Date.parse(deadline)) });
+  const headline = state === 'too-few' ? say.tooFew : sayCountStatus(count, language);
+  return { title, headline, table: null, notes: given([until]) };
+}

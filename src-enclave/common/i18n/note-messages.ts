@@ -1,0 +1,27 @@
+// The notes that arise from reading a hospital's data. A note is a code with arguments, and its text is in en/notes.ts and de/notes.ts.
+
+import type { z } from 'zod';
+import type { codedNoteSchema, dataNoteSchema } from '../schemas/datasets/notes.ts';
+import { formatIn } from './number-format.ts';
+import type { ResultLanguage } from './result-numbers.ts';
+import { messageFor } from './sentence.ts';
+
+export type CodedNote = Readonly<z.infer<typeof codedNoteSchema>>;
+export type DataNote = Readonly<z.infer<typeof dataNoteSchema>>;
+
+/** Returns a note's text, or null for an unknown code from a newer version of Cloister. */
+export function renderNote({ code, args }: CodedNote, language: ResultLanguage): string | null {
+  const named = (ids: string | number = ''): string =>
+    formatIn(language).list(
+      String(ids)
+        .split(', ')
+        .map((id) => messageFor(`sourceKinds.${id}`, {}, language) ?? id),
+    );
+  const written = { kind: named(args['kind']), kinds: named(args['kinds']), line: String(args['line'] ?? '') };
+  return messageFor(`notes.${code}`, { ...args, ...written }, language);
+}
+
+/** Creates a note. @param more Extra text for the terminal only, such as a position in the file or a flag. */
+export function noteOf<const Code extends string>(code: Code, args: CodedNote['args'] = {}, more = '') {
+  return { code, message: `${renderNote({ code, args }, 'en') ?? code} ${more}`.trim(), args };
+}

@@ -1,0 +1,48 @@
+// The sentences from which finding-messages.ts assembles a verdict. They cover a rare positive label, a model that predicts one label for
+// every row, the baseline, cross-validation, a moved threshold and truncated text.
+
+import { sayScore } from './case-messages.ts';
+import { areTooFewForVerdict, isSignificant } from '../schemas/results/confidence-intervals.ts';
+import type { CaseFigures, Paired } from '../schemas/results/metrics.ts';
+import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
+import { messagesOf } from './sentence.ts';
+
+export const verdictMessages = messagesOf('verdict');
+
+export function sayFound({ label, cases, others, found, falseAlarms }: CaseFigures, language: ResultLanguage): string {
+  const { rightOf, testRows } = resultNumbers(language);
+  const words = verdictMessages[language];
+  const alarms = falseAlarms === 0 ? words.noAlarm : words.alarms({ count: falseAlarms });
+  if (cases === 0) return words.noCase({ label, alarms, rows: testRows(others) });
+  return words.found({
+    found: rightOf({ share: found / cases, examples: cases }),
+    count: cases,
+    label,
+    alarms,
+    others,
+  });
+}
+
+/** Describes the expected sensitivity and PPV on similar rows. The list is empty if there were no positives. */
+export function sayExpected({ sensitivity, ppv }: CaseFigures, language: ResultLanguage): readonly string[] {
+  const { interval } = resultNumbers(language);
+  const { expect, expectBoth } = verdictMessages[language];
+  if (sensitivity === null) return [];
+  const found = interval(sensitivity);
+  return [ppv === null ? expect({ found }) : expectBoth({ found, right: interval(ppv) })];
+}
+
+export function verdictOnBaseline(paired: Paired, examples: number): keyof typeof verdictMessages.en.baseline {
+  if (isSignificant(paired)) return paired.difference > 0 ? 'better' : 'worse';
+  if (areTooFewForVerdict(examples)) return 'few';
+  return paired.difference > 0 ? 'ahead' : 'level';
+}
+
+export function sayBaseline(paired: Paired, examples: number, language: ResultLanguage): string {
+  const { percent, points, pointsBetween } = resultNumbers(language);
+  const { baseline, against } = verdictMessages[language];
+  const { measure, score, difference } = paired;
+  const own = sayScore(measure, score + difference, language);
+  const figures = against({ own, words: percent(score), points: points(difference), between: pointsBetween(paired) });
+  return `${baseline[verdictOnBaseline(paired, examples)]}: ${figures}`;
+}

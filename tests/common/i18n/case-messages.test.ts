@@ -1,0 +1,131 @@
+import { describe, expect, it } from 'vitest';
+import { measureOf, withConfusion } from '../../../src-enclave/common/schemas/results/case-figures.ts';
+import { largeFigures, sayBriefly } from '../../../src-enclave/common/i18n/case-messages.ts';
+import { findingLines } from '../../../src-enclave/common/i18n/finding-messages.ts';
+import type { Metrics } from '../../../src-enclave/common/schemas/results/metrics.ts';
+import { findingOf, hasLearnedNothing } from '../../../src-enclave/common/schemas/results/run-finding.ts';
+import { accuracy, macroF1OfOccurring } from '../../../src-enclave/ml/training/evaluation/confusion.ts';
+
+/** As an older version wrote them down, with what follows from their matrix. */
+function of(counts: number[][], more: Partial<Metrics> = {}): Metrics {
+  const examples = counts.flat().reduce((sum, count) => sum + count);
+  const metrics = { examples, loss: 0.5, accuracy: accuracy(counts), macroF1: macroF1OfOccurring(counts), ...more };
+  return withConfusion(metrics, { labels: ['no', 'yes', 'maybe'].slice(0, counts.length), counts });
+}
+const cases = (found: number, missed: number, alarms: number, cleared: number, more?: Partial<Metrics>): Metrics =>
+  of(
+    [
+      [cleared, alarms],
+      [missed, found],
+    ],
+    more,
+  );
+const said = (test: Metrics, language: 'en' | 'de' = 'en'): readonly string[] =>
+  findingLines(findingOf({ test }), language);
+
+describe('the verdict on a rare finding', () => {
+  it('is cases found and false alarms, also where accuracy is hardly above the commonest label', () => {
+    expect(said(cases(35, 25, 25, 115, { auroc: 0.8 }))).toEqual([
+      'The model found 35 of 60 cases of “yes”, with 25 false positives among 140 negative rows.',
+      'On similar data, expect a sensitivity of 45–70% and a positive predictive value of 45–70% (95% confidence intervals).',
+    ]);
+    expect(said(cases(35, 25, 1, 139), 'de')[0]).toBe(
+      'Das Modell fand 35 von 60 Fällen mit „yes“, bei 1 falsch positiven Ergebnis unter 140 negativen Zeilen.',
+    );
+  });
+
+  it('calls a model that gives one label to all so, however few the rows', () => {
+    const test = cases(0, 3, 0, 27);
+    expect(said(test)[0]).toBe(
+      'The model predicts “no” for all 30 test rows. The model found 0 of 3 cases of “yes”, with no false positives among 27 negative rows.',
+    );
+    expect(hasLearnedNothing(findingOf({ test }))).toBe(true);
+    expect(
+      said(
+        of([
+          [0, 40, 0],
+          [0, 30, 0],
+          [0, 30, 0],
+        ]),
+      )[0],
+    ).toBe('The model predicts “yes” for all 100 test rows.');
+  });
+
+  it('goes by the cases, not the rows, for whether there are enough', () => {
+    const [headline, detail] = said(cases(9, 3, 2, 986));
+    expect(headline).toMatch(/There are too few positive cases for a reliable result\.$/);
+    expect(detail).toContain('sensitivity of 46–92%');
+    expect(said(cases(0, 0, 2, 98))[0]).toMatch(
+      /^No test row is labelled “yes”.*2 false positives in 100 test rows\.$/,
+    );
+  });
+
+  it('is no success where the alarms fall as by chance', () => {
+    expect(said(cases(6, 24, 50, 220))[1]).toMatch(/^This result is not clearly better than chance\./);
+  });
+
+  it('tells what joining brought by F1', () => {
+    const paired = { measure: 'f1', score: 0.4, difference: 0.35, low: 0.2, high: 0.5 } as const;
+    const localOnly = cases(10, 20, 10, 260, { besideShared: { onlyThis: 2, onlyShared: 17, paired } });
+    const finding = findingOf({ federated: cases(24, 6, 10, 260), localOnly });
+    expect(findingLines(finding, 'en')[2]).toMatch(
+      /^Federated training did better: F1 75\.0%, compared with 40\.0% with local-only/,
+    );
+  });
+});
+
+describe('behind a verdict', () => {
+  const beside = (difference: number, low: number, high: number): Partial<Metrics> => ({
+    baseline: { accuracy: 0.9, macroF1: 0.8, auroc: 0.9, paired: { measure: 'f1', score: 0.6, difference, low, high } },
+  });
+
+  it.each([
+    [
+      beside(0.15, 0.02, 0.3),
+      'The model beats the word-count baseline (TF-IDF): the model has F1 75.0%, the baseline 60.0% (+15.0',
+    ],
+    [beside(0.15, -0.02, 0.3), 'The model does not clearly beat the word-count baseline'],
+    [beside(0, -0.1, 0.1), 'The model does not beat the word-count baseline'],
+    [beside(-0.2, -0.3, -0.1), 'The word-count baseline (TF-IDF) beats the model'],
+    [{ folds: 5 }, 'Results are from 5-fold cross-validation'],
+    [{ unread: 0.3 }, '30.0% of the text was truncated, so the model did not read it.'],
+  ])('stands %j', (more, start) => {
+    expect(said(cases(24, 6, 10, 260, more))[2]?.slice(0, start.length)).toBe(start);
+  });
+
+  it('what was cut is the first suspect of a poor model, in place of more rows', () => {
+    const writer = {
+      examples: 80,
+      loss: 2,
+      perplexity: 7,
+      besideUntrained: { trained: 7, untrained: 7 },
+      unread: 0.73,
+    };
+    for (const poor of [cases(0, 12, 0, 87, { unread: 0.73 }), writer]) {
+      expect(said(poor)[1]).toMatch(/^Likely cause: 73\.0% of the text was truncated/);
+      expect(said(poor).join(' ')).not.toContain('more rows');
+    }
+  });
+});
+
+describe('in large type', () => {
+  const large = (metrics: Metrics): unknown => largeFigures(metrics, 'en')?.map(({ label, figure }) => [label, figure]);
+
+  it('accuracy stands only where the commonest label would not give it', () => {
+    expect(large(cases(90, 10, 10, 90))).toBeUndefined();
+    expect(large(cases(0, 3, 0, 27))).toEqual([
+      ['True positives', '0'],
+      ['False positives', '0'],
+    ]);
+    expect(large(cases(0, 90, 0, 110))).toEqual([['Macro-F1', '35.5%']]);
+    const skewed = of([
+      [90, 0, 0],
+      [5, 0, 0],
+      [5, 0, 0],
+    ]);
+    expect([measureOf(skewed), sayBriefly(skewed, 'en')]).toEqual(['macroF1', 'macro-F1 31.6%']);
+    expect(sayBriefly(cases(9, 3, 1, 87, { folds: 5 }), 'en')).toBe(
+      '9 of 12 cases found, 1 false positive, cross-validated',
+    );
+  });
+});

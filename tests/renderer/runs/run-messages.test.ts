@@ -1,0 +1,156 @@
+// The figures, rows and settings of runs, in words.
+
+import i18next from 'i18next';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { differingSettings, testRowsOf } from '../../../src-renderer/features/runs/comparison.ts';
+import { hospitalRows, worseOff } from '../../../src-renderer/features/runs/hospital-rows.ts';
+import { describePartition, describeRates } from '../../../src-renderer/features/runs/plan-messages.ts';
+import { summaryFigures } from '../../../src-renderer/features/runs/summary-figures.ts';
+import type { RunMessages } from '../../../src-renderer/app/run-messages.ts';
+import { createFormat } from '../../../src-enclave/common/i18n/number-format.ts';
+import { resultMessagesFor } from '../../../src-renderer/app/result-messages.ts';
+import { initI18n } from '../../../src-renderer/i18n/init.ts';
+import { metrics, plan, point, record, summary } from '../records.ts';
+
+const format = createFormat('en', 'UTC');
+const words: RunMessages = {
+  name: () => 'Run',
+  title: () => 'Run',
+  data: (dataset) => dataset,
+  hospital: (id) => id,
+  adapter: ({ adapter }) => adapter ?? '',
+  state: (state) => state,
+};
+
+beforeAll(() => {
+  initI18n('en');
+});
+
+const finished = summary({
+  state: 'finished',
+  seconds: 96,
+  roundsDone: 4,
+  federated: metrics(0.97),
+  localOnly: metrics(0.63),
+  exchangedBytes: 9_600_000,
+});
+
+describe('the figures of a run', () => {
+  const figuresOf = (...args: [Parameters<typeof summaryFigures>[0], Parameters<typeof summaryFigures>[1]]) =>
+    new Map(
+      summaryFigures(...args, i18next.t, format, resultMessagesFor('en')).map(({ id, figure, detail }) => [
+        id,
+        `${figure} | ${typeof detail === 'string' ? detail : ''}`,
+      ]),
+    );
+
+  it('say what they rest on', () => {
+    const figures = figuresOf(finished, null);
+    expect(figures.get('accuracy')).toMatch(/^97\.0% \| 582 of 600 test rows correct · 95% interval 95–99%$/);
+    expect(figures.get('gain')).toMatch(
+      /^\+34\.0 \| 63\.0% local-only → 97\.0% federated · 95% interval \+29\.9 to \+38\.1$/,
+    );
+    expect(figures.get('left')).toContain('0 bytes');
+    expect(figures.get('time')).toMatch(/^96\u00a0s/);
+  });
+
+  it('of one that is not finished say how far it is, and no result', () => {
+    const run = summary({ state: 'stopped', roundsDone: 2 });
+    const figures = figuresOf(run, record({ summary: run, points: [point(2, null, 0.8)] }));
+    expect(figures.get('accuracy')).toMatch(
+      /^pending \| 80\.0% of \d+ \(\d+–\d+%\) on the validation set after round 2$/,
+    );
+    expect(figures.get('gain')).toMatch(/^pending/);
+    expect(figures.has('time')).toBe(false);
+  });
+
+  it('say that training alone was not measured', () => {
+    expect(figuresOf({ ...finished, localOnly: null }, null).get('gain')).toMatch(/^not measured/);
+  });
+});
+
+describe('the rows of hospitals', () => {
+  it('have what each had and reached, and all together last', () => {
+    const hospitals = [
+      { id: 'hospital-1', examples: 400, labelCounts: [100, 300] },
+      { id: 'hospital-2', examples: 100, labelCounts: [100, 0] },
+    ];
+    const federation = { hospitals, rounds: 4, partition: 'iid', aggregation: 'fedavg' as const, compare: false };
+    const rows = hospitalRows(
+      record({
+        summary: finished,
+        plan: plan({ federation }),
+        points: [
+          point(1, 'hospital-1', 0.7),
+          point(2, 'hospital-1', 0.8),
+          point(1, 'hospital-1', 0.6, { setting: 'localOnly', round: null, split: 'test' }),
+        ],
+      }),
+    );
+    expect(rows).toMatchObject([
+      {
+        id: 'hospital-1',
+        examples: 400,
+        share: 0.75,
+        comparison: { alone: { share: 0.6 }, together: { share: 0.97 } },
+      },
+      { id: 'hospital-2', examples: 100, share: 0, comparison: null },
+      { id: null, examples: 500, share: 0.6, comparison: { alone: { share: 0.63 } } },
+    ]);
+    expect(worseOff(rows)).toEqual([]);
+    const spoiled = { ...finished, federated: metrics(0.4) };
+    expect(
+      worseOff(
+        hospitalRows(
+          record({
+            summary: spoiled,
+            plan: plan({ federation }),
+            points: [point(1, 'hospital-1', 0.6, { setting: 'localOnly', round: null, split: 'test' })],
+          }),
+        ),
+      ),
+    ).toEqual(['hospital-1']);
+  });
+});
+
+describe('settings of runs side by side', () => {
+  it('are those in which they differ', () => {
+    const first = record({ plan: plan() });
+    const second = record({ plan: plan({ seed: 2, training: { ...plan().training, learningRate: 2e-5 } }) });
+    expect(differingSettings([first, second], words, i18next.t, format)).toEqual([
+      { name: 'learningRate', values: ['0.001', '0.00002'] },
+      { name: 'seed', values: ['1', '2'] },
+    ]);
+    expect(differingSettings([first, first], words, i18next.t, format)).toEqual([]);
+  });
+
+  it('include the epochs that ran, although the plans are equal', () => {
+    const run = record({ plan: plan() });
+    const runs = [1, 6].map((epochsRun) => ({ ...run, summary: { ...run.summary, epochsRun } }));
+    expect(differingSettings(runs, words, i18next.t, format)).toEqual([
+      { name: 'epochs', values: ['1 epoch after the linear stage', '6 epochs after the linear stage'] },
+    ]);
+  });
+
+  it('are empty for a run that is not prepared', () => {
+    const rows = differingSettings(
+      [record({ plan: plan() }), record(), record({ plan: plan({ seed: 9 }) })],
+      words,
+      i18next.t,
+      format,
+    );
+    expect(rows).toEqual([{ name: 'seed', values: ['1', '', '9'] }]);
+    expect(testRowsOf(record())).toBeNull();
+  });
+
+  it('read as words', () => {
+    expect(describePartition('dirichlet:0.5', i18next.t, format)).toBe('different (Dirichlet, α 0.5)');
+    expect(describePartition('iid', i18next.t, format)).toBe('similar: rows assigned at random');
+    expect([0.02, 0.015, 1, 5e-5].map((rate) => describeRates(rate, format))).toEqual([
+      '0.02',
+      '0.015',
+      '1',
+      '0.00005',
+    ]);
+  });
+});
