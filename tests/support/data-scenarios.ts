@@ -1,5 +1,7 @@
 // Screens of stored data in their states: an import at each of its pages, datasets, the door, withdrawal, the audit log.
 
+import { recordOfFailure } from '../../src-enclave/common/base/failure.ts';
+import { failureFor } from '../../src-enclave/common/i18n/failure-messages.ts';
 import { misreadingsOf } from '../../src-enclave/data/registry/misreadings.ts';
 import type { DatasetCard, FindingsPage, ImportAnswers } from '../../src-main/contract/index.ts';
 import { pictureNowMs, type Scenario } from './app-double.ts';
@@ -153,6 +155,14 @@ export const dataScenarios: readonly Scenario[] = [
     state: () => {
       const notes = [{ code: 'hidden-rows', message: '', args: { count: 212 } }];
       return withData({ imports: [importView({}, { reading: { ...reading, notes } })] });
+    },
+  },
+  {
+    name: 'import-failed',
+    place: atPage('identifiers'),
+    state: () => {
+      const failure = recordOfFailure(failureFor('data-invalid', 'tooManyRows', { name: 'letters.csv', limit: 5000 }));
+      return withData({ imports: [importView(answered, {}, { failure })] });
     },
   },
   { name: 'import-fields', place: atPage('fields'), state: () => withData({ imports: [importView(answered, {})] }) },

@@ -186,6 +186,14 @@ export const studyScenarios: readonly Scenario[] = [
     },
   },
   {
+    name: 'study-computing',
+    place: `#/studies/${id}`,
+    state: () => {
+      const work = { activity: 'testing', sinceMs: pictureNowMs - 130_000 } as const;
+      return withStudies(studyView({ progress: { ...studyView().progress, phase: 'waiting-result', work } }));
+    },
+  },
+  {
     name: 'study-too-slow',
     place: `#/studies/${id}`,
     state: () => {

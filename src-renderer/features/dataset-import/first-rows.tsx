@@ -8,6 +8,7 @@ import { KeyValues } from '../../components/key-values.tsx';
 import { Note } from '../../components/note.tsx';
 import { Skeleton } from '../../components/skeleton.tsx';
 import { api } from '../../app/api.ts';
+import { detailOf } from '../../app/failures.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -32,7 +33,7 @@ export function FirstRowsCard({
   return (
     <Card title={t('importing.source.firstRows')}>
       <div className="stack loose">
-        {failure === null ? null : <Note tone="danger">{failure.detail}</Note>}
+        {failure === null ? null : <Note tone="danger">{detailOf(failure)}</Note>}
         {found === null && failure === null ? <Skeleton lines={3} /> : null}
         {(found?.rows ?? []).map((cells, index) => (
           <section key={String(index)} className="preview-row">

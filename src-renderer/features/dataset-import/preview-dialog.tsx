@@ -8,6 +8,7 @@ import { KeyValues } from '../../components/key-values.tsx';
 import { Note } from '../../components/note.tsx';
 import { Skeleton } from '../../components/skeleton.tsx';
 import { api } from '../../app/api.ts';
+import { detailOf } from '../../app/failures.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -38,7 +39,7 @@ export function PreviewDialog({ id, columns, onClose }: PreviewDialogProps): Rea
     >
       <div className="stack loose">
         <p className="t2 sm">{t('importing.preview.help')}</p>
-        {failure === null ? null : <Note tone="danger">{failure.detail}</Note>}
+        {failure === null ? null : <Note tone="danger">{detailOf(failure)}</Note>}
         {answer === null && failure === null ? <Skeleton lines={3} /> : null}
         {(answer?.rows ?? []).map(({ first, second, outcome }, index) => (
           <section key={`${String(index)} ${first.slice(0, 20)}`} className="preview-row">

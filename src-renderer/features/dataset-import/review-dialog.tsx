@@ -9,7 +9,7 @@ import { Note } from '../../components/note.tsx';
 import { SegmentedControl } from '../../components/segmented-control.tsx';
 import { Skeleton } from '../../components/skeleton.tsx';
 import { api } from '../../app/api.ts';
-import { failureOf } from '../../app/failures.ts';
+import { detailOf, failureOf } from '../../app/failures.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import type { Choice, Decision } from './decision-choices.ts';
 
@@ -90,7 +90,7 @@ export function ReviewDialog(props: ReviewDialogProps): ReactElement {
     >
       <div className="stack loose">
         <p className="t2 sm">{t('importing.review.help')}</p>
-        {failure === null ? null : <Note tone="danger">{failure.detail}</Note>}
+        {failure === null ? null : <Note tone="danger">{detailOf(failure)}</Note>}
         {finding === undefined ? (
           failure !== null ? null : isWhole ? (
             <p>{t('importing.review.none')}</p>

@@ -9,6 +9,7 @@ import {
   type SamplePage,
   type SampleRequest,
 } from '../../../src-main/contract/index.ts';
+import { detailOf } from '../../app/failures.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
@@ -77,7 +78,7 @@ export function SampleDialog({ load, known, onClose }: SampleDialogProps): React
     >
       <div className="stack loose">
         <p className="t2 sm">{t('importing.sample.help')}</p>
-        {failure === null ? null : <Note tone="danger">{failure.detail}</Note>}
+        {failure === null ? null : <Note tone="danger">{detailOf(failure)}</Note>}
         {text === undefined ? (
           failure !== null ? null : (
             <Skeleton lines={6} />

@@ -7,7 +7,7 @@ import { Card } from '../../components/card.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { Note } from '../../components/note.tsx';
 import { api } from '../../app/api.ts';
-import { failureOf } from '../../app/failures.ts';
+import { detailOf, failureOf } from '../../app/failures.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { draftsOf, editedName, fieldProblems, newField, schemaOf, type FieldDraft } from '../forms/field-drafts.ts';
@@ -50,7 +50,7 @@ export function SchemaCard({ view, forms, change, whileSaving }: SchemaCardProps
       change({ fields: await withSchema({ schema: picked, atPick, newest: () => newest.current, save }) });
       setError(undefined);
     } catch (refusal) {
-      setError(`${t('forms.schemaRefused')} ${failureOf(refusal).detail}`);
+      setError(`${t('forms.schemaRefused')} ${detailOf(failureOf(refusal))}`);
     }
   };
   const onPick = (picked: SchemaFile): void => void whileSaving(take(picked));

@@ -52,10 +52,10 @@ export function SourceProgress({ choice }: { readonly choice: SourceChoice }): R
 export function SourceRefused({ failure }: Pick<SourceChoice, 'failure'>): ReactElement | null {
   const { t } = useTexts();
   if (failure === null) return null;
-  const { title, code } = describeFailure(t, failure);
+  const { title, code, detail } = describeFailure(t, failure);
   return (
     <Note tone="danger" title={title} isAlert>
-      {failure.detail} <span className="mono t2">{code}</span>
+      {detail} <span className="mono t2">{code}</span>
     </Note>
   );
 }

@@ -26,7 +26,7 @@ export function WorkLine({ view, label }: WorkLineProps): ReactElement {
   const { id, progress, fileName, failure } = view;
   const proceed = (): void => void attempt(api.imports.answer({ id, answers: {} }));
   if (failure !== null) {
-    const { title, todo } = describeFailure(t, failure);
+    const { title, todo, detail } = describeFailure(t, failure);
     return (
       <Note
         tone="danger"
@@ -38,7 +38,7 @@ export function WorkLine({ view, label }: WorkLineProps): ReactElement {
           </Button>
         }
       >
-        {failure.detail === '' ? todo : failure.detail}
+        {detail === '' ? todo : detail}
       </Note>
     );
   }

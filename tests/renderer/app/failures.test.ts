@@ -1,5 +1,6 @@
 // Every failure that can reach the screen has words, in every language, and a public code.
 
+import { globSync, readFileSync } from 'node:fs';
 import i18next from 'i18next';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { publicCodes, RemoteFailure } from '../../../src-main/contract/index.ts';
@@ -73,4 +74,11 @@ it('shows a failure’s own message in the user’s language', async () => {
   });
   const newer = { ...failure, sentence: { code: 'failures.fromTheFuture' } };
   expect(describeFailure(i18next.t, newer)).toMatchObject({ detail: failure.detail, isEnglish: true });
+});
+
+it('has no screen that shows the English detail of a failure without translating it', () => {
+  const screens = globSync('src-renderer/features/**/*.{ts,tsx}');
+  expect(screens.length).toBeGreaterThan(100);
+  const direct = /(?:failure|failureOf\(\w+\))\.detail\b/;
+  expect(screens.filter((file) => direct.test(readFileSync(file, 'utf8')))).toEqual([]);
 });
