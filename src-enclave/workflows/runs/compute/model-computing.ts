@@ -102,13 +102,15 @@ export async function chooseArithmetic(
 
 /**
  * Returns the requested engine and arithmetic, or those that suit this computer and model.
+ * @param allowed The integer arithmetics that `auto` may select.
  * @throws Failure engine-failed, option-invalid.
  */
 export async function computingFor(
   checkpoint: Checkpoint,
   choice: ComputingChoice & { readonly threads: number },
+  allowed: readonly Integers[] = integersSchema.options,
 ): Promise<Computing> {
   // If the user asks for ONNX Runtime, int16 is excluded because it would run on a different executor.
-  const among = choice.engine === 'onnx' ? (['int8'] as const) : integersSchema.options;
+  const among = allowed.filter((integers) => choice.engine !== 'onnx' || integers === 'int8');
   return await resolveComputing(choice, async () => await chooseArithmetic(checkpoint, choice, among));
 }

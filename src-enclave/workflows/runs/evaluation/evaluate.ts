@@ -18,7 +18,7 @@ import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
 import { chooseReading, readingForInference, withSystem } from '../plan/choose-reading.ts';
 import { assumedOrder, expectLikeliestOrder, inPublishedOrder } from './label-order.ts';
 import { MemoryWatch } from '../compute/memory-watch.ts';
-import { computingFor } from '../compute/model-computing.ts';
+import { inferenceComputing } from '../compute/inference-computing.ts';
 import { openInferenceModel } from '../open-adapter.ts';
 import { encodeRows } from '../encode-rows.ts';
 import { readLineage } from '../provenance/read-lineage.ts';
@@ -129,7 +129,7 @@ export async function* evaluate(
     };
   }
   const executor = createExecutor(
-    await computingFor(checkpoint, options),
+    await inferenceComputing(checkpoint, options),
     weightSource(checkpoint.weights),
     options.threads,
   );

@@ -13,7 +13,7 @@ import type { EvaluateOptions } from '../../../common/options/run-options.ts';
 import type { ModelFacts } from '../../../common/schemas/results/tried-models.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
 import { chooseReading, readingForInference, withSystem } from '../plan/choose-reading.ts';
-import { computingFor } from '../compute/model-computing.ts';
+import { inferenceComputing } from '../compute/inference-computing.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { openInferenceModel } from '../open-adapter.ts';
 import { hasPair, isGenerative } from '../../../common/schemas/tasks/index.ts';
@@ -64,7 +64,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
     const style = sidecar !== null && sidecar.masking === undefined ? 'padded' : 'words';
     const task = sidecar?.task ?? (classes === 0 ? 'generation' : choice.hasPair === true ? 'pair' : 'classification');
     const profile = choice.adapter === null ? null : await readProfile(adapterFolder(choice.adapter));
-    const computing = await computingFor(checkpoint, choice);
+    const computing = await inferenceComputing(checkpoint, choice);
     const executor = createExecutor(computing, weightSource(checkpoint.weights), choice.threads);
     // A generative model gets no alternatives, because a second copy of it may not fit into memory.
     const hasAlternatives = choice.arithmetic === 'auto' && computing.engine === 'onnx' && isEncoder(checkpoint.config);
