@@ -47,7 +47,7 @@ export const failureWith = (code: FailureCode, said: Phrase, options?: FailureOp
 
 /** Puts text that exists only in English into the English message, and `other` into its translations. */
 export const englishOr = (english: string, other: Wording = ''): Phrase => ({
-  code: 'values.plain',
+  code: 'failures.englishOnly',
   args: { value: english, other },
 });
 
@@ -57,8 +57,7 @@ export function sentenceOf({ code, args = {} }: Phrase, changeText = (text: stri
     if (typeof part === 'string') return changeText(part);
     if (typeof part !== 'object' || part === null) return part ?? null;
     if (!('code' in part)) return part.map(kept);
-    const isEnglishOnly = part.code === 'values.plain' && part.args?.['other'] !== undefined;
-    return isEnglishOnly ? kept(part.args?.['other']) : sentenceOf(part, changeText);
+    return part.code === 'failures.englishOnly' ? kept(part.args?.['other']) : sentenceOf(part, changeText);
   };
   return { code, args: Object.fromEntries(Object.entries(args).map(([name, part]) => [name, kept(part)])) };
 }

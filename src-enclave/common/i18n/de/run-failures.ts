@@ -174,4 +174,5 @@ export const runFailures = {
     'Ein anderes Programm hat eine Datei gesperrt. Schließen Sie dieses Programm und versuchen Sie es erneut.',
   actionFailed: 'Die Aktion ist fehlgeschlagen. Versuchen Sie es erneut.',
   both: '{{first}} {{second}}',
+  englishOnly: '{{value}}',
 };

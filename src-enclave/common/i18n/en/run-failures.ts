@@ -158,4 +158,5 @@ export const runFailures = {
   fileLocked: 'A file was locked by another program. Close that program and try again.',
   actionFailed: 'The action failed. Try again.',
   both: '{{first}} {{second}}',
+  englishOnly: '{{value}}',
 } as const;
