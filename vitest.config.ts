@@ -70,7 +70,7 @@ export default defineConfig({
           include: [
             ...filesOf('soak'),
             'tests/security/attestation/robustness.slow.test.ts',
-            'tests/security/channel/transfers.test.ts',
+            'tests/security/channel/{pad-marks,transfers}.test.ts',
             'tests/programs/cli/end-to-end-resume.study.test.ts',
             'tests/programs/desktop/large-run.study.test.ts',
             'tests/data/readers/annotation-forms.slow.test.ts',

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { faultSchedule, runChaos } from '../support/federation/chaos.ts';
 import { makeStudyOnDisk, type StudyChanges } from '../support/federation/study-on-disk.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoak, soakSample } from '../support/soak.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
+const schedules = Array.from({ length: Number(process.env['CLOISTER_SCHEDULES'] ?? 200) }, (_, index) => index + 1);
 /** Two seeds whose schedules have every kind of fault between them, one for each way; many with CLOISTER_SOAK. */
-const seedsOf = (seed: number): readonly number[] =>
-  isSoak ? Array.from({ length: Number(process.env['CLOISTER_SCHEDULES'] ?? 200) }, (_, index) => index + 1) : [seed];
+const seedsOf = (seed: number): readonly number[] => (isSoak ? soakSample(schedules) : [seed]);
 const choices = isSoak ? {} : { hospitals: ['ash', 'birch', 'cedar'], rounds: 3 };
 const secure = { rule: 'mean', clip: 2, secure: true } as const;
 const measured: StudyChanges = { steps: { fitted: [] }, deadlineSeconds: 600, deadlineFactor: 4 };

@@ -28,7 +28,7 @@ import { serveRecordedStudy } from '../support/federation/recorded-study.ts';
 import { flowerBundle, openFlowerRounds } from '../support/flower-rounds.ts';
 import { HospitalAtWork } from '../support/hospital-at-work.ts';
 import { refusingPort } from '../support/refusing-port.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoak, soakSample } from '../support/soak.ts';
 
 const hospitalsOf = (line: string): string[] =>
   /secure|unattested|steps.*epsilon|flower.*steps/.test(line) ? ['ash', 'birch', 'cedar'] : ['ash'];
@@ -159,7 +159,7 @@ it.each(inThisProcess)('trains %s', async (line) => {
   expect(adapterHash).not.toBe(terms.initialAdapter);
 });
 
-it.runIf(isSoak).each(inProcesses)('trains %s', async (line) => {
+it.runIf(isSoak).each(soakSample(inProcesses))('trains %s', async (line) => {
   const flower = line.includes('--flower') ? await openFlowerRounds() : null;
   const study = await create(line, flower?.address ?? `ws://127.0.0.1:${await refusingPort()}`);
   const { here, terms, termsHash, initialAdapter } = study;

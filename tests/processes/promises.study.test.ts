@@ -15,7 +15,7 @@ import { readStudyFiles } from '../../src-enclave/federation/server/study-files.
 import { flowerBundle, openFlowerRounds, type FlowerRounds } from '../support/flower-rounds.ts';
 import { HospitalAtWork, type Command, type Line } from '../support/hospital-at-work.ts';
 import { refusingPort } from '../support/refusing-port.ts';
-import { isSoak } from '../support/soak.ts';
+import { isSoak, soakSample } from '../support/soak.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
 const ways = {
@@ -299,7 +299,7 @@ describe('what is promised', () => {
     expect(new Set(Object.keys(covering).flatMap(words))).toEqual(new Set(all.flatMap(words)));
   });
 
-  it.each(isSoak ? all : Object.keys(covering))('is kept or refused in words: %s', async (combination) => {
+  it.each(isSoak ? soakSample(all) : Object.keys(covering))('is kept or refused in words: %s', async (combination) => {
     const has: Has = (word) => words(combination).includes(word);
     const here = new HospitalAtWork(people, has('windows') ? 300 : 20);
     const modelsOf = (home: string): string => join(here.folder, home, 'models');

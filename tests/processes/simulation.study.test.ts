@@ -13,8 +13,8 @@ import { adapterDigest, recordedEvents } from '../support/cli-runs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { inFloat32 } from '../support/in-float32.ts';
+import { isSoak } from '../support/soak.ts';
 
-const isSoak = process.env['CLOISTER_SOAK'] === '1';
 /** A sum of two parts would hide neither. */
 const hospitalsFor = (aggregate: string): number => (aggregate === 'secure' ? 3 : 2);
 

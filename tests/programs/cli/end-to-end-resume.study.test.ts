@@ -10,8 +10,8 @@ import { refusalOf, resultOf, runCli, type CliEnd } from '../../support/cli-proc
 import { adapterDigest, folderDigests, recordedEvents, withoutTimings } from '../../support/cli-runs.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { inFloat32 } from '../../support/in-float32.ts';
+import { isSoak } from '../../support/soak.ts';
 
-const isSoak = process.env['CLOISTER_SOAK'] === '1';
 type Moment = (event: RunEvent) => boolean;
 
 let folder = '';

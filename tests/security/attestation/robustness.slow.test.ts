@@ -4,8 +4,9 @@
 import { describe, expect, it } from 'vitest';
 import { AttestationError, VerificationError } from '../../../src-enclave/security/attestation/errors.ts';
 import { casesNamed, filesOf, mainRole, verifyFiles } from './evidence-cases.ts';
+import { isSoak } from '../../support/soak.ts';
 
-const bits = process.env['CLOISTER_SOAK'] === undefined ? [0] : [0, 1, 2, 3, 4, 5, 6, 7];
+const bits = isSoak ? [0, 1, 2, 3, 4, 5, 6, 7] : [0];
 
 /** Accepted as they are. `signed`: the bytes that a signature covers, or that lead to one. */
 const accepted = [

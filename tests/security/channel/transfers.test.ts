@@ -13,6 +13,7 @@ import {
   type TransferOptions,
 } from '../../../src-enclave/security/channel/transfers.ts';
 import { memoryTransport } from '../../../src-enclave/security/channel/transport.ts';
+import { isSoak } from '../../support/soak.ts';
 
 const refusal = (code: string): unknown => expect.objectContaining({ code });
 const key = randomBytes(32);
@@ -191,7 +192,7 @@ describe('a transfer', () => {
 
 describe('whatever arrives', () => {
   /** All of them in `npm run soak`. */
-  const runs = process.env['CLOISTER_SOAK'] === '1' ? 1_000_000 : 5000;
+  const runs = isSoak ? 1_000_000 : 5000;
   const count = fc.nat(8).map((value) => Buffer.from([0, 0, 0, value]));
   const id = fc.constantFrom(Buffer.alloc(32), Buffer.alloc(32, 1));
   const built = fc

@@ -7,8 +7,8 @@ import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import type { SumQuestion } from '../../../src-enclave/common/wire/secure-sum.ts';
 import { respond, UnsafeQuestion } from '../../../src-enclave/security/secagg/sum-hospital.ts';
 import { askOne, beginSum, bytesFrom, maskedView, membersOf, randomRound, sumOf } from './summing.ts';
+import { isSoak } from '../../support/soak.ts';
 
-const isSoak = process.env['CLOISTER_SOAK'] !== undefined;
 const rounds = isSoak ? 10_000 : 16;
 
 it('gives the exact sum of whose part has come, or nothing, in seeded rounds with drop-outs at every question', () => {
