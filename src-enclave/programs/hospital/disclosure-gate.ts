@@ -21,11 +21,9 @@ import { type InvitationBody, type StudyTerms } from '../../common/schemas/study
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
 import {
   contentAskedFor,
-  contentsOf,
-  contentsOfPart,
-  offeredKeyIn,
   questionIn,
-  replyIn,
+  readOutgoingFrame,
+  readOutgoingPart,
   type Content,
   type Question,
 } from './message-contents.ts';
@@ -124,13 +122,13 @@ export class DisclosureGate {
     let offeredKey: Uint8Array | null = null;
     return {
       send: async (frame, use) => {
-        const isPart = study.isSplit && areSealedRecords(frame);
-        if (study.isSplit && !isPart) offeredKey = offeredKeyIn(frame) ?? offeredKey;
-        const contents = isPart
-          ? await contentsOfPart(frame, offeredKey)
-          : contentsOf(frame, { ...study, question: this.#question });
-        if (contents === null) throw undeclared('this kind of message');
-        const reply = study.isSplit ? null : replyIn(frame);
+        const outgoing =
+          study.isSplit && areSealedRecords(frame)
+            ? await readOutgoingPart(frame, offeredKey)
+            : readOutgoingFrame(frame, { ...study, question: this.#question });
+        if (outgoing === null) throw undeclared('this kind of message');
+        const { contents, reply = null } = outgoing;
+        offeredKey = outgoing.offeredKey ?? offeredKey;
         const request = reply && requests.take(reply);
         await this.#inTurn(async () => {
           await this.#expectPermitted(contents);

@@ -161,13 +161,18 @@ const counts: Declarations<CountMessage> = {
 };
 
 type Protocol<Message> = { readonly safeParse: (message: unknown) => { readonly data?: Message } };
+type Declared<Message> = {
+  readonly message: Message;
+  readonly hasTensors: boolean;
+  readonly contents: readonly Content[];
+};
 
 function declaredIn<Message extends { readonly kind: string }>(
   declarations: Declarations<Message>,
   schema: Protocol<Message>,
   frame: Uint8Array,
   context: FrameContext,
-): readonly Content[] | null {
+): Declared<Message> | null {
   const header = readFrameHeader(frame);
   const message = schema.safeParse(header?.message).data;
   if (header === null || message === undefined) return null;
@@ -179,7 +184,7 @@ function declaredIn<Message extends { readonly kind: string }>(
     const field = fields[name];
     return (typeof field === 'function' ? field(message, context) : field) ?? null;
   });
-  return contents.every((content) => content !== null) ? contents : null;
+  return contents.every((content) => content !== null) ? { ...header, message, contents } : null;
 }
 
 const states = clear('hidden-states');
@@ -195,27 +200,43 @@ const textFields: Readonly<Record<keyof CutText, Content>> = {
   words: clear('text-words'),
 };
 
-/** Returns what an encrypted part of hidden states contains, or null if the offered key does not open it or any of it is not declared. */
-export async function contentsOfPart(part: Uint8Array, key: Uint8Array | null): Promise<readonly Content[] | null> {
+/** The kind of question that a frame responds to or declines, and the attempt of a round's secure aggregation that it belongs to. */
+export type Reply = { readonly kind: Question['kind']; readonly attempt?: number };
+
+export type OutgoingFrame = {
+  readonly contents: readonly Content[];
+  readonly reply?: Reply | null;
+  /** The key in an offer of hidden states. */
+  readonly offeredKey?: Uint8Array;
+};
+
+/** Reads an encrypted part of hidden states. Returns null if the offered key does not open it or any of it is not declared. */
+export async function readOutgoingPart(part: Uint8Array, key: Uint8Array | null): Promise<OutgoingFrame | null> {
   const opened = key && (await openRecords(part, key).catch(() => null));
   const texts = partAboutSchema.safeParse(opened?.about).data?.texts;
   if (texts === undefined) return null;
   const sent = Object.entries(textFields).filter(([name]) => texts.some((text) => name in text));
-  return [states, ...sent.map(([, content]) => content)];
+  return { contents: [states, ...sent.map(([, content]) => content)] };
 }
 
-/** Returns the key in an offer of hidden states, or null if the frame holds something else. */
-export function offeredKeyIn(frame: Uint8Array): Uint8Array | null {
-  const message = splitMessageSchema.safeParse(readFrameHeader(frame)?.message).data;
-  return message?.kind === 'offer' ? Buffer.from(message.key, 'base64') : null;
+/** Returns null if the message does not respond to a question. */
+function replyIn({ message, hasTensors }: Declared<FederationMessage>): Reply | null {
+  if (message.kind === 'sum-answer' && hasTensors) return { kind: 'announce', attempt: message.attempt };
+  if (message.kind === 'contribute') return { kind: 'announce' };
+  if (message.kind === 'linear-answer') return { kind: 'linear-question' };
+  return message.kind === 'gradient' || message.kind === 'masked-gradient' ? { kind: 'step' } : null;
 }
 
-/** Returns what a frame that the hospital is about to send contains, or null if any of it is not declared. */
-export function contentsOf(frame: Uint8Array, context: FrameContext): readonly Content[] | null {
+/** Reads a frame that the hospital is about to send. Returns null if any of it is not declared. */
+export function readOutgoingFrame(frame: Uint8Array, context: FrameContext): OutgoingFrame | null {
   const ofCounts = countFrameBody(frame);
   if (ofCounts !== null) return declaredIn(counts, countMessageSchema, ofCounts, context);
-  if (!context.isSplit) return declaredIn(federation, federationMessageSchema, frame, context);
-  return declaredIn(split, splitMessageSchema, frame, context);
+  if (context.isSplit) {
+    const read = declaredIn(split, splitMessageSchema, frame, context);
+    return read?.message.kind === 'offer' ? { ...read, offeredKey: Buffer.from(read.message.key, 'base64') } : read;
+  }
+  const read = declaredIn(federation, federationMessageSchema, frame, context);
+  return read && { ...read, reply: replyIn(read) };
 }
 
 /** Returns the question in a frame from the server, or null if the frame holds something else. */
@@ -224,17 +245,4 @@ export function questionIn(frame: Uint8Array): Question | null {
   return message?.kind === 'announce' || message?.kind === 'step' || message?.kind === 'linear-question'
     ? message
     : null;
-}
-
-/** The kind of question that a frame responds to or declines, and the attempt of a round's secure aggregation that it belongs to. */
-export type Reply = { readonly kind: Question['kind']; readonly attempt?: number };
-
-/** Returns null if the frame does not respond to a question. */
-export function replyIn(frame: Uint8Array): Reply | null {
-  const header = readFrameHeader(frame);
-  const message = federationMessageSchema.safeParse(header?.message).data;
-  if (message?.kind === 'sum-answer' && header?.hasTensors) return { kind: 'announce', attempt: message.attempt };
-  if (message?.kind === 'contribute') return { kind: 'announce' };
-  if (message?.kind === 'linear-answer') return { kind: 'linear-question' };
-  return message?.kind === 'gradient' || message?.kind === 'masked-gradient' ? { kind: 'step' } : null;
 }
