@@ -1,28 +1,19 @@
 // The start of "Fill a form": the user defines the fields and checks the columns. An import without a sign-off then leads to the first form.
 
 import { useState, type ReactElement } from 'react';
-import { importAnswerSchemas, type FailureRecord, type SchemaFile } from '../../../src-main/contract/index.ts';
+import { importAnswerSchemas, type SchemaFile } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Form } from '../../components/form.tsx';
 import { Note } from '../../components/note.tsx';
-import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
 import { detailOf, failureOf } from '../../app/failures.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { useVaultFields } from '../data/vault-forms.tsx';
 import { useNoteMessages } from '../dataset-import/problem-messages.ts';
 import { quickStartAnswers } from '../dataset-import/quick-start-answers.ts';
-import {
-  beginImport,
-  ColumnFields,
-  columnsOf,
-  useKnownName,
-  type Columns,
-} from '../dataset-import/quick-start-form.tsx';
-import { SourceRefused } from '../dataset-import/source-choosing.tsx';
+import { useStartForm } from '../dataset-import/use-start-form.tsx';
 import type { OwnSource } from '../test-run/test-run-store.ts';
 import { fieldProblems, newField, sampleFields, schemaOf, type FieldDraft } from './field-drafts.ts';
 import { FieldEditor } from './field-editor.tsx';
@@ -131,46 +122,16 @@ function formAnswers({ schema, valueColumns }: Definition, { isSample }: OwnSour
 
 export function FormStart({ source }: { readonly source: OwnSource }): ReactElement {
   const { t } = useTexts();
-  const { view, ticket, reading } = source;
-  const [noteWords, vault, knownName] = [useNoteMessages(), useVaultFields(), useKnownName()];
-  const [typedName, setTypedName] = useState<string | null>(null);
-  const [chosen, setChosen] = useState<Partial<Columns>>({});
-  const [isAsked, setAsked] = useState(false);
-  const [isPending, setPending] = useState(false);
-  const [failure, setFailure] = useState<FailureRecord | null>(null);
-  const columns = columnsOf(view, chosen);
-  const { text, person } = columns;
-  const { card, define, isValid } = useDefinition(
-    source,
-    Object.values(columns).filter((one) => one !== null),
-    isAsked,
-  );
-  const name = typedName ?? knownName;
-  const errors = {
-    name: name.trim() === '' ? t('trial.quick.noName') : undefined,
-    text: text === null ? t('trial.problems.no-text') : undefined,
-    person: text !== null && text === person ? t('trial.quick.sameColumn') : undefined,
-  };
-  const shown: Partial<typeof errors> = isAsked ? errors : {};
+  const form = useStartForm(source, t('forms.fill'));
+  const others = Object.values(form.columns).filter((one) => one !== null);
+  const { card, define, isValid } = useDefinition(source, others, form.isAsked);
   const start = async (): Promise<void> => {
-    setAsked(true);
     if (!isValid)
       requestAnimationFrame(() => document.querySelector<HTMLElement>('.field-row input[aria-invalid]')?.focus());
-    if (isPending || text === null || Object.values(errors).some(Boolean)) return;
-    setPending(true);
-    setFailure(null);
-    try {
+    await form.start(async () => {
       const definition = await define();
-      if (definition && (await vault.open()))
-        await beginImport(
-          ticket,
-          { ...columns, reading, text, name, description: '', labels: [] },
-          formAnswers(definition, source),
-        );
-    } catch (error) {
-      setFailure(failureOf(error));
-    }
-    setPending(false);
+      return definition && { description: '', labels: [], answersOf: formAnswers(definition, source) };
+    });
   };
   return (
     <>
@@ -178,30 +139,9 @@ export function FormStart({ source }: { readonly source: OwnSource }): ReactElem
       <Card label={t('forms.fill')} className="quick-start">
         <Form className="stack loose" onSubmit={() => void start()}>
           {source.readingChoice}
-          <ColumnFields
-            view={view}
-            columns={columns}
-            errors={shown}
-            onChange={(changed) => setChosen({ ...chosen, ...changed })}
-          />
-          {view.source.notes.length > 0 && <Note tone="caution">{view.source.notes.map(noteWords).join(' ')}</Note>}
-          <div className="field-pair">
-            <TextField
-              label={t('trial.quick.name')}
-              value={name}
-              maxLength={300}
-              onChange={setTypedName}
-              error={shown.name}
-            />
-          </div>
-          {vault.fields}
-          <SourceRefused failure={failure} />
-          <div className="quick-start-foot">
-            <Button variant="primary" type="submit" isPending={isPending}>
-              {t('forms.fill')}
-            </Button>
-            <p className="t2 sm">{t('trial.quick.promise')}</p>
-          </div>
+          {form.columnFields}
+          <div className="field-pair">{form.nameField}</div>
+          {form.foot}
         </Form>
       </Card>
     </>
