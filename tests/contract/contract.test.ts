@@ -4,13 +4,13 @@ import { z } from 'zod';
 import {
   createClient,
   createDispatch,
-  createDouble,
   createListen,
   invoke,
   notify,
   RemoteFailure,
   type Handlers,
 } from '../../src-enclave/common/ipc/contract.ts';
+import { createDouble } from '../support/contract-double.ts';
 
 const contract = {
   sum: {

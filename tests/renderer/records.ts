@@ -70,7 +70,6 @@ export function runNow(change: Partial<RunNow> = {}): RunNow {
       steps: number === 3 ? 48 : 0,
       loss: null,
       startedAtMs: null,
-      trainedAtMs: null,
       sentAtMs: null,
     })),
     ...change,

@@ -20,7 +20,7 @@ type NotifyCall<Payload extends z.ZodType = z.ZodType> = {
   readonly payload: Payload;
 };
 
-type Contract = Readonly<Record<string, Readonly<Record<string, InvokeCall | NotifyCall>>>>;
+export type Contract = Readonly<Record<string, Readonly<Record<string, InvokeCall | NotifyCall>>>>;
 
 export function invoke<Input extends z.ZodType, Output extends z.ZodType>(
   input: Input,
@@ -230,27 +230,4 @@ export function listenToAll<C extends Contract>(
   const listen = createListen(contract, bridge, onInvalid);
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- the keys of `listeners`, which Object.keys widens
   for (const name of Object.keys(listeners) as (keyof Notifications<C>)[]) listen(name, listeners[name]);
-}
-
-/** Creates a test double that connects both sides in one process, passing every message through JSON. */
-export function createDouble<C extends Contract>(
-  contract: C,
-  handlers: Handlers<C>,
-  describeError: DescribeError,
-): { readonly bridge: Bridge; readonly emit: Emit<C> } {
-  const dispatch = createDispatch(contract, handlers, describeError);
-  const listeners = new Set<(name: string, payload: unknown) => void>();
-  const copy = (value: unknown): unknown => (value === undefined ? undefined : JSON.parse(JSON.stringify(value)));
-  return {
-    bridge: {
-      call: async (name, input) => copy(await dispatch(name, copy(input))),
-      listen: (listener) => {
-        listeners.add(listener);
-        return () => listeners.delete(listener);
-      },
-    },
-    emit: (name, payload) => {
-      for (const listener of listeners) listener(String(name), copy(payload));
-    },
-  };
 }

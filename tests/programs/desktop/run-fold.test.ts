@@ -183,7 +183,7 @@ describe('what a run is doing', () => {
       stepSeconds: 0.061,
     });
     expect(hospitals.map(({ state }) => state)).toEqual(['sent', 'training', 'waiting', 'waiting']);
-    expect(hospitals[0]).toMatchObject({ sentAtMs: 1000 * (upTo - 2), trainedAtMs: 1000 * (upTo - 3) });
+    expect(hospitals[0]).toMatchObject({ sentAtMs: 1000 * (upTo - 2) });
     expect(hospitals[1]).toMatchObject({ startedAtMs: 1000 * (upTo - 1) - 61, step: 1, steps });
   });
 });

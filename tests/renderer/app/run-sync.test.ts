@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import {
   appContract,
   createClient,
-  createDouble,
   createListen,
   type AppContract,
   type Handlers,
@@ -20,6 +19,7 @@ import { dataDouble, emptyData } from '../../support/data-double.ts';
 import { enclave, patch, point, record, startMs, summary } from '../records.ts';
 import { formReviewDouble } from '../../support/forms-double.ts';
 import { officePadsDouble } from '../../support/pad-samples.ts';
+import { createDouble } from '../../support/contract-double.ts';
 
 type Runs = Handlers<AppContract>['runs'];
 

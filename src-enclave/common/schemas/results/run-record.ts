@@ -153,7 +153,6 @@ const hospitalNowSchema = z.object({
   loss: z.number().nullable(),
   /** When the hospital started training in this round. */
   startedAtMs: timeMs.nullable(),
-  trainedAtMs: timeMs.nullable(),
   sentAtMs: timeMs.nullable(),
 });
 export type HospitalNow = z.infer<typeof hospitalNowSchema>;

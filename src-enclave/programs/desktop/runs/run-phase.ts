@@ -42,7 +42,6 @@ const atRest: Omit<HospitalNow, 'id'> = {
   steps: 0,
   loss: null,
   startedAtMs: null,
-  trainedAtMs: null,
   sentAtMs: null,
 };
 
@@ -160,7 +159,6 @@ export class RunPlace {
       loss,
       state: isLast ? 'checking' : 'training',
       startedAtMs: startedAtMs ?? Math.round(nowMs - seconds * 1000),
-      trainedAtMs: isLast ? nowMs : null,
     });
   }
 
