@@ -1,14 +1,11 @@
 // Reads `cloister join --hours`, and says what the hours mean for the study.
 
 import { Failure } from '../../common/base/failure.ts';
+import { choicesOfHospital } from '../../common/options/combinations/choices.ts';
+import { expectCombination } from '../../common/options/combinations/refusals.ts';
 import type { InvitationBody, StudyTerms } from '../../common/schemas/study/study.ts';
-import {
-  allowsHours,
-  hoursConsequences,
-  localHours,
-  type TrainingHours,
-} from '../../common/schemas/study/training-hours.ts';
-import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
+import { hoursConsequences, localHours, type TrainingHours } from '../../common/schemas/study/training-hours.ts';
+import { renderMessage } from '../../common/i18n/sentence.ts';
 import type { GivenFlags } from './invocation.ts';
 import { optionalText } from './read-flags.ts';
 
@@ -17,8 +14,7 @@ export function hoursFlag(given: GivenFlags, terms: StudyTerms): { readonly hour
   const text = optionalText(given, 'hours');
   if (text === null) return {};
   if (text === 'always') return { hours: undefined };
-  if (!allowsHours(terms))
-    throw new Failure('option-invalid', `${renderMessage(sentence('hours.notInSplit'))}. Remove --hours.`);
+  expectCombination(choicesOfHospital(terms, { hours: true }));
   const [, from = '', until = '', weekends] = /^([\d: ]+)[-–]([\d: ]+)(, ?weekends)?$/.exec(text) ?? [];
   const hours = localHours(from, until, weekends !== undefined);
   if (hours !== null) return { hours };

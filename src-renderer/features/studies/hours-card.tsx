@@ -2,8 +2,9 @@
 
 import { useState, type ReactElement } from 'react';
 import {
-  allowsHours,
+  choicesOfHospital,
   hoursConsequences,
+  refusalsOf,
   renderMessage,
   localHours,
   type StudyView,
@@ -19,7 +20,8 @@ import { useTexts } from '../../i18n/use-texts.ts';
 
 export function HoursCard({ study }: { readonly study: StudyView }): ReactElement | null {
   const { agreement, state, terms } = study;
-  if (agreement === null || state === 'finished' || state === 'left' || !allowsHours(terms)) return null;
+  const isRefused = refusalsOf(choicesOfHospital(terms, { hours: true })).length > 0;
+  if (agreement === null || state === 'finished' || state === 'left' || isRefused) return null;
   return <HoursForm study={study} key={JSON.stringify([study.id, agreement.hours])} />;
 }
 

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { combinationsPage, pagePath } from '../../../build/combinations-page.ts';
 import { parse, parseSimulateOptions, parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { hoursFlag } from '../../../src-enclave/programs/cli/join-hours.ts';
 import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
 import { optionsOf } from '../../../src-enclave/programs/desktop/runs/choice-options.ts';
 import { choicesOfHospital, choicesOfRun } from '../../../src-enclave/common/options/combinations/choices.ts';
@@ -83,8 +84,8 @@ function commandsWith(settings: readonly Setting[]): (() => Promise<unknown>)[] 
   });
 }
 
-/** These rules are tested below: only the app can turn secure aggregation off, and a hospital chooses its own executor. */
-const testedBelow = new Set(['unattestedUpdate', 'dpSharesNoise', 'sameWeights']);
+/** These rules are tested below: only the app can turn secure aggregation off, and a hospital chooses its own executor and hours. */
+const testedBelow = new Set(['unattestedUpdate', 'dpSharesNoise', 'sameWeights', 'splitHours']);
 
 it.each(rules.filter(({ reason }) => !testedBelow.has(reason)))(
   'every command refuses $reason',
@@ -117,6 +118,14 @@ it('keeps the mode that --method shielded selects', () => {
 
 it.each(taskNames)('agrees with the task %s about split training', (task) => {
   expect(refusalsOf({ command: 'simulate', method: 'split', task }).length === 0).toBe(supports(task, 'split'));
+});
+
+it('refuses training hours in a split study only', () => {
+  const terms = sampleTerms();
+  const split = { ...terms, recipe: { ...terms.recipe, split: { cut: 1, format: 'fp16', noise: 0 } } } as const;
+  expect(hoursFlag({ hours: '19:00-07:00' }, terms).hours).toMatchObject({ from: '19:00', until: '07:00' });
+  expect(() => hoursFlag({ hours: '19:00-07:00' }, split)).toThrow(reasonText('splitHours'));
+  expect(hoursFlag({ hours: 'always' }, split)).toEqual({ hours: undefined });
 });
 
 it('limits the executor of a hospital by the terms', () => {

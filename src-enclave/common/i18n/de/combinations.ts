@@ -39,6 +39,8 @@ export const combinations = {
     'Beim Split Learning trainiert nur der Server. Die Krankenhäuser haben daher keine Updates, die aggregiert werden könnten.',
   splitFreezes: 'Bei einem geteilten Modell sind die Schichten in den Krankenhäusern bereits eingefroren.',
   belowFrozen: 'Dieser Adapter trainiert Werte, die vor der Ausgabe der letzten eingefrorenen Schicht liegen.',
+  splitHours:
+    'Eine Studie mit Split-Training kann keine Trainingszeiten haben, weil ein Widerruf ihren Server jederzeit erreichen muss.',
   splitShielded:
     'Die Abschirmung ist für Split Learning nicht implementiert, bei dem Krankenhäuser ihre Schichten nur einmal berechnen.',
   splitEngine: 'Die Schichten des Servers laufen nur auf der Standard-Engine mit den gespeicherten Gewichten.',

@@ -12,6 +12,4 @@ export const hours = {
     'Vereinbaren Sie gemeinsame Zeiten mit den anderen Krankenhäusern, denn ohne gleichzeitige Verbindung ist diese Studie sehr langsam',
   validator:
     'Dieses Krankenhaus testet das Modell nur zu diesen Zeiten, daher können seine Ergebnisse die Frist der Studie verpassen',
-  notInSplit:
-    'Eine Studie mit Split-Training kann keine Trainingszeiten haben, weil ein Widerruf ihren Server jederzeit erreichen muss',
 } as const;

@@ -32,6 +32,7 @@ export const combinations = {
   splitHasNoUpdates: 'In split training only the server trains, so hospitals have no updates to aggregate.',
   splitFreezes: 'A split model already freezes the layers at the hospitals.',
   belowFrozen: 'This adapter trains values that lie below the last frozen layer’s output.',
+  splitHours: 'A split study cannot have training hours, because a withdrawal must reach its server at any time.',
   splitShielded: 'Shielding is not implemented for split training, in which hospitals compute their layers only once.',
   splitEngine: 'The server’s layers run only on the default engine with the stored weights.',
   splitEvidence: 'The attestation of hospitals is not implemented for split training.',

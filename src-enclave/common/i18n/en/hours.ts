@@ -11,5 +11,4 @@ export const hours = {
   together:
     'Agree on common hours with the other hospitals, because this study is very slow unless they are online together',
   validator: 'This hospital tests the model only within these hours, so its results may miss the study’s deadline',
-  notInSplit: 'A split study cannot have training hours, because a withdrawal must reach its server at any time',
 } as const;

@@ -34,7 +34,7 @@ export function choicesOfRun(run: ChosenRun, task: Task): Choices {
 /** @param own What the hospital decides for itself. Of the terms, only the settings that limit those decisions are included. */
 export const choicesOfHospital = (
   { recipe }: Pick<StudyTerms, 'recipe'>,
-  own: Pick<Choices, 'shielded' | 'weights'>,
+  own: Pick<Choices, 'shielded' | 'weights' | 'hours'>,
 ): Choices => ({
   command: 'join',
   ...(linearForm(recipe) && { task: recipe.task, model: linearModel }),

@@ -29,6 +29,7 @@ type Values = {
   simulated: boolean;
   attestedHospitals: boolean;
   keepModel: boolean;
+  hours: boolean;
   hospitals: number;
   validators: number;
   feasibility: boolean;
@@ -162,6 +163,7 @@ const definitions = {
   simulated: flag('--simulated', ({ simulated }) => simulated),
   attestedHospitals: flag('--attested-hospitals', ({ attestedHospitals }) => attestedHospitals),
   keepModel: flag('--keep-model', ({ keepModel }) => keepModel),
+  hours: flag('--hours', ({ hours }) => hours),
 
   simulation: phrase('a simulation', ({ command }) => command === 'simulate'),
   joining: phrase('a study', ({ command }) => command === 'join'),

@@ -57,6 +57,7 @@ export const rules: readonly Rule[] = [
   notImplemented('splitShielded', ['shielded'], ['split']),
   notImplemented('splitEngine', ['tfjs', 'quantised'], ['split'], ['simulation']),
   notImplemented('splitEvidence', ['attestedHospitals'], ['split']),
+  inherent('splitHours', ['hours'], ['split']),
   inherent('resultsNeedModel', ['results'], ['keepModel']),
 
   // Shielding and faults

@@ -71,9 +71,6 @@ export function nextOpeningMs(hours: TrainingHours, nowMs: number): number {
   return atMs;
 }
 
-/** A split study's server trains without the hospital, which must therefore be able to send a withdrawal at any time. */
-export const allowsHours = ({ recipe }: StudyTerms): boolean => recipe.split === undefined;
-
 /** Says what the hours mean under a study's terms, without a final full stop. */
 export function hoursConsequences(hours: TrainingHours, terms: StudyTerms, validates = false): Sentence {
   const minutesOf = (time: string): number => 60 * Number(time.slice(0, 2)) + Number(time.slice(3));

@@ -20,8 +20,6 @@ import { forgetNoiseKey } from '../../../security/privacy/noise-key.ts';
 import type { Handlers } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
 import { studyIdSchema, type PolicySummary, type StudyRecord } from '../../../common/schemas/study/study-record.ts';
-import { allowsHours } from '../../../common/schemas/study/training-hours.ts';
-import { renderMessage, sentence } from '../../../common/i18n/sentence.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
 import { strictest } from '../../../workflows/runs/plan/plan-dp-sgd.ts';
 import { logRefused, logUsed } from '../../../workflows/runs/compute/shielded-engine.ts';
@@ -240,8 +238,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
 
     async setHours({ id, hours }) {
       const { folder, agreement } = await agreed(id);
-      if (hours !== null && !allowsHours((await folder.invitation()).invitation.terms))
-        throw new Failure('option-invalid', `${renderMessage(sentence('hours.notInSplit'))}.`);
+      expectCombination(choicesOfHospital((await folder.invitation()).invitation.terms, { hours: hours !== null }));
       await folder.keepAgreement({ ...agreement, hours: hours ?? undefined });
       return await recordOf(id);
     },
