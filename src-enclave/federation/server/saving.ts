@@ -1,7 +1,7 @@
 // Tracks whether the server can save its state. While it cannot, hospitals are refused during the handshake, before they send any update,
 // and wait until there is space again.
 
-import { closeSync, fsyncSync, openSync, rmSync, statfsSync, writeSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Clock } from '../../common/base/clock.ts';
 import { describeBytes, freeDiskBytes } from '../../common/base/disk-space.ts';
@@ -78,7 +78,7 @@ function writeProbe(path: string): void {
   try {
     const file = openSync(path, 'w', 0o600);
     try {
-      writeSync(file, Buffer.alloc(probeBytes));
+      writeFileSync(file, Buffer.alloc(probeBytes));
       fsyncSync(file);
     } finally {
       closeSync(file);

@@ -10,6 +10,7 @@ import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
 import { isFolderTaken, takeFolder, type FolderLock } from '../../common/base/folder-lock.ts';
 import { openJournal, peekJournal, type JournalEntry } from '../../common/base/journal.ts';
+import { writeAll } from '../../common/base/write-all.ts';
 import { ChannelError } from './errors.ts';
 import { PadMarks, type Marks, type MarksStore, type PadSizes } from './pad-marks.ts';
 
@@ -88,7 +89,7 @@ async function fillBoth(folders: Readonly<Record<Side, string>>, total: number):
     for (let at = 0; at < total; at += piece.length) {
       const part = piece.subarray(0, Math.min(piece.length, total - at));
       randomFillSync(part);
-      for (const file of files) await file.write(part, 0, part.length, at);
+      for (const file of files) await writeAll(file, part, at);
     }
     piece.fill(0);
     for (const file of files) await file.sync();
@@ -246,7 +247,7 @@ export class PadBook {
     const zeros = Buffer.alloc(Math.max(0, Math.min(pieceBytes, end - this.#erasedBelow)));
     for (let at = this.#erasedBelow; at < end; at += zeros.length) {
       const length = Math.min(zeros.length, end - at);
-      await this.#file.write(zeros, 0, length, this.#startOf('receive') + at);
+      await writeAll(this.#file, zeros.subarray(0, length), this.#startOf('receive') + at);
       this.#erasedBelow = Math.max(this.#erasedBelow, at + length);
     }
   }
@@ -260,7 +261,7 @@ export class PadBook {
     // Used pad bytes are overwritten with zeros. If the saved pad offsets were lost, this check stops a record from being sent with an
     // all-zero pad.
     if (length >= 32 && bytes.subarray(0, 32).every((byte) => byte === 0)) throw new ChannelError('pad-reused');
-    await this.#file.write(Buffer.alloc(length), 0, length, start);
+    await writeAll(this.#file, Buffer.alloc(length), start);
     if (direction === 'receive' && at === this.#erasedBelow) this.#erasedBelow += length;
     return bytes;
   }
@@ -284,7 +285,7 @@ export async function burnPadBook(folder: string): Promise<void> {
     try {
       const zeros = Buffer.alloc(pieceBytes);
       for (let at = 0; at < 2 * halfBytes; at += zeros.length)
-        await file.write(zeros, 0, Math.min(zeros.length, 2 * halfBytes - at), at);
+        await writeAll(file, zeros.subarray(0, 2 * halfBytes - at), at);
       await file.sync();
     } finally {
       await file.close();

@@ -4,6 +4,7 @@
 import { open, readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '../../common/base/failure.ts';
+import { writeAll } from '../../common/base/write-all.ts';
 
 /** This program never writes a larger segment, so larger files are not read. */
 export const maxSegmentBytes = 64 * 1024 * 1024;
@@ -79,12 +80,7 @@ export const openSegmentFile: OpenSegmentFile = async (path) => {
     throw error;
   });
   return {
-    write: async (bytes, offset) => {
-      for (let done = 0; done < bytes.length;) {
-        const { bytesWritten } = await file.write(bytes, done, bytes.length - done, offset + done);
-        done += bytesWritten;
-      }
-    },
+    write: async (bytes, offset) => writeAll(file, bytes, offset),
     truncate: async (size) => file.truncate(size),
     sync: async () => file.sync(),
     close: async () => file.close(),

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { syncFolder } from '../../common/base/atomic-file.ts';
 import { asFailure } from '../../common/base/failure.ts';
 import { rename } from '../../common/base/rename.ts';
+import { writeAll } from '../../common/base/write-all.ts';
 import { readSealedFile, writeSealedFile } from './sealed-file.ts';
 import { createSealed, fileKeyOfFile, readSealed, type SealedWriter } from './sealed-stream.ts';
 
@@ -104,7 +105,7 @@ async function overwrite(path: string): Promise<void> {
   const file = await open(path, 'r+');
   try {
     for (let offset = 0; offset < size; offset += 1_048_576)
-      await file.write(randomBytes(Math.min(1_048_576, size - offset)), 0, undefined, offset);
+      await writeAll(file, randomBytes(Math.min(1_048_576, size - offset)), offset);
     await file.sync();
   } finally {
     await file.close();

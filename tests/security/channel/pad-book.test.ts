@@ -1,9 +1,10 @@
 // Pad books on disk, and records under them.
 
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, statSync, truncateSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, truncateSync, writeSync } from 'node:fs';
+import { open, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { burnPadBook, createPadBook, inspectPadBook, PadBook } from '../../../src-enclave/security/channel/pad-book.ts';
 import { PadReader, PadWriter } from '../../../src-enclave/security/channel/pad-records.ts';
 import { RecordReader, RecordWriter } from '../../../src-enclave/security/channel/records.ts';
@@ -37,7 +38,31 @@ async function openBoth(folders: { readonly a: string; readonly b: string }) {
   };
 }
 
+/** Until the test ends, a write through a file handle takes at most 300 bytes. */
+async function shortenWrites(): Promise<void> {
+  type Write = (bytes: Uint8Array, offset: number, length: number, at: number | null) => Promise<unknown>;
+  const file = await open(import.meta.filename);
+  const prototype: { write: Write } = Object.getPrototypeOf(file);
+  await file.close();
+  const spy = vi.spyOn(prototype, 'write').mockImplementation(function (this: FileHandle, bytes, offset, length, at) {
+    return Promise.resolve({ bytesWritten: writeSync(this.fd, bytes, offset, Math.min(length, 300), at) });
+  });
+  onTestFinished(() => spy.mockRestore());
+}
+
 describe('a pad book', () => {
+  it('is filled and erased completely if the disk takes only part of each write', async () => {
+    await shortenWrites();
+    const { a, b } = await made(1000);
+    const pad = readFileSync(join(a, 'pad.bin'));
+    expect([pad.length, pad.includes(Buffer.alloc(16))]).toEqual([2000, false]);
+    const book = await PadBook.open(b);
+    await book.eraseSkipped(400);
+    expect(await book.take('receive', 400, 500)).toEqual(pad.subarray(400, 900));
+    await book.close();
+    expect(readFileSync(join(b, 'pad.bin'))).toEqual(pad.fill(0, 0, 900));
+  });
+
   it('masks nothing with bytes that were used, when the marks beside it were lost', async () => {
     const { a } = await made(1000);
     const book = await PadBook.open(a);

@@ -3,11 +3,12 @@
 // were.
 
 import { createHash } from 'node:crypto';
-import { open, stat, type FileHandle } from 'node:fs/promises';
+import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
 import { throwIfCancelled, hasCode } from '../../../common/base/failure.ts';
 import { rename } from '../../../common/base/rename.ts';
+import { writeAll } from '../../../common/base/write-all.ts';
 
 export type SourceFile = {
   readonly path: string;
@@ -117,12 +118,5 @@ async function readThrough(
     return { bytes, sha256: hash.digest('hex') };
   } finally {
     await source.close();
-  }
-}
-
-async function writeAll(target: FileHandle, bytes: Uint8Array): Promise<void> {
-  for (let done = 0; done < bytes.byteLength;) {
-    const { bytesWritten } = await target.write(bytes, done, bytes.byteLength - done);
-    done += bytesWritten;
   }
 }

@@ -3,10 +3,11 @@
 
 import { createHash, type Hash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { open, rm, stat, writeFile, type FileHandle } from 'node:fs/promises';
+import { open, rm, stat, writeFile } from 'node:fs/promises';
 
 import { Failure, throwIfCancelled } from '../../../common/base/failure.ts';
 import { rename } from '../../../common/base/rename.ts';
+import { writeAll } from '../../../common/base/write-all.ts';
 import type { HubClient, HubResponse } from './hub-client.ts';
 import { LostConnection, type HubSubject } from './hub-errors.ts';
 import type { HubFile } from './hub-listing.ts';
@@ -119,13 +120,6 @@ async function transfer(client: HubClient, download: FileDownload, progress: Pro
   } finally {
     await response.discard();
     await target.close();
-  }
-}
-
-async function writeAll(target: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
-  for (let done = 0; done < bytes.byteLength;) {
-    const { bytesWritten } = await target.write(bytes, done, bytes.byteLength - done, position + done);
-    done += bytesWritten;
   }
 }
 
