@@ -67,6 +67,7 @@ export function findingLines(
   const words = verdictMessages[language];
   const { baseline, folds, unread, movedToFind, movedTo } = finding;
   const isVain = finding.kind === 'guessing' || finding.kind === 'unlearned';
+  const isGuessing = finding.kind === 'guessing' && finding.ranked === null;
   const isBeaten = baseline !== undefined && verdictOnBaseline(baseline.paired, baseline.examples) === 'worse';
   const missesMost = finding.cases !== undefined && 2 * finding.cases.found < finding.cases.cases;
   const isSuspect = unread !== undefined && unread >= truncationWarningShare && (isVain || isBeaten || missesMost);
@@ -84,7 +85,7 @@ export function findingLines(
       .map((detail, index) => `${index === 0 ? noise : ''}${isSuspect ? detail.replace(advice, '') : detail}`.trim())
       .filter((detail) => detail !== ''),
     ...sayKept(finding.fineTuning, language),
-    ...(baseline === undefined ? [] : [sayBaseline(baseline.paired, baseline.examples, language)]),
+    ...(baseline === undefined ? [] : [sayBaseline(baseline.paired, baseline.examples, language, isGuessing)]),
     ...(folds === undefined ? [] : [words.folds({ folds: count(folds) })]),
     ...(movedToFind === undefined ? [] : [words.moved({ find: count(movedToFind) })]),
     ...(movedTo === undefined ? [] : [words.movedTo({ threshold: resultNumbers(language).percent(movedTo) })]),

@@ -38,11 +38,13 @@ export function verdictOnBaseline(paired: Paired, examples: number): keyof typeo
   return paired.difference > 0 ? 'ahead' : 'level';
 }
 
-export function sayBaseline(paired: Paired, examples: number, language: ResultLanguage): string {
+/** @param isGuessing True if the model is not clearly better than chance. Even guessing has a higher F1 than a baseline that finds nothing. */
+export function sayBaseline(paired: Paired, examples: number, language: ResultLanguage, isGuessing = false): string {
   const { percent, points, pointsBetween } = resultNumbers(language);
   const { baseline, against } = verdictMessages[language];
   const { measure, score, difference } = paired;
   const own = sayScore(measure, score + difference, language);
   const figures = against({ own, words: percent(score), points: points(difference), between: pointsBetween(paired) });
-  return `${baseline[verdictOnBaseline(paired, examples)]}: ${figures}`;
+  const verdict = verdictOnBaseline(paired, examples);
+  return `${baseline[isGuessing && verdict === 'better' ? 'chance' : verdict]}: ${figures}`;
 }

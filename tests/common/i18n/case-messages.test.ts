@@ -93,6 +93,14 @@ describe('behind a verdict', () => {
     expect(said(cases(24, 6, 10, 260, more))[2]?.slice(0, start.length)).toBe(start);
   });
 
+  it('a model that guesses is not said to beat a baseline that finds no case', () => {
+    const paired = { measure: 'f1', score: 0, difference: 0.464, low: 0.375, high: 0.546 } as const;
+    const baseline = { accuracy: 0.69, macroF1: 0.41, auroc: 0.594, paired };
+    expect(said(cases(49, 5, 108, 14, { auroc: 0.534, baseline })).at(-1)).toContain(
+      'The model scores above the word-count baseline (TF-IDF), but not clearly above chance: the model has F1 46.4%',
+    );
+  });
+
   it('what was cut is the first suspect of a poor model, in place of more rows', () => {
     const writer = {
       examples: 80,

@@ -100,6 +100,7 @@ export const verdict = {
   only: 'Das Modell sagt „{{label}}“ für alle {{rows}} vorher',
   baseline: {
     better: 'Das Modell übertrifft die Wortzählungs-Baseline (TF-IDF)',
+    chance: 'Das Modell liegt über der Wortzählungs-Baseline (TF-IDF), aber nicht eindeutig über dem Zufallsniveau',
     worse: 'Die Wortzählungs-Baseline (TF-IDF) übertrifft das Modell',
     ahead: 'Das Modell übertrifft die Wortzählungs-Baseline (TF-IDF) nicht eindeutig',
     level: 'Das Modell übertrifft die Wortzählungs-Baseline (TF-IDF) nicht',

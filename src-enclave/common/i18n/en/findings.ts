@@ -98,6 +98,7 @@ export const verdict = {
   only: 'The model predicts “{{label}}” for all {{rows}}',
   baseline: {
     better: 'The model beats the word-count baseline (TF-IDF)',
+    chance: 'The model scores above the word-count baseline (TF-IDF), but not clearly above chance',
     worse: 'The word-count baseline (TF-IDF) beats the model',
     ahead: 'The model does not clearly beat the word-count baseline (TF-IDF)',
     level: 'The model does not beat the word-count baseline (TF-IDF)',
