@@ -76,6 +76,10 @@ it('evaluate-on-training-rows: evaluate uses the split of the run, or says why i
   const warningsOf = async (flags: string) => (await run(`evaluate --adapter ${flags}`)).warnings;
   expect(await run('evaluate --adapter run')).toMatchObject(same);
   expect(await warningsOf('run --seed 2')).toEqual(['split-differs']);
+  for (const inRun of ['run/linear-adapter', 'run/federation/ash/SIMULATED-adapter']) {
+    cpSync(join(folder, 'run/adapter'), join(folder, inRun), { recursive: true });
+    expect(await run(`evaluate --adapter ${inRun}`)).toMatchObject(same);
+  }
   // Earlier releases stored no fingerprint of the split.
   const options = join(folder, 'run/options.json');
   writeFileSync(options, readFileSync(options, 'utf8').replace('splitSha256', 'other'));

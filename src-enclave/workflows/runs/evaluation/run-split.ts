@@ -1,8 +1,6 @@
 // Opens the data of `cloister evaluate`. If it is the file that the adapter's run was trained on, it is split as in that run, because any
 // other split would put training rows into the test set.
 
-import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../../common/base/failure.ts';
 import { sha256OfSource } from '../../../data/readers/source-digest.ts';
@@ -14,6 +12,7 @@ import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { expectFilesAllowed } from '../../../data/registry/registration-rule.ts';
 import { readRunOptions, readRunPlan } from '../folder/run-folder.ts';
 import type { RunWarning } from '../plan/run-warnings.ts';
+import { folderAround } from '../provenance/read-lineage.ts';
 import type { ChosenData } from '../run-data.ts';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -43,10 +42,9 @@ async function orNull<Value>(work: Promise<Value>): Promise<Value | null> {
   }
 }
 
-async function runOf(adapter: string): Promise<Run | null> {
-  const own = resolve(adapterFolder(adapter));
-  const folder = dirname(own);
-  if (adapterFolder(folder) !== own || !existsSync(join(folder, 'plan.json'))) return null;
+/** @throws Failure if the adapter is in no run's folder, as a study's result or a copy is. */
+async function runOf(adapter: string): Promise<Run> {
+  const folder = folderAround(adapterFolder(adapter));
   const { data, command } = await readRunPlan(folder);
   return { data, saved: await readRunOptions(folder, command) };
 }
