@@ -81,8 +81,13 @@ export const failureCodes = [
 export type FailureCode = (typeof failureCodes)[number];
 
 /** A key of the message catalogue with its arguments. common/i18n/failure-messages.ts builds and renders it. */
-export type Phrase = { readonly code: string; readonly args?: Readonly<Record<string, Wording>> | undefined };
-export type Wording = string | number | false | null | undefined | Phrase | readonly Wording[];
+export type Phrase<Code = string> = {
+  readonly code: Code;
+  readonly args?: Readonly<Record<string, Wording<Code>>> | undefined;
+};
+/** An argument of a message. A list is joined with commas unless a format says otherwise, and false or null items are left out. */
+export type Wording<Code = string> =
+  string | number | false | null | undefined | Phrase<Code> | readonly Wording<Code>[];
 
 export type FailureOptions = ErrorOptions & { readonly withdrawal?: string; readonly sentence?: Phrase | undefined };
 

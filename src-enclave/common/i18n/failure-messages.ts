@@ -11,7 +11,7 @@ import { failures as en } from './en/failures.ts';
 import type { DataNote } from './note-messages.ts';
 import { render, renderCode } from './render.ts';
 import type { ResultLanguage } from './result-numbers.ts';
-import { catalogues, type Argument, type messagesIn } from './sentence.ts';
+import { catalogues, type messagesIn } from './sentence.ts';
 
 const texts = {
   en: { language: 'en', catalogue: { ...catalogues.en, failures: en } },
@@ -82,10 +82,7 @@ export function notesPhrase([note, ...others]: readonly DataNote[]): Wording {
   return others.length === 0 ? first : phrase('both', { first, second: notesPhrase(others) });
 }
 
-// oxlint-disable-next-line typescript/no-unsafe-type-assertion -- `render` accepts codes that the catalogue's index does not list
-const inLanguage = (said: Wording, language: ResultLanguage): string => render(said as Argument, texts[language]);
-
-export const inEnglish = (said: Wording): string => inLanguage(said, 'en');
+export const inEnglish = (said: Wording): string => render(said, texts.en);
 
 function isKnown(part: Wording): boolean {
   if (typeof part !== 'object' || part === null) return true;
@@ -95,4 +92,4 @@ function isKnown(part: Wording): boolean {
 
 /** Returns null if `detail` must be shown: in English, or if the failure has no sentence that this version of Cloister knows. */
 export const translatedFailure = ({ sentence }: FailureRecord, language: ResultLanguage): string | null =>
-  language !== 'en' && sentence !== undefined && isKnown(sentence) ? inLanguage(sentence, language) : null;
+  language !== 'en' && sentence !== undefined && isKnown(sentence) ? render(sentence, texts[language]) : null;

@@ -1,5 +1,6 @@
 // Builds translatable messages as `{ code, args }`. This file loads no catalogue, so code that a server runs can import it.
 
+import type { Phrase, Wording } from '../base/failure.ts';
 import type { Catalogue } from './en/index.ts';
 
 export type Stem<Key> = Key extends `${infer Both}_${'one' | 'other'}` ? Both : Key;
@@ -8,9 +9,9 @@ type Codes<Part> = {
 }[keyof Part & string];
 export type Code = Codes<Catalogue>;
 
-/** An argument of a message. A list is joined with commas unless a format says otherwise, and false or null items are left out. */
-export type Argument = string | number | false | null | undefined | Sentence | readonly Argument[];
-export type Sentence = { readonly code: Code; readonly args?: Readonly<Record<string, Argument>> };
+/** A message whose keys the compiler checks against the catalogue. */
+export type Sentence = Phrase<Code>;
+export type Argument = Wording<Code>;
 
 export const sentence = (code: Code, args: Sentence['args'] = {}): Sentence => ({ code, args });
 

@@ -1,8 +1,8 @@
 // Fills the templates of a catalogue with a message's arguments. The syntax is i18next's, as in the app's own texts: `{{name}}`,
 // `{{name, format}}` with a format from this file, and plural keys ending in `_one` and `_other`, which the argument `count` selects.
 
+import type { Phrase, Wording } from '../base/failure.ts';
 import { formatIn, type Format } from './number-format.ts';
-import type { Argument, Sentence } from './message.ts';
 
 export type Tree = { readonly [key: string]: string | Tree };
 type Texts = { readonly catalogue: Tree; readonly language: string };
@@ -23,18 +23,18 @@ function at(code: string, catalogue: Tree): string | null {
   return typeof found === 'string' ? found : null;
 }
 
-export const pluralOf = (args: Sentence['args']): string => (args?.['count'] === 1 ? 'one' : 'other');
+export const pluralOf = (args: Phrase['args']): string => (args?.['count'] === 1 ? 'one' : 'other');
 
-export const filled = (words: string, args: Sentence['args'], texts: Texts): string =>
+export const filled = (words: string, args: Phrase['args'], texts: Texts): string =>
   words.replaceAll(/{{(\w+)(?:, (\w+))?}}/g, (_, name: string, style?: string) => render(args?.[name], texts, style));
 
 /** Returns null if the catalogue lacks the code. */
-export function renderCode(code: string, args: Sentence['args'], texts: Texts): string | null {
+export function renderCode(code: string, args: Phrase['args'], texts: Texts): string | null {
   const words = at(code, texts.catalogue) ?? at(`${code}_${pluralOf(args)}`, texts.catalogue);
   return words === null ? null : filled(words, args, texts);
 }
 
-export function render(said: Argument, texts: Texts, style = ''): string {
+export function render(said: Wording, texts: Texts, style = ''): string {
   const format = formatIn(texts.language);
   if (typeof said === 'string') return said;
   if (typeof said === 'number')
