@@ -1,10 +1,9 @@
 // The fields and the submission that the quick start and "Fill a form" share: the columns, the user's name and the passphrase.
 
-import { useState, type ReactElement } from 'react';
-import { importerOf, suggestRecordId, type FailureRecord, type TestRunView } from '../../../src-main/contract/index.ts';
+import { useState } from 'react';
+import { importerOf, type FailureRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
-import { Select } from '../../components/select.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
@@ -15,8 +14,8 @@ import { useVaultFields } from '../data/vault-forms.tsx';
 import { chooseForTestRun, type OwnSource } from '../test-run/test-run-store.ts';
 import { useNoteMessages } from './problem-messages.ts';
 import { quickStartAnswers, type QuickStart } from './quick-start-answers.ts';
-import { RecordIdSelect } from './record-id-select.tsx';
 import { SourceRefused } from './source-choosing.tsx';
+import { ColumnFields, columnsOf, type Columns } from './start-columns.tsx';
 
 async function beginImport(ticket: string, quickStart: QuickStart, answersOf = quickStartAnswers): Promise<void> {
   const [registered, unfinished] = await Promise.all([api.datasets.list(), api.imports.list()]);
@@ -36,72 +35,6 @@ function useKnownName(): string {
   const registered = useApp((state) => state.registered) ?? [];
   const [latest] = registered.map(({ card }) => card).toSorted((a, b) => b.createdAtMs - a.createdAtMs);
   return latest === undefined ? '' : importerOf(latest);
-}
-
-type Columns = Readonly<Record<'text' | 'person' | 'id', string | null>>;
-
-/** Returns the user's choice of columns where it exists in the sheet that is shown, and otherwise the suggestion. */
-function columnsOf({ columns, source }: TestRunView, chosen: Partial<Columns>): Columns {
-  const columnFor = (use: keyof Columns): string | null => {
-    const own = chosen[use];
-    if (own === null || (own !== undefined && source.columns.some(({ name }) => name === own))) return own;
-    if (use === 'id') return suggestRecordId(source) ?? null;
-    return Object.keys(columns).find((name) => columns[name] === use) ?? null;
-  };
-  const [text, id] = [columnFor('text'), columnFor('id')];
-  return { text, person: columnFor('person'), id: id === text ? null : id };
-}
-
-type ColumnFieldsProps = {
-  readonly view: TestRunView;
-  readonly columns: Columns;
-  readonly errors: Partial<Record<keyof Columns, string | undefined>>;
-  readonly onChange: (changed: Partial<Columns>) => void;
-};
-
-/** The option for a file without a patient ID column. Columns are identified by position, so none can clash with it. */
-const noColumn = 'none';
-
-function ColumnFields({ view: { source, rows }, columns, errors, onChange }: ColumnFieldsProps): ReactElement {
-  const { t, format } = useTexts();
-  const options = source.columns.map(({ name }, place) => ({ id: String(place), label: name }));
-  const idOf = (name: string | null): string | null => options.find(({ label }) => label === name)?.id ?? null;
-  const nameOf = (id: string): string | null => options.find((option) => option.id === id)?.label ?? null;
-  const example = rows.rows[0]?.[rows.columns.indexOf(columns.text ?? '')];
-  const person = source.columns.find(({ name }) => name === columns.person);
-  return (
-    <div className="field-pair">
-      <Select
-        label={t('trial.quick.text')}
-        value={idOf(columns.text)}
-        onChange={(id) => onChange({ text: nameOf(id) })}
-        options={options}
-        help={example === undefined ? undefined : <span className="quick-start-example">{example}</span>}
-        error={errors.text}
-      />
-      <Select
-        label={t('trial.quick.person')}
-        value={idOf(columns.person) ?? noColumn}
-        onChange={(id) => onChange({ person: nameOf(id) })}
-        options={[...options, { id: noColumn, label: t('trial.quick.noPerson') }]}
-        help={
-          person === undefined
-            ? t('trial.quick.noPersonHelp')
-            : t('trial.quick.personHelp', {
-                patients: format.count(person.distinct),
-                rows: format.count(source.rowsSampled),
-              })
-        }
-        error={errors.person}
-      />
-      <RecordIdSelect
-        columns={source.columns}
-        uses={{ [columns.text ?? '']: 'text' }}
-        value={columns.id ?? undefined}
-        onChange={(id) => onChange({ id: id ?? null })}
-      />
-    </div>
-  );
 }
 
 /** What a form adds to the shared answers. */
