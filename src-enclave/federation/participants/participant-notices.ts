@@ -69,7 +69,7 @@ export function describeNotice({ what, until }: MessageOf<'notice'>): string {
 export function invalid(what: string, options?: ErrorOptions): Failure {
   return new Failure(
     'message-invalid',
-    `The coordinator sent an invalid message: ${what}. Check that this computer and the server run the same version of Cloister.`,
+    `The server sent an invalid message: ${what}. Check that this computer and the server run the same version of Cloister.`,
     options,
   );
 }

@@ -7,6 +7,7 @@ import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import type { ParticipantEvent } from '../../federation/participants/participant.ts';
+import { invalid } from '../../federation/participants/participant-notices.ts';
 import { hasOnlyFiniteValues, hasShapes, type ExpectedShapes } from '../../federation/shared/tensor-checks.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import {
@@ -169,12 +170,4 @@ function checked(
     );
   if (adapterHash(tensors) !== message.adapterHash) throw invalid('the adapter does not match its hash');
   return tensors;
-}
-
-function invalid(what: string, options?: ErrorOptions): Failure {
-  return new Failure(
-    'message-invalid',
-    `The server sent an invalid message: ${what}. Check that this computer and the server run the same version of Cloister.`,
-    options,
-  );
 }
