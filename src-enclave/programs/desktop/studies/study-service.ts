@@ -238,7 +238,8 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
 
     async setHours({ id, hours }) {
       const { folder, agreement } = await agreed(id);
-      expectCombination(choicesOfHospital((await folder.invitation()).invitation.terms, { hours: hours !== null }));
+      if (hours !== null)
+        expectCombination(choicesOfHospital((await folder.invitation()).invitation.terms, { hours: true }));
       await folder.keepAgreement({ ...agreement, hours: hours ?? undefined });
       return await recordOf(id);
     },
