@@ -44,7 +44,7 @@ export function areStatesDeleted(use: UsePlace): boolean {
 }
 
 /**
- * Invalidates a run's split-learning hidden states after their rows were withdrawn. Local copies are deleted here, unless a running process
+ * Invalidates a run's hidden states after their rows were withdrawn. Local copies are deleted here, unless a running process
  * will delete them itself.
  */
 export async function voidStates(use: UsePlace): Promise<void> {

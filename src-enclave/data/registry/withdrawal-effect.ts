@@ -24,7 +24,7 @@ type Effect = WithdrawalEffect & {
   readonly runsBarred: readonly string[];
   /** Every run that used the affected rows. */
   readonly touched: readonly UsePlace[];
-  /** The split-learning studies whose server may hold hidden states of the affected rows. */
+  /** The split studies whose server may hold hidden states of the affected rows. */
   readonly statesOut: readonly string[];
   /** The hashes to add to the exclusion list. A null `dataset` means all datasets. */
   readonly listed: readonly { readonly dataset: string | null; readonly hashes: readonly string[] }[];

@@ -85,7 +85,7 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
     retrained: [],
     ...(notUndone.length > 0 && { caution: twoVersionsCaution }),
   });
-  // Mark the split-learning hidden states as invalid before the certificate is stored. A missing marker is later read as confirmation that
+  // Mark the hidden states as invalid before the certificate is stored. A missing marker is later read as confirmation that
   // the server has deleted them.
   for (const use of touched) await voidStates(use);
   vault.database.transaction(() => {

@@ -53,7 +53,7 @@ export function createJoinProgress(): (event: HospitalEvent, atMs: number) => st
 
 /** Formats an evaluation, and says whose rows it was measured on. */
 export function describeEvaluation(event: Extract<HospitalEvent, { kind: 'evaluation' }>, terms?: StudyTerms): string {
-  // In split learning, the server evaluates on the validation sets of all hospitals.
+  // In split training, the server evaluates on the validation sets of all hospitals.
   const whose = terms?.recipe.split && event.split === 'validation' ? 'all hospitals’' : 'this hospital’s';
   return `${event.isShared ? 'Shared model' : 'Local model'} after round ${event.round}, on ${whose} ${event.split} set: ${describeMetrics(event.metrics)}`;
 }

@@ -1,4 +1,4 @@
-// Manages the folder in which a hospital keeps the hidden states of a split-learning study. The folder also records that the server may
+// Manages the folder in which a hospital keeps the hidden states of a split study. The folder also records that the server may
 // hold copies, so it is removed, or given the `served` file, only once the server has confirmed that it holds none.
 
 import { existsSync } from 'node:fs';

@@ -18,7 +18,7 @@ type Terms = StudyView['terms'];
 
 /**
  * Returns true if a hospital could work out another's update: with only two contributions, the mean and one of them reveal the other. This
- * does not apply to split learning, where no aggregate of hospitals' updates comes back.
+ * does not apply to split training, where no aggregate of hospitals' updates comes back.
  */
 export function canWorkOutOthers({ minimumHospitals, recipe }: Terms): boolean {
   return minimumHospitals <= 2 && recipe.split === undefined;

@@ -1,4 +1,4 @@
-// Shows the progress of computing or sending hidden states in split learning: bytes, percentage and time left.
+// Shows the progress of computing or sending hidden states in split training: bytes, percentage and time left.
 
 import type { ReactElement } from 'react';
 import type { StatesProgress } from '../../../src-main/contract/index.ts';

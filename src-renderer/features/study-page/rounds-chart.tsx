@@ -36,7 +36,7 @@ export const RoundsChart = memo(({ id, terms, rounds, test }: RoundsChartProps):
       caption={
         result === null
           ? t(
-              // In split learning, the server evaluates on the validation sets of all hospitals.
+              // In split training, the server evaluates on the validation sets of all hospitals.
               terms.recipe.split === undefined
                 ? 'studies.progress.accuracyCaption'
                 : 'studies.progress.accuracyCaptionAll',

@@ -82,7 +82,7 @@ export const help: Texts<typeof english> = {
       permission:
         'Bevor eine Studie mit einem Datensatz trainieren darf, trägt eine datenverantwortliche Person das Votum, das Projekt und ein Enddatum ein. Läuft diese Freigabe ab, endet das Training. Labelvergabe und Testläufe auf diesem Computer brauchen kein Votum.',
       where:
-        'Cloister sendet nie die Zeilen Ihrer Datensätze. Eine Studie sendet Modell-Updates und Statistiken. Eine Studie mit Split Learning sendet verschlüsselte Hidden States. Wer diese entschlüsseln kann, kann den Text rekonstruieren.',
+        'Cloister sendet nie die Zeilen Ihrer Datensätze. Eine Studie sendet Modell-Updates und Statistiken. Eine Studie mit Split-Training sendet verschlüsselte Hidden States. Wer diese entschlüsseln kann, kann den Text rekonstruieren.',
     },
     studies: {
       title: 'Studien zwischen Krankenhäusern',

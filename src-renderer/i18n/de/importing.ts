@@ -282,7 +282,7 @@ export const importing: Texts<typeof english> = {
     staysText: 'alle Zeilen, Spalten und Patienten-IDs.',
     leaves: 'Wird verschlüsselt gesendet:',
     leavesText:
-      'Modell-Updates, Anzahlen und Kennzahlen; bei Split Learning auch Hidden States, aus denen sich Text rekonstruieren lässt. Simulationen senden nichts.',
+      'Modell-Updates, Anzahlen und Kennzahlen; bei Split-Training auch Hidden States, aus denen sich Text rekonstruieren lässt. Simulationen senden nichts.',
     cannot: 'Nicht rückgängig zu machen:',
     cannotText: 'was gemeinsame Modelle schon gelernt haben. Ein Widerruf gilt ab der nächsten Runde.',
     next: 'Weiter zur Vorschau',

@@ -21,7 +21,7 @@ export const method: Texts<typeof english> = {
   masksHelp:
     'Der Server sieht nur die Summe der Updates aller Krankenhäuser. Erfordert mindestens drei Krankenhäuser. Differential Privacy, falls gewählt, kostet dann weniger Genauigkeit.',
   splitLeaves:
-    'Bei Split Learning senden Krankenhäuser Hidden States, aus denen sich der Text rekonstruieren lässt. Sie werden verschlüsselt und in einer echten Studie nur an einen Server gesendet, der die Hardware-Attestierung besteht.',
+    'Bei Split-Training senden Krankenhäuser Hidden States, aus denen sich der Text rekonstruieren lässt. Sie werden verschlüsselt und in einer echten Studie nur an einen Server gesendet, der die Hardware-Attestierung besteht.',
   combinedSplit:
     'keines: Die Schichten nach Schicht {{layers}} wurden mit den Hidden States aller Zeilen in einem Prozess trainiert',
   states: {

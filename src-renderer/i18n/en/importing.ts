@@ -271,7 +271,7 @@ export const importing = defineTexts({
     staysText: 'all rows, columns and patient IDs.',
     leaves: 'Sent, encrypted:',
     leavesText:
-      'model updates, counts and scores; in split learning, also hidden states, from which text can be reconstructed. Simulations send nothing.',
+      'model updates, counts and scores; in split training, also hidden states, from which text can be reconstructed. Simulations send nothing.',
     cannot: 'Cannot be undone:',
     cannotText: 'what shared models have already learned. Withdrawal applies from the next round.',
     next: 'Continue to preview',

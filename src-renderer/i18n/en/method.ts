@@ -20,7 +20,7 @@ export const method = defineTexts({
   masksHelp:
     'The server sees only the total of all hospitals’ updates. Requires at least three hospitals. Differential privacy, if used, then costs less accuracy.',
   splitLeaves:
-    'In split learning, hospitals send hidden states, from which the text can be reconstructed. They are encrypted and, in a real study, sent only to a server that passes hardware attestation.',
+    'In split training, hospitals send hidden states, from which the text can be reconstructed. They are encrypted and, in a real study, sent only to a server that passes hardware attestation.',
   // Shown in a run's record, in place of the aggregation rule.
   combinedSplit:
     'none: the layers after layer {{layers}} were trained on the hidden states of all rows, in one process',

@@ -17,7 +17,7 @@ export const combinations = {
     'Der Verlust lässt sich nur an die Label-Verteilung anpassen, wenn jede Zeile genau ein Label hat.',
   unattestedIsReal: 'Eine nicht attestierte Studie ist eine echte Studie auf Cloisters eigenem Server.',
   unattestedStates:
-    'Beim Split Learning könnte ein nicht attestierter Server Texte aus ihren Hidden States rekonstruieren.',
+    'Beim Split-Training könnte ein nicht attestierter Server Texte aus ihren Hidden States rekonstruieren.',
   unattestedEmbeddings:
     'Wenn Krankenhäuser die Embeddings trainieren, zeigen die Änderungen einem nicht attestierten Server, welche Wörter die Texte enthalten.',
   unattestedWords:
@@ -32,19 +32,19 @@ export const combinations = {
     'Bei begrenzter Gewichtung könnte ein nicht attestierter Server erkennen, dass ein Krankenhaus seine Zeilen geändert hat.',
   evidenceNeedsServer: 'Nur ein attestierter Server kann die Attestierung der Krankenhäuser verlässlich prüfen.',
   splitSendsText:
-    'Beim fortgesetzten Vortraining ist der Text selbst das Ziel. Split Learning würde ihn daher an den Server senden.',
+    'Beim fortgesetzten Vortraining ist der Text selbst das Ziel. Split-Training würde ihn daher an den Server senden.',
   splitTask:
-    'Split Learning ist für Chat und strukturierte Extraktion nicht implementiert. Verwenden Sie föderiertes Training.',
+    'Split-Training ist für Chat und strukturierte Extraktion nicht implementiert. Verwenden Sie föderiertes Training.',
   splitHasNoUpdates:
-    'Beim Split Learning trainiert nur der Server. Die Krankenhäuser haben daher keine Updates, die aggregiert werden könnten.',
+    'Beim Split-Training trainiert nur der Server. Die Krankenhäuser haben daher keine Updates, die aggregiert werden könnten.',
   splitFreezes: 'Bei einem geteilten Modell sind die Schichten in den Krankenhäusern bereits eingefroren.',
   belowFrozen: 'Dieser Adapter trainiert Werte, die vor der Ausgabe der letzten eingefrorenen Schicht liegen.',
   splitHours:
     'Eine Studie mit Split-Training kann keine Trainingszeiten haben, weil ein Widerruf ihren Server jederzeit erreichen muss.',
   splitShielded:
-    'Die Abschirmung ist für Split Learning nicht implementiert, bei dem Krankenhäuser ihre Schichten nur einmal berechnen.',
+    'Die Abschirmung ist für Split-Training nicht implementiert, bei dem Krankenhäuser ihre Schichten nur einmal berechnen.',
   splitEngine: 'Die Schichten des Servers laufen nur auf der Standard-Engine mit den gespeicherten Gewichten.',
-  splitEvidence: 'Die Attestierung der Krankenhäuser ist für Split Learning nicht implementiert.',
+  splitEvidence: 'Die Attestierung der Krankenhäuser ist für Split-Training nicht implementiert.',
   resultsNeedModel: 'Krankenhäuser können ein Modell nur testen, wenn sie es erhalten.',
   shieldedEngine: 'Die Abschirmung ist nur für die Standard-Engine implementiert.',
   sameWeights:
