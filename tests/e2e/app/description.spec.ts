@@ -31,7 +31,10 @@ test('a description ranks the letters and highlights the passage', { tag: '@rele
     await soon(page.getByText('Still ranking')).toBeHidden();
     const match = page.getByRole('list', { name: 'Best matches' }).getByRole('button').last();
     const passage = (await match.textContent()) ?? '';
+    const before = (await letter.textContent()) ?? '';
     await match.click();
+    // Several letters share a passage, and a key that is pressed before the chosen letter appears is dropped.
+    await soon(letter).not.toHaveText(before);
     await soon(letter.locator('mark')).toHaveText(passage);
     await labelByKeys(app, 60);
     await soon(page.getByText(/too few positives or negatives .* in 15 texts/)).toBeVisible();
