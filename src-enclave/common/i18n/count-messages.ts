@@ -10,6 +10,7 @@ import {
   type Interval,
 } from '../schemas/results/confidence-intervals.ts';
 import { isGuessing } from '../schemas/results/run-finding.ts';
+import { aurocShortfall } from '../schemas/results/auroc.ts';
 import { needsAllHospitals } from '../schemas/study/contributors.ts';
 import { minShownCount } from '../schemas/study/count-terms.ts';
 import {
@@ -185,10 +186,14 @@ function leadOf(figures: Figures, language: ResultLanguage): string {
 }
 
 /** Says how binned scores affect the AUROC. Returns null if it was computed from exact scores. */
-export function sayAurocError({ aurocError, finding }: Figures, language: ResultLanguage): string | null {
+export function sayAurocError(figures: Figures, language: ResultLanguage): string | null {
+  const { aurocError, finding } = figures;
   if (aurocError === undefined) return null;
-  const error = formatIn(language).number(Math.ceil(1000 * aurocError) / 1000, 3);
-  return finding === undefined ? words[language].aurocError({ error }) : words[language].aurocWidened;
+  const [say, { number }] = [words[language], formatIn(language)];
+  if (finding === undefined) return say.aurocError({ error: number(Math.ceil(1000 * aurocError) / 1000, 3) });
+  const shortfall = aurocShortfall(figures);
+  if (shortfall < minStatedAurocError) return say.aurocWidened;
+  return `${say.aurocWidened} ${say.aurocTooLow({ shortfall: number(shortfall, 3) })}`;
 }
 
 function doubtOf(

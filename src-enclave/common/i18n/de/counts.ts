@@ -71,6 +71,8 @@ export const counts = {
   exact: 'Diese Ergebnisse sind exakt: Differential Privacy (ε) gilt nicht für die Patienten im Testdatensatz.',
   intervals: 'In Klammern: 95-%-KI.',
   aurocWidened: 'Die AUROC beruht auf klassierten Scores; ihr Intervall ist entsprechend verbreitert.',
+  aurocTooLow:
+    'Sensitivität und Spezifität sind exakt und zeigen, dass die AUROC des Modells um mindestens {{shortfall}} unterschätzt wird.',
   aurocError: 'Die AUROC beruht auf klassierten Scores, mit einem geschätzten Fehler von bis zu {{error}}.',
   columns: {
     label: 'Label',

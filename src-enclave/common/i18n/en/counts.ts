@@ -71,6 +71,8 @@ export const counts = {
   exact: 'These results are exact: differential privacy (ε) does not cover the patients in the test set.',
   intervals: 'Brackets show 95% confidence intervals.',
   aurocWidened: 'The AUROC is computed from binned scores, and its interval is widened to allow for that.',
+  aurocTooLow:
+    'Sensitivity and specificity are exact, and show that the model’s AUROC is understated by at least {{shortfall}}.',
   aurocError: 'The AUROC is computed from binned scores, with an estimated error of up to {{error}}.',
   columns: {
     label: 'Label',

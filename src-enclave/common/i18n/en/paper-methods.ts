@@ -107,7 +107,7 @@ export const methods = {
   pooling:
     'The hospitals’ test counts were added up with secure aggregation (Bonawitz et al. 2017). Pooled measures refer to all documents together, and their intervals do not account for clustering by hospital.',
   grouped:
-    'To protect patients, each hospital sorted its scores, replaced them by the means of groups of {{smallest}} to {{largest}} documents, and sent a histogram of these means. Documents in a group count as ties, which tends to move the AUROC towards 0.5. This error was estimated as the larger of {{smallest}} × hospitals / (2 × documents) and half the share of tied pairs, and was added in quadrature to each side of any interval of the AUROC. Grouping also affects the calibration bins, but not the Brier score or the counts of true and false positives.',
+    'To protect patients, each hospital sorted its scores, replaced them by the means of groups of {{smallest}} to {{largest}} documents, and sent a histogram of these means. Documents in a group count as ties, which tends to move the AUROC towards 0.5. This error was estimated as the larger of {{smallest}} × hospitals / (2 × documents) and half the share of tied pairs, and was added in quadrature to each side of any interval of the AUROC. On the upper side, it was at least the amount by which the AUROC fell below sensitivity × specificity. Grouping also affects the calibration bins, but not the Brier score or the counts of true and false positives.',
   histograms: 'The AUROC was computed from histograms of the hospitals’ scores; the tables state the largest error.',
   unchanged: 'The validating hospitals applied the model to their documents without updating it.',
   software: 'This report was generated with Cloister {{version}}.',

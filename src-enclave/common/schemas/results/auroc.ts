@@ -60,6 +60,15 @@ function intervalFromCurve(auroc: number, { curves }: CaseFigures): Interval | n
 }
 
 /**
+ * Returns the least amount by which binning has lowered a binary classifier's AUROC. Every true positive outranks every true negative, so
+ * the AUROC is at least sensitivity × specificity, and those counts are exact.
+ */
+export function aurocShortfall({ auroc, aurocError, finding }: Partial<Figures>): number {
+  if (typeof auroc !== 'number' || aurocError === undefined) return 0;
+  return Math.max(0, (finding?.sensitivity?.value ?? 0) * (finding?.specificity?.value ?? 0) - auroc);
+}
+
+/**
  * Returns the 95% interval of a binary classifier's AUROC, or null for other tasks. It is DeLong's, or the score interval if the variance
  * is zero or was not recorded. The error from binned scores is added to each side in quadrature; tests/bench/pooled-auroc.ts measures the
  * coverage that results.
@@ -71,6 +80,6 @@ export function aurocIntervalOf(figures: Partial<Figures>): Interval | null {
     figures.aurocInterval ?? intervalFromCurve(auroc, finding) ?? aurocInterval(auroc, finding.cases, finding.others);
   return {
     low: Math.max(0, auroc - Math.hypot(auroc - low, aurocError)),
-    high: Math.min(1, auroc + Math.hypot(high - auroc, aurocError)),
+    high: Math.min(1, auroc + Math.hypot(high - auroc, Math.max(aurocError, aurocShortfall(figures)))),
   };
 }
