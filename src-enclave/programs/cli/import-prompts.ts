@@ -233,10 +233,9 @@ async function askMinimise({ answers, facts }: ImportView, prompter: Prompter): 
   );
   if (!isLimited) return {};
   const number = (text: string): number | null => (text.trim() === '' ? null : Number(text));
-  const whole = (text: string): string | null =>
-    /^\d*$/.test(text.trim()) ? null : 'Enter a whole number, or leave this empty.';
+  const whole = (text: string): string | null => (/^\d*$/.test(text.trim()) ? null : 'Enter a whole number.');
   const from = number(await prompter.input('First year to include (optional)', '', whole));
-  const to = from === null ? null : number(await prompter.input('Last year to include', '', whole));
+  const to = from === null ? null : number(await prompter.input('Last year to include', undefined, whole));
   return {
     ...answers.minimise,
     mostRows: number(await prompter.input('Maximum number of rows (optional)', '', whole)),

@@ -7,13 +7,21 @@ import { prompts } from '../../common/i18n/en/prompts.ts';
 
 export type Choice = { readonly name: string; readonly value: string; readonly description?: string };
 
+/** Returns what is wrong with an answer, or null. */
+type Check = (text: string) => string | null;
+
 export type Prompter = {
   select(message: string, choices: readonly Choice[], given?: string): Promise<string>;
-  input(message: string, given?: string, check?: (text: string) => string | null): Promise<string>;
+  /** A question without a default needs an answer. The default of an optional question is the empty string. */
+  input(message: string, given?: string, check?: Check): Promise<string>;
   confirm(message: string, given: boolean): Promise<boolean>;
   /** Asks for input that is hidden while it is typed. */
   secret(message: string): Promise<string>;
 };
+
+/** Returns the reason to repeat a question of `Prompter.input`, or null if the answer is accepted. */
+export const inputProblem = (text: string, given?: string, check?: Check): string | null =>
+  given === undefined && text.trim() === '' ? 'This answer is required.' : (check?.(text) ?? null);
 
 /** Returns null if the session is not interactive: there is no terminal, or the output is JSON. */
 export function terminalPrompter({ isJson, context }: Invocation): Prompter | null {
@@ -38,7 +46,7 @@ export function terminalPrompter({ isJson, context }: Invocation): Prompter | nu
           await input({
             message,
             ...(given === undefined ? {} : { default: given }),
-            validate: (text) => check?.(text) ?? true,
+            validate: (text) => inputProblem(text, given, check) ?? true,
           }),
       ),
     confirm: async (message, given) => await asked(async ({ confirm }) => await confirm({ message, default: given })),
