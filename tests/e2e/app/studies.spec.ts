@@ -164,7 +164,7 @@ test('joining leads through an import, and returns with the dataset and all inpu
         await press(name);
       }
       await page.getByText('I know of no other information').click();
-      await page.getByText('I am authorised to give this permission').click();
+      await page.getByText('I am authorised to register this dataset').click();
       await page.getByLabel('Your name (as signature)').fill('M. Okafor');
       await press('Sign and register');
 
