@@ -31,6 +31,12 @@ export function fragmentKind(label: string): 'syntax' | 'stray' | null {
   return open.some((more) => more < 0) || /^[[({]/.test(named) ? 'syntax' : 'stray';
 }
 
+/** Returns a label such as "0)" if no other label is numbered. It is then the end of a list in parentheses, such as R's `character(0)`. */
+export function loneListNumber(labels: readonly string[]): readonly string[] {
+  const numbered = labels.filter((label) => listNumber.test(label));
+  return numbered.length === 1 ? numbered.filter((label) => label.replace(listNumber, '') === '') : [];
+}
+
 /** Returns the text that joins other labels to this one, or null if it does not consist of other labels. */
 function joinerIn(label: string, all: ReadonlySet<string>, depth = 0): string | null {
   if (label.length > 300 || depth > 3) return null;

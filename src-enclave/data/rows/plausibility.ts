@@ -16,7 +16,7 @@ import {
 import type { WordCuts } from '../../common/schemas/tasks/spans/span-cell.ts';
 import { noteOf, type CodedNote, type DataNote } from '../../common/i18n/note-messages.ts';
 import { ignoredFieldTest } from './ignored-fields.ts';
-import { fragmentKind, isValueWord, joinedLabels } from './label-shapes.ts';
+import { fragmentKind, isValueWord, joinedLabels, loneListNumber } from './label-shapes.ts';
 import type { SourceRecord } from '../readers/source-types.ts';
 import { UnevenRows } from './uneven-rows.ts';
 
@@ -218,7 +218,11 @@ export class PlausibilityCheck {
 
   async #fragmentNotes(): Promise<readonly DataNote[]> {
     const { rows, withFragment: count, withSyntax } = this.#counts;
-    if (count === 0) return [];
+    if (count === 0) {
+      const lone = loneListNumber([...this.#labels.keys()]).filter((label) => !this.#known.has(label));
+      const stray = this.#splitNote('label-stray', lone);
+      return stray === null ? [] : [stray];
+    }
     const fragments = [...this.#labels].flatMap(([label, seen]) => (seen.fragment === null ? [] : [label]));
     const isStrong = rows >= minRows && withSyntax >= minFragmentShare * rows;
     const doubt = isStrong ? null : this.#splitNote('label-stray', fragments);

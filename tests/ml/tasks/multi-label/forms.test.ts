@@ -252,3 +252,8 @@ it('parses --label-values, and refuses a template that was not filled in', () =>
   expect(parseLabelValues('1=yes, 2=No,a, b:-1=skip')).toEqual({ 1: 'yes', 2: 'no', 'a, b:-1': 'skip' });
   expect(['1=…', '1', '1=yes,1.0=no'].map(parseLabelValues)).toEqual([null, null, null]);
 });
+
+it('doubts a lone list number, which is the end of a damaged list, but accepts numbered labels', async () => {
+  expect(doubtsOf(await load(['gout', 'character|0)', 'asthma|gout']))).toEqual(['label-stray 3']);
+  expect(doubtsOf(await load(['0)', '0)|1)', '1)|2)', '2)']))).toEqual([]);
+});
