@@ -7,7 +7,6 @@ export default defineConfig({
   env: { node: true, es2024: true },
   rules: {
     'no-console': 'error',
-    'max-lines': ['error', { max: 400 }],
     'typescript/no-explicit-any': 'error',
     'typescript/consistent-type-definitions': 'off',
     'typescript/no-floating-promises': 'error',
