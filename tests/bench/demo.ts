@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { parseArgs, promisify } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
 import { median } from '../../src-enclave/programs/bench/bench-report.ts';
-import { probeGpu, tryIntegersApart } from '../../src-enclave/workflows/host/probes.ts';
+import { probeGpu } from '../../src-enclave/workflows/host/probes.ts';
 import { readRunPlan } from '../../src-enclave/workflows/runs/folder/run-folder.ts';
 import { chromiumLaunch } from '../e2e/chromium.ts';
 import { startBrowserShell } from '../support/browser-shell.ts';
@@ -57,7 +57,6 @@ async function command(): Promise<number> {
 const times = { command: new Array<number>(), app: new Array<number>() };
 const adapters = new Set<string>();
 try {
-  await tryIntegersApart(join(home, 'models'));
   await probeGpu(join(home, 'models'), 1);
   for (let turn = 0; turn < Number(values.runs); turn++)
     for (const name of ['app', 'command'] as const) {

@@ -12,7 +12,7 @@ import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { dataFolders, dataRoot } from '../../src-enclave/common/base/data-root.ts';
 import { roundUp } from '../../src-enclave/common/base/round-up.ts';
-import { fasterIntegers } from '../../src-enclave/ml/engine/choose-arithmetic.ts';
+import { suitsComputer } from '../../src-enclave/ml/engine/choose-arithmetic.ts';
 import { startAccelerators } from '../../src-enclave/workflows/host/accelerator-host.ts';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
 import { measureShieldedCosts } from '../../src-enclave/workflows/runs/compute/shielded-costs.ts';
@@ -82,7 +82,7 @@ function compare(name: string): void {
 try {
   if (values.measure === undefined) {
     // The result of this test is cached, so that its memory does not count for any variant.
-    await fasterIntegers(storeRoot);
+    for (const integers of ['int16', 'int8'] as const) await suitsComputer(integers, storeRoot);
     const head = ['model', 'variant', 'CPU ms', 'vs plain', 'peak MB', 'MB with each accelerator'];
     print(...head);
     print(...head.map(() => '---'));

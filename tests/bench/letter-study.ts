@@ -14,7 +14,7 @@ import { dataFolders } from '../../src-enclave/common/base/data-root.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { jsonOrNull } from '../../src-enclave/common/base/json.ts';
 import { sumBy } from '../../src-enclave/common/base/sums.ts';
-import { fasterIntegers } from '../../src-enclave/ml/engine/choose-arithmetic.ts';
+import { suitsComputer } from '../../src-enclave/ml/engine/choose-arithmetic.ts';
 import { chooseEngineOnce } from '../../src-enclave/ml/engine/choose-engine.ts';
 import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
 import { freePort } from '../support/free-port.ts';
@@ -91,15 +91,15 @@ export class Parties implements AsyncDisposable {
 }
 
 /**
- * Runs the hardware self-tests, which a computer runs once and then caches. Every party gets a copy of their results, because the tests
- * compare times and would disturb each other on one computer.
+ * Runs the hardware self-tests, which a computer runs once and then caches. Every party gets a copy of their results.
  */
 export async function testHardware({
   folder,
 }: Parties): Promise<{ readonly store: string; readonly sentence: string }> {
   const times = startTimes();
   await chooseEngineOnce(folder);
-  const [arithmetic = 'float32'] = await fasterIntegers(folder);
+  let arithmetic = 'float32';
+  for (const integers of ['int16', 'int8'] as const) if (await suitsComputer(integers, folder)) arithmetic = integers;
   const seconds = times().seconds.toFixed(1);
   return {
     store: folder,

@@ -23,7 +23,7 @@ it('goes on from an earlier adapter, at a hospital that holds the model in 8 bit
   writeFileSync(path, reasoned.replace('{', '{"label":false,'));
   const cloister = async (line: string) => await cliHere(line.split(' '), folder, join(folder, 'store'));
   const rows = `--data ${path} --threads 1`;
-  const earlier = `--model ${join(folder, 'tiny')} --rank 2 --epochs 1 --answers 0 --arithmetic float32 --out letters`;
+  const earlier = `--model ${join(folder, 'tiny')} --rank 2 --epochs 1 --answers 0 --out letters`;
   resultOf(await runHere(`train --task pretraining ${rows} ${earlier}`.split(' '), folder));
 
   const who = '--title Ward --office Office --purpose Test --hospitals ash,birch --licence MIT --simulated';

@@ -14,7 +14,7 @@ import { writeChats } from '../support/tiny-chats.ts';
 async function place() {
   const folder = temporaryFolder();
   await writeChats(folder);
-  const flags = '--split 60/20/20 --threads 1 --engine onnx --arithmetic float32'.split(' ');
+  const flags = '--split 60/20/20 --threads 1 --engine onnx'.split(' ');
   const data = [...writeLongLetters(folder, longLetters(80)), ...flags];
   const run = async (line: string) => mainMetrics(resultOf(await runHere([...line.split(' '), ...data], folder)));
   return { folder, data, run };

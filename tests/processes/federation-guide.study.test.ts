@@ -10,7 +10,6 @@ import { builtProgram } from '../support/built-programs.ts';
 import { cliHere } from '../support/cli-here.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { freePort } from '../support/free-port.ts';
-import { inFloat32 } from '../support/in-float32.ts';
 import { refusingPort } from '../support/refusing-port.ts';
 import {
   openStewardData,
@@ -37,7 +36,6 @@ function command(part: string): readonly string[] {
 it('leads from nothing to the model', async () => {
   const folder = temporaryFolder();
   const home = join(folder, 'home');
-  await inFloat32(home);
   prepareStore(home);
   const unlock = ['--passphrase-file', writePassphrase(folder)];
   const here = async (words: readonly string[], cwd = folder) => {

@@ -15,7 +15,6 @@ import { readEntries } from '../../src-enclave/security/ledger/read-chain.ts';
 import { alteredWire, flipBit } from '../support/altered-wire.ts';
 import { cliHere } from '../support/cli-here.ts';
 import { makeStudyOnDisk, type StudyOnDisk } from '../support/federation/study-on-disk.ts';
-import { inFloat32 } from '../support/in-float32.ts';
 import { startServer, type ServerProcess } from '../support/federation/server-process.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { refusingPort } from '../support/refusing-port.ts';
@@ -29,7 +28,6 @@ let study: StudyOnDisk;
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'cloister-join-'));
   study = await makeStudyOnDisk(folder, { hospitals: ['ash', 'birch'], rounds: 2 });
-  await inFloat32(join(folder, 'home'));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 

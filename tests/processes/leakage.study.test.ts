@@ -14,7 +14,7 @@ import { writeChats } from '../support/tiny-chats.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
 async function runIn(folder: string, line: string) {
-  const end = await runHere(`${line} --model ./tiny --threads 1 --engine onnx --arithmetic float32`.split(' '), folder);
+  const end = await runHere(`${line} --model ./tiny --threads 1 --engine onnx`.split(' '), folder);
   const codes = end.events.flatMap((event) => (event.kind === 'warning' ? event.code : []));
   return { ...resultOf(end), warnings: codes.filter((code) => /^(?:test|split|training)-/.test(code)) };
 }

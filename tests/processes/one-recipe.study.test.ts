@@ -45,7 +45,7 @@ it.each([
     );
     return `--split ${name}.json`;
   };
-  const data = `--data letters.jsonl --text letter --label ${label} --threads 1 --engine onnx --arithmetic float32`;
+  const data = `--data letters.jsonl --text letter --label ${label} --threads 1 --engine onnx`;
   const recipe = `--task ${task} --model tiny --adapter head`;
   const all = `${data} ${recipe} ${splitFile('all', train, range(90, 120))}`;
   await here(`train ${all} --out trained`);

@@ -8,8 +8,7 @@ import { runHere } from '../support/cli-here.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
-const rows =
-  '--data rows.csv --task classification --text text --label label --model tiny --threads 1 --engine onnx --arithmetic float32';
+const rows = '--data rows.csv --task classification --text text --label label --model tiny --threads 1 --engine onnx';
 const simulate = 'simulate --hospitals 3 --partition iid --no-local --rounds 1 --epochs 2';
 const stepSchema = z.object({ kind: z.literal('step'), learningRate: z.number() });
 

@@ -77,7 +77,7 @@ it.each([
     await createPadBook({ a: join(folder, name), b: join(pads, name) }, size, new Date());
     await run(`invite --study study --hospital ${name} --policy policy.json --server ws://127.0.0.1:${server.port}`);
   }
-  const data = `--approve ${termsHash} --data rows.csv --text text --label label --threads 1 --arithmetic float32`;
+  const data = `--approve ${termsHash} --data rows.csv --text text --label label --threads 1`;
   const joined = names.map((name) =>
     run(`join cough-${name}.cloister-study ${data} --pad ${name} --state ${name}-state`),
   );

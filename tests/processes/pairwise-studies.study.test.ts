@@ -176,7 +176,7 @@ it.runIf(isSoak).each(soakSample(inProcesses))('trains %s', async (line) => {
   }
   const hospitals = terms.hospitals.map((name, at) => {
     const link = flower ? '' : `--server ws://127.0.0.1:${port} --pad book-${name}/b`;
-    const executor = at === 0 && line.includes('--shielded') ? '--shielded' : '--engine onnx --arithmetic float32';
+    const executor = at === 0 && line.includes('--shielded') ? '--shielded' : '--engine onnx';
     return here.start(
       wordsOf(`join study/send/${name}.cloister-study --approve ${termsHash} ${dataFlags(line)} ${link} ${executor}`),
       name,

@@ -32,7 +32,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const isLinear = (line: string): boolean => line.includes('minilm-med');
 
 function commandOf(line: string): string {
-  const common = `${dataFlags(line)} --answers 0 --engine onnx --arithmetic float32 ${isLinear(line) ? '' : '--epochs 1'}`;
+  const common = `${dataFlags(line)} --answers 0 --engine onnx ${isLinear(line) ? '' : '--epochs 1'}`;
   if (line.startsWith('train')) return `${line} ${common}`;
   return `${line} ${common} --hospitals 3 --partition iid --no-local ${isLinear(line) ? '' : '--rounds 2'}`;
 }
@@ -91,10 +91,7 @@ it.each(['train --cut 1', 'simulate --frozen-layers 1'])(
     const line = `${start} ${tasks[0]} --adapter prefix --no-words`;
     const out = `prefix-${wordsOf(start)[0]}`;
     const tested = lossOf(await run(line, out));
-    const evaluated = await runHere(
-      wordsOf(`evaluate --adapter ${out} ${tasks[0]} ${dataFlags(line)} --arithmetic float32`),
-      folder,
-    );
+    const evaluated = await runHere(wordsOf(`evaluate --adapter ${out} ${tasks[0]} ${dataFlags(line)}`), folder);
     expect(lossOf(evaluated)).toBeCloseTo(tested, 4);
   },
 );

@@ -50,8 +50,7 @@ it('gives the office the figures of all test rows in one place', async () => {
     const where = `--policy policy.json --server ws://127.0.0.1:${server.port} --out ${name}.cloister-study`;
     await here(`invite --study study --hospital ${name} ${where}${name === 'dahlia' ? ' --validates' : ''}`);
   }
-  // `auto` chooses by timing, and another arithmetic can move a score across the threshold.
-  const rows = '--data data.csv --text chq --pair faq --label entails --threads 1 --engine onnx --arithmetic float32';
+  const rows = '--data data.csv --text chq --pair faq --label entails --threads 1 --engine onnx';
   const joined = Promise.all(
     names.map((name) => run(`join ${name}.cloister-study --approve ${termsHash} ${rows} --split ${name}.json`)),
   );

@@ -70,7 +70,7 @@ it.each([
     await run(
       `invite --study study --hospital ${name} --policy policy.json --server ws://127.0.0.1:${server.port} --out ${name}.cloister-study`,
     );
-  const data = `--data rows.jsonl --text text ${column} --threads 1 --arithmetic float32`;
+  const data = `--data rows.jsonl --text text ${column} --threads 1`;
   const hospitals = names.map((name) =>
     run(
       `join ${name}.cloister-study --approve ${termsHash} ${data} --split ${name}.json ${hasPads ? `--pad book-${name}/b` : ''}`,

@@ -11,7 +11,6 @@ import { builtProgram } from '../support/built-programs.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { adapterDigest } from '../support/cli-runs.ts';
 import { enclaveInTest } from '../support/enclave-in-test.ts';
-import { inFloat32 } from '../support/in-float32.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
@@ -28,7 +27,6 @@ async function openApp() {
   const folder = temporaryFolder();
   const home = join(folder, 'home');
   writeSmallData(folder, { train: 64, validation: 8, test: 8 });
-  await inFloat32(home);
   const start = () => enclaveInTest(home, { module: builtProgram('small-enclave'), args: ['--rows', folder] });
   let enclave = start();
   const path = await writeTinyModel(join(folder, 'tiny'));

@@ -8,13 +8,11 @@ import { planStudy } from '../../src-enclave/programs/cli/study-choices.ts';
 import { writeSmallData } from '../support/cli-data.ts';
 import { resultOf, runCli, type CliEnd, type CliOptions } from '../support/cli-process.ts';
 import { adapterDigest } from '../support/cli-runs.ts';
-import { inFloat32 } from '../support/in-float32.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
 async function simulations(common: string) {
   const folder = temporaryFolder();
-  await inFloat32(join(folder, 'store'));
   const data = writeSmallData(folder, { train: 32, validation: 8, test: 8 });
   const model = await writeTinyModel(join(folder, 'tiny'));
   const quick = '--partition iid --together steps --rounds 2 --max-tokens 16 --threads 1 --no-local';

@@ -12,7 +12,6 @@ import { resultOf, runCli } from '../support/cli-process.ts';
 import { adapterDigest, recordedEvents } from '../support/cli-runs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
-import { inFloat32 } from '../support/in-float32.ts';
 import { isSoak } from '../support/soak.ts';
 
 /** A sum of two parts would hide neither. */
@@ -47,7 +46,6 @@ describe.each([
 
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'cloister-processes-'));
-    await inFloat32(join(folder, 'store'));
     const data = writeSmallData(folder, { train: 32, validation: 8, test: 8 });
     const model = await writeTinyModel(join(folder, 'tiny'));
     const given = { ...settings, hospitals: String(hospitalsFor(aggregate)), model, together, aggregate };

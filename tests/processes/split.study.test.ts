@@ -47,7 +47,7 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'cloister-split-'));
   data = writeSmallData(folder, { train: 24, validation: 4, test: 12 });
   const model = await writeTinyModel(join(folder, 'tiny'));
-  const method = '--method split --cut 1 --spf 0.5 --states fp32 --dropout 0 --arithmetic float32';
+  const method = '--method split --cut 1 --spf 0.5 --states fp32 --dropout 0';
   const settings =
     '--hospitals 1 --partition iid --rounds 2 --batch 8 --max-tokens 32 --threads 1 --no-local --compare';
   flags = [...data, '--model', model, ...`${method} ${settings}`.split(' ')];
@@ -128,9 +128,7 @@ it('sends hidden states once and keeps none of them', () => {
 
 it('leaves an adapter that evaluates to the metrics of the run', async () => {
   const evaluated = async (run: string) =>
-    resultOf(
-      await runHere(['evaluate', '--adapter', run, ...data, '--threads', '1', '--arithmetic', 'float32'], folder),
-    ).test;
+    resultOf(await runHere(['evaluate', '--adapter', run, ...data, '--threads', '1'], folder)).test;
   expect(await evaluated('plain')).toEqual(withoutBaseline(resultOf(plain).federated));
   // After a linear stage, a run applies the head to cached vectors in float64.
   const { loss, brier = 0, auroc, macroF1 } = expectDefined(resultOf(end).federated, 'metrics');

@@ -9,7 +9,6 @@ import { z } from 'zod';
 import { builtProgram } from '../support/built-programs.ts';
 import { cliHere } from '../support/cli-here.ts';
 import { freePort } from '../support/free-port.ts';
-import { inFloat32 } from '../support/in-float32.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
@@ -24,7 +23,6 @@ const argumentsOf = (command: string): string[] =>
 it('leads from the sample letters to the report of a study', async () => {
   const folder = temporaryFolder();
   const home = join(folder, 'home');
-  await inFloat32(home);
   const start = (words: readonly string[]) => {
     const env = { ...process.env, CLOISTER_HOME: home };
     const child = spawn(process.execPath, [builtProgram('cloister'), ...words], { cwd: folder, env });

@@ -15,7 +15,7 @@ import { writeTinyModel } from '../support/tiny-model.ts';
 import { runRealStudy } from '../support/real-study.ts';
 import { reportFiles } from '../../src-enclave/common/schemas/study/office.ts';
 
-const computing = '--threads 1 --engine onnx --arithmetic float32';
+const computing = '--threads 1 --engine onnx';
 
 async function place() {
   const folder = temporaryFolder();

@@ -36,10 +36,10 @@ export function startEnclaveProcess(
   dataRoot: string,
   { module = builtProgram('enclave'), args = [] }: { readonly module?: string; readonly args?: readonly string[] } = {},
 ): EnclaveUnderTest {
-  const { NODE_COMPILE_CACHE } = process.env;
+  const { NODE_COMPILE_CACHE, CLOISTER_CPU_FEATURES } = process.env;
   const child = fork(module, ['--data-root', dataRoot, ...args], {
     // Nobody here hands it the files that a test chooses: tests/security/confinement has main's door.
-    env: { NODE_COMPILE_CACHE, CLOISTER_CONFINEMENT: 'off' },
+    env: { NODE_COMPILE_CACHE, CLOISTER_CPU_FEATURES, CLOISTER_CONFINEMENT: 'off' },
     silent: true,
     serialization: 'json',
   });

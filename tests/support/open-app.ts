@@ -9,7 +9,6 @@ import { appContract, type AppContract, type StudyView } from '../../src-main/co
 import { openAppServices } from '../../src-main/services/app-services.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 import { builtProgram } from './built-programs.ts';
-import { inFloat32 } from './in-float32.ts';
 
 export type OpenApp = {
   readonly api: Client<AppContract>;
@@ -24,7 +23,6 @@ export type OpenApp = {
 
 /** The services end with the test. */
 export async function openApp(home = temporaryFolder()): Promise<OpenApp> {
-  await inFloat32(home);
   const exportsFolder = join(home, 'exports');
   const shell = browserShell({
     fork: nodeFork,

@@ -1,29 +1,31 @@
-// Measures the accuracy and speed of integer arithmetic on this computer by computing one transformer layer and its gradients in each
-// arithmetic.
+// Tests integer arithmetic on this computer by comparing one small transformer layer and its gradients with the float64 reference.
 
 import { expectDefined } from '../../common/base/expect.ts';
 import { createRandom } from '../../common/base/random.ts';
-import { arithmeticSchema, type Arithmetic, type Integers } from '../../common/schemas/results/run-events.ts';
+import type { Integers } from '../../common/schemas/results/run-events.ts';
 import { gradients } from '../tensor/gradient.ts';
 import { Graph, type Tensor } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
-import type { Program, RunInputs, WeightSource } from './executor.ts';
+import type { Executor, Program, RunInputs, WeightSource } from './executor.ts';
 import { dequantiseRows, quantiseRows, type Int8Rows } from './int8-rows.ts';
 import { layOutParameters, sharedFloats } from './parameter-layout.ts';
 import { cpuExecutor } from './processor-executor.ts';
 import { relativeDistance } from './relative-distance.ts';
+import { OnnxExecutor } from './onnx/onnx-executor.ts';
+import { ReferenceExecutor } from './reference/reference-executor.ts';
+import { noWeights } from './self-test.ts';
 
-const [texts, tokens, heads, width, inner, rank] = [4, 128, 12, 384, 1536, 8];
+const texts = 2;
+const tokens = 16;
 const rows = texts * tokens;
-/** The number of timed runs. The first runs are slower, because they allocate memory and V8 is still optimising the hot code. */
-const laps = 8;
+const heads = 2;
+const width = 64;
+const inner = 128;
+const rank = 8;
 
-/** Returns normally distributed values, picked from a pool of a few thousand. Drawing each one would take longer than the probe itself. */
 function normalNumbers(length: number, deviation: number): Float32Array {
   const random = createRandom(length, 'arithmetic');
-  const drawn = Array.from({ length: 2 ** 12 }, () => deviation * random.normal());
-  const scattered = (index: number): number => Math.imul(Math.imul(index, index + length), 0x9e_37_79_b1) >>> 20;
-  return new Float32Array(length).map((_, index) => drawn[scattered(index)] ?? 0);
+  return Float32Array.from({ length }, () => deviation * random.normal());
 }
 
 function frozenMatrices(): WeightSource {
@@ -86,44 +88,31 @@ function network(): { readonly program: Program; readonly inputs: RunInputs } {
   };
 }
 
-type ProbeResult = {
-  /** The relative distance from the float32 results, for the outputs or the gradients, whichever is larger. */
-  readonly distance: number;
-  /** The time of one step, relative to float32. */
-  readonly ratio: number;
-};
-/** The result for each integer arithmetic. Those that cannot run on this computer are omitted. */
-export type IntegerProbe = Partial<Record<Integers, ProbeResult>>;
-
-/** The shortest run time (other processes only ever add time) and the results of the last run. */
-type Laps = { readonly ms: number; readonly y: Float32Array; readonly slopes: Float32Array };
-
-/** Runs the test program in each arithmetic in turn and compares the results with float32. Throws if float32 itself fails. */
-export async function probeIntegers(): Promise<IntegerProbe> {
-  const weights = frozenMatrices();
-  const { program, inputs } = network();
-  const ways = arithmeticSchema.options.map((arithmetic) => {
-    const executor = cpuExecutor(arithmetic, weights, { threads: 1 });
-    return { arithmetic, executor, step: executor.compile(program) };
-  });
-  await Promise.allSettled(ways.map(async ({ step }) => await step));
-  const seen = new Map<Arithmetic, Laps>();
-  for (let lap = 0; lap < laps; lap++)
-    for (const { arithmetic, step } of ways)
-      try {
-        const start = performance.now();
-        const { outputs, gradients: slopes } = await (await step).run(inputs);
-        const ms = Math.min(performance.now() - start, seen.get(arithmetic)?.ms ?? Infinity);
-        seen.set(arithmetic, { ms, y: expectDefined(outputs.get('y'), 'output'), slopes });
-      } catch {
-        seen.delete(arithmetic);
-      }
-  for (const { executor } of ways) await executor.dispose();
-  const plain = expectDefined(seen.get('float32'), 'float32');
-  const probe: IntegerProbe = {};
-  for (const [arithmetic, { ms, y, slopes }] of seen) {
-    const distance = Math.max(relativeDistance(y, plain.y), relativeDistance(slopes, plain.slopes));
-    if (arithmetic !== 'float32') probe[arithmetic] = { distance, ratio: ms / plain.ms };
+/** Runs the test program, and disposes of the executor. */
+async function resultsOf(executor: Executor) {
+  try {
+    const { program, inputs } = network();
+    const results = await (await executor.compile(program)).run(inputs);
+    return { output: expectDefined(results.outputs.get('y'), 'output').slice(), gradients: results.gradients.slice() };
+  } finally {
+    await executor.dispose();
   }
-  return probe;
+}
+
+/** Returns the relative distance from the reference, for the outputs or the gradients, whichever is larger. */
+export async function roundingError(integers: Integers): Promise<number> {
+  const weights = frozenMatrices();
+  const exact = await resultsOf(new ReferenceExecutor(weights));
+  const rounded = await resultsOf(cpuExecutor(integers, weights, { threads: 1 }));
+  return Math.max(relativeDistance(rounded.output, exact.output), relativeDistance(rounded.gradients, exact.gradients));
+}
+
+/** Detects instructions for dot products of bytes on any system: with AVX2 alone, the sums saturate (onnx/largest-step.ts). */
+export async function addsBytesExactly(): Promise<boolean> {
+  const executor = new OnnxExecutor(noWeights, { threads: 1 });
+  try {
+    return (await executor.findMaxQuantisedValue()) === 127;
+  } finally {
+    await executor.dispose();
+  }
 }

@@ -2,7 +2,7 @@
 
 import { flushCompileCache } from 'node:module';
 import { keepHeapFlat } from '../../common/base/source-program.ts';
-import type { EvaluateOptions, SimulateOptions, TrainOptions } from '../../common/options/run-options.ts';
+import type { EvaluateOptions } from '../../common/options/run-options.ts';
 import type { OpenEngine } from '../../workflows/runs/compute/run-engine.ts';
 import type { CommandTable } from './commands.ts';
 
@@ -18,14 +18,6 @@ export async function localEngines(ledger: string, relayed: Relayed = new Map())
   const { startAccelerators } = await import('../../workflows/host/accelerator-host.ts');
   const { openAuditLog } = await import('../../security/ledger/audit-log.ts');
   return anyEngine({ start: startAccelerators, relayed, log: openAuditLog(ledger, () => Date.now()) });
-}
-
-/** Probes integer arithmetic before a run, once for each computer. Skipped if the user has chosen the engine or the arithmetic. */
-async function probeHardware({ engine, arithmetic, storeRoot }: SimulateOptions | TrainOptions): Promise<void> {
-  if (engine !== 'auto' || arithmetic !== 'auto') return;
-  const { tryIntegersApart } = await import('../../workflows/host/probes.ts');
-  const { areIntegersTried } = await import('../../ml/engine/choose-arithmetic.ts');
-  if (!(await areIntegersTried(storeRoot))) await tryIntegersApart(storeRoot);
 }
 
 /** Records in the audit log that rows of a registered dataset were shown. The entry does not contain their text. */
@@ -53,13 +45,11 @@ export function connectedCommands(ledger: string, relayed?: Relayed): CommandTab
       // Node writes its compile cache only at exit. Flush it now, or on the first run the server and every hospital process would each
       // compile the same sources.
       flushCompileCache();
-      await probeHardware(options);
       keepHeapFlat();
       yield* simulate(options, signal, { runRounds: roundsOnProcesses, datasets, openEngine, onReading });
     },
     async *train(options, signal, datasets, onReading) {
       const { train } = await import('../../workflows/runs/train.ts');
-      await probeHardware(options);
       yield* train(options, signal, datasets, await localEngines(ledger, relayed), onReading);
     },
     async *evaluate(options, signal, datasets, onReading) {

@@ -42,10 +42,10 @@ export const adapterFolderIn = (folder: string, isSimulated: boolean): string =>
 
 type Computer = Pick<HospitalJob, 'storeRoot' | 'weights' | 'threads' | 'engine' | 'arithmetic' | 'accelerators'>;
 
-async function arithmeticFor(model: string, { storeRoot, weights, threads }: Computer): Promise<Arithmetic> {
+async function arithmeticFor(model: string, { storeRoot, weights }: Computer): Promise<Arithmetic> {
   const checkpoint = await openNamedModel(storeRoot, model, weights);
   try {
-    return await chooseArithmetic(checkpoint, { storeRoot, threads });
+    return await chooseArithmetic(checkpoint, { storeRoot });
   } finally {
     checkpoint.close();
   }

@@ -1,8 +1,6 @@
-// The entry point of the process that probes the GPU, integer arithmetic or confinement (host/probes.ts). It runs on its own, without any
-// patient data.
+// The entry point of the process that probes the GPU or confinement (host/probes.ts). It runs on its own, without any patient data.
 
 import { confine } from '../../security/confinement/confine.ts';
-import { fasterIntegers } from '../../ml/engine/choose-arithmetic.ts';
 import { openParentPort } from '../../common/base/enclave-port.ts';
 import { gpuProviderSchema } from '../../common/options/gpu-providers.ts';
 
@@ -10,7 +8,6 @@ const [what, storeRoot = '', threads, provider] = process.argv.slice(2);
 const port = openParentPort();
 port?.onClose(() => process.exit(0));
 if (what === 'confinement') port?.send(await confine({}));
-else if (what === 'integers') port?.send({ integers: await fasterIntegers(storeRoot) });
 else {
   // A driver must work within the same limits as in a run.
   await confine({ own: [storeRoot] });

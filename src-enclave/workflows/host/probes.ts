@@ -83,11 +83,3 @@ export async function probeGpu(storeRoot: string, threads: number, probe: ProbeO
 export async function tryConfinement(): Promise<Confinement> {
   return confinementSchema.parse(await runProbe(['confinement'], {}));
 }
-
-/**
- * Measures in a separate process whether integer arithmetic is faster, and saves the result in the model store. If that fails, the code
- * that needs the result measures it itself.
- */
-export async function tryIntegersApart(storeRoot: string, probe: ProbeOptions = {}): Promise<void> {
-  await runProbe(['integers', storeRoot], probe);
-}

@@ -15,6 +15,7 @@ const allowed: ReadonlySet<string> = new Set([
   'TZ',
   'CLOISTER_ATTESTATION',
   'CLOISTER_CONFINEMENT',
+  'CLOISTER_CPU_FEATURES',
   'CLOISTER_REGISTRATION',
   'ProgramData',
   // On Linux, the Secret Service is reached over the session bus.

@@ -2,9 +2,7 @@
 // The speed is measured on synthetic tokens.
 
 import { bufferBytes } from '../../common/base/memory.ts';
-import { areIntegersTried } from '../../ml/engine/choose-arithmetic.ts';
-import type { Computing } from '../../ml/engine/choose-engine.ts';
-import { withInt4Weights, withInt8Weights, type Checkpoint } from '../../ml/model/checkpoint.ts';
+import { withInt4Weights, withInt8Weights } from '../../ml/model/checkpoint.ts';
 import type { ModelConfig } from '../../ml/model/config.ts';
 import { weightBytes } from '../../ml/model/weights/weight-bytes.ts';
 import { choicesOfHospital } from '../../common/options/combinations/choices.ts';
@@ -132,19 +130,12 @@ export function studyCost(request: Request, machine: Machine): StudyCost {
   };
 }
 
-/** If this computer has not yet run the arithmetic self-tests, int16 is assumed to avoid the wait. Most computers choose it. */
-async function likelyComputing(checkpoint: Checkpoint, computer: Computer): Promise<Computing> {
-  const isOpen = computer.engine === 'auto' && computer.arithmetic === 'auto';
-  if (isOpen && !(await areIntegersTried(computer.storeRoot))) return { engine: 'onnx', arithmetic: 'int16' };
-  return await computingFor(checkpoint, computer);
-}
-
 /** @throws Failure model-missing, model-corrupt, model-unsupported, engine-failed. */
 export async function estimateCost(request: Request, computer: Computer, paceOf = measurePace): Promise<StudyCost> {
   const stored = await openNamedModel(computer.storeRoot, request.terms.model.name);
   try {
     const formats = { stored, int8: withInt8Weights(stored), int4: withInt4Weights(stored) };
-    const computing = await likelyComputing(formats[request.weights ?? 'stored'], computer);
+    const computing = await computingFor(formats[request.weights ?? 'stored'], computer);
     const bytesOf = (weights: WeightsChoice): number => weightBytes(formats[weights].weights, computing.arithmetic);
     return studyCost(request, {
       config: stored.config,

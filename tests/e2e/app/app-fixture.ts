@@ -15,6 +15,7 @@ import {
 import { startBrowserShell } from '../../support/browser-shell.ts';
 import { launchElectronApp, type ElectronApp } from '../../support/electron-app.ts';
 import { chromiumLaunch } from '../chromium.ts';
+import { fixArithmetic } from '../../support/fixed-arithmetic.ts';
 
 export const isElectron = process.env['CLOISTER_E2E'] === 'electron';
 
@@ -150,6 +151,7 @@ export type AppOptions = {
 
 /** Opens the app on a fresh data folder; `work` runs in it; everything is ended and removed after. */
 export async function withApp(work: (app: RunningApp) => Promise<void>, options: AppOptions = {}): Promise<void> {
+  fixArithmetic();
   const home = await mkdtemp(join(tmpdir(), 'cloister-e2e-'));
   const browser = isElectron ? null : await chromium.launch(chromiumLaunch);
   const open = (): Promise<Shell> => (browser === null ? openElectron(home) : openBrowser(home, browser));

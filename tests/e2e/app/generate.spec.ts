@@ -8,7 +8,6 @@ import { promisify } from 'node:util';
 import { conversationText } from '../../../src-enclave/data/rows/conversation.ts';
 import { trainingChoiceSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
 import { startHub, type HubFiles } from '../../support/hub-server.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 import { lettersConsent } from '../../support/partly-labelled.ts';
 import { passphrase, pilotApproval, pilotStudy } from '../../support/steward.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
@@ -168,7 +167,7 @@ test('a chat file leads to an exported model that gives the app’s responses', 
     await press(app, 'Choose another model');
     await expect(page).toHaveURL(/new-simulation\/rows$/);
   };
-  await withApp(journey, { prepare: inFloat32 });
+  await withApp(journey);
 });
 
 test('a wrong file and a failed download give the cause and a next step, and both samples start', async () => {
@@ -209,5 +208,5 @@ test('a wrong file and a failed download give the cause and a next step, and bot
       .toMatchObject({ task: 'classification', model: 'minilm-clinical' });
     await api.runs.stop({ id: (await api.runs.list())[0]?.id ?? '' });
   };
-  await withApp(journey, { prepare: inFloat32 });
+  await withApp(journey);
 });

@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { freePort } from '../../support/free-port.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 import {
   importFile,
   openStewardData,
@@ -84,7 +83,6 @@ async function saved(app: RunningApp, button: string, name: RegExp): Promise<str
 /** A hospital whose steward has signed 60 labelled letters, for a study of this title. */
 async function withHospital(place: number, signedFor: string, work: (app: RunningApp) => Promise<void>): Promise<void> {
   const prepare = async (home: string): Promise<void> => {
-    await inFloat32(home);
     const [, ...letters] = (await readFile(join(folder, 'letters.csv'), 'utf8')).split('\n');
     const rows = letters.slice(60 * place, 60 * place + 60).map((row) => `${row},${hasDelirium(row) ? 'yes' : 'no'}`);
     const file = join(folder, `labelled-${place}.csv`);
@@ -200,94 +198,91 @@ test(
   { tag: '@release' },
   async () => {
     test.setTimeout(900_000);
-    await withApp(
-      async (office) => {
-        const { page } = office;
-        const start = await effortOf('file, description, first letter', page, async () => {
-          await quickStart(office, join(folder, 'letters.csv'), 'acute confusion');
-        });
-        expect.soft(start.clicks).toBe(2);
-        const labelling = await effortOf('60 labels, test run', page, async () => {
-          await labelByKeys(office, 60);
-          await tryLabels(office);
-        });
-        expect.soft(labelling).toEqual({ clicks: 1, fields: 0 });
-        const predicting = await effortOf('predictions for the rest', page, async () => await predictRest(office));
-        expect.soft(predicting).toEqual({ clicks: 2, fields: 0 });
-        await checkRest(office);
-        await page.goBack();
-        let sent = '';
-        const making = await effortOf('make the study, save its files', page, async () => {
-          await makeStudy(office);
-          sent = await saved(office, 'Save all…', /-send$/);
-        });
-        expect.soft(making).toEqual({ clicks: 7, fields: 7 });
-        const invitation = (hospital: string): string => join(sent, `${hospital}.cloister-study`);
-        await effortOf('the office takes part too', page, async () => await takePartToo(office));
+    await withApp(async (office) => {
+      const { page } = office;
+      const start = await effortOf('file, description, first letter', page, async () => {
+        await quickStart(office, join(folder, 'letters.csv'), 'acute confusion');
+      });
+      expect.soft(start.clicks).toBe(2);
+      const labelling = await effortOf('60 labels, test run', page, async () => {
+        await labelByKeys(office, 60);
+        await tryLabels(office);
+      });
+      expect.soft(labelling).toEqual({ clicks: 1, fields: 0 });
+      const predicting = await effortOf('predictions for the rest', page, async () => await predictRest(office));
+      expect.soft(predicting).toEqual({ clicks: 2, fields: 0 });
+      await checkRest(office);
+      await page.goBack();
+      let sent = '';
+      const making = await effortOf('make the study, save its files', page, async () => {
+        await makeStudy(office);
+        sent = await saved(office, 'Save all…', /-send$/);
+      });
+      expect.soft(making).toEqual({ clicks: 7, fields: 7 });
+      const invitation = (hospital: string): string => join(sent, `${hospital}.cloister-study`);
+      await effortOf('the office takes part too', page, async () => await takePartToo(office));
 
-        await withHospital(1, title, async (anna) => {
-          const joining = await joinStudy('join, with stored data locked', anna, invitation('st-anna'), async () => {
-            await unlock(anna.page)();
-            await chooseMadeUpData(anna.page);
-          });
-          expect.soft(joining).toEqual({ clicks: 8, fields: 1 });
-          expect((await anna.api.records.list()).filter(({ kind }) => kind === 'study')).toHaveLength(1);
-          await see(anna.page, /aiting for Riverside/);
-          await withHospital(2, 'A pilot of our own', async (riverside) => {
-            await riverside.api.vault.unlock({ passphrase });
-            const chooseApproval = async (): Promise<void> => {
-              await chooseMadeUpData(riverside.page);
-              await riverside.page.getByText(/^NREC 26\/0417/).click();
-            };
-            const other = await joinStudy(
-              'join, signed for another title',
-              riverside,
-              invitation('riverside'),
-              chooseApproval,
-            );
-            expect.soft(other).toEqual({ clicks: 8, fields: 0 });
-
-            await effortOf('feasibility, training', page, async () => {
-              await see(page, /^Feasibility$/);
-              await press(page, 'Start training');
-              await see(page, /^Pooled test results$/, 420_000);
-            });
-            for (const hospital of [anna, riverside]) await see(hospital.page, /^Pooled test results$/);
-          });
+      await withHospital(1, title, async (anna) => {
+        const joining = await joinStudy('join, with stored data locked', anna, invitation('st-anna'), async () => {
+          await unlock(anna.page)();
+          await chooseMadeUpData(anna.page);
         });
-        await withHospital(3, title, async (lakeside) => {
-          await lakeside.api.vault.unlock({ passphrase });
-          const validating = await joinStudy(
-            'validate',
-            lakeside,
-            invitation('lakeside'),
-            async () => await chooseMadeUpData(lakeside.page),
+        expect.soft(joining).toEqual({ clicks: 8, fields: 1 });
+        expect((await anna.api.records.list()).filter(({ kind }) => kind === 'study')).toHaveLength(1);
+        await see(anna.page, /aiting for Riverside/);
+        await withHospital(2, 'A pilot of our own', async (riverside) => {
+          await riverside.api.vault.unlock({ passphrase });
+          const chooseApproval = async (): Promise<void> => {
+            await chooseMadeUpData(riverside.page);
+            await riverside.page.getByText(/^NREC 26\/0417/).click();
+          };
+          const other = await joinStudy(
+            'join, signed for another title',
+            riverside,
+            invitation('riverside'),
+            chooseApproval,
           );
-          expect.soft(validating).toEqual({ clicks: 7, fields: 0 });
-          await see(page, /on \d+ rows from Lakeside/);
-        });
+          expect.soft(other).toEqual({ clicks: 8, fields: 0 });
 
-        await expect.poll(async () => (await office.api.office.list())[0]?.state).toBe('over');
-        const reporting = await effortOf('report', page, async () => {
-          await press(page, 'Report');
-          const report = join(await saved(office, 'Export HTML', /^SIMULATED-report-/), 'SIMULATED-report.html');
-          await see(page, /^Saved .*SIMULATED-report-/);
-          expect.soft(await readFile(report, 'utf8')).toMatch(/from 3 hospitals[^]*documents from Lakeside[^]*TRIPOD/);
+          await effortOf('feasibility, training', page, async () => {
+            await see(page, /^Feasibility$/);
+            await press(page, 'Start training');
+            await see(page, /^Pooled test results$/, 420_000);
+          });
+          for (const hospital of [anna, riverside]) await see(hospital.page, /^Pooled test results$/);
         });
-        expect.soft(reporting).toEqual({ clicks: 2, fields: 0 });
-        await expect(page.getByRole('textbox', { name: 'Ethics approval and consent' })).toHaveValue(/was approved by/);
-        await press(page, 'Other reports');
-        await page.getByRole('menuitem', { name: 'local results' }).click();
-        await expect(page.getByRole('textbox', { name: 'Outcome definition' })).toHaveValue(/acute confusion|Confused/);
-        await page.goBack();
-        await page.goBack();
-        const using = await effortOf('predictions of the study’s model', page, async () => {
-          await predictRest(office);
-        });
-        expect.soft(using).toEqual({ clicks: 2, fields: 0 });
-        await checkRest(office);
-      },
-      { prepare: inFloat32 },
-    );
+      });
+      await withHospital(3, title, async (lakeside) => {
+        await lakeside.api.vault.unlock({ passphrase });
+        const validating = await joinStudy(
+          'validate',
+          lakeside,
+          invitation('lakeside'),
+          async () => await chooseMadeUpData(lakeside.page),
+        );
+        expect.soft(validating).toEqual({ clicks: 7, fields: 0 });
+        await see(page, /on \d+ rows from Lakeside/);
+      });
+
+      await expect.poll(async () => (await office.api.office.list())[0]?.state).toBe('over');
+      const reporting = await effortOf('report', page, async () => {
+        await press(page, 'Report');
+        const report = join(await saved(office, 'Export HTML', /^SIMULATED-report-/), 'SIMULATED-report.html');
+        await see(page, /^Saved .*SIMULATED-report-/);
+        expect.soft(await readFile(report, 'utf8')).toMatch(/from 3 hospitals[^]*documents from Lakeside[^]*TRIPOD/);
+      });
+      expect.soft(reporting).toEqual({ clicks: 2, fields: 0 });
+      await expect(page.getByRole('textbox', { name: 'Ethics approval and consent' })).toHaveValue(/was approved by/);
+      await press(page, 'Other reports');
+      await page.getByRole('menuitem', { name: 'local results' }).click();
+      await expect(page.getByRole('textbox', { name: 'Outcome definition' })).toHaveValue(/acute confusion|Confused/);
+      await page.goBack();
+      await page.goBack();
+      const using = await effortOf('predictions of the study’s model', page, async () => {
+        await predictRest(office);
+      });
+      expect.soft(using).toEqual({ clicks: 2, fields: 0 });
+      await checkRest(office);
+    });
   },
 );

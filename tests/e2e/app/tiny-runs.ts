@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { RunState, RunSummary } from '../../../src-main/contract/index.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { expect, type RunningApp } from './app-fixture.ts';
 
@@ -17,9 +16,8 @@ const cli = join(import.meta.dirname, '../../../src-enclave/programs/cli/main.ts
 
 export const tinyModel = 'tiny-bert';
 
-/** Adds the tiny model with the command line, before the app starts. Runs compute alike in every data folder. */
+/** Adds the tiny model with the command line, before the app starts. */
 export async function addTinyModel(home: string): Promise<void> {
-  await inFloat32(home);
   const folder = await mkdtemp(join(tmpdir(), 'cloister-tiny-'));
   try {
     const path = await writeTinyModel(join(folder, tinyModel));

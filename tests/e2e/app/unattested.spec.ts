@@ -8,7 +8,6 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { builtProgram } from '../../support/built-programs.ts';
 import { freePort } from '../../support/free-port.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 import {
   importFile,
   openStewardData,
@@ -39,7 +38,6 @@ const visit = async (page: Page, place: string): Promise<unknown> =>
 /** Opens the app of a hospital whose steward has registered 60 labelled letters. */
 async function withHospital(place: number, work: (app: RunningApp) => Promise<void>): Promise<void> {
   const prepare = async (home: string): Promise<void> => {
-    await inFloat32(home);
     const [, ...letters] = (await readFile(join(folder, 'letters.csv'), 'utf8')).split('\n');
     const rows = letters.slice(60 * place, 60 * place + 60).map((row) => `${row},${hasDelirium(row) ? 'yes' : 'no'}`);
     const file = join(folder, `labelled-${place}.csv`);

@@ -19,7 +19,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
 import { importByCommand, importByWizard } from './support/import-both-ways.ts';
 
-const computing = '--threads 1 --arithmetic float32';
+const computing = '--threads 1';
 
 async function setUp(hasThinkingTemplate: boolean) {
   const folder = temporaryFolder();

@@ -21,7 +21,7 @@ import {
 import { first, last, writeChats } from '../../support/tiny-chats.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const computing = '--threads 1 --arithmetic float32';
+const computing = '--threads 1';
 
 async function setUp() {
   const folder = temporaryFolder();

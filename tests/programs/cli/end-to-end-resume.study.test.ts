@@ -9,7 +9,6 @@ import { runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf, runCli, type CliEnd } from '../../support/cli-process.ts';
 import { adapterDigest, folderDigests, recordedEvents, withoutTimings } from '../../support/cli-runs.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 import { isSoak } from '../../support/soak.ts';
 
 type Moment = (event: RunEvent) => boolean;
@@ -67,7 +66,6 @@ async function expectWholeRecord({ out, resumed, seconds }: RunResult): Promise<
 // 16 examples a hospital: 12 steps in a round, so a journal entry lies within each.
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'cloister-resume-'));
-  await inFloat32(join(folder, 'store'));
   const settings = '--hospitals 2 --partition iid --rounds 2 --epochs 3 --batch 4 --max-tokens 16 --threads 1';
   await writeTinyModel(join(folder, 'tiny'));
   data = [...writeSmallData(folder, { train: 32, validation: 4, test: 8 }), '--model', 'tiny'];

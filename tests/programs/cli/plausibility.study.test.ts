@@ -30,8 +30,7 @@ import { fakeContext } from './support/fake-context.ts';
 
 const doubt = 'In 40 of 40 rows, the text has only numbers or punctuation.';
 const counts = 'Labels as read, with their rows: no (30), yes (10).';
-const flags =
-  '--task classification --label label --model tiny --adapter head --epochs 1 --threads 1 --arithmetic float32';
+const flags = '--task classification --label label --model tiny --adapter head --epochs 1 --threads 1';
 
 function setUp() {
   const folder = temporaryFolder();

@@ -64,7 +64,7 @@ async function predict(data: string, out: string, more: readonly string[] = [], 
 
 async function train(out: string, more: string): Promise<void> {
   const data = `--data train.jsonl --task classification --text text --label label --model ${at('tiny')}`;
-  resultOf(await runHere(`train ${data} --out ${out} --threads 1 --arithmetic float32 ${more}`.split(' '), folder));
+  resultOf(await runHere(`train ${data} --out ${out} --threads 1 ${more}`.split(' '), folder));
 }
 
 beforeAll(async () => {
@@ -164,7 +164,10 @@ describe('a table that was stopped', () => {
   it('by a kill ends as the same workbook', async () => {
     await predict(at('new.jsonl'), 'whole.xlsx');
     const words = [builtProgram('cloister'), ...flagsOf(at('new.jsonl'), 'killed.xlsx', [])];
-    const child = spawn(process.execPath, words, { env: { CLOISTER_HOME: at('store') }, stdio: 'ignore' });
+    const child = spawn(process.execPath, words, {
+      env: { ...process.env, CLOISTER_HOME: at('store') },
+      stdio: 'ignore',
+    });
     const ended = once(child, 'close');
     const isBegun = (): boolean => existsSync(at('killed.xlsx.unfinished/state.json'));
     await expect.poll(isBegun, { interval: 2, timeout: 60_000 }).toBe(true);

@@ -12,7 +12,6 @@ import { refusalOf, resultOf, runCli } from '../../support/cli-process.ts';
 import { adapterDigest } from '../../support/cli-runs.ts';
 import { enclaveInTest } from '../../support/enclave-in-test.ts';
 import { asOfFormerSample, simulateOnFormerLetters } from '../../support/former-sample.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 
 let folder = '';
@@ -23,7 +22,6 @@ const quick = '--model tiny --max-tokens 16 --threads 1';
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'cloister-samples-'));
-  await inFloat32(at('store'));
   await writeTinyModel(at('tiny'));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -82,15 +80,12 @@ describe('a run on the former letters', () => {
     expect(adapterDigest(at('old-stopped'))).toBe(adapterDigest(at('old-whole')));
     cpSync(at('old-whole', 'adapter'), at('moved'), { recursive: true });
     for (const adapter of ['old-stopped/adapter', 'moved']) {
-      const { test } = resultOf(
-        await run(`evaluate --adapter ${adapter} --model tiny --threads 1 --arithmetic float32`),
-      );
+      const { test } = resultOf(await run(`evaluate --adapter ${adapter} --model tiny --threads 1`));
       expect(test?.loss).toBeCloseTo(federated?.loss ?? 0, 4);
     }
   });
 
   it('resumes and is exported in the app', async () => {
-    await inFloat32(at('app'));
     const enclave = enclaveInTest(at('app'));
     const { models, runs } = enclave.client;
     await models.add({ jobId: 'a', path: at('tiny'), title: 'tiny', name: null, isOwned: false, hub: null });

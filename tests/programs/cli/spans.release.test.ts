@@ -23,18 +23,16 @@ async function place(rows: number) {
 
 it('trains, evaluates, predicts a line for each span, and looks for identifiers', async () => {
   const { folder, run } = await place(60);
-  const { test } = resultOf(await run('train --out runs/names --arithmetic float32 --epochs 8 --learning-rate 0.01'));
+  const { test } = resultOf(await run('train --out runs/names --epochs 8 --learning-rate 0.01'));
   expect(test?.microF1).toBeGreaterThan(0.9);
   expect(test?.overlapF1).toBeGreaterThanOrEqual(test?.microF1 ?? 1);
   expect(readFileSync(join(folder, 'runs/names/adapter/adapter_config.json'), 'utf8')).toContain('"TOKEN_CLS"');
-  expect(resultOf(await run('evaluate --adapter runs/names --arithmetic float32')).test?.byLabel).toEqual(
-    test?.byLabel,
-  );
+  expect(resultOf(await run('evaluate --adapter runs/names')).test?.byLabel).toEqual(test?.byLabel);
 
   const text = '🫁 Dr. Okafor saw lung cancer and gave aspirin for 3 days.';
   writeFileSync(join(folder, 'new.csv'), `id,text\na,${text}\nb,for\n`);
   const predicted = async (more: string) => {
-    const words = `predict --adapter runs/names --data new.csv --text text --id id --out out.csv --arithmetic float32 ${more}`;
+    const words = `predict --adapter runs/names --data new.csv --text text --id id --out out.csv ${more}`;
     await cliHere(words.split(' '), folder, join(folder, 'store'));
     return readFileSync(join(folder, 'out.csv'), 'utf8')
       .replaceAll(/0\.\d+/g, 'p')

@@ -10,7 +10,6 @@ import { moveThreshold } from '../../../src-enclave/workflows/runs/evaluation/mo
 import { eventsOfFolder } from '../../../src-enclave/security/storage/study-events.ts';
 import { runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf, type CliEnd } from '../../support/cli-process.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 
 let folder = '';
@@ -32,7 +31,6 @@ const answersOf = ({ accuracy, macroF1, matthews, mostGiven, finding }: Partial<
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'cloister-threshold-'));
-  await inFloat32(at('store'));
   await writeTinyModel(at('tiny'));
   const random = createRandom(1, 'notes');
   const rows = Array.from({ length: 300 }, (_, row) => {

@@ -42,7 +42,7 @@ describe.each([
   it('is trained on', async () => {
     const folder = temporaryFolder();
     await writeTinyModel(join(folder, 'tiny'));
-    const flags = `--task classification --text ${text} --label ${label} --model tiny --adapter head --split 50/25/25 --threads 1 --engine onnx --arithmetic float32`;
+    const flags = `--task classification --text ${text} --label ${label} --model tiny --adapter head --split 50/25/25 --threads 1 --engine onnx`;
     const end = await runHere(['train', '--data', make(folder), ...flags.split(' ')], folder);
     const {
       train = 0,

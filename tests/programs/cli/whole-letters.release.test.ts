@@ -13,7 +13,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 
 /** Finding out what suits a computer takes longer than these runs. */
-const computing = ['--threads', '1', '--engine', 'onnx', '--arithmetic', 'float32'];
+const computing = ['--threads', '1', '--engine', 'onnx'];
 
 async function place(rows: number, model: 'built-in' | 'tiny') {
   const folder = temporaryFolder();

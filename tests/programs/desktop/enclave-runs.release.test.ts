@@ -15,7 +15,6 @@ import { startEnclaveProcess, type EnclaveUnderTest } from '../../support/enclav
 import { followRun } from '../../support/followed-run.ts';
 import { asOfFormerSample } from '../../support/former-sample.ts';
 import { goldenJson } from '../../support/golden.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 import { writeRandomModel } from '../../support/random-model.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
@@ -49,7 +48,6 @@ const enclaveAt = (home: string): EnclaveUnderTest => enclaveInTest(home, small(
 /** A data folder with the tiny model in it, and an enclave at it: for what ends the enclave. The others share one. */
 async function startWithTiny(): Promise<{ enclave: EnclaveUnderTest; dataRoot: string }> {
   const own = temporaryFolder();
-  await inFloat32(own);
   const first = enclaveAt(own);
   await addTiny(first);
   return { enclave: first, dataRoot: own };
@@ -89,7 +87,6 @@ beforeAll(async () => {
   tinyModel = await writeTinyModel(join(shared, 'tiny'));
   dataRoot = join(shared, 'data');
   writeSmallData(shared, { train: 64, validation: 8, test: 24 });
-  await inFloat32(dataRoot);
   enclave = startEnclaveProcess(dataRoot, small());
   await addTiny(enclave);
   const { id } = await enclave.client.runs.start(choice);

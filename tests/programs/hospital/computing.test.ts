@@ -2,7 +2,6 @@
 
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { computingIn } from '../../../src-enclave/programs/hospital/open-study-resources.ts';
-import { fasterIntegers } from '../../../src-enclave/ml/engine/choose-arithmetic.ts';
 import { cacheGpu } from '../../../src-enclave/ml/engine/gpu-probe-result.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -17,7 +16,7 @@ it('a study that begins takes the GPU that was found, and one that has begun sta
   vi.stubEnv('VK_DRIVER_FILES', '/drivers/one');
   onTestFinished(() => void vi.unstubAllEnvs());
   const job = { storeRoot: temporaryFolder(), weights: 'stored', threads: 1 } as const;
-  await fasterIntegers(job.storeRoot, async () => await Promise.resolve({ int16: { distance: 0, ratio: 0.7 } }));
+  vi.stubEnv('CLOISTER_CPU_FEATURES', 'avx2');
   const [begun, later, model] = [newFolder(), newFolder(), 'minilm-med'];
   expect(await computingIn(begun, job, model)).toEqual({ arithmetic: 'int16' });
   await cacheGpu(job.storeRoot, [{ provider: 'webgpu', outcome: { kind: 'correct', seconds: 1, cpuSeconds: 2 } }]);

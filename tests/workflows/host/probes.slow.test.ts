@@ -1,9 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { knownGpu } from '../../../src-enclave/ml/engine/gpu-probe-result.ts';
-import { areIntegersTried } from '../../../src-enclave/ml/engine/choose-arithmetic.ts';
 import { resolveComputing } from '../../../src-enclave/ml/engine/choose-engine.ts';
 import type { Fork } from '../../../src-enclave/workflows/host/enclave-process.ts';
-import { probeGpu, tryIntegersApart } from '../../../src-enclave/workflows/host/probes.ts';
+import { probeGpu } from '../../../src-enclave/workflows/host/probes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** A process that says this at once, or ends without a word, or says nothing. */
@@ -59,11 +58,3 @@ it.each(['ends', 'hangs', { kind: 'correct', seconds: 0.8, cpuSeconds: 1 }, { ki
     expect(await knownGpu(folder)).toBeNull();
   },
 );
-
-it('a process tries integers for this one; one that ends early leaves the question open', async () => {
-  const folder = temporaryFolder();
-  await tryIntegersApart(folder, { ...probe, fork: process('ends').fork });
-  expect(await areIntegersTried(folder)).toBe(false);
-  await tryIntegersApart(folder, { milliseconds: 200_000 });
-  expect(await areIntegersTried(folder)).toBe(true);
-});

@@ -1,18 +1,14 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { z } from 'zod';
-import { fasterIntegers } from '../../../src-enclave/ml/engine/choose-arithmetic.ts';
 import { cliHere } from '../../support/cli-here.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 it('evaluates and predicts in int8 by default only with an adapter whose run used int8', async () => {
   const folder = temporaryFolder();
   const home = join(folder, 'home');
-  await fasterIntegers(
-    join(home, 'models'),
-    async () => await Promise.resolve({ int8: { distance: 0.01, ratio: 0.4 } }),
-  );
+  vi.stubEnv('CLOISTER_CPU_FEATURES', 'vnni');
   const rows = Array.from({ length: 60 }, (_, row) =>
     row % 2 === 0 ? `A clot in the calf vein on day ${row}.,yes` : `A dry cough since day ${row}.,no`,
   );

@@ -35,7 +35,7 @@ function writeNotes(folder: string): readonly string[] {
   writeFileSync(join(folder, 'notes.jsonl'), rows.map((row) => JSON.stringify(row)).join('\n'));
   const all = [...rows.keys()];
   writeFileSync(join(folder, 'split.json'), JSON.stringify({ train: all.slice(0, 48), val: [], test: all.slice(48) }));
-  return '--data notes.jsonl --split split.json --text note --threads 1 --arithmetic float32'.split(' ');
+  return '--data notes.jsonl --split split.json --text note --threads 1'.split(' ');
 }
 
 const binary = '--task classification --label effusion'.split(' ');

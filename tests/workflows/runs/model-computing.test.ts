@@ -1,5 +1,4 @@
-import { expect, it, onTestFinished } from 'vitest';
-import { fasterIntegers, hasVectorisedInt16 } from '../../../src-enclave/ml/engine/choose-arithmetic.ts';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { withChangedTensors } from '../../../src-enclave/ml/model/weights/changed-store.ts';
 import { weightBytes } from '../../../src-enclave/ml/model/weights/weight-bytes.ts';
 import type { WeightFormat } from '../../../src-enclave/ml/model/weights/weight-store.ts';
@@ -15,10 +14,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 it('8 bits are for models that bear to be rounded, and not for one with a few huge numbers in each row', async () => {
   const storeRoot = temporaryFolder();
   const choice = { storeRoot, threads: 1, engine: 'onnx', arithmetic: 'auto' } as const;
-  await fasterIntegers(
-    storeRoot,
-    async () => await Promise.resolve({ int8: { distance: 0.01, ratio: 0.4 }, int16: { distance: 0, ratio: 0.7 } }),
-  );
+  vi.stubEnv('CLOISTER_CPU_FEATURES', 'avx2,vnni');
   const builtIn = await openNamedModel(storeRoot, 'minilm-med');
   try {
     expect(await quantisationError(builtIn, 1)).toBeLessThan(0.15);
@@ -40,8 +36,7 @@ it('8 bits are for models that bear to be rounded, and not for one with a few hu
 
 it('16 bits are for a model of any size, and come first for one that is held in groups', async () => {
   const place = { storeRoot: temporaryFolder(), threads: 1 };
-  const found = { int8: { distance: 0.01, ratio: 0.4 }, int16: { distance: 0, ratio: 0.7 } };
-  await fasterIntegers(place.storeRoot, async () => await Promise.resolve(found));
+  vi.stubEnv('CLOISTER_CPU_FEATURES', 'avx2,vnni');
   const builtIn = await openNamedModel(place.storeRoot, 'minilm-med');
   onTestFinished(() => builtIn.close());
   const withMatrix = (size: number, format: WeightFormat) => {
@@ -51,15 +46,16 @@ it('16 bits are for a model of any size, and come first for one that is held in 
   expect(await chooseArithmetic(withMatrix(1000, 'F16'), place)).toBe('int8');
   expect(await chooseArithmetic(withMatrix(1000, 'INT4_GROUPS'), place)).toBe('int16');
   expect(await chooseArithmetic({ ...withMatrix(3e6, 'F16'), path: '/elsewhere' }, place)).toBe('int16');
-  const slower = { ...place, storeRoot: temporaryFolder() };
-  await fasterIntegers(slower.storeRoot, async () => await Promise.resolve({ int16: { distance: 0, ratio: 1 } }));
-  expect(await chooseArithmetic(withMatrix(1024, 'Q4_K'), slower)).toBe(hasVectorisedInt16 ? 'int16' : 'float32');
-  expect(await chooseArithmetic(withMatrix(1024, 'Q4_K'), slower, ['int8'])).toBe('float32');
+  vi.stubEnv('CLOISTER_CPU_FEATURES', 'avx2');
+  for (const format of ['F16', 'Q4_K'] as const)
+    expect(await chooseArithmetic(withMatrix(1024, format), place)).toBe('int16');
+  expect(await chooseArithmetic(withMatrix(1024, 'Q4_K'), place, ['int8'])).toBe('float32');
+  vi.stubEnv('CLOISTER_CPU_FEATURES', 'none');
   for (const format of ['BF16', 'Q8_0'] as const)
-    expect(await chooseArithmetic(withMatrix(1024, format), slower)).toBe('float32');
+    expect(await chooseArithmetic(withMatrix(1024, format), place)).toBe('float32');
   // This matrix takes 15.4 GB in float32, like MedGemma-4b.
   const large = (format: WeightFormat, memory: number, among: readonly Integers[] = ['int16', 'int8']) =>
-    chooseArithmetic(withMatrix(62_000, format), slower, among, memory);
+    chooseArithmetic(withMatrix(62_000, format), place, among, memory);
   expect(await large('BF16', 15 * 2 ** 30)).toBe('int16');
   expect(await large('BF16', 32e9)).toBe('float32');
   expect(await large('BF16', 15 * 2 ** 30, ['int8'])).toBe('float32');

@@ -8,7 +8,6 @@ import { writeSmallData } from '../../support/cli-data.ts';
 import { runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf, runCli, type CliEnd } from '../../support/cli-process.ts';
 import { adapterDigest, recordedEvents } from '../../support/cli-runs.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 
 // A rate that is far too high, so that the validation score soon stops improving.
 const settings = '--epochs 8 --patience 1 --batch 8 --max-tokens 32 --threads 1 --learning-rate 0.05'.split(' ');
@@ -18,7 +17,6 @@ let end: CliEnd;
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'cloister-patience-'));
-  await inFloat32(join(folder, 'store'));
   data = writeSmallData(folder, { train: 24, validation: 12, test: 12 });
   end = await runHere(['train', ...data, ...settings, '--out', 'whole'], folder);
 });

@@ -9,7 +9,6 @@ import { defineModel } from '../../../src-enclave/workflows/runs/run-model.ts';
 import { writeSmallData } from '../../support/cli-data.ts';
 import { runHere } from '../../support/cli-here.ts';
 import { resultOf } from '../../support/cli-process.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 import { firstTokenFiles, writeFiles } from '../../support/pooling-files.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
@@ -18,7 +17,6 @@ import { planStudy } from '../../../src-enclave/programs/cli/study-choices.ts';
 
 async function setUp() {
   const folder = temporaryFolder();
-  await inFloat32(join(folder, 'store'));
   const model = await writeTinyModel(join(folder, 'tiny'));
   const data = [...writeSmallData(folder, { train: 24, validation: 8, test: 8 }), '--threads', '1'];
   const training = [...data, '--model', model, '--max-tokens', '32', '--batch', '8', '--learning-rate', '0.002'];

@@ -8,7 +8,6 @@ import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-e
 import { pairFlags, writeSmallData } from '../../support/cli-data.ts';
 import { resultOf, runCli, type CliEnd } from '../../support/cli-process.ts';
 import { folderDigests } from '../../support/cli-runs.ts';
-import { inFloat32 } from '../../support/in-float32.ts';
 import { withoutBaseline } from '../../support/run-metrics.ts';
 
 const modelFolder = join(import.meta.dirname, '../../../assets/models/minilm-med');
@@ -27,7 +26,6 @@ const stepsOf = (setting: string): readonly unknown[] =>
 // 20 test rows: more than a batch of 16, fewer than one of 32.
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'cloister-laws-'));
-  await inFloat32(join(folder, 'store'));
   data = writeSmallData(folder, { train: 26, validation: 4, test: 20 });
   modelBefore = folderDigests(modelFolder);
   const settings =

@@ -150,7 +150,7 @@ export class OnnxExecutor implements Executor {
     return this.#holdRows(name, this.#weights.int8Rows(name) ?? quantiseRows(this.#weights.read(name), shape[0] ?? 0));
   }
 
-  async #findMaxQuantisedValue(): Promise<MaxQuantisedValue> {
+  async findMaxQuantisedValue(): Promise<MaxQuantisedValue> {
     const answer = await this.#thread.ask({ kind: 'largest-step' });
     if (answer.kind !== 'largest-step') throw new TypeError(`unexpected response ${answer.kind}`);
     return answer.step;
@@ -187,7 +187,7 @@ export class OnnxExecutor implements Executor {
         ? { file: basename(region.path), offset: region.offset, byteLength: region.byteLength }
         : null;
     };
-    const largestStep = multiplied.size > 0 ? await (this.#largestStep ??= this.#findMaxQuantisedValue()) : null;
+    const largestStep = multiplied.size > 0 ? await (this.#largestStep ??= this.findMaxQuantisedValue()) : null;
     const fed = emitOnnx(program, placement, {
       hasFixedSizes,
       largestStep,

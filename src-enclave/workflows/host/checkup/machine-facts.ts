@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism, cpus, freemem, totalmem } from 'node:os';
 import type { CheckState } from './check.ts';
+import { detectCpuFeature } from '../../../common/base/cpu-features.ts';
 
 export const lowDiskBytes = 2e9;
 const minDiskBytes = 2e8;
@@ -30,16 +31,6 @@ export function memoryFacts(): MemoryFacts {
   return { state: freeBytes < lowMemoryBytes ? 'caution' : 'ok', freeBytes, totalBytes: totalmem() };
 }
 
-/** Returns whether the CPU supports AVX2, which speeds up the engine. Null if the system does not report it. */
-function hasAvx2(): boolean | null {
-  try {
-    const [flags] = /^flags\s*:.*$/m.exec(readFileSync('/proc/cpuinfo', 'utf8')) ?? [];
-    return flags === undefined ? null : / avx2( |$)/.test(flags);
-  } catch {
-    return null;
-  }
-}
-
 export type ProcessorFacts = {
   readonly state: CheckState;
   readonly cores: number;
@@ -50,7 +41,7 @@ export type ProcessorFacts = {
 
 export function processorFacts(): ProcessorFacts {
   const cores = availableParallelism();
-  const wide = process.arch === 'x64' ? hasAvx2() : null;
+  const wide = detectCpuFeature('avx2');
   return {
     state: cores < 2 || wide === false ? 'caution' : 'ok',
     cores,

@@ -1,7 +1,7 @@
 // Checks whether a GPU trains the built-in model correctly and faster than the CPU, by running the same training step on both.
 
 import { asError } from '../../../common/base/failure.ts';
-import { fasterIntegers } from '../../../ml/engine/choose-arithmetic.ts';
+import { suitsComputer } from '../../../ml/engine/choose-arithmetic.ts';
 import type { Executor, WeightSource } from '../../../ml/engine/executor.ts';
 import type { GpuOutcome, GpuProvider } from '../../../ml/engine/gpu-probe-result.ts';
 import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
@@ -16,6 +16,7 @@ import { defineModel, initialParameters } from '../run-model.ts';
 import { classTarget } from '../../../ml/model/objectives/objective.ts';
 import { timeStep } from '../../../federation/local/time-step.ts';
 import { embeddedModels } from '../../../ml/model/built-in.ts';
+import { integersSchema } from '../../../common/schemas/results/run-events.ts';
 
 /** The maximum distance between the GPU's and the CPU's float32 gradients, relative to their norm. */
 const tolerance = 0.01;
@@ -63,7 +64,7 @@ function outcomeOf(thrown: unknown): GpuOutcome {
 
 /**
  * Tests one provider, and times it against the CPU's fastest arithmetic.
- * @param storeRoot The folder that caches which integer arithmetic is fast on this CPU.
+ * @param storeRoot The folder that caches the self-tests of integer arithmetic.
  */
 export async function measureGpu(provider: GpuProvider, storeRoot: string, threads: number): Promise<GpuOutcome> {
   try {
@@ -71,9 +72,13 @@ export async function measureGpu(provider: GpuProvider, storeRoot: string, threa
     const { seconds, gradients } = await timedStep((weights) => new OnnxExecutor(weights, { threads, provider }));
     const plain = await timedStep((weights) => new OnnxExecutor(weights, { threads }));
     if (!(relativeDistance(gradients, plain.gradients) < tolerance)) return { kind: 'wrong' };
-    const [best] = seconds < plain.seconds ? await fasterIntegers(storeRoot) : [];
-    const integers = best === undefined ? plain : await timedStep((weights) => cpuExecutor(best, weights, { threads }));
-    return { kind: 'correct', seconds, cpuSeconds: Math.min(plain.seconds, integers.seconds) };
+    let cpuSeconds = plain.seconds;
+    for (const integers of integersSchema.options) {
+      if (seconds >= cpuSeconds || !(await suitsComputer(integers, storeRoot))) continue;
+      const step = await timedStep((weights) => cpuExecutor(integers, weights, { threads }));
+      cpuSeconds = Math.min(cpuSeconds, step.seconds);
+    }
+    return { kind: 'correct', seconds, cpuSeconds };
   } catch (error) {
     return outcomeOf(error);
   }

@@ -3,7 +3,7 @@
 // chosen, by running sample texts in both float32 and int8.
 
 import { bufferBytes } from '../../../common/base/memory.ts';
-import { toleratesInt8, fasterIntegers, hasVectorisedInt16 } from '../../../ml/engine/choose-arithmetic.ts';
+import { suitsComputer, toleratesInt8 } from '../../../ml/engine/choose-arithmetic.ts';
 import { resolveComputing, type Computing, type ComputingChoice } from '../../../ml/engine/choose-engine.ts';
 import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
@@ -64,39 +64,37 @@ export async function quantisationError(checkpoint: Checkpoint, threads: number)
   return Math.sqrt(moved / apart);
 }
 
+async function suitsInt8(checkpoint: Checkpoint, storeRoot: string, memory: number): Promise<boolean> {
+  if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
+  // The test needs the model to fit into memory in float32.
+  if (weightBytes(checkpoint.weights, 'float32') > memory) return false;
+  // The test uses one thread, so that its cached result does not depend on the first run's --threads.
+  return await toleratesInt8(storeRoot, checkpoint.sha256(), async () => await quantisationError(checkpoint, 1));
+}
+
 /**
  * Chooses the CPU arithmetic: the best integer arithmetic on this computer that suits the model, or else float32.
  * @throws Failure engine-failed.
  */
 export async function chooseArithmetic(
   checkpoint: Checkpoint,
-  { storeRoot, threads }: { readonly storeRoot: string; readonly threads: number },
+  { storeRoot }: { readonly storeRoot: string },
   among: readonly Integers[] = integersSchema.options,
   memory = bufferBytes(),
 ): Promise<Arithmetic> {
-  const suits = async (integers: Integers): Promise<boolean> => {
-    if (integers === 'int16') return true;
-    if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
-    // The int8 check needs the model to fit into memory in float32.
-    if (weightBytes(checkpoint.weights, 'float32') > memory) return false;
-    return await toleratesInt8(
-      storeRoot,
-      checkpoint.sha256(),
-      async () => await quantisationError(checkpoint, threads),
-    );
-  };
   // A model that leaves no room for a step in float32 takes int16, which needs less memory, even where that is slower.
-  const [inFloat32, inInt16] = [weightBytes(checkpoint.weights, 'float32'), weightBytes(checkpoint.weights, 'int16')];
+  const inFloat32 = weightBytes(checkpoint.weights, 'float32');
+  const inInt16 = weightBytes(checkpoint.weights, 'int16');
   const isTooLarge = inFloat32 + Math.min(maxStepBytes, memory / 4) + programBytes > memory;
   if (isTooLarge && inFloat32 > 1.5 * inInt16 && among.includes('int16')) return 'int16';
-  const faster = among.length === 0 ? [] : (await fasterIntegers(storeRoot)).filter((one) => among.includes(one));
   // Only int16 generates text fast, and multiplies group-quantised weights without converting them to float32 or quantising them again.
   const isGrouped = [...checkpoint.weights.tensors.values()].some(({ format }) => groupingOfFormat(format) !== null);
-  if (faster.includes('int16') && (isGrouped || !isEncoder(checkpoint.config))) return 'int16';
-  // ONNX Runtime expands formats such as Q4_K to float32, which takes up to six times the memory.
-  const isExpanded = inFloat32 > 3 * inInt16;
-  if (isExpanded && hasVectorisedInt16 && among.includes('int16')) return 'int16';
-  for (const integers of faster) if (await suits(integers)) return integers;
+  const prefersInt16 = isGrouped || !isEncoder(checkpoint.config);
+  const order: readonly Integers[] = prefersInt16 ? ['int16', 'int8'] : ['int8', 'int16'];
+  for (const integers of order) {
+    if (!among.includes(integers) || !(await suitsComputer(integers, storeRoot))) continue;
+    if (integers === 'int16' || (await suitsInt8(checkpoint, storeRoot, memory))) return integers;
+  }
   return 'float32';
 }
 
@@ -107,7 +105,7 @@ export async function chooseArithmetic(
  */
 export async function computingFor(
   checkpoint: Checkpoint,
-  choice: ComputingChoice & { readonly threads: number },
+  choice: ComputingChoice,
   allowed: readonly Integers[] = integersSchema.options,
 ): Promise<Computing> {
   // If the user asks for ONNX Runtime, int16 is excluded because it would run on a different executor.
