@@ -49,6 +49,8 @@ it('writes a row for each event and instance, with codes as they are', async () 
   ]);
   await letters('redcap_repeat_instrument,redcap_repeat_instance', 'letters,1', 'letters,2');
   expect(rows()).toMatchObject([{ redcap_repeat_instrument: '', redcap_repeat_instance: '', sex: '2' }]);
+  const byOtherId = toRedcap.replace('record_id', 'redcap_repeat_instance');
+  expect(await predict(byOtherId)).toContain('redcap-id-renamed');
   expect(await letters('Event Name', 'Baseline')).toContain('Export the letters as raw data');
   expect(rows()).toEqual([{ record_id: '1', sex: '1', shift: '-0.5' }]);
 });

@@ -130,24 +130,38 @@ type WriteOptions = {
 /** A value that belongs to the row at a position, with the keyed hashes by which a withdrawal finds it. */
 export type RowValue = readonly [row: number, value: string, person: string | null, stored: string | null];
 
-const idsPerBatch = 5000;
+const valuesPerBatch = 5000;
+
+/** Collects values as JSON arrays in buffers, so that they do not fill the heap. */
+class PackedValues {
+  readonly #batches: Buffer[] = [];
+  readonly #waiting: RowValue[] = [];
+
+  add(value: RowValue): void {
+    if (this.#waiting.push(value) === valuesPerBatch) this.pack();
+  }
+
+  pack(): readonly Buffer[] {
+    this.#batches.push(Buffer.from(JSON.stringify(this.#waiting.splice(0))));
+    return this.#batches;
+  }
+}
 
 /**
- * Writes the rows into the content store. The record IDs are not part of the content: they are returned as JSON arrays of `RowValue`, in
- * buffers, so that they do not fill the heap.
+ * Writes the rows into the content store. The record IDs and REDCap's events and instances are not part of the content, and are returned
+ * in batches for `putRowValues`.
  * @throws Failure disk-full, cancelled, dataset-damaged.
  */
 export async function writeContent(
   options: WriteOptions,
-): Promise<WrittenContent & { readonly recordIds: readonly Buffer[] }> {
+): Promise<WrittenContent & Readonly<Record<'recordIds' | 'places', readonly Buffer[]>>> {
   const { staged, arrangement, content, decisions, task, reading, signal } = options;
   // Exported labels and predictions refer to the rows of the user's file. If no row was left out, a row's position is its number.
   const { withoutText, withoutLabel, outsideWindow, rowErrors, lengths } = reading;
   const hasGaps = withoutText + withoutLabel + outsideWindow + rowErrors > 0 || arrangement.place.includes(leftOut);
   const writer = await ContentWriter.create(content, task);
-  const recordIds: Buffer[] = [];
-  const ids: RowValue[] = [];
-  const packIds = (): number => recordIds.push(Buffer.from(JSON.stringify(ids.splice(0))));
+  const ids = new PackedValues();
+  const places = new PackedValues();
   const written = await writer.whole(async () => {
     let [index, position] = [-1, 0];
     for await (const staging of readStaging(staged.path, staged.key)) {
@@ -156,14 +170,14 @@ export async function writeContent(
       const part = parts[arrangement.place[index] ?? leftOut];
       if (part === undefined) continue;
       await writer.add({ part, ...decisions.masked(staging, task), ...(hasGaps && { sourceRow: staging.row + 1 }) });
-      const { id, person, stored = null } = staging;
-      if (id !== undefined && ids.push([position, id, person, stored]) === idsPerBatch) packIds();
+      const { id, place, person, stored = null } = staging;
+      if (id !== undefined) ids.add([position, id, person, stored]);
+      if (place !== undefined) places.add([position, JSON.stringify(place), person, stored]);
       position++;
     }
     return { people: arrangement.people?.all ?? 0, lengths };
   });
-  packIds();
-  return { ...written, recordIds };
+  return { ...written, recordIds: ids.pack(), places: places.pack() };
 }
 
 /** Writes the rows of a dataset version to the content store and collects the statistics for its dataset card. */

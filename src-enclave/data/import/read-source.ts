@@ -158,7 +158,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
         : readRecords(options.path, reading, controls);
   async function* usableRows(): AsyncGenerator<UncheckedRow, void, void> {
     for await (const record of records) {
-      const { fields, row, stored } = record;
+      const { fields, row, stored, place } = record;
       if (minimise.mostRows !== null && row >= minimise.mostRows) break;
       const field = (name: string | null): string | null => (name === null ? null : (fields.get(name) ?? ''));
       const text = field(columns.first) ?? '';
@@ -184,7 +184,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
           throw unfitId(columns.id, phrase('idTooLong', { limit: maxRecordIdLength, row: String(row + 1) }));
         yield {
           row,
-          ...(id !== '' && { id }),
+          ...(id !== '' && { id, place }),
           first,
           second: pair,
           outcome,

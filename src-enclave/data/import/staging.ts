@@ -5,6 +5,7 @@
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
 import { parseJsonBytes } from '../../common/base/json.ts';
+import { redcapPlaceSchema } from '../../common/schemas/datasets/redcap-keys.ts';
 import { createSealed, readSealed, type SealedWriter } from '../../security/storage/sealed-stream.ts';
 import { identifierClasses, type Finding } from '../identifiers/identifier-class.ts';
 
@@ -18,6 +19,7 @@ const stagedRowSchema = z.strictObject({
   row: z.int().nonnegative(),
   /** The user's own record ID, as it is written in the source. */
   id: z.string().optional(),
+  place: redcapPlaceSchema.optional(),
   first: z.string(),
   second: z.string().nullable(),
   outcome: z.string(),

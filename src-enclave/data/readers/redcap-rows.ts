@@ -4,20 +4,15 @@
 // The first column is the record ID. An export with labels has "Repeat Instrument" in place of redcap_repeat_instrument.
 
 import { noteOf } from '../../common/i18n/note-messages.ts';
+import { isPlaceHeading, placeHeadings } from '../../common/schemas/datasets/redcap-keys.ts';
 import { findColumn } from './column-names.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import type { SourceRecord } from './source-types.ts';
 
-const names = {
-  event: /^(?:redcap_event_name|Event Name)$/,
-  form: /^(?:redcap_repeat_instrument|Repeat Instrument)$/,
-  instance: /^(?:redcap_repeat_instance|Repeat Instance)$/,
-} as const;
 /** The maximum number of rows in one record. Further rows are treated as a new record. */
 const maxRecordRows = 10_000;
 
-export const isOfRedcap = (columns: readonly string[]): boolean =>
-  columns.some((name) => name === 'redcap_event_name' || names.instance.test(name));
+export { isOfRedcap } from '../../common/schemas/datasets/redcap-keys.ts';
 
 /** True unless the cell is blank or a marker for a missing value, such as R's NA. */
 const isFilled = (value = ''): boolean => !/^\s*(?:NA|NaN|NULL)?$/.test(value);
@@ -30,7 +25,7 @@ export const eventOf = (fields: SourceRecord['fields']): string =>
 export const placeOf = (fields: SourceRecord['fields']): ReadonlyMap<string, string> =>
   new Map(
     [...fields]
-      .filter(([head]) => Object.values(names).some((name) => name.test(head)))
+      .filter(([head]) => isPlaceHeading(head))
       // pandas writes the instance 2 as 2.0.
       .map(([head, cell]) => [head, isFilled(cell) ? cell.trim().replace(/\.0$/, '') : '']),
   );
@@ -56,7 +51,7 @@ type Given = readonly [string, ReadonlyMap<string, string>];
 class Forms {
   readonly #log: ReadContext['log'];
   readonly #id: string;
-  readonly #columns: Readonly<Record<keyof typeof names, string>>;
+  readonly #columns: Readonly<Record<keyof typeof placeHeadings, string>>;
   /** The columns that belong to forms; `#wanted` is the subset that is read. */
   readonly #asked: readonly string[];
   readonly #wanted: readonly string[];
@@ -69,7 +64,11 @@ class Forms {
     const all = [...(sample[0]?.fields.keys() ?? [])];
     const named = (pattern: RegExp): string => all.find((name) => pattern.test(name)) ?? '';
     this.#log = log;
-    this.#columns = { event: named(names.event), form: named(names.form), instance: named(names.instance) };
+    this.#columns = {
+      event: named(placeHeadings.event),
+      form: named(placeHeadings.form),
+      instance: named(placeHeadings.instance),
+    };
     const isOwn = (name: string): boolean => name.startsWith('redcap_') || Object.values(this.#columns).includes(name);
     // The record ID directly precedes REDCap's own columns, even if a script has added columns before it.
     this.#id = all[Math.max(0, all.findIndex(isOwn) - 1)] ?? '';
@@ -115,20 +114,22 @@ class Forms {
 
   #filled(row: SourceRecord, given: readonly Given[]): SourceRecord {
     const fields = new Map(row.fields);
-    let isChanged = false;
+    const ownEvent = this.#of(row, 'event');
+    const copiedFrom = new Map<string, string>();
     for (const [name, byEvent] of given) {
-      const [ofAll] = this.#once.has(name) && byEvent.size === 1 ? byEvent.values() : [];
-      const value = byEvent.get(this.#of(row, 'event')) ?? ofAll;
+      const [event = ownEvent] = this.#once.has(name) && byEvent.size === 1 ? byEvent.keys() : [];
+      const value = byEvent.get(event);
       if (value === undefined || isFilled(fields.get(name))) continue;
       fields.set(name, value);
-      isChanged = true;
+      copiedFrom.set(name, event.trim());
       if (this.#unnoted.delete(name)) this.#log.tell(noteOf('field-copied', { field: name }));
     }
-    if (isChanged) this.#log.note('repeating-forms');
-    return { ...row, fields };
+    if (copiedFrom.size > 0) this.#log.note('repeating-forms');
+    const place = { cells: Object.fromEntries(placeOf(fields)), copiedFrom: Object.fromEntries(copiedFrom) };
+    return { ...row, fields, place };
   }
 
-  #of({ fields }: SourceRecord, what: keyof typeof names): string {
+  #of({ fields }: SourceRecord, what: keyof typeof placeHeadings): string {
     const value = fields.get(this.#columns[what]) ?? '';
     return isFilled(value) ? value : '';
   }

@@ -1,6 +1,7 @@
 // Types for reading a data source: the options, the report from inspecting it, and the records and summary from reading it. Everything here
 // except a record's `fields` and `stored` may be shown to the user, since it holds only file and column names, counts and line numbers.
 
+import type { RedcapPlace } from '../../common/schemas/datasets/redcap-keys.ts';
 import type { Encoding, HiddenRows, SourceKind } from '../../common/schemas/datasets/source-kinds.ts';
 
 export type { Encoding, SourceKind } from '../../common/schemas/datasets/source-kinds.ts';
@@ -181,6 +182,8 @@ export type SourceRecord = {
   readonly stored?: ReadonlyMap<string, string>;
   /** Set if the line of a text table ended early (`short`) or had empty fields after the last column (`long`). */
   readonly uneven?: 'short' | 'long';
+  /** Present in a REDCap export with events or repeating instruments. */
+  readonly place?: RedcapPlace;
 };
 /** A record with its row number, by which split files refer to it. `row` counts from 0 and includes unreadable rows. */
 export type NumberedRecord = SourceRecord & { readonly row: number };

@@ -35,12 +35,14 @@ import type {
   SamplePage,
   SampleRequest,
 } from '../../common/schemas/datasets/import-view.ts';
+import { redcapIdNote } from '../../common/schemas/datasets/redcap-keys.ts';
 import { DatasetRegistry } from './datasets.ts';
 import { expectKnownClasses, plausibilityCheckOf, roleOf, viewOf } from './import-answers.ts';
 import { cardOfImport } from './import-card.ts';
 import { ImportDrafts, missedIdentifiersOf, splitHash, stagingHash, type Draft } from './import-draft.ts';
 import type { BeginControls, ImportsOptions, WorkControls } from './import-context.ts';
 import { expectLabelsKept } from './given-labels.ts';
+import { putRowValues } from './row-values.ts';
 import { sourceFacts } from './source-facts.ts';
 import { trainingSample, type TryTraining } from './training-sample.ts';
 import { withDetector } from './with-detector.ts';
@@ -191,7 +193,8 @@ export class Imports {
         signal,
       }),
     );
-    const reading = { ...counted, notes: [...counted.notes, ...(await plausibility.notes())] };
+    const idNote = redcapIdNote({ ...fields, columns: draft.facts.source?.columns ?? [], form: counted.form });
+    const reading = { ...counted, notes: counted.notes.concat(await plausibility.notes(), idNote ?? []) };
     await audit({ kind: 'imported', id: draft.id, rows: reading.rows, rowErrors: reading.rowErrors }, roleOf(draft));
     const stagedBy = stagingHash(draft);
     const sample = { of: stagedBy.slice(0, 24), texts: reading.rows };
@@ -379,6 +382,7 @@ export class Imports {
     await this.#drafts.write({ ...draft, signedAtMs: card.createdAtMs });
     vault.database.transaction(() => {
       this.#registry.register(card, 'ready', written.recordIds);
+      for (const batch of written.places) putRowValues(vault, 'row_place', card, batch);
       if (permission?.when === 'now') records.consent(card, permission);
     });
     await this.#registry.marks.write(card);

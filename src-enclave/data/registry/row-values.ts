@@ -1,12 +1,12 @@
-// Stores a value for each row of a version in the vault's encrypted database: the user's own record ID, or a model's prediction. They are
-// kept apart from the rows, so that no run or study loads them and a withdrawal can delete them.
+// Stores a value for each row of a version in the vault's encrypted database: the user's own record ID, its REDCap event and instance,
+// or a model's prediction. They are kept apart from the rows, so that no run or study loads them and a withdrawal can delete them.
 
 import { z } from 'zod';
 import type { RowValue } from '../import/build-content.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 
-const tables = ['row_id', 'row_prediction'] as const;
+const tables = ['row_id', 'row_place', 'row_prediction'] as const;
 type Table = (typeof tables)[number];
 type Store = Pick<Vault, 'database'>;
 type Version = Pick<DatasetCard, 'dataset' | 'version'>;

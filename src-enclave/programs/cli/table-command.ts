@@ -46,12 +46,13 @@ export async function runTableCommand(dataset: string, asked: Invocation): Promi
     );
     expectFreePlace(place);
     await rename(file, out);
-    const { rows, toReview, withheld } = result;
+    const { rows, toReview, withheld, notes } = result;
     print({ dataset, out, ...result }, [
       `Rows saved to ${out}: ${formatCount(rows)}. The file is patient data and is not encrypted.`,
       ...(toReview === 0 ? [] : [`Rows of the dataset that still need review: ${formatCount(toReview)}.`]),
       ...(request.format === 'redcap' ? ['Predictions that need review, and those of a test run, are left out.'] : []),
       ...(withheld.length === 0 ? [] : [`Left out until a data steward signs the dataset: ${withheld.join(', ')}.`]),
+      ...notes.map(({ message }) => `warning: ${message}`),
     ]);
     return exitCodes.ok;
   } catch (error) {

@@ -140,4 +140,15 @@ export const migrations: readonly Migration[] = [
   end;
 `,
   },
+  // The REDCap event and instance of each row that has a record ID (registry/row-values.ts).
+  {
+    version: 14,
+    sql: `
+  create table row_place (dataset text not null, version integer not null, row integer not null, value text not null,
+    person text, stored text, primary key (dataset, version, row)) without rowid;
+  create trigger erase_places after update of state on dataset_version when new.state = 'removed' begin
+    delete from row_place where dataset = new.dataset and version = new.version;
+  end;
+`,
+  },
 ];

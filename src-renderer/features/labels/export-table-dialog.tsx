@@ -3,6 +3,7 @@
 import { useState, type ReactElement } from 'react';
 import {
   isSignedOff,
+  redcapIdNote,
   tableExportFormats,
   valueColumns,
   type FailureRecord,
@@ -11,11 +12,13 @@ import {
 import { Button } from '../../components/button.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { Note } from '../../components/note.tsx';
 import { Select } from '../../components/select.tsx';
 import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
 import { showSavedToast } from '../../app/saved-toast.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { useNoteMessages } from '../dataset-import/problem-messages.ts';
 import { FailureNote } from '../models/failure-text.tsx';
 import type { Review } from './review.ts';
 
@@ -29,6 +32,8 @@ export function ExportTableDialog({ review: { card }, onClose }: ExportTableDial
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const includesText = wantsText && chosen !== 'redcap';
   const isSigned = isSignedOff(card);
+  const messageOf = useNoteMessages();
+  const redcapNote = chosen === 'redcap' ? redcapIdNote(card) : null;
   const save = async (): Promise<void> => {
     setSaving(true);
     try {
@@ -65,6 +70,7 @@ export function ExportTableDialog({ review: { card }, onClose }: ExportTableDial
           value={chosen}
           onChange={setChosen}
         />
+        {redcapNote && !failure && <Note tone="caution">{messageOf(redcapNote)}</Note>}
         <Checkbox
           isSelected={includesText}
           isDisabled={!isSigned || chosen === 'redcap'}

@@ -7,8 +7,8 @@ import { passphrase, prepareStore } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fakeContext } from './support/fake-context.ts';
 
-it('suggests a record ID and exports the table with it, without replacing a file or leaving a partial one', async () => {
-  const [folder, saved] = [temporaryFolder(), temporaryFolder()];
+function commandLine() {
+  const folder = temporaryFolder();
   const file = (name: string): string => join(folder, name);
   const cloister = async (...words: readonly string[]): Promise<string> => {
     const context = fakeContext({ dataRoot: file('home'), environment: { CLOISTER_PASSPHRASE_FILE: file('pass') } });
@@ -17,6 +17,12 @@ it('suggests a record ID and exports the table with it, without replacing a file
   };
   prepareStore(file('home'));
   writeFileSync(file('pass'), passphrase);
+  return { file, cloister };
+}
+
+it('suggests a record ID and exports the table with it, without replacing a file or leaving a partial one', async () => {
+  const { file, cloister } = commandLine();
+  const saved = temporaryFolder();
   writeFileSync(file('answers.json'), JSON.stringify({ ...clinicAnswers, permission: { when: 'later' } }));
   writeClinicLetters(file('letters.csv'));
   expect(await cloister('import', file('letters.csv'), '--print-answers', '--labels', 'a,b')).toContain(
@@ -34,4 +40,27 @@ it('suggests a record ID and exports the table with it, without replacing a file
   expect(await exported('b.xlsx', '--redcap')).toContain('must end in .csv');
   expect(await exported('b.csv', '--redcap', '--texts')).toContain('no column for the texts');
   expect(readdirSync(saved)).toEqual(['a.csv']);
+});
+
+it('suggests the record ID of a REDCap export, and writes no file for REDCap with a letter’s ID', async () => {
+  const { file, cloister } = commandLine();
+  const lines = Array.from(
+    { length: 24 },
+    (_, row) => `${row >> 1},visit_${row % 2}_arm_1,${row},The LVEF was ${20 + row}% today.,${20 + row}`,
+  );
+  writeFileSync(file('events.csv'), ['record_id,redcap_event_name,note_id,letter,lvef', ...lines].join('\n'));
+  expect(await cloister('import', file('events.csv'), '--print-answers')).toContain('"recordId": "record_id"');
+  const importWith = async (recordId: string): Promise<string> => {
+    const fields = { columns: { record_id: 'person', letter: 'text', lvef: 'answer' }, recordId };
+    writeFileSync(file('answers.json'), JSON.stringify({ ...clinicAnswers, fields, permission: { when: 'later' } }));
+    return await cloister('import', file('events.csv'), '--answers', file('answers.json'));
+  };
+  const exported = async () => await cloister('dataset', 'export', 'letters', '--redcap', '--out', file('out.csv'));
+  expect(await importWith('note_id')).toContain('REDCap identifies records by "record_id"');
+  expect(await exported()).toContain('wrong patients');
+  await importWith('record_id');
+  await exported();
+  expect(readFileSync(file('out.csv'), 'utf8').replaceAll('"', '')).toContain(
+    'record_id,redcap_event_name,lvef\r\n0,visit_0_arm_1,20\r\n0,visit_1_arm_1,21\r\n1,',
+  );
 });

@@ -31,6 +31,12 @@ export const formTableNotes = {
     'Kein REDCap-Event hat Werte für alle diese Felder: {{names}}. Wo ein Feld nicht erhoben wurde, wird es als „nicht angegeben“ gelernt, daher wird das Modell Werte übersehen. Trainieren Sie je Event ein Modell mit dessen Feldern.',
   'letters-ordered':
     '„first“ und „last“ richten sich nach den Dateinamen, wobei Zahlen nach ihrem Wert sortiert werden. Ist das nicht die zeitliche Reihenfolge, beginnen Sie jeden Namen mit JJJJ-MM-TT.',
+  'redcap-other-id':
+    'REDCap erkennt Records an „{{wanted}}“, aber die Record-ID dieses Datensatzes ist „{{kept}}“. Importieren Sie die Datei mit „{{wanted}}“ als Record-ID, um für REDCap zu exportieren.',
+  'redcap-unknown-id':
+    'Die Record-ID des Data Dictionary ist „{{wanted}}“, daher lehnt REDCap einen Export mit „{{kept}}“ ab. Benennen Sie diese Spalte nur um, wenn sie dieselben IDs enthält. Sonst überschreibt REDCap die Werte anderer Patienten.',
+  'redcap-id-renamed':
+    'Die Spalte „{{kept}}“ wird für REDCap als „{{wanted}}“ geschrieben. Importieren Sie die Datei nur, wenn es dieselben IDs sind. Sonst überschreibt REDCap die Werte anderer Patienten.',
   'redcap-places':
     'Die REDCap-Datei behält die Spalten {{names}}, daher werden nur Briefe zusammengeführt, die darin übereinstimmen. Entfernen Sie eine Spalte aus der Eingabe, um darüber hinweg zusammenzuführen.',
   'redcap-events-merged':

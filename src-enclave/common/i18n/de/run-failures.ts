@@ -160,6 +160,12 @@ export const runFailures = {
   nothingToExport: 'Noch keine Zeile hat einen Wert, der sich exportieren lässt. Prüfen Sie zuerst einige Zeilen.',
   notForRedcap: '{{why}} Exportieren Sie die Tabelle stattdessen als CSV oder Excel.',
   redcapNeedsIds: 'REDCap braucht Record-IDs, aber {{title}} wurde ohne sie importiert.',
+  redcapOtherId:
+    'REDCap erkennt Records an „{{wanted}}“, aber dieser Datensatz enthält „{{kept}}“, sodass Werte den falschen Patienten zugeordnet würden. Importieren Sie die Datei mit „{{wanted}}“ als Record-ID, oder exportieren Sie die Tabelle als CSV und verknüpfen Sie sie mit Ihrer Datei.',
+  redcapNeedsPlaces:
+    'REDCap braucht Event und Instanz jedes Werts, aber dieser Datensatz enthält keine Rohwerte von {{columns}}. Importieren Sie erneut einen Rohdatenexport aus REDCap, oder exportieren Sie die Tabelle als CSV und verknüpfen Sie sie mit Ihrer Datei.',
+  redcapTwoValues:
+    'REDCap speichert „{{column}}“ einmal für mehrere Briefe eines Records, aber Zeile {{row}} widerspricht einer früheren Zeile ihres Records. Korrigieren Sie eine davon, oder exportieren Sie die Tabelle als CSV.',
   redcapVariable: 'Die Spalte „{{column}}“ ergibt keinen eindeutigen REDCap-Variablennamen.',
   redcapRowWithoutId: 'Zeile {{row}} der Tabelle hat keine Record-ID, die REDCap braucht.',
   redcapSameId:

@@ -30,6 +30,12 @@ export const formTableNotes = {
     'No REDCap event has values of all these fields: {{names}}. Where a field was not collected, it is learned as “not stated”, so the model will miss values. Train one model for each event’s fields.',
   'letters-ordered':
     '“First” and “last” follow the names of the files, with numbers in numerical order. If that is not the order of their dates, begin each name with YYYY-MM-DD.',
+  'redcap-other-id':
+    'REDCap identifies records by "{{wanted}}", but this dataset’s record ID is "{{kept}}". To export it for REDCap, import the file with "{{wanted}}" as the record ID.',
+  'redcap-unknown-id':
+    'The data dictionary’s record ID is "{{wanted}}", so REDCap will reject an export with "{{kept}}". Rename that column only if it has the same IDs. Otherwise, REDCap would overwrite other patients’ values.',
+  'redcap-id-renamed':
+    'The column "{{kept}}" is written as REDCap’s "{{wanted}}". Import the file only if these are the same IDs. Otherwise, REDCap would overwrite other patients’ values.',
   'redcap-places':
     'The REDCap file keeps the columns {{names}}, so only letters that agree in them are merged. Remove a column from the input to merge across it.',
   'redcap-events-merged':

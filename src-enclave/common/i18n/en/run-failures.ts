@@ -146,6 +146,12 @@ export const runFailures = {
   nothingToExport: 'No row has a value that can be exported yet. Review some rows first.',
   notForRedcap: '{{why}} Export it as CSV or Excel instead.',
   redcapNeedsIds: 'REDCap needs record IDs, but {{title}} was imported without them.',
+  redcapOtherId:
+    'REDCap identifies records by "{{wanted}}", but this dataset keeps "{{kept}}", so values would go to the wrong patients. Import the file with "{{wanted}}" as the record ID, or export the table as CSV and join it to your file.',
+  redcapNeedsPlaces:
+    'REDCap needs the event and instance of each value, but this dataset has no raw values of {{columns}}. Import a raw REDCap export again, or export the table as CSV and join it to your file.',
+  redcapTwoValues:
+    'REDCap stores "{{column}}" once for several letters of a record, but row {{row}} disagrees with an earlier row of its record. Correct one of them, or export the table as CSV.',
   redcapVariable: 'The table’s column "{{column}}" gives no unique REDCap variable name.',
   redcapRowWithoutId: 'Row {{row}} of the table has no record ID, which REDCap needs.',
   redcapSameId:

@@ -2,6 +2,9 @@
 
 import type { ColumnUse } from './dataset.ts';
 import type { SourceFacts } from './import-facts.ts';
+import { leadingColumns } from './redcap-keys.ts';
+
+export { redcapIdNote } from './redcap-keys.ts';
 
 export const maxRecordIdLength = 200;
 
@@ -14,10 +17,17 @@ const idNames = [
   /^(?:(?:row|study|case)[_ .-]?)?id$/i,
 ];
 
-/** Suggests a column that is named like an ID and has a different value in every sampled row. */
+/**
+ * Suggests a column that is named like an ID and has a different value in every sampled row. In a REDCap export with events or instances,
+ * it suggests the project's record ID although that repeats, because values can be imported into REDCap only with it.
+ */
 export function suggestRecordId({ columns }: Pick<SourceFacts, 'columns'>): string | undefined {
-  const unique = columns.filter(
-    ({ filled, distinct, averageCharacters }) => filled > 0 && distinct === filled && averageCharacters <= 64,
+  const named = idNames.flatMap((pattern) =>
+    columns.filter(
+      ({ name, filled, averageCharacters }) => pattern.test(name) && filled > 0 && averageCharacters <= 64,
+    ),
   );
-  return idNames.flatMap((pattern) => unique.filter(({ name }) => pattern.test(name)))[0]?.name;
+  const leading = leadingColumns(columns);
+  return (named.find(({ name }) => leading.includes(name)) ?? named.find(({ filled, distinct }) => distinct === filled))
+    ?.name;
 }

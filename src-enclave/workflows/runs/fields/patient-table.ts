@@ -9,6 +9,7 @@ import { findColumn } from '../../../data/readers/column-names.ts';
 import { fieldFailure, type Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { formMessages } from '../../../common/i18n/form-messages.ts';
 import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
+import { variableOf } from '../../../common/schemas/datasets/redcap-keys.ts';
 import type { ResultLanguage } from '../../../common/i18n/result-numbers.ts';
 import type { NewRow, Survey } from '../predict/new-rows.ts';
 import type { Cell, TableWriter } from '../predict/table-formats.ts';
@@ -99,10 +100,13 @@ export function patientNotes(
   form: Form,
   { rules, recordId, project }: PatientOptions,
   origins: Survey['origins'],
+  idColumn: string | null = null,
 ): readonly DataNote[] {
+  const isRenamed = recordId !== null && idColumn !== null && variableOf(idColumn) !== variableOf(recordId);
   const [first] = origins.values();
   const isByName = first?.file !== undefined && rules.some((rule) => rule === 'first' || rule === 'last');
   return [
+    ...(isRenamed ? [noteOf('redcap-id-renamed', { kept: idColumn, wanted: recordId })] : []),
     ...(isByName ? [noteOf('letters-ordered')] : []),
     ...(recordId === null ? [] : redcapNotes(project ?? form, [...(first?.place.keys() ?? [])])),
   ];

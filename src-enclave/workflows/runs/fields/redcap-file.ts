@@ -68,7 +68,7 @@ export async function projectForm({ fields }: Form, schema: string): Promise<For
   return { ...form, fields: fitted };
 }
 
-const isRaw = (head: string): boolean => head.startsWith('redcap_');
+export const isRaw = (head: string): boolean => head.startsWith('redcap_');
 
 /** Returns the event and instance to which a letter's value belongs. A field on another instrument does not repeat with the letter. */
 export function placeOfField({ instrument }: Field, place: ReadonlyMap<string, string> = new Map()): readonly string[] {

@@ -68,7 +68,10 @@ export async function planPrediction(
   if (request.patients && survey.firstWithoutId !== null)
     throw failureFor('data-invalid', 'rowWithoutId', { row: String(survey.firstWithoutId), name: nameOf(request) });
   expectRoom(survey.rows, request);
-  const merging = model.form && request.patients ? patientNotes(model.form, request.patients, survey.origins) : [];
+  const merging =
+    model.form && request.patients
+      ? patientNotes(model.form, request.patients, survey.origins, request.columns.id)
+      : [];
   return { ...request, model, survey: { ...survey, notes: [...survey.notes, ...merging] } };
 }
 

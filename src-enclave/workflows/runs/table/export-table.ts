@@ -9,6 +9,7 @@ import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import type { LabelExport } from '../../../common/ipc/label-calls.ts';
 import { needsReview, valueColumns } from '../../../common/schemas/datasets/dataset-table.ts';
 import { isSignedOff } from '../../../common/schemas/datasets/dataset.ts';
+import { redcapIdNote } from '../../../common/schemas/datasets/redcap-keys.ts';
 import { hasPair, specOf } from '../../../common/schemas/tasks/index.ts';
 import { messagesOf } from '../../../common/i18n/sentence.ts';
 import { SecondLabels } from '../../../data/registry/second-labels.ts';
@@ -75,13 +76,15 @@ function plainLines(columns: readonly Column[], { start, line, pack }: TableWrit
   const heads = columns.map(([head], at) =>
     columns.findIndex(([other]) => other === head) < at ? `${head} (Cloister)` : head,
   );
-  const lineOf = (row: JoinedRow): string => {
-    const cells = columns.map(([, cell]) => cell(row));
-    if (pack !== null && cells.some((cell) => String(cell).length > maxCellLength))
-      throw tooLarge(phrase('cellTooLong', { row: String(row.sourceRow ?? row.row + 1) }));
-    return line(cells);
-  };
-  return { header: start + line(heads), lineOf };
+  async function* linesOf(rows: AsyncIterable<JoinedRow>) {
+    for await (const row of rows) {
+      const cells = columns.map(([, cell]) => cell(row));
+      if (pack !== null && cells.some((cell) => String(cell).length > maxCellLength))
+        throw tooLarge(phrase('cellTooLong', { row: String(row.sourceRow ?? row.row + 1) }));
+      yield { text: line(cells), hasPrediction: row.predicted !== null };
+    }
+  }
+  return { header: start + line(heads), linesOf };
 }
 
 /**
@@ -98,19 +101,24 @@ export async function exportTable(table: DatasetTable, request: Request, working
   const all = valueColumns(table.card);
   const values = all.flatMap(({ isText }, at) => (isSigned || !isText ? [at] : []));
   const writer = tableWriter(format === 'xlsx' ? 'xlsx' : 'csv', language);
-  const { header, lineOf } =
+  const { header, linesOf } =
     format === 'redcap' ? redcapLines(table, values) : plainLines(columnsOf(table, values, request), writer);
   const model = table.model();
-  let [rows, predictions, toReview] = [0, 0, 0];
+  let rows = 0;
+  let predictions = 0;
+  let toReview = 0;
+  async function* countedRows(): AsyncGenerator<JoinedRow> {
+    for await (const row of table.rows()) {
+      if (needsReview(row.status)) toReview++;
+      yield row;
+    }
+  }
   async function* lines(): AsyncGenerator<string> {
     yield header;
-    for await (const row of table.rows()) {
-      const line = lineOf(row);
-      if (needsReview(row.status)) toReview++;
-      if (line === '') continue;
+    for await (const { text, hasPrediction } of linesOf(countedRows())) {
       if (++rows >= writer.maxLines) throw tooLarge(phrase('tooManyLines'));
-      if (row.predicted !== null && (format !== 'redcap' || row.human === null)) predictions++;
-      yield line;
+      if (hasPrediction) predictions++;
+      yield text;
     }
   }
   const linesFile = join(working, writer.linesFile);
@@ -144,6 +152,7 @@ export async function exportTable(table: DatasetTable, request: Request, working
     file,
     rows,
     toReview,
+    notes: [format === 'redcap' ? redcapIdNote(table.card) : null].filter((note) => note !== null),
     withheld: all.flatMap(({ name }, at) => (values.includes(at) ? [] : [name ?? 'value'])),
   };
 }
