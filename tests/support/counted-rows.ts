@@ -46,3 +46,15 @@ export const judged = (counted: Counted, rows: readonly ScoredRow[]): Judgement 
 
 export const countsOfRows = (counted: Counted, rows: readonly ScoredRow[]): Uint32Array =>
   testCounts(counted, { texts: rows.map(({ text }) => text), lossRows: rows.length }, { model: judged(counted, rows) });
+
+/** Returns rows of which the first `positives` have the second label. The model misses six of those, and flags two of the others. */
+export function binaryRows(positives: number, count: number): ScoredRow[] {
+  return Array.from({ length: count }, (_, at) => ({
+    text: {
+      ids: new Int32Array(6),
+      typeIds: new Int32Array(6),
+      target: { kind: 'class', label: Number(at < positives) },
+    },
+    logits: [0, at >= 6 && at < positives + 2 ? 2 : -1],
+  }));
+}

@@ -25,9 +25,12 @@ export function packFiles(files: ReadonlyMap<string, Uint8Array>): NamedTensors 
   );
 }
 
-export function unpackFiles(tensors: NamedTensors): ReadonlyMap<string, Uint8Array> {
+export function unpackFiles(
+  tensors: NamedTensors,
+  names: readonly (typeof modelFileNames)[number][] = modelFileNames,
+): ReadonlyMap<string, Uint8Array> {
   return new Map(
-    modelFileNames.flatMap((name) => {
+    names.flatMap((name) => {
       const values = tensors.get(name)?.values;
       if (values === undefined) return [];
       const padded = Buffer.alloc(3 * values.length);

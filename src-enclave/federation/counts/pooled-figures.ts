@@ -22,6 +22,7 @@ function aurocOf({ histograms }: ReadCounts, needsAll: boolean): Part {
   return { auroc: meanOf(areas.map(({ area }) => area)), aurocError: meanOf(areas.map(({ error }) => error)) };
 }
 
+/** The positive label is provisional: the server reports all results for that of the study (`countForLabel`). */
 function ofTwoLabels({ sum, byLabel, histograms: [histogram] }: ReadCounts): Part {
   const place = findingLabel(
     byLabel.map(({ label }) => label),

@@ -24,6 +24,8 @@ import { renderOnServer } from '../../common/i18n/server-messages.ts';
 import type { DurableRounds } from './durable-rounds.ts';
 import type { StudyDatabase } from './study-database.ts';
 import { withHospitalNames } from '../../common/i18n/hospital-names.ts';
+import { countForLabel } from '../../common/schemas/study/positive-label.ts';
+import { positiveLabelOf } from '../counts/model-label.ts';
 
 const names = z.array(z.string());
 const keptSchema = z.object({
@@ -230,7 +232,12 @@ export class StudyCounts {
 
   #viewOf(topic: CountTopic, sum: CountSum): CountView {
     const { training } = this.#kept;
-    const view = { ...sum.view(), ...((topic === 'feasibility' || training === 'called-off') && { training }) };
+    const model = this.#model;
+    const positive = model ? positiveLabelOf(this.#options.terms.recipe.labels, model.adapter) : undefined;
+    const view = {
+      ...countForLabel(sum.view(), positive),
+      ...((topic === 'feasibility' || training === 'called-off') && { training }),
+    };
     return this.#isDue(topic) ? view : { ...view, state: 'later', awaited: [] };
   }
 

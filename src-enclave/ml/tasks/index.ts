@@ -3,13 +3,15 @@
 import type { Example } from '../../data/rows/task-data.ts';
 import type { ModelConfig } from '../model/config.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
-import type { Task } from '../../common/schemas/tasks/index.ts';
+import { type Task, specOf } from '../../common/schemas/tasks/index.ts';
 import type { EncodeOptions, FreshText } from '../training/batching/encode.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
 import type { TaskKind } from './task-kind.ts';
 import { fields } from './fields/index.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { logitKinds } from './heads.ts';
+import { positiveByName } from '../../common/schemas/study/positive-label.ts';
+import { singleLabelEvaluator } from './single-label/evaluator.ts';
 
 const kinds: Readonly<Record<Task, TaskKind>> = { ...logitKinds, fields };
 
@@ -18,6 +20,13 @@ export const kindOf = (task: Task): TaskKind => kinds[task];
 type Evaluated = { readonly task: Task; readonly labels: readonly string[]; readonly form?: Form | undefined };
 
 export const evaluatorOf = ({ task, labels, form }: Evaluated): Evaluator => kinds[task].evaluator(labels, form);
+
+/** Returns the evaluator for a study's model, whose positive label is the same at every hospital. */
+export function studyEvaluatorOf(evaluated: Evaluated): Evaluator {
+  const { task, labels } = evaluated;
+  const isBinary = specOf(task).target.kind === 'class' && labels.length === 2;
+  return isBinary ? singleLabelEvaluator(labels, positiveByName(labels)) : evaluatorOf(evaluated);
+}
 
 /** Encodes the examples, and also returns how many were truncated. @throws Failure data-invalid, model-unsupported. */
 export function encodeExamples(

@@ -30,7 +30,7 @@ import { textsSha256, type EncodedText } from '../../ml/training/batching/encode
 import { openSession } from '../../ml/training/activations/activation-cache.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
 import { promptNotes } from '../../ml/tasks/generation/prompt-notes.ts';
-import { evaluatorOf } from '../../ml/tasks/index.ts';
+import { studyEvaluatorOf } from '../../ml/tasks/index.ts';
 import type { Evaluator } from '../../ml/training/evaluation/evaluation.ts';
 import { validationShare } from '../../federation/local/linear-sums.ts';
 import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
@@ -295,7 +295,7 @@ async function rowsFor(
     test: encoded.test.texts,
     leaked: job.evaluatesShared && !job.validates ? (await leakageOf(dataset)).inTest() : noLeakedRows,
     labels: dataset.labels,
-    evaluator: evaluatorOf(dataset),
+    evaluator: studyEvaluatorOf(dataset),
     rowCounts: rowCounts(examples, asked.length),
     inputsSha256,
     masking: dataset.masking,

@@ -8,7 +8,7 @@ import { openJournal, type Journal } from '../../common/base/journal.ts';
 import { createExecutor, resolveComputing } from '../../ml/engine/choose-engine.ts';
 import { flatParameters, splitParameters } from '../../ml/engine/parameter-layout.ts';
 import { weightSource } from '../../ml/model/weights/weight-source.ts';
-import { withoutDetails } from '../../common/schemas/results/case-figures.ts';
+import { withoutDetails, withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
 import { asTrained, type Decision } from '../../common/schemas/results/decision.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
@@ -174,7 +174,7 @@ export async function compareWithLocalOnly(
       const compared: HospitalEvent = {
         kind: 'compared',
         together: withoutDetails(together.metrics),
-        alone: { ...withoutDetails(alone.metrics), ...beside },
+        alone: { ...withPositiveLabel(withoutDetails(alone.metrics), together.metrics.finding?.label), ...beside },
         ...(terms.recipe.privacy === undefined ? {} : { hiding: terms.recipe.privacy }),
       };
       const atMs = Date.now();

@@ -36,8 +36,13 @@ export async function ownDecision(
 }
 
 /** Returns the saved decision if it is the fitted one, perhaps with a threshold that the user has moved since. */
-export const withMovedThreshold = (fitted: Decision | null, saved: Decision | null): Decision | null =>
-  saved?.finding && isDeepStrictEqual(saved.finding.points, fitted?.finding?.points) ? saved : fitted;
+export function withMovedThreshold(fitted: Decision | null, saved: Decision | null): Decision | null {
+  if (!saved?.finding || !fitted?.finding) return fitted;
+  if (saved.finding.label === fitted.finding.label)
+    return isDeepStrictEqual(saved.finding.points, fitted.finding.points) ? saved : fitted;
+  // Up to release 0.3.0, the same fit could be stated for the other label. It is replaced unless the user has moved its threshold.
+  return saved.scale === fitted.scale && saved.finding.threshold !== saved.finding.fitted ? saved : fitted;
+}
 
 /** Scores the text that a generative model produces for this hospital's test rows. */
 export async function answersOf(

@@ -27,6 +27,7 @@ import { isCalledOff, pendingCount, type CountView } from '../../common/schemas/
 import { sayCountStatus } from '../../common/i18n/count-messages.ts';
 import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
 import { withExactCounts } from '../../common/schemas/results/result-model.ts';
+import { withOnePositiveLabel } from '../../common/schemas/study/positive-label.ts';
 
 /**
  * The polling interval is `ofAnswer` times the server's last response time, within these limits. A large study takes longer to describe,
@@ -69,7 +70,7 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
   try {
     const end = (await results?.end()) ?? null;
     if (end !== null && results !== null) {
-      const view = withInvited(withExactCounts(folder.terms, end), folder);
+      const view = withInvited(corrected(folder, end), folder);
       surroundings.tell({ kind: 'view', view });
       surroundings.tell({ kind: 'reported', file: await results.keepEnd(end) });
       if (isOver(view)) return;
@@ -95,6 +96,11 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
   } finally {
     await results?.close();
   }
+}
+
+/** Removes inexact row counts from the server's view, and gives its results one positive label even if the server is of an earlier release. */
+function corrected({ terms }: OfficeFolder, view: OfficeView): OfficeView {
+  return { ...withExactCounts(terms, view), ...(view.counts && { counts: withOnePositiveLabel(view.counts) }) };
 }
 
 /** Adds to the server's view the validators that were invited later and have not connected to it yet. */
@@ -172,7 +178,7 @@ class Conversation {
     for (;;) {
       while (orders.length > 0) await this.#applyOrder(await orders.next(signal));
       const askedAtMs = performance.now();
-      const told = withExactCounts(this.#folder.terms, await this.#link.view());
+      const told = corrected(this.#folder, await this.#link.view());
       const view = withInvited(told, this.#folder);
       const answerMs = performance.now() - askedAtMs;
       this.#show(view);

@@ -27,6 +27,8 @@ import {
   resultOfOffice,
   type ResultModel,
 } from '../../common/schemas/results/result-model.ts';
+import { countForLabel, withOnePositiveLabel } from '../../common/schemas/study/positive-label.ts';
+import { withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
 
 /** What a study office stores for its report when the study ends. */
 export const officeSourceSchema = z.object({
@@ -133,7 +135,7 @@ export function factsOfOffice({ terms, view, threshold }: OfficeSource): PaperFa
     terms,
     threshold,
     result: resultOfOffice(terms, view),
-    counts: view.counts ?? [],
+    counts: withOnePositiveLabel(view.counts ?? []),
     hospitals: view.hospitals.filter(({ state }) => state !== 'invited'),
     invited: view.hospitals.length,
   });
@@ -154,16 +156,18 @@ export function factsOfHospital(
     ...terms.hospitals.map((name) => ({ hospital: name })),
     ...(terms.counts?.validators ?? []).map((name) => ({ hospital: name, validates: true })),
   ];
+  // Results that release 0.3.0 stored may each have another positive label.
+  const positive = result.test?.finding?.label;
   const facts = factsOf({
     terms,
     threshold: null,
     result,
-    counts: progress.counts,
+    counts: progress.counts.map((count) => countForLabel(count, positive)),
     hospitals: named.some((one) => one.hospital === hospital) ? named : [...named, { hospital, validates }],
     invited: null,
   });
   const [{ training }, { test: model, localOnly, rows }] = [facts, result];
-  const alone = localOnly === null ? [] : [{ name: 'alone', figures: localOnly } as const];
+  const alone = localOnly === null ? [] : [{ name: 'alone', figures: withPositiveLabel(localOnly, positive) } as const];
   const own = model && { model, others: isPrivate ? [] : [...simplerModelsOf(model), ...alone] };
   return {
     ...facts,

@@ -236,6 +236,7 @@ export function hospitalBlocks({ facts: { study }, wording, exhibits }: Writing)
     ...columns.map((one) => measureText(one, figures, wording) ?? '–'),
   ]);
   const note = paragraphOf(
+    first.figures.finding && say.notes.binary({ label: first.figures.finding.label }),
     unnamed > 0 && say.notes.unnamed({ hospitals: unnamed }),
     suppression,
     cells.some((row) => row.includes('–')) && say.notes.missing,

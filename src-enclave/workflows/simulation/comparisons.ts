@@ -19,6 +19,7 @@ import { Trainer } from '../../ml/training/trainer.ts';
 import { evaluationEvent } from './measured.ts';
 import type { TimedStep } from '../../ml/training/resumable-training.ts';
 import { linearForm } from '../../common/options/reading.ts';
+import { withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
 
 type Party = {
   readonly setting: Setting;
@@ -86,7 +87,10 @@ export async function* localOnlyBaselines(
       alreadyReportedSteps,
     } as const;
     const { evaluation, said } = yield* trainAndTest(context, options, party);
-    const metrics = { ...evaluation.metrics, ...besideShared(said, shared) };
+    const metrics = {
+      ...withPositiveLabel(evaluation.metrics, shared.metrics.finding?.label),
+      ...besideShared(said, shared),
+    };
     yield* context.emit(evaluationEvent('localOnly', hospital, null, 'test', { ...evaluation, metrics }));
     state.results.localOnly.push(metrics);
     state.progress = null;

@@ -18,7 +18,7 @@ import {
   type CountMessage,
 } from '../../../src-enclave/common/wire/count-messages.ts';
 import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
-import { countsOfRows, judged, madeUpRows } from '../../support/counted-rows.ts';
+import { binaryRows, countsOfRows, judged, madeUpRows } from '../../support/counted-rows.ts';
 import { openGate } from '../../support/federation/open-gate.ts';
 import { simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -142,6 +142,21 @@ describe('the feasibility', () => {
 });
 
 describe('figures', () => {
+  it('have one positive label, however common it is at a hospital or in the sum', async () => {
+    const { add, count, terms } = study(validating);
+    const positives = [7, 57, 58, 59];
+    const countsAt = (at: number) => countsOfRows(terms.recipe, binaryRows(positives[at] ?? 0, 60));
+    await Promise.all(
+      hospitals.map((name, at) => add(name, 60, { counts: countsAt(at), allowsIndividualResults: true })),
+    );
+    await expect.poll(() => count()?.byHospital.length).toBe(4);
+    const label = terms.recipe.labels[1];
+    expect(count()?.pooled?.model.finding).toMatchObject({ label, cases: 181 });
+    expect(count()?.byHospital.map(({ pooled }) => pooled.model.finding)).toMatchObject(
+      positives.map((cases) => ({ label, cases, found: cases - 6, falseAlarms: Math.min(2, 60 - cases) })),
+    );
+  });
+
   it('are given up at the office’s deadline if too few hospitals have come', async () => {
     const { add, count, order, sent } = study(validating);
     const added = [add('ash', 10), add('birch', 20)];

@@ -50,6 +50,17 @@ export function casesIn(
   });
 }
 
+/** States binary metrics for `label`. If they were for the other label, its curves and threshold choices no longer apply and are left out. */
+export function withPositiveLabel<Own extends Pick<Metrics, 'finding'>>(metrics: Own, label: string | undefined): Own {
+  if (metrics.finding === undefined || label === undefined || metrics.finding.label === label) return metrics;
+  const { cases, others, found, falseAlarms, threshold } = metrics.finding;
+  const counts = { label, cases: others, others: cases, found: others - falseAlarms, falseAlarms: cases - found };
+  return {
+    ...metrics,
+    finding: { ...caseFigures(counts), ...(threshold !== undefined && { threshold: 1 - threshold }) },
+  };
+}
+
 /** Fills in the metrics that can be derived from the confusion matrix, because runs from older versions stored only the matrix. */
 export function withConfusion(metrics: Metrics, confusion: Confusion | null | undefined): Metrics {
   if (confusion === null || confusion === undefined || metrics.mostGiven !== undefined) return metrics;

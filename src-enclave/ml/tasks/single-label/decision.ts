@@ -176,17 +176,33 @@ function ranksAboveChance(rows: Histogram): boolean {
   return pairsWonBy(true) > pairsWonBy(false);
 }
 
+/** Returns the same rows as scored for the other of two labels. */
+const mirrored = (rows: Histogram): Histogram =>
+  rows.map((bin) => ({ ...bin, score: -bin.score, isCase: !bin.isCase }));
+
+/** @param calibrated The rows with the calibrated log-odds of `label`. */
+function decisionRule(label: number, shift: number, threshold: number, calibrated: Histogram): Decision['finding'] {
+  const cases = sumOver(calibrated, ({ isCase }) => Number(isCase));
+  const points = operatingPoints(calibrated, cases, threshold);
+  return { label, shift, threshold, fitted: threshold, cases, points, steps: percentSteps(calibrated, threshold) };
+}
+
 /**
  * Fits the calibration and the threshold of a binary task. Returns null if there are too few rows or positives.
  * @param scored The class that the histogram's scores and positives refer to.
+ * @param positive The label to state the rule for, if a study fixes it. It changes neither the probabilities nor the predictions.
  */
-export function fitHistogram(histogram: Histogram, scored: number, labels: readonly string[]): Decision | null {
+export function fitHistogram(
+  histogram: Histogram,
+  scored: number,
+  labels: readonly string[],
+  positive?: number,
+): Decision | null {
   const counts = labels.map((_, label) => sumOver(histogram, ({ isCase }) => Number(isCase === (label === scored))));
   const [label, heldOut] = [findingLabel(labels, counts), sumOf(counts)];
   if (heldOut < minRows || Math.min(...counts) < minCases) return null;
   const cases = at(counts, label);
-  const rows =
-    label === scored ? histogram : histogram.map((bin) => ({ ...bin, score: -bin.score, isCase: !bin.isCase }));
+  const rows = label === scored ? histogram : mirrored(histogram);
   const isRare = cases < rareBelow * heldOut;
   const temperature = (): number =>
     temperatureScale(
@@ -198,14 +214,11 @@ export function fitHistogram(histogram: Histogram, scored: number, labels: reado
   const calibrated = rows.map((bin) => ({ ...bin, score: scale * bin.score + shift }));
   // If the model ranks no better than chance, the best F1 comes from predicting every row as positive, so 0.5 is used instead.
   const threshold = isRare && ranksAboveChance(rows) ? sigmoid(bestCut(calibrated, cases)) : 0.5;
-  const points = operatingPoints(calibrated, cases, threshold);
-  const steps = percentSteps(calibrated, threshold);
-  return {
-    schema: 1,
-    rows: heldOut,
-    scale,
-    finding: { label, shift, threshold, fitted: threshold, cases, points, steps },
-  };
+  const finding =
+    positive === undefined || positive === label
+      ? decisionRule(label, shift, threshold, calibrated)
+      : decisionRule(positive, -shift, 1 - threshold, mirrored(calibrated));
+  return { schema: 1, rows: heldOut, scale, finding };
 }
 
 /**
@@ -217,6 +230,7 @@ export function fitDecision(
   logits: readonly ArrayLike<number>[],
   truth: readonly number[],
   labels: readonly string[],
+  positive?: number,
 ): Decision | null {
   if (logits.length !== truth.length) throw new RangeError('there must be logits for each row');
   if (labels.length < 2 || truth.length < minRows) return null;
@@ -224,5 +238,5 @@ export function fitDecision(
   if (labels.length > 2)
     return { schema: 1, rows: truth.length, scale: temperatureScale(logits, truth), finding: null };
   const rows = logits.map((row, index) => ({ score: at(row, 1) - at(row, 0), isCase: truth[index] === 1, rows: 1 }));
-  return fitHistogram(rows, 1, labels);
+  return fitHistogram(rows, 1, labels, positive);
 }

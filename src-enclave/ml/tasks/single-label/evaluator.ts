@@ -23,14 +23,19 @@ function findingIn(
   probabilities: readonly Float64Array[],
   truth: readonly number[],
   decision: Decision | null,
+  positive: number | undefined,
 ): CaseFigures {
-  const figures = casesIn(confusion, decision?.finding?.label);
+  const figures = casesIn(confusion, decision?.finding?.label ?? positive);
   const label = confusion.labels.indexOf(figures.label);
   const rows = probabilities.map((ofText, row) => ({ probability: ofText[label] ?? 0, isCase: truth[row] === label }));
   return { ...figures, ...findingCurves(rows, decision) };
 }
 
-/** Computes the metrics from one list of logits per text. @throws RangeError if there are no texts. */
+/**
+ * Computes the metrics from one list of logits per text.
+ * @param positive The positive label of a model without a decision rule. By default it is inferred from these texts.
+ * @throws RangeError if there are no texts.
+ */
 export function judgeLogits(
   logits: readonly ArrayLike<number>[],
   texts: readonly EncodedText[],
@@ -38,6 +43,7 @@ export function judgeLogits(
   decision: Decision | null,
   loss = logits.reduce((sum, row, at) => sum + crossEntropy(row, classOf(expectDefined(texts[at], 'text'))), 0) /
     texts.length,
+  positive?: number,
 ): Judgement {
   const decided = logits.map((row) => decide(row, decision));
   const probabilities = decided.map((one) => one.probabilities);
@@ -66,7 +72,7 @@ export function judgeLogits(
     brier,
     ...confidentPredictions(answered),
     ...byGroup(answered),
-    ...(labels.length === 2 ? { finding: findingIn(matrix, probabilities, truth, decision) } : {}),
+    ...(labels.length === 2 ? { finding: findingIn(matrix, probabilities, truth, decision, positive) } : {}),
     ...unreadOf(texts),
   };
   return {
@@ -78,9 +84,10 @@ export function judgeLogits(
   };
 }
 
-export const singleLabelEvaluator = (labels: readonly string[]): Evaluator => ({
+/** @param positive The positive label of two, if it must not depend on how common each is. A model's own decision rule overrides it. */
+export const singleLabelEvaluator = (labels: readonly string[], positive?: number): Evaluator => ({
   labels,
-  judge: (logits, texts, decision, loss) => judgeLogits(logits, texts, labels, decision, loss),
-  fitDecision: (logits, texts) => fitDecision(logits, texts.map(classOf), labels),
-  fitHistograms: ([histogram = []], positive) => fitHistogram(histogram, positive ?? 1, labels),
+  judge: (logits, texts, decision, loss) => judgeLogits(logits, texts, labels, decision, loss, positive),
+  fitDecision: (logits, texts) => fitDecision(logits, texts.map(classOf), labels, positive),
+  fitHistograms: ([histogram = []], scored) => fitHistogram(histogram, scored ?? 1, labels),
 });

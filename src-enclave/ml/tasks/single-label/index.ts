@@ -23,7 +23,7 @@ export const singleLabel: TaskKind = {
   encode: (example, ...reader) => encodeLabelled(example, ...reader, classTarget(example.label ?? 0)),
   anyTarget: () => classTarget(0),
   head: newClassifier,
-  evaluator: singleLabelEvaluator,
+  evaluator: (labels) => singleLabelEvaluator(labels),
   predict: async (model, batch, signal) => {
     const { session, parameters, task, labels, decision } = model;
     const texts = batch.map(({ encoded }) => encoded);

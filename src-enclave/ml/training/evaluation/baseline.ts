@@ -1,7 +1,7 @@
 // The word-count baseline that a result is compared with: TF-IDF and logistic regression with its own threshold, evaluated on the model's
 // test set. The baseline of a generative extractor is the linear extractor.
 
-import { withoutDetails, casesIn } from '../../../common/schemas/results/case-figures.ts';
+import { withoutDetails, withPositiveLabel } from '../../../common/schemas/results/case-figures.ts';
 import type { Metrics } from '../../../common/schemas/results/metrics.ts';
 import { isForManyLabels, revisionFor } from '../../../common/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
@@ -32,10 +32,8 @@ export function besideWords(
   { test, evaluator: { labels } }: Omit<Rows, 'train'>,
 ): Metrics {
   if (metrics.form && words.metrics.form) return { ...metrics, form: besideLinear(metrics.form, words.metrics.form) };
-  const { accuracy = 0, microF1, macroF1 = 0, auroc = null, finding: own } = withoutDetails(words.metrics);
-  const sought = metrics.finding?.label;
-  const isSame = sought === undefined || sought === own?.label || words.confusion === null;
-  const finding = isSame ? own : casesIn(words.confusion, labels.indexOf(sought));
+  const ofBaseline = withPositiveLabel(withoutDetails(words.metrics), metrics.finding?.label);
+  const { accuracy = 0, microF1, macroF1 = 0, auroc = null, finding } = ofBaseline;
   const paired = pairedWith({ labels, truth: test.map(classOf), said, metrics }, words.said);
   return {
     ...metrics,

@@ -6,7 +6,7 @@ import { Failure } from '../../../common/base/failure.ts';
 import { jsonOrNull } from '../../../common/base/json.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
 import { wordHeadOf, wordTensors } from '../../model/adapters/word-file.ts';
-import { decisionSchema } from '../../../common/schemas/results/decision.ts';
+import { decisionSchema, type Decision } from '../../../common/schemas/results/decision.ts';
 import type { Baseline, CompleteModel } from './fit-linear.ts';
 import { underPrefix, withPrefix } from './sums.ts';
 import { fineTuningSchema, type FineTuning, outcomeFor } from '../../../common/schemas/results/kept-model.ts';
@@ -64,6 +64,12 @@ export const adapterIn = (tensors: NamedTensors): NamedTensors =>
 
 const carriedIn = ({ values }: NamedTensor) =>
   carriedSchema.safeParse(jsonOrNull(Buffer.from(Uint8Array.from(values)).toString())).data;
+
+/** Returns the decision rule of a published model without unpacking the rest, or null if it has none. */
+export function decisionIn(tensors: NamedTensors): Decision | null {
+  const carried = tensors.get(`${modelPrefix}/${decisionName}`);
+  return (carried && carriedIn(carried)?.decision) ?? null;
+}
 
 function partOf(tensors: NamedTensors, classes: number): Part {
   const carried = tensors.get(decisionName);

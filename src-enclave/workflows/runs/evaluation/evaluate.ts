@@ -28,7 +28,7 @@ import { scoreGeneration, textsToAnswer } from './score-generation.ts';
 import { truncatedTextsMessage } from '../plan/run-warnings.ts';
 import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { isTokenHead, classesOf } from '../../../ml/model/model-definition.ts';
-import { evaluatorOf } from '../../../ml/tasks/index.ts';
+import { evaluatorOf, studyEvaluatorOf } from '../../../ml/tasks/index.ts';
 import { leakageOf, noLeakedRows } from '../../../data/rows/leakage/dataset-leakage.ts';
 import { leakageMetrics } from './leakage-result.ts';
 import { openWithRunSplit } from './run-split.ts';
@@ -145,10 +145,11 @@ export async function* evaluate(
     });
     const flat = flatParameters(definition.layout, parameters);
     const session = new ModelSession(definition, executor);
+    const isOfStudy = sidecar?.provenance?.lineage[0].kind === 'study';
     const evaluation = await judgeModel(
       session,
       texts,
-      evaluatorOf(dataset),
+      isOfStudy ? studyEvaluatorOf(dataset) : evaluatorOf(dataset),
       flat,
       options.batch,
       signal,
