@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
 import { gpuProvidersOn } from '../../common/options/gpu-providers.ts';
-import type { Arithmetic } from '../../common/schemas/results/run-events.ts';
+import type { Arithmetic, PreciseArithmetic } from '../../common/schemas/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
 import { fastestGpu, knownGpu, knownGpuTests, type GpuProvider } from './gpu-probe-result.ts';
@@ -15,12 +15,18 @@ import { OnnxExecutor } from './onnx/onnx-executor.ts';
 import { cpuExecutor } from './processor-executor.ts';
 import { agreesWithReference, noWeights } from './self-test.ts';
 import { TfjsExecutor } from './tfjs/tfjs-executor.ts';
+import { MixedExecutor } from './mixed-executor.ts';
 
 /** The engines that `auto` tries, in order. */
 const automatic = ['onnx', 'tfjs'] as const;
 type EngineKind = (typeof automatic)[number] | GpuProvider;
 
-export type Computing = { readonly engine: EngineKind; readonly arithmetic: Arithmetic };
+export type Computing = {
+  readonly engine: EngineKind;
+  readonly arithmetic: Arithmetic;
+  /** If given, `arithmetic` computes only the gradients, and this arithmetic computes everything else. */
+  readonly inferenceArithmetic?: PreciseArithmetic | undefined;
+};
 
 /** The setting for computations that must give the same result on every computer. */
 export const plainComputing: Computing = { engine: 'onnx', arithmetic: 'float32' };
@@ -30,11 +36,16 @@ export const plainComputing: Computing = { engine: 'onnx', arithmetic: 'float32'
  * @param stepBytes The memory that an int16 training step should stay within.
  */
 export function createExecutor(
-  { engine, arithmetic }: Computing,
+  { engine, arithmetic, inferenceArithmetic }: Computing,
   weights: WeightSource,
   threads: number,
   stepBytes?: number,
 ): Executor {
+  if (inferenceArithmetic !== undefined) {
+    const open = (one: Arithmetic): Executor =>
+      createExecutor({ engine, arithmetic: one }, weights, threads, stepBytes);
+    return new MixedExecutor(open(inferenceArithmetic), () => open(arithmetic));
+  }
   if (engine === 'tfjs') return new TfjsExecutor(weights, { threads });
   const plain = (): Executor => new OnnxExecutor(weights, { threads });
   if (engine !== 'onnx') return new FallbackExecutor(new OnnxExecutor(weights, { threads, provider: engine }), plain);
@@ -55,10 +66,10 @@ async function probe(kind: EngineKind): Promise<{ readonly isRight: boolean; rea
   }
 }
 
-export type ComputingChoice = {
+export type ComputingChoice = Pick<Computing, 'inferenceArithmetic'> & {
   readonly engine: EngineKind | 'auto' | 'gpu';
   readonly arithmetic: Arithmetic | 'auto';
-  /** The model store's folder, where the best choices for this computer are cached. */
+  /** The model store's folder, where this computer's self-tests are cached. */
   readonly storeRoot: string;
 };
 
@@ -68,14 +79,19 @@ export type ComputingChoice = {
  * @throws Failure engine-failed, option-invalid.
  */
 export async function resolveComputing(
-  { engine: asked, arithmetic, storeRoot }: ComputingChoice,
+  { engine: asked, arithmetic, inferenceArithmetic, storeRoot }: ComputingChoice,
   suiting: () => Promise<Arithmetic> = async () => 'float32',
 ): Promise<Computing> {
   // An explicit arithmetic implies the CPU. This also keeps a resumed run on the CPU if it started there.
   const graphics = asked === 'auto' && arithmetic === 'auto' ? await knownGpu(storeRoot) : null;
   if (graphics) return { engine: graphics, arithmetic: 'float32' };
   const engine = await resolveEngine(asked, storeRoot);
-  if (engine === 'onnx') return { engine, arithmetic: arithmetic === 'auto' ? await suiting() : arithmetic };
+  if (engine === 'onnx')
+    return {
+      engine,
+      arithmetic: arithmetic === 'auto' ? await suiting() : arithmetic,
+      ...(inferenceArithmetic && { inferenceArithmetic }),
+    };
   if (arithmetic !== 'auto' && arithmetic !== 'float32')
     throw new Failure(
       'option-invalid',

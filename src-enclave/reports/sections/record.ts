@@ -1,6 +1,6 @@
 // Renders what determined the results: the approved plan, warnings, the machine and software versions. This is enough to repeat the run.
 
-import { areEpochsOpen, integerBits, plannedRecipe } from '../../common/schemas/results/run-events.ts';
+import { areEpochsOpen, integerBits, type Arithmetic, plannedRecipe } from '../../common/schemas/results/run-events.ts';
 import { renderNote } from '../../common/i18n/note-messages.ts';
 import { isReadWhole } from '../../common/options/reading.ts';
 import { adapterName } from '../adapter-name.ts';
@@ -27,11 +27,14 @@ const hash = (value: string, { numbers }: RunView): Html => html`<code title="${
 function modelGroup(view: RunView): Html {
   const { plan, numbers } = view;
   const { plan: say } = view.say;
+  const precision = (arithmetic: Arithmetic = 'float32'): string =>
+    arithmetic === 'float32' ? arithmetic : say.integers({ bits: integerBits[arithmetic] });
   return group(say.model, [
     [say.name, plan.model.name],
     [say.family, plan.model.modelType],
     [say.weights, plan.model.weights],
-    [say.arithmetic, plan.arithmetic ? say.integers({ bits: integerBits[plan.arithmetic] }) : 'float32'],
+    [say.arithmetic, precision(plan.arithmetic)],
+    ...(plan.inferenceArithmetic ? [[say.inferenceArithmetic, precision(plan.inferenceArithmetic)] as const] : []),
     [say.parameters, numbers.count(plan.model.parameters)],
     ['SHA-256', hash(plan.model.sha256, view)],
   ]);

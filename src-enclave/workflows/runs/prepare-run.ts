@@ -13,7 +13,7 @@ import { withMaskedSpansNoted } from '../../data/rows/redacted-spans.ts';
 import type { TaskDataset } from '../../data/rows/task-data.ts';
 import { partitionDirichlet, partitionIid, labelsOfRow, rarestLabels } from '../../data/rows/partition.ts';
 import type { Computing } from '../../ml/engine/choose-engine.ts';
-import { computingFor } from './compute/model-computing.ts';
+import { trainingComputing } from './compute/model-computing.ts';
 import type { Executor } from '../../ml/engine/executor.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import { isPromptMethod, type ModelDefinition } from '../../ml/model/model-definition.ts';
@@ -259,12 +259,13 @@ async function prepareWith(
   const textsByHospital = parts && new Map(sites.map(({ id, texts }) => [id, texts]));
 
   const { shielding } = options;
+  const saved = await earlierPlan(options);
   // An accelerator uses its own integer arithmetic, so a shielded run does not choose one here.
-  const computing = await computingFor(
+  const computing = await trainingComputing(
     checkpoint,
     shielding === null ? options : { ...options, arithmetic: 'float32' },
+    options.resume.kind === 'again' ? null : saved,
   );
-  const saved = await earlierPlan(options);
   const data = dataFactsOf(train.texts, sites);
   const open = { ...stated, reading };
   const { recipe: resolved, proposal } = saved
@@ -334,6 +335,7 @@ async function prepareWith(
       ...(ownNoise && { batchSize: Math.max(1, Math.round(ownNoise.sampleRate * ownNoise.people)) }),
     },
     ...(computing.arithmetic === 'float32' ? {} : { arithmetic: computing.arithmetic }),
+    ...(computing.inferenceArithmetic && { inferenceArithmetic: computing.inferenceArithmetic }),
     ...(shielding === null ? {} : { shielding }),
     ...(privacy && { privacy: { ...privacy, ...described?.planned } }),
     federation:

@@ -7,6 +7,8 @@ import {
   computingFor,
   quantisationError,
   chooseArithmetic,
+  chooseInferenceArithmetic,
+  trainingComputing,
 } from '../../../src-enclave/workflows/runs/compute/model-computing.ts';
 import { openNamedModel } from '../../../src-enclave/workflows/runs/run-model.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -68,4 +70,22 @@ it('16 bits are for a model of any size, and come first for one that is held in 
     [0.625, 4],
     [1.25, 4],
   ]);
+});
+
+it('uses int8 only for the gradients of a new run, and lets a resumed run keep its arithmetics', async () => {
+  vi.stubEnv('CLOISTER_CPU_FEATURES', 'avx2,vnni');
+  const choice = { storeRoot: temporaryFolder(), engine: 'auto', arithmetic: 'auto' } as const;
+  const model = await openNamedModel(choice.storeRoot, 'minilm-med');
+  onTestFinished(() => model.close());
+  expect(await trainingComputing(model, choice)).toEqual({
+    engine: 'onnx',
+    arithmetic: 'int8',
+    inferenceArithmetic: 'int16',
+  });
+  // The first plan is that of a run whose GPU is gone, and the second that of an int8 run of 0.3.0.
+  for (const plan of [{}, { arithmetic: 'int8' }, { arithmetic: 'int8', inferenceArithmetic: 'float32' }] as const)
+    expect(await trainingComputing(model, choice, plan)).toEqual({ engine: 'onnx', arithmetic: 'float32', ...plan });
+  const littleMemory = 1e8;
+  expect(await chooseArithmetic(model, choice, undefined, littleMemory)).toBe('int16');
+  expect(await chooseInferenceArithmetic(model, choice, littleMemory)).toBeUndefined();
 });

@@ -204,6 +204,7 @@ export const report = {
     family: 'Architektur',
     weights: 'Gewichte',
     arithmetic: 'Rechengenauigkeit',
+    inferenceArithmetic: 'Rechengenauigkeit im Test',
     integers: 'int{{bits}} in eingefrorenen Schichten, sonst float32',
     parameters: 'Parameter',
     task: 'Aufgabe',

@@ -201,6 +201,7 @@ export const report = {
     family: 'Architecture',
     weights: 'Weights',
     arithmetic: 'Compute precision',
+    inferenceArithmetic: 'Compute precision of the test',
     integers: 'int{{bits}} in frozen layers, float32 elsewhere',
     parameters: 'Parameters',
     task: 'Task',

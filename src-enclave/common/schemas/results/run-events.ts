@@ -86,6 +86,9 @@ export const integerBits: Readonly<Record<Integers, number>> = { int8: 8, int16:
 /** The arithmetic used to multiply by frozen matrices. */
 export const arithmeticSchema = z.enum(['float32', ...integersSchema.options]);
 export type Arithmetic = z.infer<typeof arithmeticSchema>;
+/** The arithmetics whose rounding is fine enough for calibrating, testing and predicting. */
+export const preciseArithmeticSchema = arithmeticSchema.exclude(['int8']);
+export type PreciseArithmetic = z.infer<typeof preciseArithmeticSchema>;
 
 /** The first phase of synchronous training, which trains only the head's `tensors` for `steps` steps at the learning rate `rate`. */
 export const headStepsSchema = z.strictObject({
@@ -179,6 +182,8 @@ export const planSchema = z.object({
   }),
   /** The integer arithmetic for frozen matrices. Absent if everything is computed in float32. */
   arithmetic: integersSchema.optional(),
+  /** The arithmetic of an int8 run for everything except gradients. Absent if the run uses int8 throughout, as all did up to 0.3.0. */
+  inferenceArithmetic: preciseArithmeticSchema.optional(),
   /** The shielding mode. Absent if no accelerator was used. */
   shielding: maskModeSchema.optional(),
   /** Absent if the run does not use differential privacy. */

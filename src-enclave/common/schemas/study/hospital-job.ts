@@ -8,7 +8,7 @@ import { maskStyleSchema } from '../datasets/masking.ts';
 import { wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { membersCodeSchema } from './members.ts';
 import { officeTaskSchema } from './office.ts';
-import { arithmeticSchema, taskSchema } from '../results/run-events.ts';
+import { arithmeticSchema, preciseArithmeticSchema, taskSchema } from '../results/run-events.ts';
 import { weightsSchema } from '../../options/run-options.ts';
 import { encodings, hiddenRowsChoices } from '../datasets/source-kinds.ts';
 import { labelValuesSchema } from '../tasks/multi-label/value-schemas.ts';
@@ -101,6 +101,8 @@ export const hospitalJobSchema = z.strictObject({
   engine: z.enum(['onnx', 'tfjs', ...gpuProviderSchema.options]).optional(),
   /** If absent, the arithmetic that suits this computer is chosen when the hospital begins the study. */
   arithmetic: arithmeticSchema.optional(),
+  /** With int8, the arithmetic for everything except gradients. It is chosen when the hospital begins the study. */
+  inferenceArithmetic: preciseArithmeticSchema.optional(),
   /**
    * True if the parent process runs the model for this one, and so sees its inputs and outputs. It is meant for simulations, whose parent
    * process already has the rows.

@@ -1,28 +1,31 @@
 // Chooses the engine and arithmetic for `evaluate` and `predict`. The test of int8 (model-computing.ts) sees only the base model, but a
-// trained head can amplify its rounding error (docs/decisions/0026-reading-uses-the-arithmetic-of-the-run.md).
+// trained head can amplify its rounding error (docs/decisions/0047-arithmetic-is-chosen-by-rule.md).
 
-import type { Computing } from '../../../ml/engine/choose-engine.ts';
+import { resolveComputing, type Computing } from '../../../ml/engine/choose-engine.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import type { EvaluateOptions } from '../../../common/options/run-options.ts';
 import { readRunPlan } from '../folder/run-folder.ts';
 import { folderAround } from '../provenance/read-lineage.ts';
 import { computingFor } from './model-computing.ts';
+import { isEncoder } from '../../../ml/model/config.ts';
 
 /** A study's result and a copied adapter have no plan beside them. */
-async function isOfInt8Run(adapter: string): Promise<boolean> {
+async function wasTestedInInt8(adapter: string): Promise<boolean> {
   const plan = await readRunPlan(folderAround(adapterFolder(adapter))).catch(() => null);
-  return plan?.arithmetic === 'int8';
+  return plan?.arithmetic === 'int8' && plan.inferenceArithmetic === undefined;
 }
 
 /**
- * Works like `computingFor`, except that `auto` selects int8 for an adapter only if its run was trained and tested in int8.
+ * Works like `computingFor`, except that `auto` selects int8 only for an encoder whose run calibrated and tested it in int8, as runs
+ * did up to 0.3.0.
  * @throws Failure engine-failed, option-invalid.
  */
 export async function inferenceComputing(
   checkpoint: Checkpoint,
-  choice: Pick<EvaluateOptions, 'adapter' | 'storeRoot' | 'engine' | 'arithmetic' | 'threads'>,
+  choice: Pick<EvaluateOptions, 'adapter' | 'storeRoot' | 'engine' | 'arithmetic'>,
 ): Promise<Computing> {
-  const mayUseInt8 = choice.adapter === null || (await isOfInt8Run(choice.adapter));
-  return await computingFor(checkpoint, choice, mayUseInt8 ? undefined : ['int16']);
+  if (choice.adapter !== null && isEncoder(checkpoint.config) && (await wasTestedInInt8(choice.adapter)))
+    return await resolveComputing(choice, async () => 'int8');
+  return await computingFor(checkpoint, choice, ['int16']);
 }

@@ -11,7 +11,13 @@ import { isEncoder } from '../../../ml/model/config.ts';
 import { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { groupingOfFormat, weightBytes } from '../../../ml/model/weights/weight-bytes.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
-import { integersSchema, type Arithmetic, type Integers } from '../../../common/schemas/results/run-events.ts';
+import {
+  integersSchema,
+  type Arithmetic,
+  type Integers,
+  type PreciseArithmetic,
+  type RunPlan,
+} from '../../../common/schemas/results/run-events.ts';
 import { maxStepBytes, programBytes } from '../../../ml/training/batching/step-memory.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
 import { initialParameters } from '../run-model.ts';
@@ -64,10 +70,16 @@ export async function quantisationError(checkpoint: Checkpoint, threads: number)
   return Math.sqrt(moved / apart);
 }
 
+const leavesRoomForStep = (bytes: number, memory: number): boolean =>
+  bytes + Math.min(maxStepBytes, memory / 4) + programBytes <= memory;
+
+/** Training in int8 keeps a second copy of the weights for inference. */
+const fitsTwice = ({ weights }: Checkpoint, inference: PreciseArithmetic, memory: number): boolean =>
+  leavesRoomForStep(weightBytes(weights, 'int8') + weightBytes(weights, inference), memory);
+
 async function suitsInt8(checkpoint: Checkpoint, storeRoot: string, memory: number): Promise<boolean> {
+  if (!fitsTwice(checkpoint, 'float32', memory)) return false;
   if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
-  // The test needs the model to fit into memory in float32.
-  if (weightBytes(checkpoint.weights, 'float32') > memory) return false;
   // The test uses one thread, so that its cached result does not depend on the first run's --threads.
   return await toleratesInt8(storeRoot, checkpoint.sha256(), async () => await quantisationError(checkpoint, 1));
 }
@@ -85,7 +97,7 @@ export async function chooseArithmetic(
   // A model that leaves no room for a step in float32 takes int16, which needs less memory, even where that is slower.
   const inFloat32 = weightBytes(checkpoint.weights, 'float32');
   const inInt16 = weightBytes(checkpoint.weights, 'int16');
-  const isTooLarge = inFloat32 + Math.min(maxStepBytes, memory / 4) + programBytes > memory;
+  const isTooLarge = !leavesRoomForStep(inFloat32, memory);
   if (isTooLarge && inFloat32 > 1.5 * inInt16 && among.includes('int16')) return 'int16';
   // Only int16 generates text fast, and multiplies group-quantised weights without converting them to float32 or quantising them again.
   const isGrouped = [...checkpoint.weights.tensors.values()].some(({ format }) => groupingOfFormat(format) !== null);
@@ -111,4 +123,38 @@ export async function computingFor(
   // If the user asks for ONNX Runtime, int16 is excluded because it would run on a different executor.
   const among = allowed.filter((integers) => choice.engine !== 'onnx' || integers === 'int8');
   return await resolveComputing(choice, async () => await chooseArithmetic(checkpoint, choice, among));
+}
+
+/**
+ * Returns the arithmetic in which an int8 run calibrates and tests its model, which is the one that `predict` selects. It is undefined if
+ * the memory cannot hold a second copy of the weights. `auto` never selects int8 in that case.
+ */
+export async function chooseInferenceArithmetic(
+  checkpoint: Checkpoint,
+  choice: Pick<ComputingChoice, 'storeRoot' | 'engine'>,
+  memory = bufferBytes(),
+): Promise<PreciseArithmetic | undefined> {
+  const isInt16 =
+    choice.engine !== 'onnx' && (await chooseArithmetic(checkpoint, choice, ['int16'], memory)) === 'int16';
+  const arithmetic = isInt16 ? 'int16' : 'float32';
+  return fitsTwice(checkpoint, arithmetic, memory) ? arithmetic : undefined;
+}
+
+/**
+ * Returns the engine and the arithmetics of a training run.
+ * @param resumed The plan of a run that has already begun. Such a run keeps its arithmetics, even if its GPU is gone.
+ * @throws Failure engine-failed, option-invalid.
+ */
+export async function trainingComputing(
+  checkpoint: Checkpoint,
+  choice: ComputingChoice,
+  resumed: Pick<RunPlan, 'arithmetic' | 'inferenceArithmetic'> | null = null,
+): Promise<Computing> {
+  if (resumed !== null) {
+    const { arithmetic = 'float32', inferenceArithmetic } = resumed;
+    return await resolveComputing({ ...choice, inferenceArithmetic }, async () => arithmetic);
+  }
+  const computing = await computingFor(checkpoint, choice);
+  if (computing.arithmetic !== 'int8') return computing;
+  return { ...computing, inferenceArithmetic: await chooseInferenceArithmetic(checkpoint, choice) };
 }

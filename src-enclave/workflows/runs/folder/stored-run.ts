@@ -1,7 +1,7 @@
 // Opens the model of a run that is not currently running, from its journal. It has the adapter of the last completed round, or the final
 // adapter of a centralised run. No training data is read, and the run's folder is not modified.
 
-import { computingFor } from '../compute/model-computing.ts';
+import { trainingComputing } from '../compute/model-computing.ts';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Failure } from '../../../common/base/failure.ts';
@@ -94,7 +94,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
             parameters: shared.adapter,
           };
     executor = createExecutor(
-      await computingFor(checkpoint, options),
+      await trainingComputing(checkpoint, options, plan),
       weightSource(checkpoint.weights),
       options.threads,
     );
