@@ -1,12 +1,17 @@
 // A trained model fills its dataset's table for every task that has a value.
 
+import { readFileSync } from 'node:fs';
+import { parse } from 'csv-parse/sync';
 import { expect, it, onTestFinished } from 'vitest';
 import { hasTarget, taskNames, isGenerative } from '../../src-enclave/common/schemas/tasks/index.ts';
 import { DatasetTable } from '../../src-enclave/data/registry/table/dataset-table.ts';
 import { openPredictor } from '../../src-enclave/workflows/runs/predict/predictor.ts';
+import { predictTexts } from '../../src-enclave/workflows/runs/predict/predict-texts.ts';
+import { exportTable } from '../../src-enclave/workflows/runs/table/export-table.ts';
 import { predictTable } from '../../src-enclave/workflows/runs/table/predict-table.ts';
 import { rowPredictor } from '../../src-enclave/workflows/runs/table/row-predictor.ts';
 import { hospital } from '../support/any-task-hospital.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 it.each(taskNames.filter(hasTarget))(
   'predicts the test rows of the task %s, and trusts none of so few',
@@ -39,6 +44,22 @@ it.each(taskNames.filter(hasTarget))(
       );
       // One word decides the label, which the word features learn even beside a random model.
       expect(table.model()?.right).toBeGreaterThanOrEqual(isLinear ? 10 : 0);
+      if (!isLinear || task === 'fields') return;
+
+      const { file } = await exportTable(
+        table,
+        { format: 'csv', language: 'en', includesText: true },
+        temporaryFolder(),
+      );
+      const lines = parse<Record<string, string>>(readFileSync(file), { bom: true, columns: true });
+      const row = lines.findIndex(({ set }) => set === 'test');
+      const { first, second } = await table.get(row);
+      const [direct] = await predictTexts(model, [{ text: first, pair: second }]);
+      const probabilities = direct !== undefined && 'probabilities' in direct ? direct.probabilities : [];
+      expect(model.labels.map((label) => Number(lines[row]?.[`p(${label})`]))).toEqual(
+        probabilities.map((probability) => expect.closeTo(probability, 3)),
+      );
+      expect(lines[row]?.['passage']).toBe(direct?.kind === 'label' ? direct.passage.text : undefined);
     });
   },
 );

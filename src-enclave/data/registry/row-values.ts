@@ -6,7 +6,7 @@ import type { RowValue } from '../import/build-content.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 
-const tables = ['row_id', 'row_place', 'row_prediction'] as const;
+const tables = ['row_id', 'row_place', 'row_prediction', 'row_detail'] as const;
 type Table = (typeof tables)[number];
 type Store = Pick<Vault, 'database'>;
 type Version = Pick<DatasetCard, 'dataset' | 'version'>;

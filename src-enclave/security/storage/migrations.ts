@@ -151,4 +151,15 @@ export const migrations: readonly Migration[] = [
   end;
 `,
   },
+  // The probabilities, passage and notes of each prediction in a table (registry/table/stored-predictions.ts).
+  {
+    version: 15,
+    sql: `
+  create table row_detail (dataset text not null, version integer not null, row integer not null, value text not null,
+    person text, stored text, primary key (dataset, version, row)) without rowid;
+  create trigger erase_details after update of state on dataset_version when new.state = 'removed' begin
+    delete from row_detail where dataset = new.dataset and version = new.version;
+  end;
+`,
+  },
 ];

@@ -108,11 +108,12 @@ it('keeps record IDs encrypted and out of the rows, and deletes them with their 
   const predictions = stored('row_prediction').length;
   await withdraw('p19');
   expect([stored('row_id').length, stored('row_prediction').length]).toEqual([38, predictions - 2]);
+  expect(stored('row_detail')).toHaveLength(predictions - 2);
   await importFile(data, path, clinicAnswers);
   expect(stored('row_id')).not.toContain('RECORD-39');
   expect((await exported())[0]).not.toHaveProperty('lvef (prediction)');
   data.datasets.remove(dataset);
-  expect([...stored('row_id'), ...stored('row_prediction')]).toEqual([]);
+  expect([...stored('row_id'), ...stored('row_prediction'), ...stored('row_detail')]).toEqual([]);
 });
 
 it('accepts only the confident predictions of a label that was reliable on the test set, and lets a person overrule them', async () => {
@@ -153,6 +154,34 @@ it('accepts only the confident predictions of a label that was reliable on the t
     annotator: by,
   });
   expect((await exported('redcap'))[0]).toEqual({ note_id: '002', label: '1' });
+});
+
+it('exports both probabilities of a prediction that release 0.3.0 stored, and says why a row has no prediction', async () => {
+  const { data, exported } = await opened({});
+  data.vault.database.run('delete from given_label where row < 2');
+  const table = new DatasetTable(data, dataset, Date.now);
+  const { first: tooLong } = await table.get(1);
+  const predictor: RowPredictor = {
+    identity: 'run',
+    chunkRows: 4,
+    labels: ['no', 'yes'],
+    predict: async (rows, _signal, onDetails) => {
+      for (const { text } of rows)
+        onDetails?.(text === tooLong ? { notes: ['too-long'] } : { notes: ['truncated'], probabilities: [0.8, 0.2] });
+      const guesses = [{ value: 'no', confidence: 0.8, isConfident: false }];
+      return await Promise.resolve(rows.map(({ text }) => (text === tooLong ? null : guesses)));
+    },
+  };
+  const watching = { signal: new AbortController().signal, onProgress: () => {} };
+  await predictTable(table, predictor, { id: 'run', from: 'run', isTestRun: false }, watching);
+  const probabilities = { 'p(no)': '0.8', 'p(yes)': '0.2' };
+  const [read, unread] = await exported();
+  expect(read).toMatchObject({ ...probabilities, note: 'only the beginning was read' });
+  expect(read).not.toHaveProperty('passage');
+  expect(unread).toMatchObject({ 'p(yes)': '', note: 'not answered: longer than the model can read' });
+  data.vault.database.run('delete from row_detail');
+  data.vault.database.run("update table_model set body = json_remove(body, '$.labels')");
+  expect((await exported())[0]).toMatchObject({ ...probabilities, note: expect.stringContaining('predict again') });
 });
 
 it('resumes stopped predictions without repeating the stored rows', async () => {

@@ -15,6 +15,7 @@ export const labelTable = {
   firstLabel: 'erstes Label',
   secondLabel: 'zweites Label',
   secondAnnotator: 'zweites Label von',
+  notStored: 'von einer früheren Version vorhergesagt; für alle Details erneut vorhersagen',
   imported: 'importiert',
   generated: 'von einem Modell gelabelt',
   predicted: 'vorhergesagt',

@@ -15,6 +15,7 @@ export const labelTable = {
   firstLabel: 'first label',
   secondLabel: 'second label',
   secondAnnotator: 'second annotator',
+  notStored: 'predicted by an earlier release; predict again for all details',
   imported: 'imported',
   generated: 'model-labelled',
   predicted: 'predicted',

@@ -1,10 +1,29 @@
-// Records which model the predictions in a dataset's table come from. A table never mixes the predictions of two models.
+// Records which model the predictions in a dataset's table come from, and their details. A table never
+// mixes the predictions of two models.
 
 import { z } from 'zod';
 import { tableModelSchema, type TableModel } from '../../../common/schemas/datasets/dataset-table.ts';
+import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 
 type Store = Pick<Vault, 'database'>;
+
+/** `labels` gives the order of the probabilities. Release 0.3.0 stored neither. */
+const storedModelSchema = z.object({
+  model: tableModelSchema,
+  fingerprint: z.string(),
+  labels: z.array(z.string()).optional(),
+});
+
+const detailsSchema = z.object({
+  probabilities: z.array(z.number()).optional(),
+  /** The supporting passage as offsets, so that it cannot outlive a later redaction. `textLength` shows whether they still apply. */
+  passage: z
+    .object({ field: z.enum(['first', 'second']), start: z.int(), end: z.int(), textLength: z.int() })
+    .optional(),
+  notes: z.array(z.enum(['empty', 'too-long', 'truncated', 'noSpan', 'shorter', 'longer', 'wording'])),
+});
+export type PredictionDetails = z.infer<typeof detailsSchema>;
 
 export function tableModelOf({ database }: Store, dataset: string) {
   const found = database.one(
@@ -12,14 +31,35 @@ export function tableModelOf({ database }: Store, dataset: string) {
     [dataset],
     z.object({ body: z.string() }),
   );
-  return found && z.object({ model: tableModelSchema, fingerprint: z.string() }).parse(JSON.parse(found.body));
+  return found && storedModelSchema.parse(JSON.parse(found.body));
 }
 
 /** Deletes the stored predictions unless they have the same fingerprint. @throws Failure disk-full. */
-export function setTableModel({ database }: Store, dataset: string, model: TableModel, fingerprint: string): void {
+export function setTableModel(
+  { database }: Store,
+  dataset: string,
+  model: TableModel,
+  fingerprint: string,
+  labels?: readonly string[],
+): void {
   database.transaction(() => {
     if (tableModelOf({ database }, dataset)?.fingerprint !== fingerprint)
-      database.run('delete from row_prediction where dataset = ?', [dataset]);
-    database.run('insert or replace into table_model values (?, ?)', [dataset, JSON.stringify({ model, fingerprint })]);
+      for (const table of ['row_prediction', 'row_detail'])
+        database.run(`delete from ${table} where dataset = ?`, [dataset]);
+    database.run('insert or replace into table_model values (?, ?)', [
+      dataset,
+      JSON.stringify({ model, fingerprint, labels }),
+    ]);
   });
+}
+
+/** Reads one row at a time, because a model can have thousands of labels and only an export needs their probabilities. */
+export function predictionDetails(
+  { database }: Store,
+  { dataset, version }: DatasetCard,
+  row: number,
+): PredictionDetails | null {
+  const sql = 'select value from row_detail where dataset = ? and version = ? and row = ?';
+  const found = database.one(sql, [dataset, version, row], z.object({ value: z.string() }));
+  return found && detailsSchema.parse(JSON.parse(found.value));
 }

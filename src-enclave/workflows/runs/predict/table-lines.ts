@@ -5,6 +5,7 @@ import type { PredictedColumns } from '../../../common/schemas/results/predictio
 import type { ResultLanguage } from '../../../common/i18n/result-numbers.ts';
 import type { ModelFacts } from '../../../common/schemas/results/tried-models.ts';
 import { hasOffsets, hasLabelSets } from '../../../common/schemas/tasks/index.ts';
+import type { PredictionDetails } from '../../../data/registry/table/stored-predictions.ts';
 import { spanCells } from './span-lines.ts';
 import type { NewRow } from './new-rows.ts';
 import type { Prediction } from './predict-texts.ts';
@@ -25,13 +26,20 @@ type Table = {
 
 const valuesOf = (said: Prediction) => (said.kind === 'fields' ? filledValues(said.fields, said.read) : []);
 
-function noteOn(said: Prediction, language: ResultLanguage): string {
-  const say = words[language];
-  if (!('read' in said)) return say[said.kind];
-  const { isTruncated, unlikeTraining } = said.read;
-  const isEmpty = said.kind === 'spans' && said.spans.length === 0;
-  const first = isTruncated ? [say.truncated] : isEmpty ? [say.noSpan] : [];
-  return [...first, ...(unlikeTraining ? [say.unlike[unlikeTraining]] : [])].join(' / ');
+type Notes = PredictionDetails['notes'];
+
+/** Returns why a row has no prediction, or why its prediction needs care. */
+export function notesOn(prediction: Prediction): Notes {
+  if (!('read' in prediction)) return [prediction.kind];
+  const { isTruncated, unlikeTraining } = prediction.read;
+  const isEmpty = prediction.kind === 'spans' && prediction.spans.length === 0;
+  const first: Notes = isTruncated ? ['truncated'] : isEmpty ? ['noSpan'] : [];
+  return unlikeTraining ? [...first, unlikeTraining] : first;
+}
+
+export function noteText(notes: Notes, language: ResultLanguage): string {
+  const texts = { ...words[language], ...words[language].unlike };
+  return notes.map((note) => texts[note]).join(' / ');
 }
 
 function predictionTable(model: ModelFacts, given: PredictedColumns, language: ResultLanguage): Table {
@@ -116,5 +124,11 @@ function tableColumns(
     label === null
       ? []
       : [[say.truth, (row) => (hasLabelSets(task) ? labelsCell(trueLabels(row)) : (row.truth ?? ''))]];
-  return [[say.row, ({ row }) => row], ...ids, ...answers, ...truths, [say.note, (_, said) => noteOn(said, language)]];
+  return [
+    [say.row, ({ row }) => row],
+    ...ids,
+    ...answers,
+    ...truths,
+    [say.note, (_, said) => noteText(notesOn(said), language)],
+  ];
 }

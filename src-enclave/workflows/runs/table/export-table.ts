@@ -15,11 +15,11 @@ import { messagesOf } from '../../../common/i18n/sentence.ts';
 import { SecondLabels } from '../../../data/registry/second-labels.ts';
 import { labelsValue, type DatasetTable, type JoinedRow } from '../../../data/registry/table/dataset-table.ts';
 import { valueCell } from '../fields/form-lines.ts';
-import { tableWriter, type Cell, type TableWriter } from '../predict/table-formats.ts';
+import { tableWriter, type TableWriter } from '../predict/table-formats.ts';
+import { detailColumns, type Column } from './detail-columns.ts';
 import { redcapLines } from './redcap-lines.ts';
 
 type Request = Omit<LabelExport, 'dataset'>;
-type Column = readonly [head: string, cell: (row: JoinedRow) => Cell];
 
 /** Excel's limit on the characters in a cell. */
 const maxCellLength = 32_767;
@@ -66,6 +66,8 @@ function columnsOf(
     ...when(model?.isTestRun === true, [use, ({ predicted }) => (predicted === null ? '' : testRun)]),
     ...when(includesText, [say.text, ({ source }) => source.first]),
     ...when(includesText && hasPair(card.task), [say.secondText, ({ source }) => source.second ?? '']),
+    // These come last, so that the other columns keep the positions that they had in release 0.3.0.
+    ...detailColumns(table, { language, includesText }),
   ];
 }
 

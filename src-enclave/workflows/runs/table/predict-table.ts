@@ -11,7 +11,7 @@ import { choicesOf, isSameValue, type FieldValue } from '../../../common/schemas
 import { specOf } from '../../../common/schemas/tasks/index.ts';
 import { putRowValues } from '../../../data/registry/row-values.ts';
 import type { DatasetTable, JoinedRow } from '../../../data/registry/table/dataset-table.ts';
-import { setTableModel } from '../../../data/registry/table/stored-predictions.ts';
+import { setTableModel, type PredictionDetails } from '../../../data/registry/table/stored-predictions.ts';
 import { createPace, piecesOf, type Watching } from '../predict/predict-file.ts';
 import type { Guess, RowPredictor } from './row-predictor.ts';
 
@@ -21,8 +21,17 @@ const minAccuracy = 0.9;
 type Guessed = Pick<JoinedRow, 'row' | 'human'> & {
   readonly person: string | null;
   readonly stored: string | null;
-  readonly guesses: readonly Guess[];
+  /** Null if the model cannot read the row. */
+  readonly guesses: readonly Guess[] | null;
+  readonly details: PredictionDetails;
 };
+
+const rowValue = ({ row, person, stored }: Guessed, value: unknown): RowValue => [
+  row,
+  JSON.stringify(value),
+  person,
+  stored,
+];
 
 /** Each label, option and "not stated" is measured by itself, so that a common value cannot vouch for a rare one. */
 function groupOf({ form, task }: DatasetCard, at: number, value: FieldValue): string {
@@ -36,6 +45,7 @@ function measure(card: DatasetCard, tested: readonly Guessed[]) {
   const groups = new Map<string, { right: number; examples: number }>();
   let rightRows = 0;
   for (const { human, guesses } of tested) {
+    if (guesses === null) continue;
     let isExact = true;
     for (const [at, { value, isConfident }] of guesses.entries()) {
       const [field, truth, group] = [card.form?.fields[at], human?.[at] ?? null, groupOf(card, at, value)];
@@ -82,11 +92,17 @@ export async function predictTable(
     onProgress({ done, of, secondsLeft: null });
     for await (const piece of piecesOf(casesOf(table, isWanted), predictor.chunkRows)) {
       throwIfCancelled(signal);
-      const all = await predictor.predict(piece, signal);
+      const details: PredictionDetails[] = [];
+      const all = await predictor.predict(piece, signal, (one) => details.push(one));
       table.expectCurrent();
-      yield piece.flatMap(({ row, human, source: { person, stored = null } }, at) =>
-        all[at] ? [{ row, human, person, stored, guesses: all[at] }] : [],
-      );
+      yield piece.map(({ row, human, source: { person, stored = null } }, at) => ({
+        row,
+        human,
+        person,
+        stored,
+        guesses: all[at] ?? null,
+        details: details[at] ?? { notes: [] },
+      }));
       done += piece.length;
       onProgress({ done, of, secondsLeft: secondsLeft(done) });
     }
@@ -94,18 +110,24 @@ export async function predictTable(
   const tested: Guessed[] = [];
   for await (const piece of guessed(isTested, 0)) tested.push(...piece);
   const { right, reliable } = measure(card, tested);
-  const toStore = ({ row, person, stored, guesses }: Guessed): RowValue => {
-    const values = guesses.map(({ value, confidence = null, isConfident }, at): PredictedValue => ({
-      value,
-      confidence,
-      isReliable: isConfident && reliable.has(groupOf(card, at, value)),
-    }));
-    return [row, JSON.stringify(values), person, stored];
-  };
+  const toValue = ({ value, confidence, isConfident }: Guess, at: number): PredictedValue => ({
+    value,
+    confidence: confidence ?? null,
+    isReliable: isConfident && reliable.has(groupOf(card, at, value)),
+  });
+  const store = (piece: readonly Guessed[]): void =>
+    vault.database.transaction(() => {
+      const predictions = piece.flatMap((one) => (one.guesses ? [rowValue(one, one.guesses.map(toValue))] : []));
+      const details = piece.map((one) => rowValue(one, one.details));
+      putRowValues(vault, 'row_prediction', card, predictions);
+      putRowValues(vault, 'row_detail', card, details);
+    });
   table.expectCurrent();
-  const model = { ...origin, tested: tested.length, right, hasReliable: reliable.size > 0 };
-  setTableModel(vault, card.dataset, model, sha256OfJson([origin.id, predictor.identity, [...reliable]]));
-  putRowValues(vault, 'row_prediction', card, tested.map(toStore));
-  for await (const piece of guessed(isOpen, Math.max(0, of - (await count(isOpen)))))
-    putRowValues(vault, 'row_prediction', card, piece.map(toStore));
+  const { identity, labels } = predictor;
+  const answered = tested.filter(({ guesses }) => guesses !== null);
+  const model = { ...origin, tested: answered.length, right, hasReliable: reliable.size > 0 };
+  // The fingerprints of release 0.3.0 lack the labels, so its predictions are made again, with their details.
+  setTableModel(vault, card.dataset, model, sha256OfJson([origin.id, identity, [...reliable], labels ?? []]), labels);
+  store(tested);
+  for await (const piece of guessed(isOpen, Math.max(0, of - (await count(isOpen))))) store(piece);
 }

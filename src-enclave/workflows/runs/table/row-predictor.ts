@@ -12,10 +12,12 @@ import {
 } from '../../../common/schemas/tasks/fields/form.ts';
 import { entryOf, typedValue } from '../../../common/schemas/tasks/fields/typed-value.ts';
 import { labelsValue, spansValue } from '../../../data/registry/table/dataset-table.ts';
+import type { PredictionDetails } from '../../../data/registry/table/stored-predictions.ts';
 import type { Answer, Case } from '../../../ml/tasks/task-kind.ts';
 import { chunkRowsOf, identityOf } from '../predict/predict-file.ts';
-import { predictTexts } from '../predict/predict-texts.ts';
+import { predictTexts, type Prediction } from '../predict/predict-texts.ts';
 import type { Predictor } from '../predict/predictor.ts';
+import { notesOn } from '../predict/table-lines.ts';
 
 /** `isConfident` is the model's own claim, which counts only once it has been checked on the test set. */
 export type Guess = { readonly value: FieldValue; readonly isConfident: boolean; readonly confidence?: number };
@@ -24,8 +26,14 @@ export type RowPredictor = {
   /** Anything that changes whenever the predictions would. */
   readonly identity: unknown;
   readonly chunkRows: number;
-  /** Returns the values of each row, or null if the model cannot read it. */
-  readonly predict: (rows: readonly Case[], signal: AbortSignal) => Promise<readonly (readonly Guess[] | null)[]>;
+  /** The labels in the order of their probabilities. */
+  readonly labels?: readonly string[];
+  /** Returns the values of each row, or null if the model cannot read it. `onDetails` receives the details of every row, in order. */
+  readonly predict: (
+    rows: readonly Case[],
+    signal: AbortSignal,
+    onDetails?: (details: PredictionDetails) => void,
+  ) => Promise<readonly (readonly Guess[] | null)[]>;
 };
 
 /** A study's form may have other fields, units or options than the dataset's. */
@@ -70,14 +78,34 @@ function guessesIn(answer: Answer, text: string, model: Predictor, form: Form | 
   }
 }
 
+function locate(passage: string, { text, pair }: Case): PredictionDetails['passage'] {
+  const isInPair = pair !== null && pair.includes(passage);
+  const whole = isInPair ? pair : text;
+  const start = whole.indexOf(passage);
+  if (start < 0) return undefined;
+  return { field: isInPair ? 'second' : 'first', start, end: start + passage.length, textLength: whole.length };
+}
+
+function detailsOf(prediction: Prediction): PredictionDetails {
+  return {
+    notes: notesOn(prediction),
+    ...('probabilities' in prediction && {
+      probabilities: prediction.probabilities.map((probability) => Number(probability.toFixed(6))),
+    }),
+    ...(prediction.kind === 'label' && { passage: locate(prediction.passage.text, prediction.read) }),
+  };
+}
+
 /** @param form The dataset's form. */
 export function rowPredictor(model: Predictor, form: Form | undefined): RowPredictor {
   return {
     identity: identityOf(model),
     chunkRows: chunkRowsOf(model),
-    predict: async (rows, signal) => {
+    labels: model.labels,
+    predict: async (rows, signal, onDetails) => {
       // Stored rows are already redacted.
       const predictions = await predictTexts({ ...model, masking: null }, rows, signal);
+      for (const prediction of predictions) onDetails?.(detailsOf(prediction));
       return predictions.map((one) => {
         if (!('read' in one)) return null;
         const { text, isTruncated, unlikeTraining } = one.read;
