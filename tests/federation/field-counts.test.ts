@@ -8,6 +8,7 @@ import { countsProblem, countTermsOf } from '../../src-enclave/common/schemas/st
 import { termRows } from '../../src-enclave/common/schemas/study/term-rows.ts';
 import { fieldLines } from '../../src-enclave/common/i18n/field-messages.ts';
 import { renderMessage } from '../../src-enclave/common/i18n/sentence.ts';
+import { decodeTerms } from '../../src-enclave/common/schemas/study/study.ts';
 import { addTo } from '../../src-enclave/security/secagg/masks.ts';
 import { writtenMetrics, type Answered } from '../../src-enclave/ml/training/evaluation/generation-metrics.ts';
 import { sampleTerms } from '../support/federation/sample-terms.ts';
@@ -96,9 +97,9 @@ it('states the fields in the terms, and refuses them for a task that generates n
     hospitals: ['ash', 'birch', 'cedar'],
     ...countTermsOf({ ...chosen, jsonFields: 'drug, dose.mg,drug,' }),
   };
-  expect(countsProblem(terms)).toContain('--json-fields');
+  expect(countsProblem(decodeTerms(terms))).toContain('--json-fields');
   const generating = { ...terms, recipe: { ...terms.recipe, task: 'generation' as const, labels: [] } };
-  expect(countsProblem(generating)).toBeNull();
+  expect(countsProblem(decodeTerms(generating))).toBeNull();
   expect(
     termRows(generating)
       .map(({ says }) => renderMessage(says))

@@ -21,7 +21,7 @@ import {
   type Feasibility,
   type Figures,
 } from '../schemas/study/counts.ts';
-import type { StudyTerms } from '../schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../schemas/study/study.ts';
 import { noisyStudy } from '../schemas/study/term-rows.ts';
 import { isGenerative } from '../schemas/tasks/index.ts';
 import { sayAuroc } from './case-messages.ts';
@@ -90,7 +90,8 @@ function describeFeasibility(
 ): Described {
   const say = words[language];
   const { count } = resultNumbers(language);
-  const { labels, privacy } = terms.recipe;
+  const { labels } = terms.recipe;
+  const { privacy } = decodeTerms(terms);
   const shown = (value: number | null = null): string => (value === null ? `< ${minShownCount}` : count(value));
   const scarce = ({ byLabel }: Feasibility['test']): string[] => {
     const all = labels.filter((_, at) => (byLabel[at] ?? 0) < minCasesForVerdict);
@@ -257,7 +258,7 @@ function describeFigures(
     notes: given([
       lead.form && sayReview(lead.form, lead.examples, language),
       ...fieldLines(terms.counts?.jsonFields, rows, language),
-      terms.recipe.privacy && say.exact,
+      decodeTerms(terms).privacy && say.exact,
       !isGenerative(terms.recipe.task) && say.intervals,
       (lead.aurocError ?? 0) >= minStatedAurocError && sayAurocError(lead, language),
       terms.counts?.hidesSmallCounts &&

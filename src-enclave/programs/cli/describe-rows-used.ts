@@ -4,16 +4,13 @@ import type { HospitalEvent } from '../../common/schemas/study/hospital-events.t
 import { isLinearRound, passesIn, type RowsUsed } from '../../common/schemas/study/rows-used.ts';
 import { ownParts } from '../../common/i18n/stage-messages.ts';
 import { renderMessage } from '../../common/i18n/sentence.ts';
+import type { StudyTerms } from '../../common/schemas/study/study.ts';
 
 const describePasses = (passes: number): string =>
   `${Number(passes.toFixed(1))} ${passes.toFixed(1) === '1.0' ? 'epoch' : 'epochs'}`;
 
 /** Describes what a hospital sent in a round of synchronous training, given its events so far. */
-export function describeSentSteps(
-  terms: Parameters<typeof isLinearRound>[0],
-  events: readonly HospitalEvent[],
-  round: number,
-): string {
+export function describeSentSteps(terms: StudyTerms, events: readonly HospitalEvent[], round: number): string {
   // The round of the linear stage has steps only if that stage was abandoned.
   if (isLinearRound(terms, round) && !events.some((event) => event.kind === 'step' && event.round === round))
     return `Round ${round}: sent sums for the linear stage.`;
@@ -23,7 +20,7 @@ export function describeSentSteps(
 
 /** @param completed The number of rounds that the study completed. */
 export function describeRowsUsed(
-  terms: Parameters<typeof isLinearRound>[0],
+  terms: StudyTerms,
   { rounds, passes, participation, isUnconfirmed }: RowsUsed,
   completed: number,
 ): string {

@@ -131,7 +131,9 @@ it('refuses training hours in a split study only', () => {
 it('limits the executor of a hospital by the terms', () => {
   const { recipe } = sampleTerms();
   const reasons = (change: Partial<typeof recipe>, own: Parameters<typeof choicesOfHospital>[1]) =>
-    refusalsOf(choicesOfHospital({ recipe: { ...recipe, ...change } }, own)).map(({ reason }) => reason);
+    refusalsOf(choicesOfHospital({ ...sampleTerms(), recipe: { ...recipe, ...change } }, own)).map(
+      ({ reason }) => reason,
+    );
   const [shielded, quantised] = [{ shielded: true }, { weights: 'int8' }];
   const split = { cut: 1, format: 'fp16', noise: 0 } as const;
   expect(reasons({ split }, shielded)).toEqual(['splitShielded']);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { padUseOf } from '../../../src-enclave/common/schemas/study/pad-use.ts';
 import { encodeTensorFrame } from '../../../src-enclave/common/wire/tensor-frame.ts';
+import { sampleTerms } from '../../support/federation/sample-terms.ts';
 
 it.each([
   { secure: undefined, inHalves: true },
@@ -9,6 +10,7 @@ it.each([
   const values = new Float32Array(50_000).fill(0.5);
   const sent = encodeTensorFrame({}, new Map([['a', { shape: [values.length], values }]]), inHalves).length;
   const { bytes } = padUseOf({
+    ...sampleTerms(),
     adapterBytes: values.byteLength,
     steps: { leastRows: 4, passes: 1, fitted: [], rates: {} },
     aggregation: { rule: 'mean', ...(secure && { secure }) },

@@ -2,9 +2,11 @@ import { expect, it } from 'vitest';
 import { describeRowsUsed } from '../../../src-enclave/programs/cli/describe-rows-used.ts';
 import { isLinearRound } from '../../../src-enclave/common/schemas/study/rows-used.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
+import { sampleTerms } from '../../support/federation/sample-terms.ts';
 
 type Linear = NonNullable<StudyTerms['steps']>['linear'];
 const linear = { words: true, maxBytes: 1000 };
+const steps = { leastRows: 4, passes: 1, fitted: [], rates: {} };
 
 it.each<[Linear, number, readonly boolean[]]>([
   [linear, 2, [true, false]],
@@ -12,12 +14,12 @@ it.each<[Linear, number, readonly boolean[]]>([
   [{ ...linear, isFinal: true }, 1, [true]],
   [undefined, 2, [false, false]],
 ])('knows from the terms which round is the linear stage alone: %j in %i rounds', (stage, rounds, expected) => {
-  const terms = { rounds, steps: { linear: stage } };
+  const terms = { ...sampleTerms(), rounds, steps: { ...steps, linear: stage } };
   expect(expected.map((_, index) => isLinearRound(terms, index + 1))).toEqual(expected);
 });
 
 it('reports epochs only if the rows were used beyond the linear stage', () => {
-  const terms = { rounds: 1, steps: { linear: { ...linear, isFinal: true as const } } };
+  const terms = { ...sampleTerms(), rounds: 1, steps: { ...steps, linear: { ...linear, isFinal: true as const } } };
   expect(describeRowsUsed(terms, { rounds: [1], passes: 0 }, 1)).toMatch(/1 of 1 rounds \(linear stage only\)\.$/);
   expect(describeRowsUsed(terms, { rounds: [1], passes: 2 }, 1)).toMatch(/1 of 1 rounds \(2 epochs\)\.$/);
 });

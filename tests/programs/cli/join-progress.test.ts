@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { describeSentSteps } from '../../../src-enclave/programs/cli/describe-rows-used.ts';
 import { createJoinProgress } from '../../../src-enclave/programs/cli/join-progress.ts';
 import type { HospitalEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
+import { sampleTerms } from '../../support/federation/sample-terms.ts';
 
 const numbers = { loss: 1, learningRate: 0.1, gradientNorm: 1, tokens: 8, seconds: 1 };
 const step = (at: number, round = 1): HospitalEvent => ({ kind: 'step', round, step: at, steps: 30, ...numbers });
@@ -54,7 +55,8 @@ describe('the progress lines of join', () => {
 });
 
 it('reports gradients for a round whose linear stage was abandoned and replaced by steps', () => {
-  const terms = { rounds: 3, steps: { linear: { words: true, maxBytes: 1 } } };
+  const steps = { leastRows: 4, passes: 3, fitted: [], rates: {}, linear: { words: true, maxBytes: 1 } };
+  const terms = { ...sampleTerms(), steps };
   expect(describeSentSteps(terms, [], 1)).toMatch(/linear stage/);
   expect(describeSentSteps(terms, [step(1)], 1)).toBe('Round 1: sent gradients.');
 });

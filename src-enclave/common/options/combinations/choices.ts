@@ -2,7 +2,7 @@
 
 import type { ChosenRun, SimulationChoice } from '../../ipc/run-calls.ts';
 import { linearForm } from '../reading.ts';
-import type { StudyTerms } from '../../schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../schemas/study/study.ts';
 import { linearModel } from '../../schemas/tasks/fields/options.ts';
 import type { Task } from '../../schemas/tasks/index.ts';
 import { defaultAggregation, minHospitalsInSum } from '../../wire/aggregation-rule.ts';
@@ -33,12 +33,12 @@ export function choicesOfRun(run: ChosenRun, task: Task): Choices {
 
 /** @param own What the hospital decides for itself. Of the terms, only the settings that limit those decisions are included. */
 export const choicesOfHospital = (
-  { recipe }: Pick<StudyTerms, 'recipe'>,
+  terms: StudyTerms,
   own: Pick<Choices, 'shielded' | 'weights' | 'hours'>,
 ): Choices => ({
   command: 'join',
-  ...(linearForm(recipe) && { task: recipe.task, model: linearModel }),
-  method: recipe.split && 'split',
-  spf: recipe.sparse?.ratio,
+  ...(linearForm(terms.recipe) && { task: terms.recipe.task, model: linearModel }),
+  method: decodeTerms(terms).split && 'split',
+  spf: terms.recipe.sparse?.ratio,
   ...own,
 });

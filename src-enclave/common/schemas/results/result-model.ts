@@ -5,8 +5,8 @@ import { fallbackDelta } from '../dp/dp-plan.ts';
 import { linearForm } from '../../options/reading.ts';
 import type { OfficeView } from '../study/office.ts';
 import type { StudyProgress, StudyRecord } from '../study/study-record.ts';
-import type { StudyTerms } from '../study/study.ts';
-import { isSecure, type Aggregation } from '../../wire/aggregation-rule.ts';
+import { decodeTerms, type DecodedTerms, type StudyTerms } from '../study/study.ts';
+import type { Aggregation } from '../../wire/aggregation-rule.ts';
 import type { LinearTerms } from '../../wire/linear-sums.ts';
 import { withHospitalNames } from '../../i18n/hospital-names.ts';
 import { withConfusion } from './case-figures.ts';
@@ -17,7 +17,7 @@ import type { RunSummary } from './run-record.ts';
 import { participationIn, trainersIn, type Participation } from './stage-record.ts';
 
 export type ResultModel = {
-  readonly mode: 'central' | 'steps' | 'rounds' | 'split';
+  readonly mode: 'central' | DecodedTerms['mode'];
   readonly rounds: { readonly done: number; readonly planned: number };
   /** The stages that ran. It is `unknown` if a model was trained without a record, and null while there is nothing to report. */
   readonly participation: Participation | 'unknown' | null;
@@ -83,23 +83,23 @@ export function resultOfRun(plan: RunPlan, run: RunOutcome): ResultModel {
 }
 
 function resultOfStudy(
-  { recipe, steps, linear, rounds, counts, aggregation }: StudyTerms,
+  terms: StudyTerms,
   done: number,
   participation: Participation | undefined,
   completed: readonly { readonly hospitals: number | null }[],
 ): ResultModel {
+  const { mode, recipe, linear, rounds, counts, aggregation, privacy } = decodeTerms(terms);
   return {
-    mode: recipe.split ? 'split' : steps ? 'steps' : 'rounds',
+    mode,
     rounds: { done, planned: rounds },
     participation: counts?.given ? null : (participation ?? (done > 0 ? 'unknown' : null)),
     hospitals: participation?.hospitals ?? completed.reduce((most, one) => Math.max(most, one.hospitals ?? 0), 0),
     contributors: null,
-    linear:
-      participation?.abandoned || linearForm(recipe) ? null : (steps?.linear ?? linear ?? recipe.split?.linear ?? null),
+    linear: participation?.abandoned || linearForm(recipe) ? null : (linear ?? null),
     maxRows: maxRowsIn(aggregation),
     isHeadOnly: recipe.adapter === 'head' && recipe.sparse === undefined,
     fineTuning: undefined,
-    privacy: recipe.privacy ? { ...recipe.privacy, isOwn: false } : null,
+    privacy: privacy ? { ...privacy, isOwn: false } : null,
     rows: null,
     test: null,
     localOnly: null,
@@ -148,10 +148,10 @@ export function resultOfHospital(
  * (federation/participants/secure-fedsgd-participant.ts).
  */
 export function withExactCounts(terms: StudyTerms, view: OfficeView): OfficeView {
-  const { steps, aggregation, hospitals: named } = terms;
-  if (steps === undefined || !isSecure(aggregation)) return view;
+  const { mode, linear, isSecure, hospitals: named } = decodeTerms(terms);
+  if (mode !== 'steps' || !isSecure) return view;
   const hasOthers = view.hospitals.some(({ hospital, validates }) => !validates && !named.includes(hospital));
   const isExact = (hospitals: number): boolean =>
-    steps.linear ? view.record !== undefined && !view.record.abandoned : hospitals === named.length && !hasOthers;
+    linear ? view.record !== undefined && !view.record.abandoned : hospitals === named.length && !hasOthers;
   return { ...view, completed: view.completed.map((one) => (isExact(one.hospitals) ? one : { ...one, examples: 0 })) };
 }

@@ -109,34 +109,33 @@ export function countTermsOf(chosen: Chosen): { readonly counts?: CountTerms } {
 
 type Study = Terms & {
   readonly flower?: unknown;
-  readonly recipe: {
-    readonly task: Task;
-    readonly privacy?: unknown;
-    readonly split?: { readonly keepsModel?: unknown } | undefined;
-  };
+  readonly recipe: { readonly task: Task };
+  readonly mode: string;
+  readonly privacy: unknown;
+  readonly keepsModel: boolean;
 };
 
-/** Returns why the `counts` part conflicts with the rest of the terms, or null if it does not. */
+/** Returns why the `counts` part conflicts with the rest of the decoded terms, or null if it does not. */
 export function countsProblem(terms: Study): string | null {
-  const { counts, hospitals, flower, recipe } = terms;
+  const { counts, hospitals, flower, recipe, mode, privacy, keepsModel } = terms;
   if (counts === undefined) return null;
   const { feasibility, results, alone, validators, given } = counts;
   const problems = [
     flower !== undefined && 'cannot be aggregated on Flower. Remove --feasibility, --results and --validators',
     results !== undefined &&
-      recipe.split?.keepsModel !== undefined &&
+      keepsModel &&
       'on test sets require hospitals to receive the model. Remove --keep-model, or remove --results and --validators',
     feasibility && hospitals.length < 2 && 'need at least two hospitals for secure aggregation. Remove --feasibility',
     counts.jsonFields &&
       !isGenerative(recipe.task) &&
       'by JSON field need a task that generates text. Remove --json-fields',
     alone &&
-      recipe.privacy !== undefined &&
+      privacy !== undefined &&
       'from local-only models are not covered by differential privacy and could reveal training data. Remove --compare-alone',
     new Set(everyoneIn(terms)).size < everyoneIn(terms).length &&
       'require each hospital to be listed once: in --hospitals if it trains, otherwise in --validators',
     given &&
-      Boolean(feasibility ?? alone ?? validators ?? recipe.privacy ?? recipe.split) &&
+      (mode === 'split' || Boolean(feasibility ?? alone ?? validators ?? privacy)) &&
       'from --validate involve no training. Remove --feasibility, --compare-alone, --validators, --epsilon and --cut',
   ];
   return problems.find((problem) => typeof problem === 'string') ?? null;

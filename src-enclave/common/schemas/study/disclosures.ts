@@ -6,12 +6,11 @@
 import { z } from 'zod';
 import { expectDefined } from '../../base/expect.ts';
 import { groupBy } from '../../base/group-by.ts';
-import { isSecure } from '../../wire/aggregation-rule.ts';
-import { linearStageIn, minTermPeople } from '../../wire/linear-sums.ts';
+import { minTermPeople, type LinearTerms } from '../../wire/linear-sums.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
 import { minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor, minShownCount, type CountTopic } from './count-terms.ts';
-import { maxHeadRows, type StudyTerms } from './study.ts';
+import { decodeTerms, maxHeadRows, type DecodedTerms, type StudyRecipe, type StudyTerms } from './study.ts';
 import { linearForm } from '../../options/reading.ts';
 import { countsLinearStage } from './counts.ts';
 
@@ -77,8 +76,8 @@ export type Discloser = {
   readonly showsOwn?: boolean | undefined;
 };
 
-type Mode = 'rounds' | 'steps' | 'split' | 'none';
-type Study = Discloser & { readonly terms: StudyTerms; readonly mode: Mode; readonly isSecure: boolean };
+/** `mode` is that of the study, or `none` if the hospital does not train. */
+type Study = Discloser & { readonly terms: DecodedTerms; readonly mode: DecodedTerms['mode'] | 'none' };
 type Audience = Pick<Disclosure, 'protection' | 'readers' | 'minContributors'>;
 type Entry = Audience &
   Pick<Disclosure, 'content' | 'reveals'> &
@@ -94,8 +93,8 @@ const summed = (minimum: number): Audience => ({
 });
 
 /** Returns the audience of model updates, which depends on whether the study uses secure aggregation. */
-const asUpdate = ({ isSecure: isSummed, terms }: Study): Audience =>
-  isSummed ? summed(minContributors(terms, 'training')) : clear('server');
+const asUpdate = ({ terms }: Study): Audience =>
+  terms.isSecure ? summed(minContributors(terms, 'training')) : clear('server');
 
 const noised = ({ hasNoise }: Study) => hasNoise && ({ needs: 'charge', coveredByEpsilon: true } as const);
 
@@ -104,18 +103,19 @@ const takesSteps = ({ mode, terms }: Study): boolean => mode === 'steps' && !lin
 
 const ifAbandoned = (content: Sentence): Sentence => sentence('disclosures.ifAbandoned', { content });
 
-function wordSums(terms: StudyTerms): Sentence {
-  const { maxBytes: size, countsCues, countsProfile } = linearStageIn(terms) ?? {};
-  if (!terms.recipe.form) return sentence('disclosures.wordSums', { size });
+function wordSums({ maxBytes: size, countsCues, countsProfile }: LinearTerms, hasForm: boolean): Sentence {
+  if (!hasForm) return sentence('disclosures.wordSums', { size });
   const sums = sentence(`forms.terms.${countsCues ? 'wordSumsAndCues' : 'wordSums'}`, { size });
   return countsProfile ? sentence('forms.terms.wordSumsAndProfile', { sums }) : sums;
 }
 
-function linearSum({ mode, terms, hasNoise }: Study, content: Sentence, reveals: Argument): Entry | false {
-  return (
-    (mode === 'steps' || (mode === 'rounds' && !hasNoise)) &&
-    linearStageIn(terms) !== undefined && { ...summed(minContributors(terms, 'training')), content, reveals }
-  );
+/** Returns the table's entry for a sum of the linear stage. In rounds, a hospital with an ε of its own takes no part in that stage. */
+function linearSum(describe: (stage: LinearTerms, recipe: StudyRecipe) => Pick<Entry, 'content' | 'reveals'> | false) {
+  return ({ mode, terms, hasNoise }: Study): Entry | false => {
+    if (mode === 'none' || terms.mode === 'split' || !terms.linear || (mode === 'rounds' && hasNoise)) return false;
+    const described = describe(terms.linear, terms.recipe);
+    return described && { ...summed(minContributors(terms, 'training')), ...described };
+  };
 }
 
 /** Returns the topics under which the hospital's test rows are counted. */
@@ -128,18 +128,18 @@ function testTopics({ terms, hospital, mode }: Study): readonly CountTopic[] {
 const isAloneIn = ({ terms, hospital }: Study, topic: CountTopic): boolean =>
   countsAlone(terms, topic, hospital ?? namedFor(terms, topic)[0] ?? '');
 
-function testResults({ terms: { counts, recipe, steps, linear }, mode }: Study): Sentence {
+function testResults({ terms: { counts, recipe, privacy, linear }, mode }: Study): Sentence {
   const isTraining = mode !== 'none';
   const content = sentence(
     `${recipe.form ? 'forms.terms' : 'disclosures'}.${isTraining ? 'testCounts' : 'validationCounts'}`,
     {
       models: [
         sentence('disclosures.models.study'),
-        countsLinearStage(steps?.linear ?? linear ?? recipe.split?.linear) && sentence('disclosures.models.linear'),
+        countsLinearStage(linear) && sentence('disclosures.models.linear'),
         recipe.form
           ? sentence('forms.terms.keywordRule')
-          : isTraining && !recipe.privacy && sentence('disclosures.models.baseline'),
-        isTraining && recipe.extractor && !recipe.privacy && sentence('forms.terms.linearBaseline'),
+          : isTraining && !privacy && sentence('disclosures.models.baseline'),
+        isTraining && recipe.extractor && !privacy && sentence('forms.terms.linearBaseline'),
         isTraining && counts?.alone && sentence('disclosures.models.localOnly'),
       ],
     },
@@ -151,74 +151,72 @@ function testResults({ terms: { counts, recipe, steps, linear }, mode }: Study):
 const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> = {
   presence: () => ({ ...clear(...parties), content: sentence('disclosures.presence'), needs: 'nothing' }),
 
-  'row-count': (study) => {
-    const { mode, hasNoise } = study;
+  'row-count': ({ mode, hasNoise, terms: { isSecure } }) => {
     const content = sentence(mode === 'rounds' ? 'disclosures.rowCountAndProgress' : 'disclosures.rowCount');
     // The row count has no entry in rounds with secure aggregation, where it is part of the adapter's sum, or in a split study, where the
     // hidden states reveal it.
-    if (mode === 'steps' && study.isSecure)
+    if (mode === 'steps' && isSecure)
       return !hasNoise && { protection: 'sealed', readers: ['hospitals'], minContributors: 1, content };
     // DP-SGD treats the size of the dataset as public.
     const needs = hasNoise ? 'charge' : 'permission';
-    return (
-      (mode === 'rounds' || mode === 'steps') && !study.isSecure && { ...clear('server', 'office'), content, needs }
-    );
+    return (mode === 'rounds' || mode === 'steps') && !isSecure && { ...clear('server', 'office'), content, needs };
   },
 
   'label-counts': (study) => {
-    const { aggregation, steps } = study.terms;
+    const { aggregation, restarts, linear, isSecure } = study.terms;
     if (study.mode === 'rounds' && aggregation !== 'fedavg' && aggregation.adjustsLosses)
       return { ...asUpdate(study), content: sentence('disclosures.labelCountsEachRound') };
-    const hasLabels = steps?.restarts !== undefined;
+    const hasLabels = restarts > 0;
     const counted = sentence(hasLabels ? 'disclosures.labelCounts' : 'disclosures.rowTotal');
     // The linear stage already provides these totals, so they are sent only if it is abandoned.
-    const content = study.isSecure && steps?.linear ? ifAbandoned(counted) : counted;
-    return takesSteps(study) && !study.hasNoise && (hasLabels || study.isSecure) && { ...asUpdate(study), content };
+    const content = isSecure && linear ? ifAbandoned(counted) : counted;
+    return takesSteps(study) && !study.hasNoise && (hasLabels || isSecure) && { ...asUpdate(study), content };
   },
 
-  'training-loss': ({ mode, hasNoise, isSecure: isSummed }) =>
+  'training-loss': ({ mode, hasNoise, terms }) =>
     mode === 'rounds' &&
     !hasNoise &&
-    !isSummed && { ...clear('server', 'office'), content: sentence('disclosures.loss') },
+    !terms.isSecure && { ...clear('server', 'office'), content: sentence('disclosures.loss') },
 
   adapter: (study) => {
+    const { adapterBytes: size, isSecure } = study.terms;
     // With secure aggregation, one sum holds everything that a round reports.
-    const code = !study.isSecure ? 'adapter' : study.hasNoise ? 'adapterWithRows' : 'adapterWithLoss';
+    const code = !isSecure ? 'adapter' : study.hasNoise ? 'adapterWithRows' : 'adapterWithLoss';
     return (
       study.mode === 'rounds' && {
         ...asUpdate(study),
         ...noised(study),
-        content: sentence(`disclosures.${code}`, { size: study.terms.adapterBytes }),
+        content: sentence(`disclosures.${code}`, { size }),
         reveals: study.hasNoise
-          ? study.isSecure && sentence('disclosures.rowsAreExact')
+          ? isSecure && sentence('disclosures.rowsAreExact')
           : sentence('disclosures.adapterReveals'),
       }
     );
   },
 
   gradient: (study) => {
-    const { adapterBytes, steps } = study.terms;
+    const { adapterBytes, steps, isSecure, isLinearOnly } = study.terms;
     // Gradients travel in half precision, and as 32-bit integers with secure aggregation.
-    const size = study.isSecure ? adapterBytes : adapterBytes / 2;
-    const code = study.hasNoise ? 'noisyGradient' : study.isSecure ? 'summedGradient' : 'gradient';
+    const size = isSecure ? adapterBytes : adapterBytes / 2;
+    const code = study.hasNoise ? 'noisyGradient' : isSecure ? 'summedGradient' : 'gradient';
     const content = sentence(`disclosures.${code}`, { size, rows: steps?.leastRows });
     return (
       takesSteps(study) && {
         ...asUpdate(study),
         ...noised(study),
-        content: steps?.linear?.isFinal ? ifAbandoned(content) : content,
+        content: isLinearOnly ? ifAbandoned(content) : content,
         reveals: !study.hasNoise && sentence('disclosures.gradientReveals'),
       }
     );
   },
 
   'head-gradient': (study) => {
-    const { head, linear } = study.terms.steps ?? {};
-    const content = sentence('disclosures.headGradient', { steps: head?.steps, rows: maxHeadRows });
+    const { steps, linear } = study.terms;
+    const content = sentence('disclosures.headGradient', { steps: steps?.head?.steps, rows: maxHeadRows });
     return (
       study.mode === 'steps' &&
       !study.hasNoise &&
-      head !== undefined && {
+      steps?.head !== undefined && {
         ...asUpdate(study),
         content: linear ? ifAbandoned(content) : content,
         reveals: sentence('disclosures.headGradientReveals'),
@@ -238,32 +236,26 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
       // receives.
       needs: hasNoise ? 'charge' : 'permission',
       content: sentence(
-        hasNoise
-          ? 'disclosures.statesByPerson'
-          : terms.recipe.split?.linear
-            ? 'disclosures.statesWithFolds'
-            : 'disclosures.states',
-        {
-          layer: terms.recipe.split?.cut,
-        },
+        hasNoise ? 'disclosures.statesByPerson' : terms.linear ? 'disclosures.statesWithFolds' : 'disclosures.states',
+        { layer: terms.split?.cut },
       ),
       reveals: sentence('disclosures.statesReveal'),
     },
 
   'text-words': ({ mode, terms }) =>
     mode === 'split' &&
-    terms.recipe.split?.linear?.words === true && {
+    terms.linear?.words === true && {
       ...clear('server'),
       content: sentence('disclosures.textWords'),
-      reveals: sentence(terms.recipe.split.keepsModel ? 'disclosures.textWordsKept' : 'disclosures.textWordsReveal', {
+      reveals: sentence(terms.keepsModel ? 'disclosures.textWordsKept' : 'disclosures.textWordsReveal', {
         people: minTermPeople,
       }),
     },
 
-  'question-words': ({ mode, terms: { recipe } }) =>
+  'question-words': ({ mode, terms }) =>
     mode === 'split' &&
-    recipe.split?.keepsModel === true &&
-    recipe.split.linear?.words === true && {
+    terms.keepsModel &&
+    terms.linear?.words === true && {
       ...clear('server'),
       content: sentence('disclosures.questionWords'),
       needs: 'nothing',
@@ -271,45 +263,28 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
 
   'question-states': ({ mode, terms }) =>
     mode === 'split' &&
-    terms.recipe.split?.keepsModel === true && {
-      ...clear('server'),
-      content: sentence('disclosures.questionStates'),
-      needs: 'nothing',
-    },
+    terms.keepsModel && { ...clear('server'), content: sentence('disclosures.questionStates'), needs: 'nothing' },
 
-  'linear-sums': (study) =>
-    study.terms.recipe.form
-      ? linearSum(
-          study,
-          sentence(`forms.terms.${linearStageIn(study.terms)?.revision ? 'countsByValue' : 'counts'}`),
-          false,
-        )
-      : linearSum(
-          study,
-          sentence('disclosures.linearSums', { size: linearStageIn(study.terms)?.maxBytes }),
-          sentence('disclosures.linearSumsReveal'),
-        ),
+  'linear-sums': linearSum(({ revision, maxBytes: size }, { form }) => ({
+    content: form
+      ? sentence(`forms.terms.${revision ? 'countsByValue' : 'counts'}`)
+      : sentence('disclosures.linearSums', { size }),
+    reveals: !form && sentence('disclosures.linearSumsReveal'),
+  })),
 
-  'score-histograms': (study) =>
-    !linearForm(study.terms.recipe) &&
-    linearSum(study, sentence('disclosures.scoreHistograms'), sentence('disclosures.scoreHistogramsReveal')),
+  'score-histograms': linearSum(
+    (_stage, recipe) =>
+      !linearForm(recipe) && {
+        content: sentence('disclosures.scoreHistograms'),
+        reveals: sentence('disclosures.scoreHistogramsReveal'),
+      },
+  ),
 
-  'word-sums': (study) =>
-    linearStageIn(study.terms)?.words === true &&
-    linearSum(
-      study,
-      wordSums(study.terms),
-      sentence(
-        study.terms.recipe.form
-          ? 'forms.terms.wordSumsReveal'
-          : linearStageIn(study.terms)?.revision
-            ? 'disclosures.wordSumsRevealPeople'
-            : 'disclosures.wordSumsReveal',
-        {
-          people: minTermPeople,
-        },
-      ),
-    ),
+  'word-sums': linearSum((stage, { form }) => {
+    const ofClassifier = stage.revision ? 'disclosures.wordSumsRevealPeople' : 'disclosures.wordSumsReveal';
+    const reveals = sentence(form ? 'forms.terms.wordSumsReveal' : ofClassifier, { people: minTermPeople });
+    return stage.words && { content: wordSums(stage, form !== undefined), reveals };
+  }),
 
   'feasibility-counts': ({ mode, terms }) =>
     mode !== 'none' &&
@@ -333,15 +308,10 @@ const table: Readonly<Record<DisclosureKind, (study: Study) => Entry | false>> =
   },
 };
 
-function modeOf({ counts, recipe, steps }: StudyTerms, validates: boolean): Mode {
-  if (validates || counts?.given) return 'none';
-  return recipe.split ? 'split' : steps ? 'steps' : 'rounds';
-}
-
 /** Returns everything that the hospital can send under these terms. */
-export function disclosuresOf(terms: StudyTerms, discloser: Discloser): readonly Disclosure[] {
-  const mode = modeOf(terms, discloser.validates === true);
-  const study = { ...discloser, terms, mode, isSecure: isSecure(terms.aggregation) };
+export function disclosuresOf(stored: StudyTerms, discloser: Discloser): readonly Disclosure[] {
+  const terms = decodeTerms(stored);
+  const study: Study = { ...discloser, terms, mode: discloser.validates || terms.counts?.given ? 'none' : terms.mode };
   return disclosureKinds.flatMap((kind) => {
     const entry = table[kind](study);
     // Whatever role an invitation gives a hospital, an unattested server reads nothing of its data alone.

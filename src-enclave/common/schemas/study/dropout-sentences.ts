@@ -1,14 +1,13 @@
 // The sentences in a study's terms that say how long it waits for a hospital, and what happens if one drops out.
 
 import { linearForm } from '../../options/reading.ts';
-import { linearStageIn } from '../../wire/linear-sums.ts';
 import { sentence, sentences, type Sentence } from '../../i18n/sentence.ts';
 import { needsAllHospitals } from './contributors.ts';
 import { maxSlowdown } from './lateness.ts';
-import type { StudyTerms } from './study.ts';
+import type { DecodedTerms } from './study.ts';
 
 /** A split study has no such sentence, because it waits only before training begins. */
-export function deadlineSentence(terms: StudyTerms): Sentence {
+export function deadlineSentence(terms: DecodedTerms): Sentence {
   const { recipe, steps, flower, deadlineSeconds: time, deadlineFactor: factor, minimumHospitals: minimum } = terms;
   const each = steps ? 'step' : 'round';
   if (flower && !steps) return sentence('contributors.deadline.flower');
@@ -16,7 +15,7 @@ export function deadlineSentence(terms: StudyTerms): Sentence {
   if (time === null) return sentence(linearForm(recipe) ? 'forms.terms.waitsForAll' : `terms.waitsForAll.${each}`);
   const start = steps?.startSeconds;
   if (linearForm(recipe)) return sentence('contributors.deadline.form', { time: start ?? time, minimum });
-  const first = steps?.linear ? 'linear' : 'start';
+  const first = terms.linear ? 'linear' : 'start';
   return sentences(
     sentence(`terms.waits.${each}`, { time, minimum }),
     factor !== undefined && sentence('contributors.deadline.measured', { factor, slowdown: maxSlowdown }),
@@ -27,10 +26,10 @@ export function deadlineSentence(terms: StudyTerms): Sentence {
 }
 
 /** Returns null for rounds on Flower, where the Flower app decides. */
-export function leavingSentence(terms: StudyTerms): Sentence | null {
+export function leavingSentence(terms: DecodedTerms): Sentence | null {
   const { steps, flower, minimumHospitals: minimum } = terms;
   if (flower && !steps) return null;
-  const hasLinear = linearStageIn(terms) !== undefined;
+  const hasLinear = terms.mode !== 'split' && terms.linear !== undefined;
   const hasSpare = !needsAllHospitals(terms);
   return sentences(
     sentence(`contributors.leaving.${hasSpare ? 'tooFew' : 'one'}`, { minimum }),

@@ -2,9 +2,8 @@
 // own events supply the epochs, and the rounds that the record does not cover.
 
 import type { HospitalEvent } from './hospital-events.ts';
-import type { StudyTerms } from './study.ts';
+import { decodeTerms, type StudyTerms } from './study.ts';
 import { wasInRound, type Participation } from '../results/stage-record.ts';
-import { isSecure } from '../../wire/aggregation-rule.ts';
 
 type Step = Extract<HospitalEvent, { kind: 'step' }>;
 
@@ -25,14 +24,9 @@ function stepsOf(events: readonly HospitalEvent[]): readonly Step[] {
 }
 
 /** Returns true for the round that consists of the linear stage alone. In a study of one round, steps may follow in the same round. */
-export function isLinearRound(
-  {
-    steps,
-    rounds,
-  }: { readonly steps?: Pick<NonNullable<StudyTerms['steps']>, 'linear'> | undefined; readonly rounds: number },
-  round: number,
-): boolean {
-  return round === 1 && steps?.linear !== undefined && (rounds > 1 || steps.linear.isFinal === true);
+export function isLinearRound(terms: StudyTerms, round: number): boolean {
+  const { mode, linear, rounds, isLinearOnly } = decodeTerms(terms);
+  return round === 1 && mode === 'steps' && linear !== undefined && (rounds > 1 || isLinearOnly);
 }
 
 /** Returns the passes over the rows in all gradients that were sent, even those that arrived late. Null if any step did not record it. */
@@ -59,23 +53,20 @@ function countedPasses(events: readonly HospitalEvent[], participation: Particip
   return counted === 0 ? 0 : counted < sent.length ? null : passesIn(sent);
 }
 
-export function rowsUsed(
-  { steps, recipe, aggregation, rounds: planned }: Pick<StudyTerms, 'steps' | 'recipe' | 'aggregation' | 'rounds'>,
-  events: readonly HospitalEvent[],
-  hasNoise: boolean,
-): RowsUsed {
+export function rowsUsed(terms: StudyTerms, events: readonly HospitalEvent[], hasNoise: boolean): RowsUsed {
+  const { mode, linear, recipe, isSecure, rounds: planned } = decodeTerms(terms);
   /** The number of contributions sent in each round, minus those that arrived too late. */
   const counted = new Map<number, number>();
-  for (const { round } of steps === undefined ? [] : stepsOf(events)) counted.set(round, (counted.get(round) ?? 0) + 1);
+  for (const { round } of mode === 'steps' ? stepsOf(events) : []) counted.set(round, (counted.get(round) ?? 0) + 1);
   let last = Infinity;
   for (const event of events) {
     if (event.kind === 'finished') last = event.rounds;
-    if (event.kind === 'contributed') counted.set(event.round, steps === undefined ? 1 : Infinity);
+    if (event.kind === 'contributed') counted.set(event.round, mode === 'steps' ? Infinity : 1);
     if (event.kind === 'warning' && event.code === 'late' && event.round !== undefined)
       counted.set(event.round, (counted.get(event.round) ?? 0) - 1);
   }
   // The server of a split study keeps training on this hospital's hidden states while the hospital is away.
-  if (recipe.split !== undefined)
+  if (mode === 'split')
     for (let round = Math.min(...counted.keys()); round < Math.max(...counted.keys()); round++) counted.set(round, 1);
   const { participation } = events.findLast((event) => event.kind === 'published' || event.kind === 'finished') ?? {};
   const rounds = Array.from({ length: Math.min(planned, last) }, (_, at) => at + 1).filter(
@@ -87,13 +78,13 @@ export function rowsUsed(
   return {
     rounds,
     ...(participation && { participation }),
-    ...(isSecure(aggregation) && participation?.ownRounds === undefined && { isUnconfirmed: true }),
+    ...(isSecure && participation?.ownRounds === undefined && { isUnconfirmed: true }),
     passes: hasNoise
       ? null
-      : recipe.split?.linear
+      : mode === 'split' && linear
         ? serverPasses(events, rounds)
-        : steps === undefined
-          ? trained * recipe.epochs
-          : countedPasses(events, participation),
+        : mode === 'steps'
+          ? countedPasses(events, participation)
+          : trained * recipe.epochs,
   };
 }

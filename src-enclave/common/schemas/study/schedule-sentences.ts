@@ -5,11 +5,11 @@ import type { ResultLanguage } from '../../i18n/result-numbers.ts';
 import { clauses, renderMessage, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
 import { disclosuresOf, type Discloser, type DisclosureKind } from './disclosures.ts';
 import { assumedRows, maxDuplicates } from './response-limits.ts';
-import type { StudyTerms } from './study.ts';
+import { decodeTerms, type StudyTerms, type TermsIn } from './study.ts';
 
 /** Describes the limits that programs/hospital/study-schedule.ts enforces. Returns false for terms that state none. */
 export function describeLimits(terms: StudyTerms, discloser: Discloser): Sentence | false {
-  const { limits, steps, isSimulated } = terms;
+  const { limits, steps, isSimulated } = decodeTerms(terms);
   if (limits === undefined) return false;
   const kinds = new Set(disclosuresOf(terms, discloser).map(({ kind }) => kind));
   const has = (...some: DisclosureKind[]): boolean => some.some((kind) => kinds.has(kind));
@@ -46,8 +46,8 @@ export function limitParagraphs(limits: Argument, language: ResultLanguage): { t
 }
 
 /** Describes the rows of a step with secure aggregation (federation/shared/step-rows.ts). */
-export function describeRowsInSum({ recipe }: StudyTerms, steps: NonNullable<StudyTerms['steps']>): Sentence {
-  const { passes, fitted, minOtherRows } = steps;
+export function describeRowsInSum({ recipe, steps, totalEpochs: passes, fitted }: TermsIn<'steps'>): Sentence {
+  const { minOtherRows } = steps;
   const rows = fitted.includes('batch') ? minRowsInSum : Math.max(minRowsInSum, recipe.batch);
   return minOtherRows === undefined
     ? sentence('schedule.meanRows', { rows, passes })

@@ -12,6 +12,7 @@ import { shortageSchema } from './shortage.ts';
 import { countsProblem, everyoneIn, nameInStudySchema } from './count-terms.ts';
 import { namesProblem } from './real-names.ts';
 import { noPolicy, unattestedProblem } from './unattested.ts';
+import { decodeTerms } from './decode-terms.ts';
 import { termFieldsSchema } from './stored-terms.ts';
 
 export { nameInStudySchema };
@@ -104,7 +105,7 @@ export const termsSchema = termFieldsSchema
     if (message !== null) context.addIssue({ code: 'custom', path: ['names'], message });
   })
   .superRefine((terms, context) => {
-    const message = countsProblem(terms);
+    const message = countsProblem(decodeTerms(terms));
     if (message !== null) context.addIssue({ code: 'custom', path: ['counts'], message });
   })
   .superRefine((terms, context) => {

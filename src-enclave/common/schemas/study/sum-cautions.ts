@@ -3,12 +3,11 @@
 
 import type { WantedPrivacy } from '../dp/dp-plan.ts';
 import { specOf } from '../tasks/index.ts';
-import { isSecure } from '../../wire/aggregation-rule.ts';
 import { minRowsInSum } from '../../wire/masked-steps.ts';
 import { sentence, type Sentence } from '../../i18n/message.ts';
 import { isUnattestedAndNeedsAll, minContributors, needsAllHospitals } from './contributors.ts';
 import { countsAlone, minTestRows, minShownCount as smallest } from './count-terms.ts';
-import type { StudyTerms } from './study.ts';
+import { decodeTerms, summedStageOf, type StudyTerms } from './study.ts';
 
 type Reader = { readonly hospital?: string | undefined; readonly validates?: true | undefined };
 
@@ -17,15 +16,15 @@ const given = <Item>(items: readonly (Item | false | undefined)[]): Item[] =>
 
 const trainsIn = ({ counts }: StudyTerms, { validates }: Reader): boolean => !validates && !counts?.given;
 
-const hasTrainingSums = ({ aggregation, steps, linear, hospitals }: StudyTerms): boolean =>
-  hospitals.length > 1 && (isSecure(aggregation) || (steps?.linear ?? linear) !== undefined);
+const hasTrainingSums = (terms: StudyTerms): boolean =>
+  terms.hospitals.length > 1 && (decodeTerms(terms).isSecure || summedStageOf(terms) !== undefined);
 
 /**
  * Returns the cautions about a study's sums.
  * @param privacy The hospital's own ε if it has one, otherwise that of the terms.
  */
 export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefined, reader: Reader): Sentence[] {
-  const { counts, steps, recipe } = terms;
+  const { mode, counts, recipe, isSecure, privacy: required } = decodeTerms(terms);
   const trains = trainsIn(terms, reader);
   const topic = trains ? 'results' : 'validation';
   const hasResults = counts?.results !== undefined;
@@ -40,8 +39,8 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
   return given([
     (hasSums || hasCountSums) && sentence(terms.ownKeys ? 'contributors.ownKeys' : 'contributors.office'),
     hasSums && terms.ownKeys && !needsAllHospitals(terms) && sentence('contributors.laterKeys'),
-    hasSums && steps && recipe.privacy && sentence('contributors.noise'),
-    ((hasSums && !steps && isSecure(terms.aggregation) && !needsAll) || (hasCountSums && !terms.unattested)) &&
+    hasSums && mode === 'steps' && required && sentence('contributors.noise'),
+    ((hasSums && mode === 'rounds' && isSecure && !needsAll) || (hasCountSums && !terms.unattested)) &&
       sentence(terms.ownKeys ? 'contributors.member' : 'contributors.invitation'),
     trains && !needsAll && (hasSums || hasCountSums) && sentence('contributors.difference'),
     hasFeasibility && sentence(hides ? 'counts.terms.rounded' : 'counts.terms.exact', { smallest }),
@@ -56,8 +55,8 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
 }
 
 /** Returns the caution that a hospital's own ε does not cover the counts, or false if the terms already say so or have no counts. */
-export const countsOutsideOwnEpsilon = ({ counts, recipe }: StudyTerms): Sentence | false =>
-  counts !== undefined && recipe.privacy === undefined && sentence('contributors.ownEpsilon');
+export const countsOutsideOwnEpsilon = (terms: StudyTerms): Sentence | false =>
+  terms.counts !== undefined && decodeTerms(terms).privacy === undefined && sentence('contributors.ownEpsilon');
 
 type Place = Reader & {
   readonly hospital: string;

@@ -9,13 +9,19 @@ import { linearForm, isReadWhole } from '../../options/reading.ts';
 import { adapterSentence, optionClauses, trainsEmbeddings } from '../../options/recorded.ts';
 import { specOf } from '../tasks/index.ts';
 import { aggregationClauses } from '../../wire/aggregation-clauses.ts';
-import { isSecure } from '../../wire/aggregation-rule.ts';
 import type { Catalogue } from '../../i18n/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
 import { describeDisclosures } from './disclosures.ts';
 import { deadlineSentence, leavingSentence } from './dropout-sentences.ts';
 import { describeLimits, describeRowsInSum } from './schedule-sentences.ts';
-import { maxHeadRows, type InvitationBody, type StudyRecipe, type StudyTerms } from './study.ts';
+import {
+  decodeTerms,
+  maxHeadRows,
+  type DecodedTerms,
+  type InvitationBody,
+  type StudyTerms,
+  type TermsIn,
+} from './study.ts';
 import { minContributors } from './contributors.ts';
 import { countsAlone, countTopics, namedFor } from './count-terms.ts';
 import { sumCautions } from './sum-cautions.ts';
@@ -23,7 +29,6 @@ import { allowsProbing, isUnattested, unattestedCautions } from './unattested.ts
 import { hospitalNameIn } from '../../i18n/hospital-names.ts';
 import { hasDates } from '../tasks/fields/form.ts';
 import { fieldSentence } from '../../i18n/form-messages.ts';
-import type { SplitLinear } from '../results/run-events.ts';
 
 /** One row of the terms. Its heading is the catalogue entry `terms.topics.<topic>`. */
 export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
@@ -51,10 +56,13 @@ const validatorTopics: ReadonlySet<TermRow['topic']> = new Set([
  * Returns the rows of the terms.
  * @param privacy This hospital's privacy setting, if it is stricter than that of the terms.
  */
-export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, reader: Reader = {}): readonly TermRow[] {
-  const { hospitals, model, recipe, flower, aggregation } = terms;
-  const { split } = recipe;
-  const usesSecureAggregation = isSecure(aggregation);
+export function termRows(
+  terms: StudyTerms,
+  privacy = decodeTerms(terms).privacy,
+  reader: Reader = {},
+): readonly TermRow[] {
+  const decoded = decodeTerms(terms);
+  const { hospitals, model, recipe, flower, mode, isSecure, keepsModel } = decoded;
   const discloser = { ...reader, hasNoise: privacy !== undefined };
   const disclosed: Rows = [
     ...describeDisclosures(terms, discloser).map(({ stage, says }) => [stage, says] as const),
@@ -86,19 +94,19 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
       isReadWhole(recipe) || recipe.form ? sentence('terms.whole') : sentence('terms.cut', { count: recipe.maxTokens }),
     ],
     ['texts', hasDates(recipe.form) && sentence(recipe.extractor ? 'forms.terms.datesLearned' : 'forms.terms.dates')],
-    ...training(terms),
+    ...training(decoded),
     ['training', terms.shielded && sentence('terms.shielded')],
     ...disclosed,
-    ...linearCautions(terms),
+    ...linearCautions(decoded),
     ...countRows(terms, reader),
-    ['stays', sentence(split ? 'terms.staysSplit' : 'terms.stays')],
+    ['stays', sentence(mode === 'split' ? 'terms.staysSplit' : 'terms.stays')],
     ['channel', sentence(`terms.channels.${flower ? 'flower' : terms.channel}`)],
-    ...(split ? splitRows(terms, split) : aggregationRows(terms)),
+    ...(mode === 'split' ? splitRows(decoded) : aggregationRows(decoded)),
     [
       'office',
       !flower &&
-        sentence(split?.keepsModel ? 'terms.officeCounts' : 'terms.officeGets', {
-          whose: sentence(usesSecureAggregation ? 'terms.allGave' : 'terms.eachGave'),
+        sentence(keepsModel ? 'terms.officeCounts' : 'terms.officeGets', {
+          whose: sentence(isSecure ? 'terms.allGave' : 'terms.eachGave'),
         }),
     ],
     ['caution', terms.minimumHospitals === 1 && hospitals.length > 1 && sentence('terms.alone')],
@@ -122,16 +130,15 @@ export function termRows(terms: StudyTerms, privacy = terms.recipe.privacy, read
 
 /** Says what the operator of an unattested server can see and do. */
 function unattestedRows(terms: StudyTerms, hasNoise: boolean): Rows {
-  const { unattested, counts } = terms;
+  const { unattested, counts, isSecure } = decodeTerms(terms);
   if (!isUnattested(terms)) return [];
-  const hasSums = isSecure(terms.aggregation);
   const minimum = Math.min(minContributors(terms, 'training'), counts?.validators?.length ?? Infinity);
   return [
     [
       'server',
       sentences(sentence('terms.unattested.server'), unattested && sentence('terms.unattested.key', unattested)),
     ],
-    ['server', hasSums && sentence('terms.unattested.sees', { minimum })],
+    ['server', isSecure && sentence('terms.unattested.sees', { minimum })],
     ['server', sentence('terms.unattested.can')],
     ['server', allowsProbing(terms, hasNoise) && sentence('terms.unattested.probes')],
     ['server', sentence('terms.unattested.independent')],
@@ -141,8 +148,8 @@ function unattestedRows(terms: StudyTerms, hasNoise: boolean): Rows {
 
 /** Says what protects a hospital's updates from the server's operator. */
 function protection(terms: StudyTerms, hasNoise: boolean): Sentence {
-  const { aggregation, flower, isSimulated } = terms;
-  if (isSecure(aggregation)) return sentence(isUnattested(terms) ? 'terms.unattested.restsOn' : 'terms.restsOnMasks');
+  const { isSecure, flower, isSimulated } = decodeTerms(terms);
+  if (isSecure) return sentence(isUnattested(terms) ? 'terms.unattested.restsOn' : 'terms.restsOnMasks');
   if (flower) return sentence(hasNoise ? 'terms.flowerNoise' : 'terms.flowerNone');
   return sentence(isSimulated ? 'terms.restsOnOperator' : 'terms.restsOnEvidence');
 }
@@ -154,7 +161,7 @@ function validatorProtection(terms: StudyTerms, { hospital = terms.hospitals[0] 
 }
 
 function countRows(terms: StudyTerms, { hospital, validates }: Reader): Rows {
-  const { counts, recipe, mayAddHospitals } = terms;
+  const { counts, privacy, mayAddHospitals } = decodeTerms(terms);
   if (counts === undefined) return [];
   const { results, validators, given } = counts;
   const trains = !validates && !given;
@@ -173,7 +180,7 @@ function countRows(terms: StudyTerms, { hospital, validates }: Reader): Rows {
     ['counts', trains && results && mayAddHospitals && sentence('counts.terms.mayValidate')],
     ['caution', fewest === 2 && sentence('counts.terms.two')],
     ['caution', single.length > 0 && sentence('counts.terms.single', { names: namesOf(terms, single) })],
-    ['caution', recipe.privacy && sentence('counts.terms.noNoise')],
+    ['caution', privacy && sentence('counts.terms.noNoise')],
   ];
 }
 
@@ -186,8 +193,8 @@ export function labelMeanings({ recipe, meanings = {} }: StudyTerms): readonly {
   });
 }
 
-function training(terms: StudyTerms): Rows {
-  const { recipe, rounds, steps, linear = steps?.linear } = terms;
+function training(terms: DecodedTerms): Rows {
+  const { mode, recipe, rounds, steps, linear, privacy, isLinearOnly, totalEpochs: passes } = terms;
   if (linearForm(recipe))
     return [
       ['trains', sentence('forms.terms.trains')],
@@ -197,27 +204,23 @@ function training(terms: StudyTerms): Rows {
   const batch = recipe.hasSmallerBatches ? sentence('terms.upTo', { batch: recipe.batch }) : recipe.batch;
   const drawn = dpSgd
     ? sentence('terms.dpSchedule', dpSgd)
-    : recipe.split?.linear
-      ? splitPasses(recipe, recipe.split.linear, rounds)
-      : recipe.privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });
-  const isLinearOnly = steps?.linear?.isFinal === true;
-  const summed = steps && isSecure(terms.aggregation) && describeRowsInSum(terms, steps);
+    : mode === 'split' && linear
+      ? splitPasses(terms)
+      : privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });
+  const summed = mode === 'steps' && terms.isSecure && describeRowsInSum(terms);
   const schedule = steps
     ? sentence('terms.inSteps', {
-        each: drawn || summed || sentence('terms.stepRows', { batch, passes: steps.passes }),
+        each: drawn || summed || sentence('terms.stepRows', { batch, passes }),
       })
     : sentence('terms.inRounds', { count: rounds, each: drawn || sentence('terms.roundRows', { batch, epochs }) });
   const course = isLinearOnly ? sentence('terms.linear.course', { course: schedule }) : schedule;
   return [
     ['trains', sentence('terms.trains', { adapter: adapterSentence(recipe), task: recipe.task, course })],
-    [
-      'passes',
-      steps && !dpSgd && sentences(isLinearOnly && sentence('terms.linear.passes'), morePasses(recipe, steps, rounds)),
-    ],
+    ['passes', steps && !dpSgd && sentences(isLinearOnly && sentence('terms.linear.passes'), morePasses(terms))],
     [
       'first',
-      linear
-        ? linearStage(linear, steps === undefined)
+      mode !== 'split' && linear
+        ? linearStage(linear, mode === 'rounds')
         : steps?.head &&
           sentence(steps.head.isUnweighed ? 'terms.headStepsUnweighed' : 'terms.headSteps', {
             steps: steps.head.steps,
@@ -226,7 +229,7 @@ function training(terms: StudyTerms): Rows {
     ],
     ['adapter', optionClauses('adapter', recipe)],
     // The batch size is left out here, because it is stated together with the passes.
-    ['training', optionClauses('training', { ...recipe, batch: null, frozenLayers: recipe.keptLayers })],
+    ['training', optionClauses('training', { ...recipe, batch: null, frozenLayers: terms.frozenLayers || undefined })],
   ];
 }
 
@@ -240,9 +243,9 @@ function linearStage({ words, isFinal, revision, maxServerRate }: LinearTerms, i
   );
 }
 
-function linearCautions({ steps, linear = steps?.linear, aggregation, recipe }: StudyTerms): Rows {
-  if (!linear) return [];
-  const isClipped = aggregation !== 'fedavg' && aggregation.clip !== undefined && !isSecure(aggregation);
+function linearCautions({ mode, linear, aggregation, isSecure, recipe }: DecodedTerms): Rows {
+  if (mode === 'split' || !linear) return [];
+  const isClipped = aggregation !== 'fedavg' && aggregation.clip !== undefined && !isSecure;
   return [
     ['caution', isClipped && sentence('terms.linear.unclipped')],
     [
@@ -256,11 +259,7 @@ function linearCautions({ steps, linear = steps?.linear, aggregation, recipe }: 
 /**
  * Describes how far the server may exceed the planned passes (see ml/training/scale-to-dataset.ts, federation/coordinators/adaptive-schedule.ts and federation/coordinators/batch-schedule.ts).
  */
-function morePasses(
-  { task }: StudyRecipe,
-  { passes, fitted, restarts = 0 }: NonNullable<StudyTerms['steps']>,
-  rounds: number,
-): Sentence {
+function morePasses({ recipe: { task }, totalEpochs: passes, fitted, restarts, rounds }: DecodedTerms): Sentence {
   const isOpen = fitted.includes('epochs');
   const planned = isOpen ? Math.max(passes, specOf(task).defaults.maxEpochs) : passes;
   // A restart repeats at most the first round, and an open-ended last round at most doubles in length.
@@ -268,24 +267,21 @@ function morePasses(
   return sentences(most > passes && sentence('terms.maxPasses', { most }), sentence('terms.ownPasses'));
 }
 
-function aggregationRows(terms: StudyTerms): Rows {
-  const { recipe, steps, flower, aggregation } = terms;
+function aggregationRows(terms: TermsIn<'rounds' | 'steps'>): Rows {
+  const { mode, recipe, flower, aggregation, isSecure } = terms;
   if (linearForm(recipe)) return [['deadline', deadlineSentence(terms)]];
-  const how = aggregationClauses(aggregation, steps ? 'steps' : 'rounds');
+  const how = aggregationClauses(aggregation, mode);
   return [
     [
       'combined',
-      flower
-        ? sentences(sentence('terms.flowerApp', flower), isSecure(aggregation) ? how : sentence('terms.flowerSees'))
-        : how,
+      flower ? sentences(sentence('terms.flowerApp', flower), isSecure ? how : sentence('terms.flowerSees')) : how,
     ],
     ['deadline', deadlineSentence(terms)],
     ['leaving', leavingSentence(terms)],
   ];
 }
 
-function splitPasses({ batch, task }: StudyRecipe, { epochs, fitted }: SplitLinear, rounds: number): Sentence {
-  const passes = Math.max(1, Math.round(rounds * epochs));
+function splitPasses({ recipe: { batch, task }, totalEpochs: passes, fitted }: DecodedTerms): Sentence {
   const most = Math.max(passes, specOf(task).defaults.maxEpochs);
   return sentence('terms.stepRows', {
     batch: fitted.includes('batch') ? sentence('terms.upTo', { batch }) : batch,
@@ -293,9 +289,9 @@ function splitPasses({ batch, task }: StudyRecipe, { epochs, fitted }: SplitLine
   });
 }
 
-function splitRows(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['split']>): Rows {
-  const { deadlineSeconds: time, minimumHospitals: minimum, recipe } = terms;
-  const { cut: layer, format, noise, linear } = split;
+function splitRows(terms: TermsIn<'split'>): Rows {
+  const { deadlineSeconds: time, minimumHospitals: minimum, linear, fitsHeadFirst, keepsModel } = terms;
+  const { cut: layer, format, noise } = terms.split;
   const stage = sentence(linear?.words ? 'terms.linear.stage' : 'terms.linear.headOnly');
   return [
     ['first', linear && sentences(stage, sentence('terms.linear.thenCombined'))],
@@ -304,41 +300,38 @@ function splitRows(terms: StudyTerms, split: NonNullable<StudyTerms['recipe']['s
     [
       'trained',
       sentences(
-        sentence(recipe.headFirst ? 'terms.behindCutFromHead' : 'terms.behindCut', { layer }),
+        sentence(fitsHeadFirst ? 'terms.behindCutFromHead' : 'terms.behindCut', { layer }),
         !terms.isSimulated && sentence('terms.onlyHardware'),
         sentence('terms.withdraw'),
       ),
     ],
     ['begins', time === null ? sentence('terms.beginsWithAll') : sentence('terms.beginsAt', { time, minimum })],
     ['leaving', leavingSentence(terms)],
-    [
-      'result',
-      split.keepsModel ? sentence('terms.keptModel') : sentence('terms.sharedModel', { size: terms.adapterBytes }),
-    ],
+    ['result', keepsModel ? sentence('terms.keptModel') : sentence('terms.sharedModel', { size: terms.adapterBytes })],
   ];
 }
 
+/** How the noise of differential privacy is added in each mode, and the sentence that says so. */
+const noiseIn = {
+  rounds: { noise: 'each', code: 'terms.noise' },
+  steps: { noise: 'shares', code: 'terms.sharedNoise' },
+  split: { noise: 'once', code: 'terms.serverNoise' },
+} as const;
+
 /** Returns the settings for estimating the cost of differential privacy, as far as the terms determine them. */
-export function noisyStudy({ steps, recipe, hospitals }: StudyTerms): Omit<NoisyRun, 'epsilon'> {
-  const { task, labels, adapter, split } = recipe;
-  const noise = split ? 'once' : steps ? 'shares' : 'each';
-  return { task, labels: labels.length, adapter, noise, hospitals: hospitals.length };
+export function noisyStudy(terms: StudyTerms): Omit<NoisyRun, 'epsilon'> {
+  const { task, labels, adapter } = terms.recipe;
+  const { noise } = noiseIn[decodeTerms(terms).mode];
+  return { task, labels: labels.length, adapter, noise, hospitals: terms.hospitals.length };
 }
 
 function privacyRows(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {
-  const { steps, recipe } = terms;
+  const { mode, recipe } = decodeTerms(terms);
   const run = { ...noisyStudy(terms), epsilon };
   const right = attackAccuracyPercent({ rightGuesses: gaussianAttackAccuracy(epsilon, delta) });
-  const isOneSum = steps !== undefined || recipe.split !== undefined;
+  const isOneSum = run.noise !== 'each';
   return [
-    [
-      'people',
-      sentence(recipe.split ? 'terms.serverNoise' : steps ? 'terms.sharedNoise' : 'terms.noise', {
-        right,
-        epsilon,
-        delta,
-      }),
-    ],
+    ['people', sentence(noiseIn[mode].code, { right, epsilon, delta })],
     [
       'caution',
       sentence('terms.unit', { epsilon: Math.ceil(10 * epsilonInTwoHospitals(epsilon, delta, isOneSum)) / 10 }),

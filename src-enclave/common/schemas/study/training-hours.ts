@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { sentence, sentences, type Sentence } from '../../i18n/sentence.ts';
 import { needsAllHospitals } from './contributors.ts';
-import type { StudyTerms } from './study.ts';
+import { decodeTerms, summedStageOf, type StudyTerms } from './study.ts';
 
 const [minuteMs, dayMinutes] = [60_000, 1440];
 
@@ -77,11 +77,12 @@ export function hoursConsequences(hours: TrainingHours, terms: StudyTerms, valid
   const daily = (minutesOf(hours.until) - minutesOf(hours.from) + dayMinutes) % dayMinutes;
   const weekly = hours.hasWeekends ? 5 * daily + 2 * dayMinutes : 7 * daily;
   const pause = 60 * (dayMinutes - daily);
-  const { deadlineSeconds: deadline, steps, linear, minimumHospitals: minimum } = terms;
+  const { deadlineSeconds: deadline, steps, minimumHospitals: minimum } = decodeTerms(terms);
+  const linear = summedStageOf(terms);
   const share = sentence('hours.share', { hours: Math.round(weekly / 6) / 10, pause });
   if (validates) return sentences(share, sentence('hours.validator'));
   const isAwaited = deadline === null || needsAllHospitals(terms) || terms.hospitals.length <= minimum;
-  const linearDeadline = steps?.linear ? (steps.startSeconds ?? deadline) : linear ? deadline : null;
+  const linearDeadline = linear ? (steps?.startSeconds ?? deadline) : null;
   return sentences(
     share,
     isAwaited

@@ -3,9 +3,9 @@
 // one of them, whoever signed it. On Flower the same conditions set the defaults, and terms that break one carry a caution.
 
 import { trainsEmbeddings } from '../../options/recorded.ts';
-import { isSecure, minHospitalsInSum, type Aggregation } from '../../wire/aggregation-rule.ts';
-import type { CountTerms } from './count-terms.ts';
-import { linearStageIn } from '../../wire/linear-sums.ts';
+import { isSecure, minHospitalsInSum } from '../../wire/aggregation-rule.ts';
+import { decodeTerms, summedStageOf } from './decode-terms.ts';
+import type { StudyTerms } from './stored-terms.ts';
 import { sentence, type Sentence } from '../../i18n/message.ts';
 
 /** What an invitation has in place of an attestation policy if its server is not attested, as on Flower. */
@@ -34,25 +34,12 @@ export const drawsFromAll = (
  * True if the operator could learn about single texts by sending a model of its choice. Differential privacy covers training, but not the
  * counts of test results.
  */
-export const allowsProbing = ({ counts }: Pick<Terms, 'counts'>, trainsWithNoise: boolean): boolean =>
+export const allowsProbing = ({ counts }: Pick<StudyTerms, 'counts'>, trainsWithNoise: boolean): boolean =>
   !trainsWithNoise || (counts?.results ?? counts?.given) !== undefined;
 
-type Terms = Server & {
-  readonly isSimulated: boolean;
-  readonly attestsHospitals?: true | undefined;
-  readonly mayAddHospitals?: true | undefined;
-  readonly hospitals: readonly string[];
-  readonly minimumHospitals: number;
-  readonly aggregation: Aggregation;
-  readonly recipe: Parameters<typeof trainsEmbeddings>[0] & { readonly split?: unknown; readonly privacy?: unknown };
-  readonly steps?: { readonly linear?: { readonly words: boolean } | undefined } | undefined;
-  readonly linear?: { readonly words: boolean } | undefined;
-  readonly counts?: CountTerms | undefined;
-};
-
 /** Returns, for each condition that the terms of either kind of server can break, whether they do. */
-function risksOf(terms: Terms) {
-  const { hospitals, minimumHospitals, aggregation, recipe } = terms;
+function risksOf(terms: StudyTerms) {
+  const { hospitals, minimumHospitals, aggregation, recipe, privacy } = decodeTerms(terms);
   // Without secure aggregation the server has no need to subtract totals.
   const hasSums = isSecure(aggregation);
   return {
@@ -60,13 +47,13 @@ function risksOf(terms: Terms) {
     embeddings: trainsEmbeddings(recipe),
     mostRows: hasSums && aggregation.mostRows !== undefined,
     added: hasSums && terms.mayAddHospitals === true,
-    minimum: hasSums && minimumHospitals < hospitals.length && recipe.privacy === undefined,
-    words: linearStageIn(terms)?.words === true,
+    minimum: hasSums && minimumHospitals < hospitals.length && privacy === undefined,
+    words: summedStageOf(terms)?.words === true,
   };
 }
 
 /** Returns a caution for each condition that the terms break. Only terms on Flower can do so and still be valid. */
-export function unattestedCautions(terms: Terms): Sentence[] {
+export function unattestedCautions(terms: StudyTerms): Sentence[] {
   if (!isUnattested(terms)) return [];
   const risks = risksOf(terms);
   return (['updates', 'embeddings', 'mostRows', 'added', 'minimum', 'words'] as const)
@@ -75,16 +62,16 @@ export function unattestedCautions(terms: Terms): Sentence[] {
 }
 
 /** Returns why the terms are not allowed with `--unattested`. Returns null if they are, or if the study has another kind of server. */
-export function unattestedProblem(terms: Terms): string | null {
+export function unattestedProblem(terms: StudyTerms): string | null {
   if (terms.unattested === undefined) return null;
-  const { hospitals, aggregation, recipe, counts } = terms;
+  const { mode, hospitals, aggregation, counts } = decodeTerms(terms);
   const risks = risksOf(terms);
   const reasons = [
     terms.isSimulated && 'is a real study. Remove --simulated',
     terms.flower !== undefined && 'runs on Cloister’s own server. Remove --flower',
     terms.attestsHospitals &&
       'cannot require attested hospitals, because only the server checks their evidence. Remove --attested-hospitals',
-    recipe.split !== undefined &&
+    mode === 'split' &&
       'cannot use split training, because the server could recover each hospital’s texts from their hidden states. Remove --cut',
     risks.embeddings &&
       'cannot train the embeddings, because their changes would show the server which words the texts contain. Remove embeddings from --targets',
