@@ -7,7 +7,7 @@ import { labelsOf, type Targeted } from '../../ml/model/objectives/objective.ts'
 import type { Metrics } from '../../common/schemas/results/metrics.ts';
 import { isSmallCount } from '../../common/schemas/study/count-terms.ts';
 import { contenders, type Contender, countsLinearStage } from '../../common/schemas/study/counts.ts';
-import type { StudyRecipe, StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyRecipe, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import type { Judgement } from '../../ml/training/evaluation/evaluation.ts';
 import { encodeFieldCounts, fieldCountsLength } from './field-counts.ts';
@@ -24,13 +24,11 @@ export const contendersOf = ({ hasLinearStage }: Counted): readonly Contender[] 
   contenders.filter((name) => hasLinearStage === true || name !== 'linear');
 
 /** Returns the parts of the terms that determine the layout. */
-export const countedIn = ({ recipe: { task, labels, form, split }, counts, steps, linear }: StudyTerms): Counted => ({
-  task,
-  labels,
-  form,
-  jsonFields: counts?.jsonFields,
-  hasLinearStage: countsLinearStage(steps?.linear ?? linear ?? split?.linear),
-});
+export function countedIn(terms: StudyTerms): Counted {
+  const { task, labels, form } = terms.recipe;
+  const { counts, linear } = decodeTerms(terms);
+  return { task, labels, form, jsonFields: counts?.jsonFields, hasLinearStage: countsLinearStage(linear) };
+}
 
 export const generationMetricNames = ['exactMatch', 'rouge1', 'rouge2', 'rougeL'] as const;
 /**

@@ -10,7 +10,7 @@ import { reportedRows, type CoordinatorState } from '../coordinators/coordinator
 import type { CoordinatorEvent, CoordinatorStep } from '../coordinators/coordinator-step.ts';
 import type { AnyCoordinator } from '../coordinators/open-coordinator.ts';
 import { deadlineOf } from '../coordinators/office-orders.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import type { ContributionFiles } from './contribution-files.ts';
 import { openStudyCoordinator } from './open-coordinator.ts';
 import type { Saving } from './saving.ts';
@@ -134,7 +134,7 @@ export class DurableRounds {
       // Hospitals refuse to go back to the linear stage, or to change its outcome.
       state.stepping.linear?.stage === before.stepping?.linear?.stage &&
       // With differential privacy, hospitals never answer an earlier step again, so every step must be saved.
-      (this.#options.terms.recipe.privacy === undefined || state.stepping.step === before.stepping?.step) &&
+      (decodeTerms(this.#options.terms).privacy === undefined || state.stepping.step === before.stepping?.step) &&
       state.steering === before.steering;
     if (!isStep) return state !== before;
     return this.#options.clock.now() - this.#savedAtMs >= saveStepsEveryMs;
@@ -173,7 +173,7 @@ export class DurableRounds {
       hospitals: sent?.length ?? previous.hospitals,
       examples: contributions.reduce((sum, { examples }) => sum + examples, 0) || previous.examples,
       completedAt: new Date(clock.now()).toISOString(),
-      adapter: terms.recipe.split?.keepsModel === true ? null : this.#coordinator.adapter,
+      adapter: decodeTerms(terms).keepsModel ? null : this.#coordinator.adapter,
       contributions,
     };
   }

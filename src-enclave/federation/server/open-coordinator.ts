@@ -7,7 +7,7 @@ import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
 import type { SteppingPlan } from '../coordinators/coordinator-options.ts';
 import { openCoordinator, type AnyCoordinator } from '../coordinators/open-coordinator.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { serverLayersId } from './server-layers.ts';
 import { ContributionFiles } from './contribution-files.ts';
 import type { StudyDatabase } from './study-database.ts';
@@ -41,7 +41,7 @@ export function openStudyCoordinator(
     );
   const contributed = saved?.state.receipts.map(({ participant }) => participant) ?? [];
   const contributions = new ContributionFiles(join(folder, 'contributions'), saved?.state.round ?? 1, contributed);
-  const isSplit = terms.recipe.split !== undefined;
+  const isSplit = decodeTerms(terms).mode === 'split';
   const options = {
     participants: isSplit ? [serverLayersId] : terms.hospitals,
     rounds: terms.rounds,
@@ -62,7 +62,7 @@ export function openStudyCoordinator(
 
 /** Returns null for training in rounds. */
 function studyStepping(terms: StudyTerms, initial: NamedTensors): SteppingPlan | null {
-  const { steps, recipe } = terms;
+  const { steps, recipe } = decodeTerms(terms);
   const plan = coordinatorPlan(recipeOfTerms(terms), (tensor) => steps?.rates[tensor] ?? recipe.learningRate, initial);
   if (plan === null || steps === undefined) return null;
   const startMs = steps.startSeconds === undefined ? undefined : steps.startSeconds * 1000;

@@ -8,7 +8,7 @@ import {
   recordOfRounds,
   type StageRecord,
 } from '../../common/schemas/results/stage-record.ts';
-import type { StudyTerms, WaitNote } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms, type WaitNote } from '../../common/schemas/study/study.ts';
 import type { Presence } from './presence.ts';
 import type { StudyHistory } from './study-history.ts';
 
@@ -18,13 +18,13 @@ export function stageRecordOf(
   state: CoordinatorState,
   history: StudyHistory,
 ): StageRecord | undefined {
-  const { split } = terms.recipe;
-  if (split === undefined || state.record === undefined) return state.record;
+  const { mode, linear } = decodeTerms(terms);
+  if (mode !== 'split' || state.record === undefined) return state.record;
   // The coordinator of a split study knows only the server as a participant.
   const rounds = history
     .rounds()
     .map(({ round, contributions }) => ({ round, hospitals: contributions.map(({ hospital }) => hospital) }));
-  return recordOfRounds(rounds, split.linear ? (terms.rounds > 1 ? 'own-round' : 'first') : null, true);
+  return recordOfRounds(rounds, linear ? (terms.rounds > 1 ? 'own-round' : 'first') : null, true);
 }
 
 /**

@@ -2,16 +2,16 @@
 // request). Nothing in their `join` distinguishes them, so they would train a whole round before failing. The server therefore sends a
 // dummy `agree` request first.
 
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
-import { isSecure } from '../../common/wire/aggregation-rule.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { encodeFrame, messageIn } from '../../common/wire/federation-messages.ts';
 
 /**
  * Returns the dummy request to send in reply to a hospital's `join`, or null if none is needed. An earlier release stops with a version
  * error. Later ones answer `forgotten`, which the coordinator ignores because no sum has this attempt number.
  */
-export function releaseCheck({ steps, aggregation }: StudyTerms, frame: Uint8Array): Uint8Array | null {
-  if (steps !== undefined || !isSecure(aggregation) || messageIn(frame)?.kind !== 'join') return null;
+export function releaseCheck(terms: StudyTerms, frame: Uint8Array): Uint8Array | null {
+  const { mode, isSecure } = decodeTerms(terms);
+  if (mode !== 'rounds' || !isSecure || messageIn(frame)?.kind !== 'join') return null;
   const question = { kind: 'agree' as const, counted: [], proof: Buffer.alloc(32).toString('base64') };
   return encodeFrame({ kind: 'sum-question', round: 1, attempt: 1e6, question }, null);
 }

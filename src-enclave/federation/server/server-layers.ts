@@ -16,7 +16,7 @@ import {
   type SplitMessage,
   type SplitQuestion,
 } from '../../common/wire/split-messages.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import type { StudyTerms, TermsIn } from '../../common/schemas/study/study.ts';
 import { FrameError } from '../../common/wire/tensor-frame.ts';
 import { areSealedRecords } from '../../security/storage/sealed-records.ts';
 import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
@@ -52,7 +52,7 @@ export type ServerLayersWork = {
 type ServerLayersOptions = {
   readonly terms: Pick<StudyTerms, 'hospitals' | 'names' | 'minimumHospitals' | 'deadlineSeconds'>;
   readonly termsHash: string;
-  readonly split: NonNullable<StudyTerms['recipe']['split']>;
+  readonly split: TermsIn<'split'>['split'];
   readonly initialAdapter: NamedTensors;
   readonly cache: HiddenStates;
   readonly work: ServerLayersWork;

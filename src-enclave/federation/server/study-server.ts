@@ -41,7 +41,7 @@ import { StudyDatabase, studyDatabaseFile } from './study-database.ts';
 import { StudyPolicy } from './study-policy.ts';
 import { StudyCounts } from './study-counts.ts';
 import type { StudyServerOptions } from './study-server-options.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
+import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts';
 
 /** The maximum number of transfers held in memory at once, in each direction. */
 const transfersAtOnce = 8;
@@ -267,7 +267,7 @@ export class StudyServer {
 
   #openServerLayers(): ServerLayers | null {
     const { terms, serverLayers: work, initialAdapter, folder, clock, log } = this.#options;
-    const { split } = terms.recipe;
+    const { split } = decodeTerms(terms);
     if (split === undefined) return null;
     if (work === null) throw new TypeError('a split study needs a trainer for the server’s layers');
     return new ServerLayers(
@@ -328,7 +328,7 @@ export class StudyServer {
     const { terms, serverLayers: work, initialAdapter, log } = this.#options;
     const partials = this.#partials.get(hospital) ?? new PartialTransfers();
     this.#partials.set(hospital, partials);
-    const linearBytes = linearStageIn(terms)?.maxBytes ?? 0;
+    const linearBytes = summedStageOf(terms)?.maxBytes ?? 0;
     const largestBytes = work === null ? frameBytesUpperBound(initialAdapter) + linearBytes : maxPartBytes(work.limits);
     const onNote = (bytes: Uint8Array): void => this.#presence.note(hospital, bytes);
     const options = { ...this.#transferOptions(peer), partials, largestBytes, onNote };

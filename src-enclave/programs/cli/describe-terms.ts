@@ -1,6 +1,6 @@
 // Formats a study's terms for the terminal, where the user reads them before approving.
 
-import type { InvitationBody, StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { termRows } from '../../common/schemas/study/term-rows.ts';
 import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 
@@ -8,17 +8,15 @@ export function describeTerms(
   terms: StudyTerms,
   reader?: Pick<InvitationBody, 'hospital' | 'validates'>,
 ): readonly string[] {
-  const { recipe, steps } = terms;
-  const canAsk = steps === undefined && recipe.split === undefined;
-  const asking = canAsk
-    ? `. You can request ${recipe.privacy ? 'a smaller ε' : 'differential privacy'} with --epsilon`
-    : '';
+  const { mode, privacy } = decodeTerms(terms);
+  const asking =
+    mode === 'rounds' ? `. You can request ${privacy ? 'a smaller ε' : 'differential privacy'} with --epsilon` : '';
   return [
     ...(terms.isSimulated
       ? ['SIMULATED: the server is not attested, so you cannot verify which software it runs.']
       : []),
     `Study     ${terms.title}`,
-    ...termRows(terms, recipe.privacy, reader).map(({ topic, says }) => {
+    ...termRows(terms, privacy, reader).map(({ topic, says }) => {
       const line = `${renderMessage(sentence(`terms.topics.${topic}`)).padEnd(10)}${renderMessage(says)}`;
       return topic === 'people' ? line + asking : line;
     }),

@@ -17,7 +17,7 @@ import { writeDecision } from '../../ml/model/adapters/decision-file.ts';
 import { wordFileName, writeWordHead } from '../../ml/model/adapters/word-file.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../../ml/model/weights/safetensors-file.ts';
 import { provenanceSchema, withFineTuning } from '../../common/schemas/results/provenance.ts';
-import { studyFiles } from '../../common/schemas/study/study.ts';
+import { decodeTerms, studyFiles } from '../../common/schemas/study/study.ts';
 import { StudyDatabase, studyDatabaseFile } from '../../federation/server/study-database.ts';
 import { readNamedFile } from '../../federation/server/study-files.ts';
 import { FlowerSteps } from '../../workflows/studies/flower-steps.ts';
@@ -63,7 +63,11 @@ export async function flowerSteps(study: string, out: string, { context }: Invoc
     readNamedFile(join(study, studyFiles.terms), 'in the “flower” folder of a study with synchronous training'),
   );
   const initialAdapter = floatTensors(readSafetensorsFile(join(study, adapterFile)));
-  if (terms.flower === undefined || terms.steps === undefined || adapterHash(initialAdapter) !== terms.initialAdapter)
+  if (
+    terms.flower === undefined ||
+    decodeTerms(terms).mode !== 'steps' ||
+    adapterHash(initialAdapter) !== terms.initialAdapter
+  )
     throw new Failure(
       'study-invalid',
       `${study} is not the “flower” folder that cloister study creates for a study with synchronous training.`,

@@ -9,7 +9,7 @@ import { allRoundsAreComplete, describeWaitNote } from '../../federation/coordin
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { confirmationCode } from '../../common/schemas/study/key-code.ts';
 import { rowsUsed } from '../../common/schemas/study/rows-used.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { usualThreads } from '../../common/options/threads.ts';
 import { outsideHoursCode } from '../../common/schemas/study/training-hours.ts';
 import { eventsOfFolder } from '../../security/storage/study-events.ts';
@@ -115,7 +115,7 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
       return describeEvaluation(event, terms);
     case 'contributed': {
       const examples = plural(event.examples, 'example', 'examples');
-      return terms?.recipe.split === undefined
+      return !terms || decodeTerms(terms).mode !== 'split'
         ? `Round ${event.round}: sent a model update trained on ${examples}.`
         : `Round ${event.round}: the server trained on ${examples} from this hospital.`;
     }
@@ -179,7 +179,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     return print(result, describeHospitalEvent(ended, terms));
   }
   const evidence = isComparing ? {} : await hospitalEvidence(terms, given);
-  const { split } = terms.recipe;
+  const { mode, privacy } = decodeTerms(terms);
   // A process that was just stopped may take a moment to be gone.
   await joined.folder.expectUnused(15_000);
   const agreement = resumed ?? (await agreementOfFlags(joined, store, asked));
@@ -206,7 +206,7 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
     if (event.kind === 'evaluation' && validates)
       return `Results on all of this hospital’s rows: ${describeMetrics(event.metrics)}`;
     if (event.kind === 'finished' && validates) return `Validation complete. The adapter is in ${event.folder}.`;
-    if (event.kind !== 'contributed' || terms.steps === undefined) return describeHospitalEvent(event, terms);
+    if (event.kind !== 'contributed' || mode !== 'steps') return describeHospitalEvent(event, terms);
     return describeSentSteps(terms, heard, event.round);
   };
   const progress = createJoinProgress();
@@ -250,12 +250,12 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   );
   const finished = last as Extract<HospitalEvent, { kind: 'finished' }> | null;
   if (finished === null) throw new TypeError('the enclave process ended without a result');
-  const used = rowsUsed(terms, heard, terms.recipe.privacy !== undefined || job.privacy !== undefined);
-  const took = split === undefined && !validates ? `${describeRowsUsed(terms, used, finished.rounds)} ` : '';
+  const used = rowsUsed(terms, heard, privacy !== undefined || job.privacy !== undefined);
+  const took = mode !== 'split' && !validates ? `${describeRowsUsed(terms, used, finished.rounds)} ` : '';
   const sealed =
     terms.flower === undefined
       ? 'all encrypted'
-      : terms.steps === undefined
+      : mode === 'rounds'
         ? 'readable by the SuperLink’s operator'
         : 'with secure aggregation for all gradients';
   print(
@@ -277,6 +277,6 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       bytesUp: up,
       bytesDown: down,
     },
-    `${took}${terms.isSimulated ? 'SIMULATED. ' : ''}Sent from this computer: ${describeEgress(up, sealed, split !== undefined)}`,
+    `${took}${terms.isSimulated ? 'SIMULATED. ' : ''}Sent from this computer: ${describeEgress(up, sealed, mode === 'split')}`,
   );
 }

@@ -26,9 +26,9 @@ import { localRecords } from './local-records.ts';
 import { planStudy } from './study-choices.ts';
 import { costOfRounds, describeTrainingMode } from '../../reports/describe-training-mode.ts';
 import { confirmationCode } from '../../common/schemas/study/key-code.ts';
-import { studyFiles, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, studyFiles, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { noPolicy, unattestedCautions } from '../../common/schemas/study/unattested.ts';
-import { minHospitalsInSum, isSecure } from '../../common/wire/aggregation-rule.ts';
+import { minHospitalsInSum } from '../../common/wire/aggregation-rule.ts';
 import { estimateCost } from '../../workflows/studies/estimate-cost.ts';
 import { usualComputer } from '../../workflows/runs/compute/measure-pace.ts';
 import { describeEstimate } from './describe-cost.ts';
@@ -81,7 +81,8 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
     ...flowerAppWarnings(given, terms),
   ];
   const advice = unattestedAdvice(terms);
-  const reason = proposal === null ? [] : ['', describeTrainingMode(proposal, null, terms.steps?.linear?.isFinal)];
+  const { mode, linear, isLinearOnly } = decodeTerms(terms);
+  const reason = proposal === null ? [] : ['', describeTrainingMode(proposal, null, isLinearOnly)];
   const differences = like && differencesFrom(like, terms);
   const folder = readOfficeFolder(path);
   const files = place === null ? null : await writeFilesToSend(folder, place);
@@ -106,7 +107,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
     },
     [
       ...describeTerms(terms),
-      ...(terms.linear === undefined ? [] : ['', costOfRounds]),
+      ...(mode === 'rounds' && linear ? ['', costOfRounds] : []),
       ...reason,
       ...cost,
       ...(differences === null ? [] : ['', renderMessage(likeSentence(differences), 'en')]),
@@ -131,22 +132,16 @@ function padBookAdvice(terms: StudyTerms): readonly string[] {
   const [usualRows, manyRows] = statedRows(terms);
   const [usual, large] = [usualRows, manyRows].map((rows) => `${padBytesNeeded(terms, rows) / 1e6}MB`);
   const command = `Create a pad book for each hospital: cloister pad create FOLDER --size ${usual}`;
-  if (terms.recipe.split)
+  if (decodeTerms(terms).mode === 'split')
     return [command, 'Add the size of that hospital’s hidden states, which cloister simulate --method split reports.'];
   const rows = `That covers up to ${formatCount(usualRows)} training rows at each hospital. For ${formatCount(manyRows)} rows, use ${large}.`;
   return usual === large ? [command] : [command, rows];
 }
 
 /** Returns a note that the server sees each hospital's update, if the study could use secure aggregation but does not. */
-function secureAggregationHint({
-  steps,
-  recipe,
-  aggregation,
-  hospitals,
-  flower,
-  counts,
-}: StudyTerms): readonly string[] {
-  if (isSecure(aggregation) || counts?.given !== undefined || recipe.split !== undefined) return [];
+function secureAggregationHint(terms: StudyTerms): readonly string[] {
+  const { mode, steps, isSecure, hospitals, flower, counts } = decodeTerms(terms);
+  if (isSecure || counts?.given !== undefined || mode === 'split') return [];
   const seen = `${flower ? 'The SuperLink’s operator' : 'The server'} sees each hospital’s ${steps ? 'gradients' : 'adapter'}`;
   const flags = `${steps ? '--together steps ' : ''}--secure-aggregation`;
   const when = hospitals.length < minHospitalsInSum ? ` (requires at least ${minHospitalsInSum} hospitals)` : '';

@@ -8,7 +8,7 @@ import { effectivePrivacy } from './hospital-site.ts';
 import type { Opened } from './open-study-resources.ts';
 import { firstRoundMaxRows } from '../../federation/shared/summand.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { isUnattested } from '../../common/schemas/study/unattested.ts';
 import { leakageWarnings } from '../../workflows/runs/evaluation/leakage-result.ts';
 import { textsByPerson } from '../../ml/training/dp/dp-sgd.ts';
@@ -28,7 +28,7 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
     (message) => (message === null ? [] : { kind: 'status', message }),
   );
   // An ε of the hospital's own covers only its own patients.
-  const hospitals = terms.recipe.privacy ? terms.hospitals.length : 1;
+  const hospitals = decodeTerms(terms).privacy ? terms.hospitals.length : 1;
   const warnings = [
     ...leakageWarnings(model.leaked),
     ...(privacy ? deltaWarnings(privacy.delta, textsByPerson(train).length, hospitals) : []),
@@ -38,8 +38,8 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
 
 /** Tells a very large hospital that secure aggregation in rounds caps its weight. A cap that the office chose is in the terms. */
 export function weightNote(terms: StudyTerms, rows: number): string | null {
-  const { aggregation, steps } = terms;
-  if (steps !== undefined || aggregation === 'fedavg' || !isSecure(aggregation)) return null;
+  const { mode, aggregation } = decodeTerms(terms);
+  if (mode !== 'rounds' || !isSecure(aggregation)) return null;
   if (Math.min(rows, aggregation.mostRows ?? rows) <= firstRoundMaxRows) return null;
   const rounds = isUnattested(terms) ? 'every round' : 'the first round';
   return `Training uses all rows, but in ${rounds} this hospital’s weight in an average is capped at ${formatCount(firstRoundMaxRows)} rows.`;

@@ -17,8 +17,7 @@ import {
   type DisclosureKind,
   type LoggedDisclosure,
 } from '../../common/schemas/study/disclosures.ts';
-import { type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
-import { isSecure } from '../../common/wire/aggregation-rule.ts';
+import { decodeTerms, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
 import {
   contentAskedFor,
   questionIn,
@@ -115,7 +114,8 @@ export class DisclosureGate {
    */
   guard(transport: Transport): Transport {
     const { terms, hasNoise } = this.#options;
-    const study = { isSplit: terms.recipe.split !== undefined, isSecure: isSecure(terms.aggregation), hasNoise };
+    const { mode, isSecure } = decodeTerms(terms);
+    const study = { isSplit: mode === 'split', isSecure, hasNoise };
     this.#question = null;
     this.#schedule.beginConnection();
     const requests = new ServerRequests();
@@ -232,9 +232,10 @@ export class DisclosureGate {
 
   /** Returns how many of the planned DP-SGD steps must be charged once the server's last request has been answered. */
   #stepsTaken(planned: number): number {
-    const [{ rounds, recipe }, question] = [this.#options.terms, this.#question];
+    const { mode, rounds } = decodeTerms(this.#options.terms);
+    const question = this.#question;
     // In a split study, the server can take all planned steps as soon as it has the hidden states.
-    if (recipe.split !== undefined) return planned;
+    if (mode === 'split') return planned;
     if (question?.kind === 'step') return stepsCharged({ steps: planned }, question.part);
     return (Math.min(question?.round ?? 0, rounds) * planned) / rounds;
   }

@@ -18,7 +18,7 @@ import { httpOverPipe } from '../../federation/flower/http-over-pipe.ts';
 import { nodeProver } from '../../federation/flower/node-identity.ts';
 import { TakenMessageFile } from '../../federation/flower/pending-message.ts';
 import { knownAuthorities } from '../../workflows/host/known-authorities.ts';
-import type { InvitationBody, StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, summedStageOf, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
 import type { Connect, HospitalConnectionEvent } from './hospital-connection.ts';
 
 /** The allowance in a message for everything besides the adapter: the names, shapes and headers of its objects. */
@@ -28,8 +28,8 @@ const otherBytes = 4 * 1024 * 1024;
  * The node's settings for synchronous training. One message may carry both a round's result and the next step, and messages follow each
  * other quickly.
  */
-const synchronousNodeOptions = ({ adapterBytes, steps }: StudyTerms) => ({
-  maxBytes: 2 * adapterBytes + (steps?.linear?.maxBytes ?? 0) + otherBytes,
+const synchronousNodeOptions = (terms: StudyTerms) => ({
+  maxBytes: 2 * terms.adapterBytes + (summedStageOf(terms)?.maxBytes ?? 0) + otherBytes,
   pullEveryMs: 200,
 });
 
@@ -84,7 +84,9 @@ export class FlowerLink {
       fleet: new FleetClient(post, await nodeKey(this.#folder)),
       taken: new TakenMessageFile(join(this.#folder, 'flower-message.json')),
       app: expectDefined(terms.flower, 'app').app,
-      ...(terms.steps === undefined ? { maxBytes: terms.adapterBytes + otherBytes } : synchronousNodeOptions(terms)),
+      ...(decodeTerms(terms).mode === 'rounds'
+        ? { maxBytes: terms.adapterBytes + otherBytes }
+        : synchronousNodeOptions(terms)),
       onRefused: (message) => {
         warnings.push({ kind: 'warning', code: 'flower-refused', message });
         wake();
@@ -95,7 +97,7 @@ export class FlowerLink {
     const prove = membership && nodeProver(termsHash(terms), hospital, membership);
     const study = { termsHash: termsHash(terms), rounds, quorum, initialAdapter, prove };
     // Synchronous training uses secure aggregation and reports no validation metrics, so it needs no `FlowerTransport`.
-    this.#transport = terms.steps === undefined ? new FlowerTransport(node, study) : null;
+    this.#transport = decodeTerms(terms).mode === 'rounds' ? new FlowerTransport(node, study) : null;
     const transport = this.#transport ?? new FramesTransport(node, prove);
     try {
       await node.activate(signal);

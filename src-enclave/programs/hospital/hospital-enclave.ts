@@ -16,7 +16,7 @@ import { forgetNoiseKey } from '../../security/privacy/noise-key.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { encodeTensorFrame } from '../../common/wire/tensor-frame.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
-import type { InvitationBody, StudyRecipe, WaitNote } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type InvitationBody, type TermsIn, type WaitNote } from '../../common/schemas/study/study.ts';
 import { evaluationBatch, evaluateModel, evenlySpread } from '../../ml/training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
 import { numberPeople } from '../../ml/training/activations/cut-parts.ts';
@@ -130,11 +130,11 @@ class HospitalRun {
     signal: AbortSignal,
     suite?: 1 | 2,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
-    const { split } = this.#invitation.terms.recipe;
+    const terms = decodeTerms(this.#invitation.terms);
     const link = await this.#exchangeKeys(transport, signal);
     yield* this.#counts.beforeTraining(link, signal);
-    return yield* split
-      ? this.#withHiddenStates(split, link.transport, signal)
+    return yield* terms.mode === 'split'
+      ? this.#withHiddenStates(terms, link.transport, signal)
       : this.#inRounds(link, signal, suite === 2);
   }
 
@@ -162,7 +162,7 @@ class HospitalRun {
         if (next.done === true) return next.value;
         for await (const event of this.#toEvents(next.value)) {
           // In synchronous training the server already knows the step, so no progress is sent.
-          if (event.kind === 'step' && terms.steps === undefined)
+          if (event.kind === 'step' && decodeTerms(terms).mode !== 'steps')
             await connection.reportProgress({ round: event.round, step: event.step, steps: event.steps });
           if (event.kind === 'evaluation' && event.isShared)
             await this.#gate.report(clear('validation-metrics'), () => link.reportEvaluation?.(event.metrics));
@@ -190,7 +190,7 @@ class HospitalRun {
       termsHash: termsHash(terms),
       expectedShapes: adapterShapes(this.#model),
       ...summingOf(terms, { journal: this.#folder.sums, peersSecret: peersSecret ?? null, membership }),
-      ...(terms.steps
+      ...(decodeTerms(terms).mode === 'steps'
         ? {
             train: stepAnswers(
               this.#model,
@@ -226,15 +226,15 @@ class HospitalRun {
   }
 
   async *#withHiddenStates(
-    split: NonNullable<StudyRecipe['split']>,
+    { split, linear, privacy, keepsModel }: TermsIn<'split'>,
     transport: Transport,
     signal: AbortSignal,
   ): AsyncGenerator<ParticipantEvent<LocalEvent>, NamedTensors | null, void> {
     const { terms } = this.#invitation;
     const { train, heldOut, inputsSha256 } = this.#model;
-    const hasNoise = terms.recipe.privacy !== undefined;
+    const hasNoise = privacy !== undefined;
     // The validation set is not sent with DP, where hospitals evaluate the model. A simulation sends it only for the linear stage.
-    const texts = { trained: train, heldOut: split.linear || (this.#job.evaluatesShared && !hasNoise) ? heldOut : [] };
+    const texts = { trained: train, heldOut: linear || (this.#job.evaluatesShared && !hasNoise) ? heldOut : [] };
     const path = join(this.#folder.path, hiddenStatesFolder);
     const hash = termsHash(terms);
     const key = cutKeyOf(this.#folder.device.privateKey, hash);
@@ -251,7 +251,7 @@ class HospitalRun {
       try {
         const session = this.#model.session();
         const parameters = await this.#model.initial();
-        const people = hasNoise || split.linear ? numberPeople(train) : undefined;
+        const people = hasNoise || linear ? numberPeople(train) : undefined;
         const options = { ...split, batchSize: terms.recipe.batch, people };
         for await (const progress of folder.fill(session, texts, parameters, options, signal))
           yield { kind: 'states', doing: 'compute', ...progress };
@@ -264,7 +264,7 @@ class HospitalRun {
     return yield* takeSplitPart(
       {
         hospital: this.#invitation.hospital,
-        keepsModel: split.keepsModel === true,
+        keepsModel,
         transport,
         termsHash: hash,
         expectedShapes: adapterShapes(this.#model),
@@ -359,8 +359,8 @@ class HospitalRun {
         yield { kind: 'published', round, hospitals, loss, adapterHash: hash, ...this.#recorded };
         this.#lastPublished = round;
         // The server of a split study has already evaluated the adapter, unless the study uses differential privacy.
-        const { split, privacy } = this.#invitation.terms.recipe;
-        const isMeasured = (split !== undefined && privacy === undefined) || !this.#job.evaluatesShared;
+        const { mode, privacy } = decodeTerms(this.#invitation.terms);
+        const isMeasured = (mode === 'split' && privacy === undefined) || !this.#job.evaluatesShared;
         if (isMeasured || adapter === null || this.#model.validation.length === 0) return;
         yield {
           kind: 'evaluation',

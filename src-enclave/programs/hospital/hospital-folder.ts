@@ -18,7 +18,7 @@ import { countTopics } from '../../common/schemas/study/count-terms.ts';
 import { sumMemorySchema, withoutSecrets } from '../../security/secagg/sum-hospital.ts';
 import { newestPolicy, renewalFile } from '../../workflows/runs/study-software.ts';
 import { maskStyleSchema, type MaskStyle } from '../../common/schemas/datasets/masking.ts';
-import type { InvitationBody } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
 import { openResponseJournal, type ResponseJournal } from './response-journal.ts';
 import type { SeenEvidence } from './server-check.ts';
 import { gpuProviderSchema, type GpuProvider } from '../../ml/engine/gpu-probe-result.ts';
@@ -149,12 +149,13 @@ export class HospitalFolder {
       await endLastLine(events);
       const renewal = await readTextIfThere(join(path, renewalFile));
       const isNew = known === null;
+      const { mode, linear } = decodeTerms(terms);
       const folder = new HospitalFolder(path, lock, {
         device,
         training,
         sums,
         linear: await openJournal(path, 'linear'),
-        linearKey: terms.linear && (await openJournal(path, 'linear-key')),
+        linearKey: mode === 'rounds' && linear ? await openJournal(path, 'linear-key') : undefined,
         responses: await openResponseJournal(path),
         events,
         isNew,
@@ -162,7 +163,7 @@ export class HospitalFolder {
         officeKey,
         renewal,
       });
-      if (terms.steps && !terms.isSimulated) await folder.#openSamplingSecret(terms.limits !== undefined);
+      if (mode === 'steps' && !terms.isSimulated) await folder.#openSamplingSecret(terms.limits !== undefined);
       await folder.#store({ ...record, officeKey });
       return folder;
     } catch (error) {

@@ -9,6 +9,7 @@ import { expectPrimitives } from '../../security/channel/self-test.ts';
 import { leaving } from '../../federation/participants/leaving.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { LeavingJob } from '../../common/schemas/study/hospital-job.ts';
+import { decodeTerms } from '../../common/schemas/study/study.ts';
 import { hiddenStatesFolder, removeParts } from '../../security/storage/sent-states.ts';
 import { gateWithoutRows } from './disclosure-gate.ts';
 import type { HospitalSurroundings } from './hospital-enclave.ts';
@@ -36,7 +37,7 @@ export async function notifyLeaving(
   const states = join(folder.path, hiddenStatesFolder);
   const leave = invitation.validates
     ? leaveValidation
-    : invitation.terms.recipe.split === undefined
+    : decodeTerms(invitation.terms).mode !== 'split'
       ? leaving({ id: invitation.hospital, termsHash })
       : leaveSplit;
   try {

@@ -6,7 +6,7 @@ import { noiseKeyIn } from '../../security/privacy/noise-key.ts';
 import { planNoise } from '../../security/privacy/plan-noise.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import type { PrivacySpend, WantedPrivacy } from '../../common/schemas/dp/dp-plan.ts';
-import type { InvitationBody, StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, summedStageOf, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { expectDpCompatible, isByPerson, strictest } from '../../workflows/runs/plan/plan-dp-sgd.ts';
 import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
 import { textsByPerson } from '../../ml/training/dp/dp-sgd.ts';
@@ -17,7 +17,6 @@ import type { LinearHost } from '../../federation/local/linear-sums.ts';
 import type { HospitalEvent, WorkEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { Site } from '../../federation/local/trainer.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
 import { swapWarning } from './swap-warning.ts';
 
 type Training = {
@@ -32,17 +31,15 @@ type Training = {
  * Returns the stricter of the terms' and the hospital's own differential privacy settings, or null if neither has any.
  * @throws Failure option-invalid if this study cannot honour the hospital's own setting.
  */
-export function effectivePrivacy(
-  { recipe, steps, aggregation }: StudyTerms,
-  { privacy }: Pick<HospitalJob, 'privacy'>,
-): WantedPrivacy | null {
-  const wanted = strictest(recipe.privacy, privacy);
-  if (recipe.split !== undefined && !isDeepStrictEqual(wanted, recipe.privacy ?? null))
+export function effectivePrivacy(terms: StudyTerms, { privacy }: Pick<HospitalJob, 'privacy'>): WantedPrivacy | null {
+  const { mode, aggregation, privacy: required } = decodeTerms(terms);
+  const wanted = strictest(required, privacy);
+  if (mode === 'split' && !isDeepStrictEqual(wanted, required ?? null))
     throw new Failure(
       'option-invalid',
       'In split training, the server applies differential privacy as set in the terms, so a hospital cannot choose a stricter ε. Ask the study office for different terms, or remove --epsilon.',
     );
-  if (steps !== undefined && !isDeepStrictEqual(wanted, recipe.privacy ?? null))
+  if (mode === 'steps' && !isDeepStrictEqual(wanted, required ?? null))
     throw new Failure(
       'option-invalid',
       'In synchronous training, all hospitals share one differential privacy setting. This study’s terms have a weaker setting than you requested, or none. Ask the study office for a study with this --epsilon, or remove --epsilon.',
@@ -61,13 +58,14 @@ export function effectivePrivacy(
  */
 export function plannedLearning(training: Training): PrivacySpend | null {
   const { terms, hospital, validates } = training.invitation;
-  const { split, privacy, dpSgd } = terms.recipe;
+  const { mode, privacy } = decodeTerms(terms);
+  const { dpSgd } = terms.recipe;
   if (validates) return null;
   // In a split study, the server adds the DP noise.
-  const ofServer = split &&
+  const ofServer = mode === 'split' &&
     privacy &&
     dpSgd && { ...planNoise(dpSgd, privacy.epsilon, privacy.delta), party: hospital, sharesPeople: false };
-  const noise = split === undefined ? hospitalSite(training).noise : ofServer;
+  const noise = mode === 'split' ? ofServer : hospitalSite(training).noise;
   return noise ? privacySpent(noise, 0) : null;
 }
 
@@ -106,7 +104,7 @@ export function linearHostOf(
   folder: Pick<HospitalFolder, 'linear' | 'linearKey'>,
   onProgress?: (event: WorkEvent) => void,
 ): LinearHost<Extract<HospitalEvent, { kind: 'status' | 'warning' }>> | undefined {
-  const stage = linearStageIn(terms);
+  const stage = summedStageOf(terms);
   return (
     stage && {
       terms: stage,

@@ -7,7 +7,7 @@ import {
   isoTime,
   waitsForAll,
 } from '../../federation/coordinators/coordinator-status.ts';
-import type { InvitationBody } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
 import type { StudyProgress } from '../../common/schemas/study/study-record.ts';
 import { needsAllHospitals } from '../../common/schemas/study/contributors.ts';
 import { outsideHoursCode } from '../../common/schemas/study/training-hours.ts';
@@ -34,8 +34,8 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms 
   const hospital = hospitalNameIn(terms, id);
   if (phase === 'finished') return `${allRoundsAreComplete(round, terms.rounds)}; ${hospital} has finished.`;
   if (work !== undefined) return `${hospital} has been ${activities[work.activity]} since ${isoTime(work.sinceMs)}.`;
-  const isTogether = terms.steps !== undefined;
-  const hasTrained = phase === 'training' && !isTogether && steps > 0 && step === steps;
+  const { mode } = decodeTerms(terms);
+  const hasTrained = phase === 'training' && mode !== 'steps' && steps > 0 && step === steps;
   // Local computation continues without a connection.
   const isWorking = phase === 'computing-states' || (phase === 'training' && !hasTrained);
   if (link.state === 'offline' && (!isWorking || link.failure?.code === outsideHoursCode))
@@ -58,7 +58,7 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms 
       : `at ${isoTime(deadlineMs)} the round will end without the missing hospitals if at least ${terms.minimumHospitals} have contributed`;
   switch (hasTrained ? 'waiting-result' : phase) {
     case 'training':
-      return isTogether
+      return mode === 'steps'
         ? `${place}${part}: ${hospital} has been training with the other hospitals ${since}.`
         : `${place}${part}: ${hospital} has been training locally ${since}; ${atDeadline}.`;
     case 'computing-states':
@@ -68,7 +68,7 @@ export function describeStanding(progress: StudyProgress, { hospital: id, terms 
     case 'server-training':
       return `${place}${part}: the server is training on the hospitals’ hidden states.`;
     case 'waiting-result':
-      return terms.recipe.split === undefined
+      return mode !== 'split'
         ? `${place}: ${hospital} has finished local training and has been waiting for the server and the other hospitals ${since}; ${atDeadline}.`
         : `${hospital} has sent its hidden states and is waiting for the other hospitals.`;
     case 'preparing':

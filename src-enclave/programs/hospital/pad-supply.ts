@@ -3,7 +3,7 @@
 import { readPadBookStatus } from '../../security/channel/pad-book.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { padUseOf } from '../../common/schemas/study/pad-use.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
+import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts';
 import { padBytesNeeded } from '../../ml/recipe/pad-need.ts';
 import { formatBytes, formatCount } from '../../reports/format.ts';
 import type { Opened } from './open-study-resources.ts';
@@ -23,12 +23,12 @@ export async function* checkPadSupply({ invitation, job, folder, model }: Opened
   const left = Math.min(send, receive);
   const { bytes, each } = padUseOf(terms);
   const count = Math.floor(left / bytes);
-  if (terms.recipe.split === undefined)
+  if (decodeTerms(terms).mode !== 'split')
     yield {
       kind: 'status',
       message: `The pad book has enough one-time pads for about ${formatCount(count)} ${each}${count === 1 ? '' : 's'} at ${formatBytes(bytes)} in each direction. Each new connection uses about 1 MB more.`,
     };
-  if (validates || linearStageIn(terms) === undefined || (await folder.linear.read()) !== null) return;
+  if (validates || summedStageOf(terms) === undefined || (await folder.linear.read()) !== null) return;
   const needed = padBytesNeeded(terms, model.train.length);
   if (left + toleranceBytes >= needed) return;
   // Nothing can replace the linear extractor, so its stage is attempted anyway.

@@ -9,7 +9,7 @@ import type { Transport } from '../../security/channel/transport.ts';
 import type { ServerAnswer } from '../../common/schemas/study/hospital-events.ts';
 import type { AskingJob } from '../../common/schemas/study/hospital-job.ts';
 import { encodeSplitMessage } from '../../common/wire/split-messages.ts';
-import type { StudyRecipe } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type DecodedTerms, type StudyRecipe, type TermsIn } from '../../common/schemas/study/study.ts';
 import { askedText } from '../../workflows/runs/predict/encode-prompt.ts';
 import { streamAnswer } from '../../ml/training/generation/answers.ts';
 import type { AnsweringModel } from '../../ml/training/model-session.ts';
@@ -41,8 +41,7 @@ export async function askServer(
   const checked = readInvitation(Buffer.from(job.invitation, 'utf8'), job.officeKey);
   const { invitation } = checked;
   const { terms } = invitation;
-  const { recipe } = terms;
-  const split = keptSplit(recipe);
+  const { recipe, split, linear } = expectKeptModel(decodeTerms(terms));
   const folder = await HospitalFolder.open(job.folder, checked, new Date());
   try {
     const model = await openStudyModel(terms, { ...job, weights: 'stored' });
@@ -59,7 +58,7 @@ export async function askServer(
         takePart: async function* (transport, ended) {
           yield* [];
           const ask = asking(transport, tell);
-          const front = frontModel(model.session(), model.executor(), split.cut, initial, ask, split.linear?.words);
+          const front = frontModel(model.session(), model.executor(), split.cut, initial, ask, linear?.words);
           let written = 0;
           for await (const answer of answersOf(model, front, recipe, job, ended)) {
             const from = Math.max(0, told - written);
@@ -81,8 +80,8 @@ export async function askServer(
   }
 }
 
-function keptSplit({ split }: StudyRecipe): NonNullable<StudyRecipe['split']> {
-  if (split?.keepsModel === true) return split;
+function expectKeptModel(terms: DecodedTerms): TermsIn<'split'> {
+  if (terms.mode === 'split' && terms.keepsModel) return terms;
   throw new Failure(
     'option-invalid',
     'The server of this study does not host a model, because the hospitals receive the adapter. Use your copy of the adapter with cloister generate or cloister evaluate.',

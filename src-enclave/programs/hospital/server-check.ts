@@ -10,7 +10,12 @@ import type { Clock } from '../../common/base/clock.ts';
 import { Failure, type FailureCode } from '../../common/base/failure.ts';
 import { decodeEvidence } from '../../security/channel/evidence-message.ts';
 import { isSignedByServer } from '../../security/channel/server-identity.ts';
-import { clockToleranceMs, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
+import {
+  clockToleranceMs,
+  decodeTerms,
+  type InvitationBody,
+  type StudyTerms,
+} from '../../common/schemas/study/study.ts';
 
 const minutes = (milliseconds: number): string => {
   const count = Math.round(Math.abs(milliseconds) / 60_000);
@@ -88,18 +93,15 @@ const nothing = 'This hospital sends no data to a server that does not pass atte
  * of machine says nothing about other kinds, and anybody can rent a genuine one of those and run arbitrary software on it.
  * @throws PolicyError.
  */
-export function expectAttested(
-  { isSimulated, recipe }: Pick<StudyTerms, 'isSimulated' | 'recipe'>,
-  proved: VerifiedEvidence,
-): void {
-  if (isSimulated) return;
+export function expectAttested(terms: StudyTerms, proved: VerifiedEvidence): void {
+  if (terms.isSimulated) return;
   const refuse = (code: PolicyCode, failed: CheckId): never => {
     const error = new PolicyError(code);
     error.checks = proved.checks.map((check) => (check.id === failed ? { id: failed, verdict: 'failed' } : check));
     throw error;
   };
   if (proved.class === 'simulated') refuse('simulated-not-allowed', 'root');
-  if (recipe.split !== undefined && proved.class !== 'hardware') refuse('hardware-not-proved', 'root');
+  if (decodeTerms(terms).mode === 'split' && proved.class !== 'hardware') refuse('hardware-not-proved', 'root');
   if (!proved.checks.some(({ id, verdict }) => id === 'software' && verdict === 'proved'))
     refuse('measurement-not-allowed', 'software');
 }

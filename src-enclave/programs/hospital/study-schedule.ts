@@ -6,8 +6,7 @@ import { Failure } from '../../common/base/failure.ts';
 import { sumOf } from '../../common/base/sums.ts';
 import type { DisclosureKind } from '../../common/schemas/study/disclosures.ts';
 import { assumedRows, maxGradients, type ResponseLimits } from '../../common/schemas/study/response-limits.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { responseLimitsOf } from '../../ml/recipe/response-limits.ts';
 import { stages, type ResponseJournal, type StudyResponse } from './response-journal.ts';
 
@@ -96,7 +95,7 @@ export class StudySchedule {
 
   #conditionProblems(next: StudyResponse, earlier: readonly StudyResponse[]): readonly (string | false)[] {
     const { stage, round, index, linearStage } = next;
-    const { rounds, steps } = this.#terms;
+    const { rounds, steps, isLinearOnly } = decodeTerms(this.#terms);
     const isOpening = stage === 'linear' || stage === 'count' || stage === 'head';
     const headSteps = steps?.head?.steps ?? 0;
     return [
@@ -107,9 +106,7 @@ export class StudySchedule {
       linearStage !== undefined &&
         linearStage !== (this.#linearStage ?? linearStage) &&
         'treated the linear stage both as completed and as abandoned',
-      linearStage === 'fitted' &&
-        linearStageIn(this.#terms)?.isFinal === true &&
-        'asked for fine-tuning in a study that ends with the linear stage',
+      linearStage === 'fitted' && isLinearOnly && 'asked for fine-tuning in a study that ends with the linear stage',
       stage !== 'test' && this.#byStage.has('test') && 'asked for more training after the test results',
       stage === 'test' &&
         earlier.some(({ request }) => request !== next.request) &&

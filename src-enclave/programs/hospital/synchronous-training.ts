@@ -5,7 +5,7 @@ import { expectDefined } from '../../common/base/expect.ts';
 import type { MaskingOptions } from '../../federation/participants/secure-fedsgd-participant.ts';
 import type { Stepping } from '../../federation/participants/fedsgd-participant.ts';
 import type { HospitalEvent, WorkEvent } from '../../common/schemas/study/hospital-events.ts';
-import type { InvitationBody } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { stepTrainer } from '../../federation/local/trainer.ts';
@@ -21,7 +21,8 @@ export function stepAnswers(
   onMemberRows?: MaskingOptions['onMemberRows'],
 ): Stepping<StepEvent> {
   const { train, session, frozen } = model;
-  const plan = expectDefined(invitation.terms.steps, 'steps');
+  const { steps, restarts } = decodeTerms(invitation.terms);
+  const plan = expectDefined(steps, 'steps');
   // In synchronous training the hospitals add DP noise jointly, so only the terms determine it.
   const site = hospitalSite({ invitation, job: {}, model, folder: folder.path });
   return stepTrainer<StepEvent>(site, {
@@ -31,7 +32,7 @@ export function stepAnswers(
     minOtherRows: plan.minOtherRows ?? null,
     samplingSecret: folder.samplingSecret,
     onMemberRows,
-    sendsLabelCounts: plan.restarts !== undefined,
+    sendsLabelCounts: restarts > 0,
     membership: invitation.membership,
     journal: folder.sums,
     linear: linearHostOf(model, invitation.terms, folder, onProgress),

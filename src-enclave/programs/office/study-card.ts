@@ -2,8 +2,7 @@
 
 import type { OfficeRound, OfficeView } from '../../common/schemas/study/office.ts';
 import { reportedLoss } from '../../common/schemas/dp/dp-plan.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
-import { isSecure } from '../../common/wire/aggregation-rule.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { adapterName } from '../../reports/adapter-name.ts';
 import { formatMoment } from '../../reports/format.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
@@ -58,17 +57,16 @@ function whoTookPart(last: OfficeRound, view: OfficeView, { contributors }: Resu
   };
 }
 
-function whatWasSent({ recipe, steps, aggregation, counts }: StudyTerms, { participation }: ResultModel): string {
+function whatWasSent(terms: StudyTerms, { participation }: ResultModel): string {
+  const { mode, linear, isLinearOnly, isSecure, counts } = decodeTerms(terms);
   if (counts?.given !== undefined)
     return `The study did not train a model. It validated the adapter ${escaped(counts.given.name)}.`;
-  if (recipe.split !== undefined)
-    return `Hospitals sent the hidden states${recipe.split.linear?.words ? ' and the words' : ''} of their texts, and the server trained on them (split training).`;
-  const sent = steps === undefined ? 'their adapters after each round' : 'a gradient in each step';
-  const how = isSecure(aggregation)
-    ? ' with secure aggregation: the server saw only their total'
-    : ', which the server could read';
+  if (mode === 'split')
+    return `Hospitals sent the hidden states${linear?.words ? ' and the words' : ''} of their texts, and the server trained on them (split training).`;
+  const sent = { rounds: 'their adapters after each round', steps: 'a gradient in each step' }[mode];
+  const how = isSecure ? ' with secure aggregation: the server saw only their total' : ', which the server could read';
   if (participation === null || participation === 'unknown')
-    return `The terms let hospitals send ${steps?.linear?.isFinal ? 'sums for the linear stage' : `${sent}${how}`}.`;
+    return `The terms let hospitals send ${isLinearOnly ? 'sums for the linear stage' : `${sent}${how}`}.`;
   return participation.stages
     .filter(({ stage }) => stage !== 'selection')
     .map(({ stage }) =>

@@ -4,9 +4,10 @@
 import { createHmac, createPublicKey, hkdfSync, randomBytes, sign, verify, type KeyObject } from 'node:crypto';
 import { canonicalJson, sha256OfJson } from '../../common/base/digest.ts';
 import { Failure, orFail } from '../../common/base/failure.ts';
-import { isSecure } from '../../common/wire/aggregation-rule.ts';
 import {
+  decodeTerms,
   invitationFileSchema,
+  summedStageOf,
   termsSchema,
   type HospitalClaim,
   type InvitationBody,
@@ -74,6 +75,8 @@ export function makeInvitation(given: NewInvitation, studySecret: Uint8Array, of
   const issuedAt = new Date().toISOString();
   const nonce = randomBytes(16).toString('base64');
   const { terms, hospital, expiresAt } = given;
+  const { mode, isSecure, ownKeys, unattested, flower } = decodeTerms(terms);
+  const hasMemberSums = summedStageOf(terms) !== undefined || (mode === 'steps' && isSecure);
   const isValidator =
     given.validates ?? (terms.counts?.given !== undefined || terms.counts?.validators?.includes(hospital));
   const role = isValidator ? { validates: true as const } : {};
@@ -87,12 +90,8 @@ export function makeInvitation(given: NewInvitation, studySecret: Uint8Array, of
     issuedAt,
     nonce,
     enrolmentSecret,
-    ...(isSecure(terms.aggregation) && !terms.steps && { peersSecret: peersSecretOf(office, terms.id) }),
-    ...((terms.ownKeys ??
-      terms.unattested ??
-      terms.flower?.officeKey ??
-      terms.linear ??
-      (terms.steps && (isSecure(terms.aggregation) || terms.steps.linear))) && {
+    ...(mode === 'rounds' && isSecure && { peersSecret: peersSecretOf(office, terms.id) }),
+    ...((ownKeys ?? unattested ?? flower?.officeKey ?? hasMemberSums) && {
       membership: membershipOf(office, hospital),
     }),
   };

@@ -11,7 +11,7 @@ import { maxMessageBytes } from './attested-connection.ts';
 import { ChannelError, expectPeer } from './errors.ts';
 import type { Transport } from './transport.ts';
 import type { SealedClass } from '../../common/schemas/study/hospital-events.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 
 const type = { small: 1, offer: 2, want: 3, chunk: 4, done: 5, note: 6 } as const;
 const idBytes = 32;
@@ -34,9 +34,9 @@ const maxQueuedBytes = 4096 * smallBytes;
  * Returns the size up to which a message is sent at once, without first offering it to the receiver. In synchronous training the limit is
  * raised to fit an adapter, up to one record, because an offer would add a round trip to every step.
  */
-export function directBytesOf({ steps, adapterBytes }: Pick<StudyTerms, 'steps' | 'adapterBytes'>): number {
-  if (steps === undefined) return smallBytes;
-  return Math.min(maxMessageBytes - 1, Math.max(smallBytes, adapterBytes + frameHeadBytes));
+export function directBytesOf(terms: StudyTerms): number {
+  if (decodeTerms(terms).mode !== 'steps') return smallBytes;
+  return Math.min(maxMessageBytes - 1, Math.max(smallBytes, terms.adapterBytes + frameHeadBytes));
 }
 
 type PartialTransfer = { readonly bytes: Uint8Array; chunks: number };

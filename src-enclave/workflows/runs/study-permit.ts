@@ -9,8 +9,7 @@ import { whileDoing } from '../../common/base/failure.ts';
 import { readTextIfThere } from '../../common/base/read-if-exists.ts';
 import type { Permit, PermitAnswer, PermitQuestion } from '../host/permitted-hospital.ts';
 import { trainsEmbeddings } from '../../common/options/recorded.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import type { StudyModel } from '../../data/registry/close-releases.ts';
 import type { OpenDataset, OpenDatasets, UseEnd } from '../../data/registry/dataset-access.ts';
 import { hiddenStatesFolder, maybeAtServer } from '../../security/storage/sent-states.ts';
@@ -41,10 +40,10 @@ export async function runOfStudy({ folder, terms, hospital }: Part): Promise<{ r
 }
 
 function modelOf({ terms, hospital }: StudyUse): StudyModel {
-  const { recipe, counts, hospitals } = terms;
+  const { recipe, counts, hospitals, linear, keepsModel, privacy } = decodeTerms(terms);
   const isTrainedHere = counts?.given === undefined && counts?.validators?.includes(hospital) !== true;
-  const hasWords = (linearStageIn(terms) ?? recipe.split?.linear)?.words === true && recipe.split?.keepsModel !== true;
-  const hasTokens = trainsEmbeddings(recipe) && recipe.privacy === undefined;
+  const hasWords = linear?.words === true && !keepsModel;
+  const hasTokens = trainsEmbeddings(recipe) && privacy === undefined;
   return { listsWords: isTrainedHere && (hasWords || hasTokens), hospitals: sha256OfJson(hospitals.toSorted()) };
 }
 

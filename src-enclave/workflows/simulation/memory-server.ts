@@ -4,6 +4,7 @@
 import { mkdir } from 'node:fs/promises';
 import { systemClock } from '../../common/base/clock.ts';
 import { Failure } from '../../common/base/failure.ts';
+import { decodeTerms } from '../../common/schemas/study/study.ts';
 import { ChannelError } from '../../security/channel/errors.ts';
 import { memoryTransport, type Transport } from '../../security/channel/transport.ts';
 import { openServerLayers } from '../runs/split/server-layers-training.ts';
@@ -52,7 +53,7 @@ export async function openMemoryServer(
 ): Promise<MemoryServer> {
   const { terms, serverState: folder } = study;
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  const layers = terms.recipe.split ? await openServerLayers(terms, { ...computer, folder }) : null;
+  const layers = decodeTerms(terms).mode === 'split' ? await openServerLayers(terms, { ...computer, folder }) : null;
   let server: StudyServer;
   try {
     server = StudyServer.open({

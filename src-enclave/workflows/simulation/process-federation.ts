@@ -12,6 +12,7 @@ import type { DataKeeper } from '../host/hospital-host.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { Exchanged, RunEvent } from '../../common/schemas/results/run-events.ts';
 import { decodeTensorFrame } from '../../common/wire/tensor-frame.ts';
+import { decodeTerms } from '../../common/schemas/study/study.ts';
 import { formatBytes } from '../../reports/format.ts';
 import { evaluationEvent } from './measured.ts';
 import { ObservedProtections } from './observed-protections.ts';
@@ -108,7 +109,7 @@ export class ProcessFederation {
       await this.#placement.startServer(this.study);
       this.#keepers = hospitals.map((name) => this.#keepRunning(name).catch((error: unknown) => this.#fail(error)));
       for (let round = already.rounds + 1; round <= rounds; round++) {
-        if (this.study.terms.steps !== undefined) yield* this.#ofSteps(round, already);
+        if (decodeTerms(this.study.terms).mode === 'steps') yield* this.#ofSteps(round, already);
         for (const hospital of hospitals) yield* this.#ofHospital(round, hospital, already);
         yield* this.#ofRound(round);
       }
@@ -141,7 +142,7 @@ export class ProcessFederation {
   ): AsyncGenerator<SimulationEvent, void, void> {
     const place = placeOf(round, hospital);
     // In synchronous training, the steps have already been reported in step order.
-    let steps = this.study.terms.steps === undefined ? (already.steps.get(place) ?? 0) : Infinity;
+    let steps = decodeTerms(this.study.terms).mode !== 'steps' ? (already.steps.get(place) ?? 0) : Infinity;
     for (;;) {
       const told = this.#eventsOf(round, hospital);
       yield* this.#takeNotes();
@@ -213,11 +214,11 @@ export class ProcessFederation {
 
   /** Builds a step event that is numbered across all rounds. In split training, a step belongs to no particular hospital. */
   #stepOf(hospital: string, event: Of<'step'>): RunEvent {
-    const { rounds, recipe } = this.study.terms;
+    const { mode, rounds } = decodeTerms(this.study.terms);
     const { round, step, steps, before, ahead } = event;
     const [earlier, later] = [before ?? (round - 1) * steps, ahead ?? (rounds - round) * steps];
     const position = { step: earlier + step, steps: earlier + steps + later };
-    return { ...event, ...position, setting: 'federated', hospital: recipe.split === undefined ? hospital : null };
+    return { ...event, ...position, setting: 'federated', hospital: mode === 'split' ? null : hospital };
   }
 
   /** Returns true if the hospital already has a later round's result, so that no more events of this round will come from it. */

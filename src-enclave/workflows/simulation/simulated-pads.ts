@@ -6,8 +6,7 @@ import { mkdir, rm, statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { createPadBook, readPadBookStatus } from '../../security/channel/pad-book.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
+import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { padBytesNeeded } from '../../ml/recipe/pad-need.ts';
 
 /** The usual size of a book in each direction. It lasts for a run on the sample letters. */
@@ -30,8 +29,9 @@ export class SimulatedPads {
     this.serverFolder = join(folder, 'server');
     this.#hospitals = terms.hospitals;
     // A book must hold several of the largest messages, or replacing it would not help.
-    const roomy = Math.max(usualBytes, 3 * (linearStageIn(terms)?.maxBytes ?? 0), 16 * terms.adapterBytes);
-    const needed = terms.recipe.split ? Infinity : padBytesNeeded(terms, rows / terms.hospitals.length);
+    const roomy = Math.max(usualBytes, 3 * (summedStageOf(terms)?.maxBytes ?? 0), 16 * terms.adapterBytes);
+    const needed =
+      decodeTerms(terms).mode === 'split' ? Infinity : padBytesNeeded(terms, rows / terms.hospitals.length);
     this.#halfBytes = Math.min(roomy, needed);
   }
 

@@ -18,7 +18,7 @@ import { splitParameters } from '../../ml/engine/parameter-layout.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import { fileChoicesOf, type HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import { isDemoDefault, type SimulateOptions } from '../../common/options/run-options.ts';
-import { studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { encodeTensorFrame } from '../../common/wire/tensor-frame.ts';
 import { writeStudy } from '../studies/create-study.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
@@ -99,7 +99,7 @@ export async function openSimulatedStudy(
   const secret = parseStudySecret(await readFile(join(folder, studyFiles.secret)));
   const office = createPrivateKey(await readFile(join(folder, studyFiles.officeKey)));
   const pads = terms.channel === 'pad' ? padsFor(terms) : null;
-  const isTogether = terms.steps !== undefined;
+  const isTogether = decodeTerms(terms).mode === 'steps';
   const inputs = new Map<string, string>();
   // A registered dataset is not fingerprinted, because people may be withdrawn from it during the run.
   if (prepared.registered === null)

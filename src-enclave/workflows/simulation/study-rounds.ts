@@ -17,7 +17,7 @@ import type { RunRounds } from './simulation-parts.ts';
 import { accountingParty } from '../runs/plan/plan-dp-sgd.ts';
 import { openSimulatedStudy, type SimulatedStudy } from './simulated-study.ts';
 import type { PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
+import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts';
 
 /** The name under which this process queues with the virtual hospitals for compute time, to evaluate the shared adapter. */
 const ownTurn = 'this computer';
@@ -62,10 +62,10 @@ async function* remainingRounds(
         await context.permit(spent ?? (prepared.plan.privacy ? undefined : null));
       },
     };
-    const { keptLayers = 0 } = study.terms.recipe;
+    const { frozenLayers } = decodeTerms(study.terms);
     const { frozen, texts } = prepared;
-    const lent = executorToLend(prepared.session, prepared.executor, keptLayers, Object.values(texts));
-    const sharesVectors = frozen !== null && linearStageIn(study.terms) !== undefined;
+    const lent = executorToLend(prepared.session, prepared.executor, frozenLayers, Object.values(texts));
+    const sharesVectors = frozen !== null && summedStageOf(study.terms) !== undefined;
     const engine = new EngineLender(
       sharesVectors ? withVectors(lent, frozen, [...texts.train, ...texts.validation]) : lent,
     );

@@ -6,7 +6,7 @@ import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { termsHash } from '../../security/channel/invitation.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../ml/model/model-definition.ts';
-import { studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { saveTrainedAdapter } from '../runs/folder/run-adapter.ts';
 import { officeLineage } from '../runs/provenance/office-lineage.ts';
 import { withPlainSession } from '../../federation/local/open-model.ts';
@@ -32,11 +32,12 @@ export async function writeFlowerStudy(
   const told = { schema: 1, terms: termsHash(terms), title, rounds, hospitals: hospitals.length, minimumHospitals };
   const write = (name: string, content: object): Promise<void> =>
     writeFileAtomically(join(folder, name), `${JSON.stringify(content, null, 2)}\n`);
-  if (terms.steps !== undefined) await write(studyFiles.terms, terms);
+  const { mode } = decodeTerms(terms);
+  if (mode === 'steps') await write(studyFiles.terms, terms);
   await write('flower-study.json', {
     ...told,
     officeKey: terms.flower?.officeKey,
-    ...(terms.steps && { together: 'steps' }),
+    ...(mode === 'steps' && { together: mode }),
     recipe,
   });
 }

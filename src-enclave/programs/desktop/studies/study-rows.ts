@@ -2,7 +2,7 @@
 
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { expectPlausible } from '../../../data/rows/plausibility.ts';
-import type { StudyTerms } from '../../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
 import { expectRegistered } from '../../../data/registry/permission.ts';
 import { openChosenData } from '../../../workflows/runs/run-data.ts';
@@ -28,9 +28,9 @@ export async function readStudyRows(
   open: OpenDatasets,
   confirmsReading = false,
 ): Promise<ReadRows> {
-  const { recipe } = terms;
+  const { recipe, privacy } = decodeTerms(terms);
   const dataset = data !== null && 'dataset' in data ? data : null;
-  const underNoise = (epsilon ?? recipe.privacy) === undefined ? {} : { splitsByHash: true as const };
+  const underNoise = (epsilon ?? privacy) === undefined ? {} : { splitsByHash: true as const };
   expectRegistered(terms, dataset?.dataset ?? null);
   const { dataset: rows, registered } = await openChosenData(
     { ...localData(recipe, { data, labelMap }), study: dataset?.study ?? null, labels: null, ...underNoise },

@@ -20,6 +20,7 @@ import { forgetNoiseKey } from '../../../security/privacy/noise-key.ts';
 import type { Handlers } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
 import { studyIdSchema, type PolicySummary, type StudyRecord } from '../../../common/schemas/study/study-record.ts';
+import { decodeTerms } from '../../../common/schemas/study/study.ts';
 import type { OpenDatasets } from '../../../data/registry/dataset-access.ts';
 import { strictest } from '../../../workflows/runs/plan/plan-dp-sgd.ts';
 import { logRefused, logUsed } from '../../../workflows/runs/compute/shielded-engine.ts';
@@ -86,7 +87,7 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
     const { terms, agreement } = await recordOf(id);
     const folder = adapterFolderIn(studyFolder(dataRoot, id), terms.isSimulated);
     if (existsSync(folder)) return { folder, isRedacted: agreement !== null && agreement.registered !== null };
-    const isKept = terms.recipe.split?.keepsModel === true;
+    const isKept = decodeTerms(terms).keepsModel;
     const why = isKept ? phrase('modelOnServer') : phrase('noRoundYet');
     throw failureFor('run-nothing-to-export', 'studyWithoutAdapter', { why });
   };
@@ -332,7 +333,7 @@ function toRecord(
       isPaused: agreement.isPaused,
       ...(agreement.hours && { hours: agreement.hours }),
     },
-    hidingEpsilon: strictest(terms.recipe.privacy, ownPrivacy(agreement ?? {}).privacy)?.epsilon ?? null,
+    hidingEpsilon: strictest(decodeTerms(terms).privacy, ownPrivacy(agreement ?? {}).privacy)?.epsilon ?? null,
     leftAtMs,
   };
 }

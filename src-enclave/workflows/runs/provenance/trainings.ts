@@ -4,7 +4,7 @@ import { termsHash } from '../../../security/channel/invitation.ts';
 import { formerLettersFile } from '../../../common/schemas/datasets/samples.ts';
 import type { Lineage, PrivacyUnit, Training } from '../../../common/schemas/results/provenance.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
-import type { StudyTerms } from '../../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import { isUnattested } from '../../../common/schemas/study/unattested.ts';
 
 type RunFacts = {
@@ -47,7 +47,8 @@ type HospitalPart = {
  * @param own This hospital's part. Null at the study office, and at a hospital that only validates.
  */
 export function trainingOfStudy(terms: StudyTerms, own: HospitalPart | null): Training {
-  const { privacy = null, from } = terms.recipe;
+  const { privacy = null } = decodeTerms(terms);
+  const { from } = terms.recipe;
   const registered = own?.registered ?? null;
   return {
     kind: 'study',

@@ -6,7 +6,7 @@ import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
 import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { planNoise } from '../../../security/privacy/plan-noise.ts';
-import type { StudyTerms } from '../../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import type { CutExamples } from '../../../federation/server/hidden-states.ts';
 import type { OpenServerLayers } from '../../../federation/server/serve-study.ts';
 import { cutLimits } from '../../../ml/training/activations/cut-parts.ts';
@@ -38,7 +38,8 @@ export async function openServerLayers(
   const { layout } = definition;
   const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads });
   const journal = await openJournal(folder, 'back-half');
-  const { split, privacy, dpSgd } = recipe;
+  const { split, linear, privacy } = decodeTerms(terms);
+  const { dpSgd } = recipe;
   // With DP-SGD the server adds the noise once. Losses, gradient norms, token counts and evaluations would not be covered by the guarantee,
   // so they are not sent to the hospitals.
   const noise = privacy && dpSgd && { ...dpSgd, ...planNoise(dpSgd, privacy.epsilon, privacy.delta) };
@@ -74,7 +75,7 @@ export async function openServerLayers(
         },
         // Without a linear stage, hospitals may run an earlier release, which rejects the additional fields.
         ({ before, ahead, roundPasses, ...step }) => [
-          { ...step, ...(split?.linear && { before, ahead, roundPasses }), ...untold },
+          { ...step, ...(linear && { before, ahead, roundPasses }), ...untold },
         ],
         { signal },
       );
