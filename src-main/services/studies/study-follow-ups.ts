@@ -5,6 +5,7 @@ import { Failure } from '../../../src-enclave/common/base/failure.ts';
 import type { HospitalProcess } from '../../../src-enclave/workflows/host/hospital-host.ts';
 import type { ServerAnswer } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import type { StudyAnswer } from '../../../src-enclave/common/schemas/study/study-record.ts';
+import { decodeTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { stateOf, withAnswer, type FollowUpTask, type Study } from './study-state.ts';
 
 /** A question for the model that a study's server hosts. */
@@ -43,7 +44,7 @@ export async function askModel(
   start: Start,
   onAnswer: (answer: StudyAnswer) => void,
 ): Promise<StudyAnswer> {
-  if (study.record.terms.recipe.split?.keepsModel !== true || stateOf(study) !== 'finished')
+  if (!decodeTerms(study.record.terms).keepsModel || stateOf(study) !== 'finished')
     throw new Failure(
       'option-invalid',
       'You can query a study’s model only if the study has finished and its server hosts the model.',
@@ -60,7 +61,7 @@ export async function askModel(
 
 /** @throws Failure option-invalid, or as for `runFollowUpTask`. */
 export async function compareWithLocalOnly(study: Study, start: Start): Promise<void> {
-  if (study.record.terms.recipe.split?.keepsModel === true || stateOf(study) !== 'finished')
+  if (decodeTerms(study.record.terms).keepsModel || stateOf(study) !== 'finished')
     throw new Failure(
       'option-invalid',
       'A comparison is possible only if the study has finished and the hospitals have received its model.',

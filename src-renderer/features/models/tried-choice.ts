@@ -1,6 +1,7 @@
 // Lists the models that the user can try: those of runs with an adapter, and of studies whose adapter is on this computer.
 
 import {
+  decodeTerms,
   mainMetrics,
   type Metrics,
   type OfficeRecord,
@@ -25,7 +26,7 @@ export type TriedChoice = Pick<RunSummary, 'task' | 'dataset'> & {
 };
 
 /** Returns true if the study's model stays on its server and must be queried there. */
-export const isHostedOnServer = ({ terms }: StudyView): boolean => terms.recipe.split?.keepsModel === true;
+export const isHostedOnServer = ({ terms }: StudyView): boolean => decodeTerms(terms).keepsModel;
 
 /** Returns true if the study's adapter is on this computer. */
 export function hasOwnAdapter(study: StudyView): boolean {

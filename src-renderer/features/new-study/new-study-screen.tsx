@@ -4,16 +4,17 @@
 import { useState, type ReactElement } from 'react';
 import {
   choicesOfForm,
+  decodeTerms,
   isLinearExtractor,
-  problemsOfForm,
+  likeSentence,
   messageFor,
+  problemsOfForm,
+  renderMessage,
   type FailureRecord,
   type FormProblem,
+  type LikeTopic,
   type StudyForm,
   type StudyTerms,
-  renderMessage,
-  likeSentence,
-  type LikeTopic,
 } from '../../../src-main/contract/index.ts';
 import { BroughtIntoView } from '../../components/brought-into-view.tsx';
 import { Button } from '../../components/button.tsx';
@@ -120,7 +121,7 @@ function NewStudy({
     </BroughtIntoView>
   );
   if (terms !== null) {
-    const study = { terms, hidingEpsilon: terms.recipe.privacy?.epsilon ?? null };
+    const study = { terms, hidingEpsilon: decodeTerms(terms).privacy?.epsilon ?? null };
     return (
       <div className="page">
         {terms.isSimulated ? <SimulatedStudyBanner /> : null}

@@ -1,7 +1,7 @@
 // The study office's card for creating each hospital's pad book, and for handing the server's sides to the operator.
 
 import { useState, type ReactElement } from 'react';
-import { hospitalNameIn, type OfficeRecord, type Saved } from '../../../src-main/contract/index.ts';
+import { decodeTerms, hospitalNameIn, type OfficeRecord, type Saved } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
@@ -52,11 +52,14 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
     </Note>
   );
   const nameOf = ({ hospital }: Book): string => hospitalNameIn(record, hospital);
-  const sizeHelp = study?.terms.recipe.split
-    ? t('office.pads.addStates')
-    : sizes
-        .map(({ rows, bytes }) => t('office.pads.lasts', { size: format.count(bytes / 1e6), rows: format.count(rows) }))
-        .join(' ');
+  const sizeHelp =
+    study && decodeTerms(study.terms).mode === 'split'
+      ? t('office.pads.addStates')
+      : sizes
+          .map(({ rows, bytes }) =>
+            t('office.pads.lasts', { size: format.count(bytes / 1e6), rows: format.count(rows) }),
+          )
+          .join(' ');
   return (
     <Card
       title={t('office.pads.title')}

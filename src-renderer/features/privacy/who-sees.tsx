@@ -3,10 +3,10 @@
 
 import type { ReactElement } from 'react';
 import {
+  decodeTerms,
   describeServerView,
-  renderMessage,
-  isSecure,
   lacksEvidence,
+  renderMessage,
   type StudyView,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
@@ -20,8 +20,8 @@ type Terms = StudyView['terms'];
  * Returns true if a hospital could work out another's update: with only two contributions, the mean and one of them reveal the other. This
  * does not apply to split training, where no aggregate of hospitals' updates comes back.
  */
-export function canWorkOutOthers({ minimumHospitals, recipe }: Terms): boolean {
-  return minimumHospitals <= 2 && recipe.split === undefined;
+export function canWorkOutOthers(terms: Terms): boolean {
+  return terms.minimumHospitals <= 2 && decodeTerms(terms).mode !== 'split';
 }
 
 type Seen = {
@@ -32,25 +32,12 @@ type Seen = {
 };
 
 export function seenBy(terms: Terms): Seen {
-  const { recipe, steps, isSimulated, flower } = terms;
-  const keepsModel = recipe.split?.keepsModel === true;
+  const { mode, keepsModel, isSecure, isSimulated, flower } = decodeTerms(terms);
+  const othersIn = { rounds: 'othersRounds', steps: 'othersSteps', split: 'othersSplit' } as const;
   return {
     operator: isSimulated || lacksEvidence(terms) ? 'operatorAll' : 'operatorSealed',
-    others: keepsModel
-      ? 'othersKept'
-      : recipe.split !== undefined
-        ? 'othersSplit'
-        : steps !== undefined
-          ? 'othersSteps'
-          : 'othersRounds',
-    office:
-      flower !== undefined
-        ? null
-        : keepsModel
-          ? 'officeKept'
-          : isSecure(terms.aggregation)
-            ? 'officeSums'
-            : 'officeCounts',
+    others: keepsModel ? 'othersKept' : othersIn[mode],
+    office: flower !== undefined ? null : keepsModel ? 'officeKept' : isSecure ? 'officeSums' : 'officeCounts',
   };
 }
 

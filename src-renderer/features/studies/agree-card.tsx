@@ -2,7 +2,13 @@
 // the button explains why it is blocked.
 
 import { useEffect, useState, type ReactElement } from 'react';
-import { confirmationCode, countsAlone, noisyStudy, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  confirmationCode,
+  countsAlone,
+  decodeTerms,
+  noisyStudy,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
@@ -94,12 +100,12 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
         {terms.channel === 'pad' ? (
           <PadPick value={padBook} onChange={(value) => changeDraft(id, { padBook: value })} />
         ) : null}
-        {terms.steps === undefined && terms.recipe.split === undefined && !study.validates ? (
+        {decodeTerms(terms).mode === 'rounds' && !study.validates ? (
           <Disclosure title={t('studies.agree.moreNoise')}>
             <EpsilonChoice
               value={epsilon}
               onChange={(value) => changeDraft(id, { epsilon: value })}
-              asked={terms.recipe.privacy?.epsilon ?? null}
+              asked={decodeTerms(terms).privacy?.epsilon ?? null}
               people={null}
               trained={noisyStudy(terms)}
             />

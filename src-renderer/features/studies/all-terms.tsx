@@ -2,11 +2,12 @@
 
 import type { ReactElement } from 'react';
 import {
-  renderMessage,
+  decodeTerms,
+  fallbackDelta,
   limitParagraphs,
+  renderMessage,
   sentence,
   termRows,
-  fallbackDelta,
   type StudyView,
   type TermRow,
 } from '../../../src-main/contract/index.ts';
@@ -43,7 +44,7 @@ function Limits({ says }: Pick<TermRow, 'says'>): ReactElement {
 export function AllTerms({ study, more = [] }: AllTermsProps): ReactElement {
   const { t, language } = useTexts();
   const { terms, hidingEpsilon: epsilon } = study;
-  const privacy = epsilon === null ? undefined : { epsilon, delta: terms.recipe.privacy?.delta ?? fallbackDelta };
+  const privacy = epsilon === null ? undefined : { epsilon, delta: decodeTerms(terms).privacy?.delta ?? fallbackDelta };
   const meanings: Partial<Record<TermRow['topic'], string>> = {
     ...(!study.validates && { trains: t('runs.meaning.adapter') }),
     people: t('runs.meaning.epsilon'),

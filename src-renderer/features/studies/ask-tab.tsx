@@ -2,7 +2,7 @@
 // leaving the page discards them and cancels a response in progress.
 
 import { useEffect, useRef, useState, type ReactElement } from 'react';
-import type { FailureRecord, StudyAnswer, StudyView } from '../../../src-main/contract/index.ts';
+import { decodeTerms, type FailureRecord, type StudyAnswer, type StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
@@ -36,7 +36,7 @@ export function AskTab({ study }: { readonly study: StudyView }): ReactElement {
       </Note>
       <Card
         title={t('studies.ask.title')}
-        foot={t('studies.ask.leaves', { layers: format.count(terms.recipe.split?.cut ?? 0) })}
+        foot={t('studies.ask.leaves', { layers: format.count(decodeTerms(terms).split?.cut ?? 0) })}
       >
         <div className="stack loose">
           <CaseFields fields={fields} value={typed} onChange={setTyped} />

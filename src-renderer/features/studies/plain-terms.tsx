@@ -3,8 +3,8 @@
 
 import type { ReactElement } from 'react';
 import {
+  decodeTerms,
   hospitalNameIn,
-  isSecure,
   isUnattested,
   labelMeanings,
   linearForm,
@@ -34,29 +34,29 @@ export function PlainTerms({
 }): ReactElement {
   const { t, format, language } = useTexts();
   const { terms, hidingEpsilon: epsilon, software } = study;
-  const { recipe, steps, hospitals, isSimulated } = terms;
+  const { mode, recipe, steps, linear, isSecure, hospitals, isSimulated } = decodeTerms(terms);
   const meanings = labelMeanings(terms);
   const leaves = ((): string => {
-    if (recipe.split !== undefined) return t('studies.plain.leavesSplit');
+    if (mode === 'split') return t('studies.plain.leavesSplit');
     // The linear extractor takes no training steps, and its sums always use secure aggregation.
-    if (isSecure(terms.aggregation) || linearForm(recipe)) return t('studies.plain.leavesMasked');
-    const size = format.bytes(steps === undefined ? terms.adapterBytes : terms.adapterBytes / 2);
-    return steps === undefined
+    if (isSecure || linearForm(recipe)) return t('studies.plain.leavesMasked');
+    const size = format.bytes(mode === 'rounds' ? terms.adapterBytes : terms.adapterBytes / 2);
+    return mode === 'rounds'
       ? t('studies.plain.leavesRounds', { count: terms.rounds, rounds: format.count(terms.rounds), size })
       : t('studies.plain.leavesSteps', { size, rows: format.count(steps.leastRows) });
   })();
   const counted = useCountSentences(study);
+  const words = mode === 'split' ? 'studies.plain.splitWords' : 'studies.plain.wordCounts';
   const trained = [
-    recipe.split
+    mode === 'split'
       ? t('studies.plain.learnsSplit')
       : t('studies.plain.learns', { count: hospitals.length - 1, others: format.count(hospitals.length - 1) }),
     leaves,
     ...(terms.shielded ? [`${t('method.shielded')}: ${t('shielding.methodHelp')}`] : []),
-    ...((steps ?? terms).linear?.words ? [t('studies.plain.wordCounts', { people: format.count(minTermPeople) })] : []),
-    ...(recipe.split?.linear?.words ? [t('studies.plain.splitWords', { people: format.count(minTermPeople) })] : []),
+    ...(linear?.words ? [t(words, { people: format.count(minTermPeople) })] : []),
     epsilon === null
       ? t('studies.plain.noNoise')
-      : t(recipe.split ? 'privacy.plainSplit' : 'privacy.plain', {
+      : t(mode === 'split' ? 'privacy.plainSplit' : 'privacy.plain', {
           right: format.count(correctGuessesPerHundred(epsilon)),
         }),
     ...(epsilon !== null && steps ? [t('privacy.plainOffice')] : []),

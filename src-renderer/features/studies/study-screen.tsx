@@ -24,6 +24,7 @@ import { StudyLive } from './study-live.tsx';
 import { SimulatedStudyBanner } from './simulated-banner.tsx';
 import { TermsTab } from './terms-tab.tsx';
 import { UnattestedTag } from './unattested.tsx';
+import { decodeTerms } from '../../../src-main/contract/index.ts';
 import './studies.css';
 
 /** @param id The ID of the hospital's study or of the office. */
@@ -54,7 +55,7 @@ export function StudyScreen({ id, tab }: { readonly id: string; readonly tab: St
   const { title, terms, study, office } = roles;
   const hasTab: Readonly<Record<StudyTab, boolean>> = {
     progress: true,
-    ask: study?.terms.recipe.split?.keepsModel === true,
+    ask: study !== null && decodeTerms(study.terms).keepsModel,
     terms: terms !== null,
     hospitals: true,
     leave: study !== null,
@@ -99,7 +100,7 @@ function TabBody({ roles, tab }: { readonly roles: StudyRoles; readonly tab: Stu
         return (
           terms && (
             <div className="page">
-              <AllTerms study={{ terms, hidingEpsilon: terms.recipe.privacy?.epsilon ?? null }} />
+              <AllTerms study={{ terms, hidingEpsilon: decodeTerms(terms).privacy?.epsilon ?? null }} />
             </div>
           )
         );

@@ -2,6 +2,7 @@
 // `studies.status` with their arguments.
 
 import {
+  decodeTerms,
   findingOf,
   hasLearnedNothing,
   hospitalNameIn,
@@ -85,7 +86,7 @@ function finished({ progress, terms }: StudyView): StudyStatus {
   const finding = findingOf({ test: progress.test });
   const plural = progress.round || terms.rounds;
   const rounds = count(plural);
-  const next = say(terms.recipe.split?.keepsModel === true ? 'finishedKept' : 'finishedNext');
+  const next = say(decodeTerms(terms).keepsModel ? 'finishedKept' : 'finishedNext');
   if (finding.kind === 'none')
     return { tone: 'finished', first: say('finishedPlain', { rounds }, plural), second: [next] };
   return {
@@ -103,7 +104,7 @@ function isInTime({ step, steps, phaseSinceMs, deadlineMs }: StudyView['progress
 
 function closing({ progress, terms }: StudyView): StatusSentence {
   if (needsAllHospitals(terms)) return say('needsAll');
-  if (terms.steps !== undefined)
+  if (decodeTerms(terms).mode === 'steps')
     return terms.deadlineSeconds === null
       ? say('noStepDeadline')
       : say(terms.deadlineFactor === undefined ? 'stepDeadline' : 'measuredDeadline', {

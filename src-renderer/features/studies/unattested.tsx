@@ -3,9 +3,9 @@
 import type { ReactElement } from 'react';
 import {
   allowsProbing,
-  renderMessage,
-  isSecure,
+  decodeTerms,
   isUnattested,
+  renderMessage,
   unattestedCautions,
   type StudyTerms,
   type StudyView,
@@ -39,7 +39,7 @@ export function UnattestedNote({ study: { terms, hidingEpsilon, validates } }: N
         {cautions.map((caution) => (
           <li key={caution}>{caution}</li>
         ))}
-        {isSecure(terms.aggregation) ? <li>{t('studies.unattested.sees')}</li> : null}
+        {decodeTerms(terms).isSecure ? <li>{t('studies.unattested.sees')}</li> : null}
         <li>{t('studies.unattested.can')}</li>
         {canProbe ? <li>{t('studies.unattested.probes')}</li> : null}
         <li>{t('studies.unattested.independent')}</li>

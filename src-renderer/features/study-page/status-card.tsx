@@ -1,7 +1,7 @@
 // A study's one status: its pooled result, or what is happening and, if the study is waiting for this user, the button for the next step.
 
 import type { ReactElement } from 'react';
-import { describeCount, sayKept, withHospitalNames } from '../../../src-main/contract/index.ts';
+import { decodeTerms, describeCount, sayKept, withHospitalNames } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { StatusLine } from '../../components/status-line.tsx';
 import { go } from '../../app/places.ts';
@@ -78,7 +78,7 @@ function Suggestion({ roles: { study, office } }: { readonly roles: StudyRoles }
       </Button>
     ) : null;
   const { id, state, progress, terms } = study;
-  if (state === 'finished' && terms.recipe.split?.keepsModel === true)
+  if (state === 'finished' && decodeTerms(terms).keepsModel)
     return (
       <Button variant="primary" onPress={() => go({ kind: 'study', id, tab: 'ask' })}>
         {t('studies.actions.ask')}

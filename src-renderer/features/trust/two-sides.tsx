@@ -1,7 +1,7 @@
 // A diagram of the network connection: this computer, the encrypted channel and the server, or a closed connection if there is none.
 
 import type { ReactElement } from 'react';
-import { countsAlone, isSecure, type StudyView } from '../../../src-main/contract/index.ts';
+import { countsAlone, decodeTerms, type StudyView } from '../../../src-main/contract/index.ts';
 import { classNames } from '../../components/class-names.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -112,6 +112,7 @@ type ServerRole = 'outsideOwnCounts' | 'outsideSummedCounts' | 'outsideSplit' | 
 
 function serverRole({ terms, hospital, validates }: Pick<StudyView, 'terms' | 'hospital' | 'validates'>): ServerRole {
   if (validates) return countsAlone(terms, 'validation', hospital) ? 'outsideOwnCounts' : 'outsideSummedCounts';
-  if (terms.recipe.split !== undefined) return 'outsideSplit';
-  return isSecure(terms.aggregation) ? 'outsideSums' : 'outsideCombines';
+  const { mode, isSecure } = decodeTerms(terms);
+  if (mode === 'split') return 'outsideSplit';
+  return isSecure ? 'outsideSums' : 'outsideCombines';
 }
