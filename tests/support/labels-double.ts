@@ -106,6 +106,8 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
     showSample: sample,
     answerSample: sample,
     undoSample: sample,
+    earlier: () => ({ copied: 0, moved: 0, left: [] }),
+    restore: () => ({ copied: 0, moved: 0, left: [] }),
     finishSample: () => undefined,
     export: ({ dataset, format }) => ({
       folderName: 'Documents',

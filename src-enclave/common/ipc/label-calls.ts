@@ -18,11 +18,14 @@ import { tableExportFormats, tablePageSchema } from '../schemas/datasets/dataset
 import { resultLanguages } from '../i18n/result-numbers.ts';
 import { savedSchema } from './app-records.ts';
 import { invoke } from './contract.ts';
+import { earlierValuesSchema } from '../schemas/datasets/earlier-values.ts';
 
 const dataset = z.strictObject({ dataset: datasetIdSchema });
 const count = z.int().nonnegative();
 
 const labelExportSchema = dataset.extend({
+  /** Selects the table of an earlier import. */
+  version: z.int().positive().optional(),
   format: z.enum(tableExportFormats),
   language: z.enum(resultLanguages),
   includesText: z.boolean(),
@@ -45,6 +48,10 @@ export const labelCalls = {
   undoSample: invoke(dataset, secondSampleSchema),
   /** Makes the sample's labels final and drops its unanswered rows. */
   finishSample: invoke(dataset, z.void()),
+  /** Counts the labels and forms that only earlier imports have. */
+  earlier: invoke(dataset, earlierValuesSchema),
+  /** Copies those of them that apply to the newest import. */
+  restore: invoke(dataset, earlierValuesSchema),
   /** Saves the whole table. Returns null if the user cancels. */
   export: invoke(labelExportSchema, savedSchema.nullable()),
   /** Ends the review and releases its texts and its model. */

@@ -6,16 +6,17 @@ import { basename } from 'node:path';
 import { asFailure, Failure, failureFromRecord, recordOfFailure } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
-import type { SchemaFile } from '../../common/schemas/tasks/fields/form.ts';
+import { formSchema, type Form, type SchemaFile } from '../../common/schemas/tasks/fields/form.ts';
 import { noteOf } from '../../common/i18n/note-messages.ts';
 import { decodeHead } from '../readers/encoding.ts';
 import { guessEncoding } from '../readers/guess-encoding.ts';
 import { ReadProgress } from '../readers/read-progress.ts';
 import { RowLog } from '../readers/row-log.ts';
 import { fileInMemory } from '../readers/source-file.ts';
-import type { Declared } from './declared.ts';
+import { namedAs, type Declared } from './declared.ts';
 import { entriesOfJsonSchema } from './json-schema.ts';
 import { dictionaryRow, entriesOfRow, type DictionaryRow } from './redcap-dictionary.ts';
+import { usualDecimals } from './select-form.ts';
 
 const maxSchemaBytes = 16_000_000;
 
@@ -56,12 +57,26 @@ async function readDictionary(file: string, bytes: Buffer): Promise<Declared> {
   return { file, recordId: first('name'), entries: others.flatMap(entriesOfRow), notes };
 }
 
+/** Reads the form of a dataset's card, which the app passes on to the dataset's next import. */
+function declaredByCard(file: string, { fields, recordId }: Form): Declared {
+  const entries = fields.map((field) => {
+    const named = namedAs(field.name, field.title, field.description);
+    if (field.type !== 'number' || field.decimals !== usualDecimals) return { ...named, field };
+    // The original schema may have left the decimal places to the data, and fixing them now would round values.
+    const { decimals: _decimals, ...open } = field;
+    return { ...named, field: open };
+  });
+  return { file, entries, notes: [], ...(recordId !== undefined && { recordId }) };
+}
+
 /** @param schema A path, or a file that the app has read. @throws Failure option-invalid. */
 export async function readSchema(schema: string | SchemaFile): Promise<Declared> {
   const [file, bytes] = [typeof schema === 'string' ? basename(schema) : schema.name, await bytesOf(schema)];
   const text = decodeHead(bytes, guessEncoding(bytes).encoding).trim();
   if (text.startsWith('{') && !/^\{[^{]*"field_type"\s*:\s*"/.test(text)) {
     const json = jsonOrNull(text);
+    const stored = formSchema.safeParse(json).data;
+    if (stored !== undefined) return declaredByCard(file, stored);
     if (json !== null) return { file, entries: entriesOfJsonSchema(json, file), notes: [] };
     throw failureFor('option-invalid', 'schemaNotJson', { name: file });
   }

@@ -9,7 +9,7 @@ import type { Declared, Entry } from './declared.ts';
 import { columnsOfFields } from './field-columns.ts';
 
 /** The decimal places of a number field for which neither the schema nor any data gives them. */
-const usualDecimals = 2;
+export const usualDecimals = 2;
 
 type Selection = {
   /** The fields to take, by their names or their columns. By default these are all that need no confirmation. */

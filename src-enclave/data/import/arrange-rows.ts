@@ -34,6 +34,8 @@ type ArrangeOptions = {
     | FixedSplit;
   /** The source row number of each indexed row, used to apply a split file. */
   readonly sourceRows: ArrayLike<number>;
+  /** The set that each row had in an earlier version, or `leftOut` for a new row. A split by ratio keeps these sets. */
+  readonly earlierPlace?: Uint8Array;
   readonly keepsTogether: boolean;
   /** Whether each label is split in the same proportions. This applies only to class labels. */
   readonly isStratified: boolean;
@@ -74,7 +76,7 @@ export function arrangeRows(index: RowIndex, options: ArrangeOptions): Arrangeme
       forNeighbours(byText, place, index.isSameText, groups.join);
       groupsKeptTogether = groups.countWith(isAlike);
     }
-    placeByShare(index, groups, place, sorter, options.isStratified, split);
+    placeByShare(index, groups, place, sorter, options, split);
   }
   let exactPairsAcross = 0;
   forNeighbours(byText, place, index.isSameText, (a, b) => {
@@ -206,24 +208,27 @@ function placeByFile(split: FixedSplit, sourceRows: ArrayLike<number>, place: Ui
 
 /**
  * Assigns whole groups of rows, largest first, each to the set (training, validation or test) that is furthest below its share of the
- * group's label.
+ * group's label. Groups that had a set before keep it, and are counted first.
  */
 function placeByShare(
   index: RowIndex,
   groups: Groups,
   place: Uint8Array,
   sorter: RowSorter,
-  isStratified: boolean,
+  { isStratified, earlierPlace }: ArrangeOptions,
   { shares, random }: Extract<ArrangeOptions['split'], { kind: 'ratio' }>,
 ): void {
   // A group takes the label of its first row.
   const labelOf = (group: number): number => (isStratified ? (index.label[group] ?? -1) : -1);
   const sizes = new Uint32Array(index.length);
   const totals = new Map<number, number>();
+  const kept = new Uint8Array(index.length).fill(leftOut);
   for (let row = 0; row < index.length; row++) {
     if (place[row] === leftOut) continue;
     const group = groups.of(row);
     sizes[group] = (sizes[group] ?? 0) + 1;
+    // If a group now joins rows of several sets, the first set wins, so that no training row becomes a test row.
+    kept[group] = Math.min(kept[group] ?? leftOut, earlierPlace?.[row] ?? leftOut);
     totals.set(labelOf(group), (totals.get(labelOf(group)) ?? 0) + 1);
   }
   const order = rowsWhere(place, (row) => groups.of(row) === row);
@@ -236,7 +241,7 @@ function placeByShare(
    */
   const overall = [0, 0, 0];
   const lacking = (part: number): number => (shares[part] ?? 0) * rows - (overall[part] ?? 0);
-  for (const group of sorter.sort(order, (one) => 0xffffffff - (sizes[one] ?? 0))) {
+  for (const group of sorter.sort(order, (one) => (kept[one] === leftOut ? 0xffffffff - (sizes[one] ?? 0) : 0))) {
     const label = labelOf(group);
     const sofar = given.get(label) ?? [0, 0, 0];
     given.set(label, sofar);
@@ -248,6 +253,7 @@ function placeByShare(
       if (behind > furthest || (behind === furthest && lacking(part) > lacking(best)))
         [furthest, best] = [behind, part];
     }
+    if (kept[group] !== leftOut) best = kept[group] ?? best;
     overall[best] = (overall[best] ?? 0) + (sizes[group] ?? 0);
     sofar[best] = (sofar[best] ?? 0) + (sizes[group] ?? 0);
     place[group] = best;

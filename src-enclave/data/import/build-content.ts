@@ -26,12 +26,19 @@ type ContentPlan = {
   readonly facts: SplitFacts;
 };
 
+/** Returns the set that a redacted row had in an earlier version, or undefined for a new row. */
+export type EarlierSet = (
+  row: Pick<DatasetRow, 'first' | 'second' | 'person'>,
+  id: string | undefined,
+) => DatasetRow['part'] | undefined;
+
 type PlanOptions = {
   readonly staged: Staged;
   readonly rows: number;
   readonly decisions: FindingDecisions;
   readonly task: Task;
   readonly split: ImportAnswer<'split'>;
+  readonly earlierSet?: EarlierSet | null;
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((rows: number) => void) | undefined;
 };
@@ -44,6 +51,7 @@ export async function planContent(options: PlanOptions): Promise<ContentPlan> {
   const { staged, decisions, split, signal, onProgress } = options;
   const index = new RowIndex(options.rows);
   const sourceRows = new Uint32Array(options.rows);
+  const earlierPlace = new Uint8Array(options.rows).fill(leftOut);
   const labels = new Map<string, number>();
   const labelOf = (name: string): number => {
     const number = labels.get(name) ?? labels.size;
@@ -56,6 +64,8 @@ export async function planContent(options: PlanOptions): Promise<ContentPlan> {
   for await (const row of readStaging(staged.path, staged.key)) {
     throwIfCancelled(signal);
     sourceRows[index.length] = row.row;
+    const earlier = options.earlierSet?.(decisions.masked(row, options.task), row.id);
+    if (earlier !== undefined) earlierPlace[index.length] = parts.indexOf(earlier);
     index.add({
       signature: signatureOf(row.first, row.second),
       person: row.person,
@@ -78,10 +88,12 @@ export async function planContent(options: PlanOptions): Promise<ContentPlan> {
           }
         : await fixedSplit(given.path),
     sourceRows,
+    earlierPlace,
     keepsTogether: split.duplicates === 'one-side',
     isStratified,
   });
-  return { arrangement, facts: { ...factsOf(arrangement, bytes), singly } };
+  const setsKept = earlierPlace.filter((part, row) => part !== leftOut && part === arrangement.place[row]).length;
+  return { arrangement, facts: { ...factsOf(arrangement, bytes), singly, ...(setsKept > 0 && { setsKept }) } };
 }
 
 async function fixedSplit(path: string) {

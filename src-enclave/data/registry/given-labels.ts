@@ -135,10 +135,13 @@ export function hasNewLabels(vault: Pick<Vault, 'database'>, newest: DatasetCard
 }
 
 /**
- * Checks that no labels would be lost if another import reused this name, because labels belong to the rows that they were assigned to.
+ * Refuses another import under this name while labelling is under way. Labels that were only copied from an earlier import do not count:
+ * they are older than the newest version.
  * @throws Failure option-invalid.
  */
 export function expectLabelsKept(vault: Pick<Vault, 'database'>, newest: DatasetCard | undefined): void {
   if (newest === undefined || !hasNewLabels(vault, newest)) return;
+  const sql = 'select row from given_label where dataset = ? and at_ms >= ? limit 1';
+  if (vault.database.one(sql, [newest.dataset, newest.createdAtMs], givenSchema.pick({ row: true })) === null) return;
   throw failureFor('option-invalid', 'labelsUnsaved', { dataset: newest.dataset });
 }

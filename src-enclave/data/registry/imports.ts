@@ -46,6 +46,8 @@ import { putRowValues } from './row-values.ts';
 import { sourceFacts } from './source-facts.ts';
 import { trainingSample, type TryTraining } from './training-sample.ts';
 import { withDetector } from './with-detector.ts';
+import { earlierSets } from './earlier/earlier-sets.ts';
+import { nullIfUnreadable } from './row-marks.ts';
 
 export class Imports {
   readonly #options: ImportsOptions;
@@ -208,12 +210,15 @@ export class Imports {
   async #plan(draft: Draft, { signal, onProgress }: WorkControls) {
     const startedAtMs = this.#options.nowMs();
     const total = draft.facts.reading?.rows ?? 0;
+    const store = { vault: this.#options.vault, datasets: this.#registry };
     const plan = await planContent({
       staged: this.#staged(draft),
       rows: total,
       decisions: await this.#decisions(draft),
       task: draft.answers.task?.task ?? 'classification',
       split: expectDefined(draft.answers.split, 'split'),
+      // Importing the file again is the remedy for a damaged version, so the damage must not prevent it.
+      earlierSet: await earlierSets(store, draft.answers).catch(nullIfUnreadable),
       signal,
       onProgress: (rows) => onProgress?.({ what: 'comparing', done: rows, total, rows, startedAtMs }),
     });

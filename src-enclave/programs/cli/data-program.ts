@@ -48,8 +48,15 @@ const datasetCommands: readonly CommandText[] = [
     async (action, asked, name) => await (await import('./dataset-commands.ts')).runDatasetCommand(action, name, asked),
   ),
   {
-    name: 'export',
+    name: 'restore',
     arguments: aDataset,
+    summary: 'copy the labels and forms of earlier versions to the newest',
+    flags: storedFlags,
+    run: async (asked, name = '') => await (await import('./restore-command.ts')).runRestoreCommand(name, asked),
+  },
+  {
+    name: 'export',
+    arguments: { '<name>': 'name of the dataset, or NAME@VERSION for an earlier import' },
     summary: 'export a dataset’s record IDs, values and predictions',
     flags: tableFlags,
     run: async (asked, name = '') => await (await import('./table-command.ts')).runTableCommand(name, asked),

@@ -33,6 +33,8 @@ import { openHospital } from './open-hospital.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
 import { createTransferPresenter } from './transfer-presenter.ts';
 import type { ImportSession } from './import-session.ts';
+import { restoreAfterImport } from '../../data/registry/earlier/restore-values.ts';
+import { describeRestored } from './restore-command.ts';
 
 /** @throws Failure. */
 export async function runImport(
@@ -116,11 +118,16 @@ export async function runImport(
     if (ready === null) return openExit(await data.imports.view(begun.id), answers !== null, asked);
     const card = await data.imports.sign(ready.id, session);
     const consents = data.records.consentsOf(card.dataset).filter(({ version }) => version === card.version);
-    print({ card, consents: consents.map(({ id }) => id) }, [
+    const report = await restoreAfterImport(data, card.dataset, context.nowMs());
+    const { version: newest } = data.datasets.version(card.dataset, null).card;
+    const restored = describeRestored(card.dataset, newest, report);
+    const earlierValues = report instanceof Failure ? { error: report.code } : { version: newest, ...report };
+    print({ card, consents: consents.map(({ id }) => id), ...(restored.length > 0 && { earlierValues }) }, [
       `${card.signatures.length === 0 ? 'Not signed yet' : 'Signed'}. Dataset ${card.title}, version ${card.version}, is ${consents.length === 0 || card.toLabel ? 'registered' : 'ready'} under the name ${card.dataset} (${formatCount(rowsOf(card))} rows).`,
       card.identifiers.summary,
+      ...restored,
       ...(card.toLabel !== undefined
-        ? ['The rows have no labels yet. Label them on the app’s Data page.']
+        ? [`The ${restored.length > 0 ? 'new ' : ''}rows have no labels yet. Label them on the app’s Data page.`]
         : consents.length === 0
           ? [
               'Only test runs can use this dataset until it has a consent record. To add one, run: cloister consent add --from FILE',

@@ -24,7 +24,7 @@ const hints: Partial<Record<ImportProblem['code'], string>> = {
     'Set "duplicates": "one-side" under "split" in the answers file, or remove the duplicates from the source.',
 };
 
-export function describeProblem({ code, args }: ImportProblem): string {
+export function describeProblem({ code, args }: Pick<ImportProblem, 'code' | 'args'>): string {
   const { language, labels: count = 0 } = args;
   const named =
     language === undefined ? {} : { language: new Intl.DisplayNames('en', { type: 'language' }).of(String(language)) };
@@ -119,6 +119,7 @@ export function describeSplit({ facts }: ImportView): readonly string[] {
   const { train, validation, test } = split.rows;
   return [
     `${formatCount(train)} training, ${formatCount(validation)} validation and ${formatCount(test)} test rows, split ${splitWords[splitUnitOf(split)]}; about ${formatBytes(split.contentBytes)} of storage.`,
+    ...(split.setsKept === undefined ? [] : [describeProblem({ code: 'sets-kept', args: { rows: split.setsKept } })]),
     ...describeFindingDecisions(split.singly),
     `Excluded rows: ${formatCount(split.repeated)} duplicates, ${formatCount(split.dropped)} with identifiers.`,
     ...(split.groupsKeptTogether > 0

@@ -27,7 +27,9 @@ function requestOf(given: GivenFlags, out: string): Parameters<typeof exportTabl
 }
 
 /** @throws Failure run-exists, dataset-missing, vault-locked, disk-full, and those of `exportTable`. */
-export async function runTableCommand(dataset: string, asked: Invocation): Promise<ExitCode> {
+export async function runTableCommand(name: string, asked: Invocation): Promise<ExitCode> {
+  const [, dataset = name, number] = /^(.+)@(\d+)$/.exec(name) ?? [];
+  const version = number === undefined ? null : Number(number);
   const { given, context, print } = asked;
   const out = requiredText(given, 'out');
   const request = requestOf(given, out);
@@ -42,7 +44,7 @@ export async function runTableCommand(dataset: string, asked: Invocation): Promi
     const { file, ...result } = await withHospital(
       asked,
       {},
-      async (data) => await exportTable(new DatasetTable(data, dataset, context.nowMs), request, own),
+      async (data) => await exportTable(new DatasetTable(data, dataset, context.nowMs, version), request, own),
     );
     expectFreePlace(place);
     await rename(file, out);

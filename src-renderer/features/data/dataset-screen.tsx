@@ -19,6 +19,8 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FormCard } from '../forms/form-fields.tsx';
 import { Loading } from '../frame/loading.tsx';
+import { EarlierValuesNotes } from './earlier-values.tsx';
+import { NewVersionDialog } from './new-version-dialog.tsx';
 import { LabelsCard } from './labels-card.tsx';
 import { LabelCountsCard, FactsCard } from './dataset-card.tsx';
 import { DatasetNeeds, GivePermission } from './give-permission.tsx';
@@ -61,6 +63,7 @@ export function DatasetScreen({ name }: { readonly name: string }): ReactElement
 function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
   const { t, format, language } = useTexts();
   const { card, state, withdrawn, rowsLeft, filled } = entry;
+  const [isImporting, setImporting] = useState(false);
   const verify = async (): Promise<void> => {
     const checked = await attempt(api.datasets.verify({ dataset: card.dataset }));
     if (checked?.state === 'ready') toasts.show({ message: t('data.card.whole') });
@@ -87,7 +90,7 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
                 { id: 'import', label: t('data.card.newVersion') },
                 { id: 'verify', label: t('data.card.verify') },
               ]}
-              onAction={(id) => (id === 'verify' ? void verify() : go({ kind: 'import', id: null, page: null }))}
+              onAction={(id) => (id === 'verify' ? void verify() : setImporting(true))}
             />
             <Button onPress={() => go({ kind: 'withdraw', dataset: card.dataset })}>{t('data.card.remove')}</Button>
             <TestRunButton dataset={card.dataset} />
@@ -100,7 +103,9 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
           {t('data.card.damaged')}
         </Note>
       ) : null}
+      {isImporting && <NewVersionDialog entry={entry} onClose={() => setImporting(false)} />}
       <MisreadNote entry={entry} />
+      <EarlierValuesNotes entry={entry} />
       <LabelsCard entry={entry} />
       <DatasetNeeds dataset={card.dataset} isSignOffOnly />
       <KeyFigures
@@ -120,7 +125,7 @@ function Entry({ entry }: { readonly entry: DatasetEntry }): ReactElement {
       <FormCard form={card.form} entry={entry} />
       {state === 'removed' ? null : <PrivacyCard dataset={card.dataset} runs={entry.uses.length} />}
       <LineageCard uses={entry.uses} />
-      <VersionsCard versions={entry.versions} />
+      <VersionsCard entry={entry} />
     </div>
   );
 }

@@ -1,13 +1,14 @@
 // Shows a dataset's lineage (which runs trained on which version, in which rounds, and the resulting models) and its list of versions.
 
 import type { ReactElement } from 'react';
-import type { DatasetEntry } from '../../../src-main/contract/index.ts';
+import { importedVersionOf, type DatasetEntry } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { Link } from '../../components/link.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { formatPlace } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { ExportVersionButton } from './earlier-values.tsx';
 
 type Use = DatasetEntry['uses'][number];
 type Version = DatasetEntry['versions'][number];
@@ -80,7 +81,7 @@ export function LineageCard({ uses }: { readonly uses: readonly Use[] }): ReactE
   );
 }
 
-export function VersionsCard({ versions }: { readonly versions: readonly Version[] }): ReactElement | null {
+export function VersionsCard({ entry: { card, versions } }: { readonly entry: DatasetEntry }): ReactElement | null {
   const { t, format } = useTexts();
   if (versions.length < 2) return null;
   return (
@@ -99,6 +100,15 @@ export function VersionsCard({ versions }: { readonly versions: readonly Version
           { id: 'rows', header: t('common.rows'), align: 'end', cell: ({ rows }) => format.count(rows) },
           { id: 'from', header: t('common.signed'), cell: ({ createdAtMs }) => format.dateTime(createdAtMs) },
           { id: 'state', header: t('common.state'), cell: ({ state }) => t(`data.states.${state}`) },
+          {
+            id: 'export',
+            header: t('common.actions'),
+            isHeaderHidden: true,
+            align: 'end',
+            cell: ({ version, state }) =>
+              state === 'ready' &&
+              version < importedVersionOf(card) && <ExportVersionButton dataset={card.dataset} version={version} />,
+          },
         ]}
       />
     </Card>

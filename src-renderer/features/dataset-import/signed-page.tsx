@@ -8,10 +8,13 @@ import { PageHeader } from '../../components/page-header.tsx';
 import { formatPlace, go } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { TestRunButton } from '../generate/test-run-button.tsx';
+import { useApp } from '../../app/use-app.ts';
+import { EarlierValuesNotes } from '../data/earlier-values.tsx';
 
 export function SignedPage({ view }: { readonly view: ImportView }): ReactElement {
   const { t, format } = useTexts();
   const { dataset, answers, fileName } = view;
+  const entry = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === dataset?.id));
   const names = { title: answers.task?.title ?? fileName, version: format.count(dataset?.version ?? 1) };
   const isPermitted = answers.permission?.when === 'now';
   const isToLabel = answers.fields?.toLabel !== undefined;
@@ -22,6 +25,7 @@ export function SignedPage({ view }: { readonly view: ImportView }): ReactElemen
         title={t('common.signed')}
         breadcrumb={[{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }]}
       />
+      {entry && <EarlierValuesNotes entry={entry} />}
       <EmptyState
         icon="check"
         title={t(

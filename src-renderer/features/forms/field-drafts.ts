@@ -66,6 +66,19 @@ export function schemaOf(drafts: readonly FieldDraft[]): SchemaFile {
   return { name: editedName, text: JSON.stringify({ type: 'object', properties: Object.fromEntries(properties) }) };
 }
 
+/** False for a field with a name, limits or codes that the editor would lose. */
+function isEditable(field: Form['fields'][number]): boolean {
+  if (field.name !== columnName(field.title ?? field.name)) return false;
+  if (field.type === 'number') return (field.minimum ?? field.maximum) === undefined;
+  return field.type === 'category' ? field.options.every(({ code }) => code === undefined) : !('options' in field);
+}
+
+/** Returns a dataset's form as the schema of its next import. */
+export const storedSchemaOf = (form: Form): SchemaFile => ({
+  name: form.recordId === undefined && form.fields.every(isEditable) ? editedName : 'form.json',
+  text: JSON.stringify(form),
+});
+
 /** Reopens a form that the editor defined. */
 export const draftsOf = ({ fields }: Form): FieldDraft[] =>
   fields.map((field) => ({

@@ -90,6 +90,12 @@ export const data: Texts<typeof english> = {
     missingText:
       'Der Datensatz liegt möglicherweise auf einem anderen Computer, oder die gespeicherten Daten sind gesperrt.',
     all: 'Alle Datensätze',
+    newVersionTitle: 'Neue Version importieren',
+    newVersionHelp:
+      'Wählen Sie eine Datei mit allen alten und neuen Zeilen. Der Import beginnt mit den Einstellungen dieses Datensatzes, und unveränderte Zeilen behalten die hier eingegebenen Labels und Formulare.',
+    restorable: 'Labels oder Formulare, die sich aus früheren Versionen übernehmen lassen: {{rows}}.',
+    restore: 'Werte übernehmen',
+    exportVersion: 'Version {{version}} exportieren',
     newVersion: 'Neue Version importieren …',
     verify: 'Gespeicherte Kopie prüfen',
     whole: 'Die gespeicherten Zeilen stimmen mit der unterschriebenen Version überein.',

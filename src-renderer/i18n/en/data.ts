@@ -84,6 +84,12 @@ export const data = defineTexts({
     missing: 'This dataset was not found on this computer.',
     missingText: 'The dataset may be on another computer, or the stored data may be locked.',
     all: 'All datasets',
+    newVersionTitle: 'Import a new version',
+    newVersionHelp:
+      'Choose a file with all rows, both old and new. The import starts with this dataset’s settings, and unchanged rows keep the labels and forms that were entered here.',
+    restorable: 'Labels or forms that can be restored from earlier versions: {{rows}}.',
+    restore: 'Restore values',
+    exportVersion: 'Export version {{version}}',
     newVersion: 'Import new version…',
     verify: 'Verify stored copy',
     whole: 'The stored rows match the signed version.',

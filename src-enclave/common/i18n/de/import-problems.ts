@@ -18,6 +18,18 @@ export const importProblems = {
     'too-long': 'die Zeile ist zu lang.',
     encoding: 'die Zeile hat nicht die gewählte Kodierung.',
   },
+  earlier: {
+    left: 'Labels oder Formulare, die nur in Version {{version}} stehen: {{rows}}.',
+    unmatched: 'Die neue Datei hat keine Zeile, in der geschwärzter Text, Record-ID und Patient übereinstimmen.',
+    ambiguous: 'Mehrere Zeilen haben denselben geschwärzten Text, und keine Record-ID unterscheidet sie.',
+    redefined:
+      'Aufgabe, Frage, Labels oder Felder haben sich geändert. Werte unveränderter Felder sind in ihren Formularen vorausgefüllt.',
+    conflict: 'Die neue Datei hat für diese Zeilen andere Werte, und diese werden verwendet.',
+    identifier: 'Diese Formulare enthalten ein identifizierendes Merkmal, das der neue Import nicht hat.',
+    damaged: 'Die gespeicherten Zeilen lassen sich nicht lesen. Stellen Sie eine Sicherung wieder her.',
+    moved:
+      'Zeilen darunter, die jetzt in einem anderen Teildatensatz liegen: {{rows}}. Testen Sie kein früheres Modell mit dieser Version. Testergebnisse können verzerrt sein, wenn ein Modell diese Zeilen ausgewählt oder vorausgefüllt hat.',
+  },
   rules: {
     unanswered: 'Dieser Schritt ist noch nicht abgeschlossen.',
     'no-text': 'Wählen Sie die Spalte, die den Text enthält.',
@@ -82,6 +94,8 @@ export const importProblems = {
       'Einige Testzeilen ({{rows}} von {{all}}) haben fast den gleichen Text wie eine Trainingszeile. Ergebnisse werden auch ohne diese Zeilen angegeben.',
     'people-across':
       'Die Aufteilungsdatei legt einige Patienten in mehrere Teile, daher können Ergebnisse die Leistung bei neuen Patienten überschätzen. Korrigieren Sie die Datei, oder teilen Sie nach Anteilen auf.',
+    'sets-kept':
+      'Zeilen, die ihren Teildatensatz aus der früheren Version behalten: {{rows}}. Nur die übrigen Zeilen werden nach den Anteilen verteilt.',
     'small-group_one': '{{labels}} Label hat weniger als 10 Zeilen; seine Anzahl wird nirgends gezeigt.',
     'small-group_other': '{{labels}} Labels haben weniger als 10 Zeilen; ihre Anzahl wird nirgends gezeigt.',
     'statements-unticked': 'Bestätigen Sie beide Erklärungen.',

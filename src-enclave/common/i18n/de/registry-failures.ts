@@ -20,6 +20,8 @@ export const registryFailures = {
   noIds: 'Es wurden keine Patientenkennungen angegeben. Geben Sie eine Kennung je Zeile ein.',
   labelsUnsaved:
     '{{dataset}} hat Labels, die noch in keiner Version des Datensatzes gespeichert sind. Schließen Sie zuerst die Vergabe der Labels ab, oder wählen Sie einen anderen Namen für diesen Import.',
+  withdrawnUnknown:
+    'Version {{version}} von {{title}} lässt sich nicht exportieren, weil ihr die Spalte mit den Patientenkennungen fehlt, für die Widerrufe vorliegen. Übernehmen Sie ihre Werte in die neueste Version, und exportieren Sie diese.',
   importMissing: 'Dieser Import existiert auf diesem Computer nicht mehr. Importieren Sie die Datei erneut.',
   alreadySigned: '{{title}} ist bereits unterschrieben.',
   cannotSign: '{{title}} lässt sich nicht unterschreiben, weil der Datensatz den Status „{{state}}“ hat.',

@@ -18,6 +18,18 @@ export const importProblems = {
     'too-long': 'the row is too long.',
     encoding: 'the row is not in the selected encoding.',
   },
+  earlier: {
+    left: 'Labels or forms that are only in version {{version}}: {{rows}}.',
+    unmatched: 'The new file has no row with the same redacted text, record ID and patient.',
+    ambiguous: 'Several rows have the same redacted text, and no record ID tells them apart.',
+    redefined:
+      'The task, question, labels or fields have changed. Values of unchanged fields are prefilled in their forms.',
+    conflict: 'The new file has other values for these rows, and those are used.',
+    identifier: 'These forms contain an identifier that the new import does not have.',
+    damaged: 'The stored rows cannot be read. Restore a backup to recover them.',
+    moved:
+      'Rows among them that are now in another set: {{rows}}. Do not test an earlier model on this version. Test results may be biased if a model chose or prefilled these rows.',
+  },
   rules: {
     unanswered: 'This step is not complete yet.',
     'no-text': 'Choose the column that contains the text.',
@@ -79,6 +91,8 @@ export const importProblems = {
       'Some test rows ({{rows}} of {{all}}) have nearly the same text as a training row. Results will also give the score without them.',
     'people-across':
       'The split file puts some patients in more than one set, so results may overestimate performance on new patients. Correct the file, or split by ratio.',
+    'sets-kept':
+      'Rows that keep their set from the earlier version: {{rows}}. Only the other rows are assigned by the shares.',
     'small-group_one': '{{labels}} label has fewer than 10 rows; its count is not shown anywhere.',
     'small-group_other': '{{labels}} labels have fewer than 10 rows; their counts are not shown anywhere.',
     'statements-unticked': 'Confirm both statements.',

@@ -21,6 +21,8 @@ export const registryFailures = {
   noIds: 'No patient IDs were given. Enter one ID per line.',
   labelsUnsaved:
     '{{dataset}} has labels that have not been saved to a dataset version yet. Finish labelling first, or choose another name for this import.',
+  withdrawnUnknown:
+    'Version {{version}} of {{title}} cannot be exported, because it lacks the patient ID column by which patients were withdrawn. Restore its values to the newest version, and export that.',
   importMissing: 'This import no longer exists on this computer. Import the file again.',
   alreadySigned: '{{title}} is already signed.',
   cannotSign: '{{title}} cannot be signed, because its status is "{{state}}".',

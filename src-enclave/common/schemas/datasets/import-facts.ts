@@ -92,6 +92,8 @@ const splitFactsSchema = z.object({
   copiedTestRows: count.optional(),
   /** The number of groups of near-duplicate rows that were placed in the same part of the split. */
   groupsKeptTogether: count,
+  /** The number of rows that keep the set that they, or their patient, had in an earlier version. */
+  setsKept: count.optional(),
   contentBytes: count,
 });
 export type SplitFacts = z.infer<typeof splitFactsSchema>;

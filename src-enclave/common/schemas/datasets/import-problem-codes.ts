@@ -45,6 +45,7 @@ export const importProblemCodes = [
   'people-across',
   'patient-column-unused',
   'near-duplicates-across',
+  'sets-kept',
   'small-group',
   'statements-unticked',
   'second-signature',

@@ -2,7 +2,7 @@
 // its rows all read this one join. It leaves out withdrawn people, and needs the same permission as labelling.
 
 import { z } from 'zod';
-import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { fieldAt, findInValues } from '../../forms/form-identifiers.ts';
 import {
   predictedValueSchema,
@@ -10,7 +10,7 @@ import {
   type TableModel,
   type TableRow,
 } from '../../../common/schemas/datasets/dataset-table.ts';
-import { importerOf, type DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
+import { importedVersionOf, importerOf, type DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import type { ReviewSummary } from '../../../common/schemas/datasets/label-review.ts';
 import type { FieldValue } from '../../../common/schemas/tasks/fields/form.ts';
 import { statedIn, unfilled } from '../../../common/schemas/tasks/fields/index.ts';
@@ -25,6 +25,8 @@ import { numberedRows, type PooledRow } from '../labelled-versions.ts';
 import { leftOutOf } from '../left-out.ts';
 import { rowValues } from '../row-values.ts';
 import { tableModelOf } from './stored-predictions.ts';
+import { expectWithdrawalsApply, tableVersions } from '../earlier/earlier-imports.ts';
+import { requireLocalUse } from '../permission.ts';
 
 /** A row of the table with its stored row, which stays in the enclave. */
 export type JoinedRow = Omit<TableRow, 'excerpt'> & { readonly source: PooledRow };
@@ -83,20 +85,40 @@ function readEntries({ vault }: HospitalData, card: DatasetCard) {
   };
 }
 
+/** Returns the version that holds the table of the import to which `version` belongs. An earlier import also needs its own permission. */
+function tableCard(data: HospitalData, dataset: string, version: number | null, atMs: number): DatasetCard {
+  const newest = cardToReview(data, dataset, atMs);
+  if (version === null) return newest;
+  const asked = data.datasets.version(dataset, version).card;
+  const isOfImport = (card: DatasetCard): boolean => importedVersionOf(card) === importedVersionOf(asked);
+  const found = tableVersions(data, dataset).find(isOfImport);
+  if (found === undefined)
+    throw failureFor('not-permitted', 'notUsable', { dataset: `${dataset}@${version}`, why: phrase('datasetRemoved') });
+  // A consent may name any version of the import and also covers later ones, so the last one is checked.
+  requireLocalUse(
+    data.datasets.versionsOf(dataset).findLast(({ card }) => isOfImport(card))?.card ?? found,
+    data,
+    atMs,
+  );
+  return found;
+}
+
 export class DatasetTable {
   /** The version that the rows' positions refer to. */
   readonly card: DatasetCard;
   readonly data: HospitalData;
   readonly #nowMs: () => number;
+  readonly #version: number | null;
   readonly #leftOut: ReadonlySet<string>;
   readonly #names: readonly string[];
   #cached: readonly PooledRow[] | null = null;
   #entries: (ReturnType<typeof readEntries> & { readonly changes: number | undefined }) | null = null;
 
-  /** @throws Failure dataset-missing, not-permitted. */
-  constructor(data: HospitalData, dataset: string, nowMs: () => number) {
+  /** @param version Any version of the import to open, or null for the newest. @throws Failure dataset-missing, not-permitted. */
+  constructor(data: HospitalData, dataset: string, nowMs: () => number, version: number | null = null) {
     [this.data, this.#nowMs] = [data, nowMs];
-    this.card = cardToReview(data, dataset, nowMs());
+    this.#version = version;
+    this.card = tableCard(data, dataset, version, nowMs());
     this.#leftOut = leftOutOf(data.vault, dataset);
     this.#names = this.card.toLabel?.labels ?? this.card.labels;
   }
@@ -105,7 +127,7 @@ export class DatasetTable {
   isCurrent(): boolean {
     const { dataset, version } = this.card;
     return (
-      cardToReview(this.data, dataset, this.#nowMs()).version === version &&
+      tableCard(this.data, dataset, this.#version, this.#nowMs()).version === version &&
       leftOutOf(this.data.vault, dataset).size === this.#leftOut.size
     );
   }
@@ -172,6 +194,7 @@ export class DatasetTable {
   }
 
   async *#read(): AsyncGenerator<PooledRow, void, undefined> {
+    await expectWithdrawalsApply(this.data, this.card);
     const all: PooledRow[] | null = this.card.contentBytes <= maxCachedBytes ? [] : null;
     for await (const row of numberedRows(this.data, this.card, this.#leftOut)) {
       all?.push(row);

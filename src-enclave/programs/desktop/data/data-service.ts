@@ -46,6 +46,7 @@ import { measuredRecall } from './measured-recall.ts';
 import { saveRecoverySheet } from './recovery-sheet.ts';
 import { signOffHandlers } from './sign-off.ts';
 import { withdrawalHandlers } from './withdrawals.ts';
+import { restoreAfterImport } from '../../../data/registry/earlier/restore-values.ts';
 
 type DataServiceOptions = {
   readonly dataRoot: string;
@@ -93,7 +94,9 @@ export function createDataService(options: DataServiceOptions): DataService {
   const work = new ImportWork({
     imports: () => vault.expectOpen().imports,
     onChanged: (view: ImportView) => emit('imports.changed', view),
-    onSigned: (trial) => {
+    onSigned: async (dataset, trial) => {
+      // The next screen reports every value that was not copied, and offers to try again.
+      await restoreAfterImport(vault.expectOpen(), dataset, nowMs());
       changed();
       if (trial !== null) onTestRunImported(trial);
     },

@@ -23,7 +23,7 @@ type ImportWorkOptions = {
   readonly tryTraining: TryTraining;
   readonly openDetector: WorkControls['openDetector'];
   /** Called when a dataset has been registered. `trial` is the test run from which the import started, or null. */
-  readonly onSigned: (trial: string | null) => void;
+  readonly onSigned: (dataset: string, trial: string | null) => Promise<void>;
   readonly nowMs: () => number;
   readonly paths: readonly string[];
 };
@@ -94,7 +94,7 @@ export class ImportWork {
       return this.#begin(await imports.view(id), async (controls) => {
         const before = await imports.view(id);
         const { dataset, version } = await imports.sign(id, controls);
-        this.#options.onSigned(before.trial);
+        await this.#options.onSigned(dataset, before.trial);
         return { ...before, state: 'signed', step: null, problems: [], dataset: { id: dataset, version } };
       });
     });

@@ -14,6 +14,7 @@ import { exportTable } from '../../../workflows/runs/table/export-table.ts';
 import type { DataVault } from './data-vault.ts';
 import { TableView } from './table-view.ts';
 import { LabelReview, type ReviewOptions } from './label-review.ts';
+import { earlierValues, restoreValues } from '../../../data/registry/earlier/restore-values.ts';
 
 type LabelServiceOptions = ReviewOptions & {
   readonly vault: DataVault;
@@ -24,13 +25,13 @@ type LabelServiceOptions = ReviewOptions & {
 
 /** @throws Failure disk-full, no-permission, and those of `exportTable`. */
 async function saveTable(table: DatasetTable, { folder, ...request }: LabelExport & { readonly folder: string }) {
-  const { dataset, format } = request;
+  const { dataset, version, format } = request;
   let working: string | null = null;
   try {
     working = await mkdtemp(join(folder, '.table-'));
     const { file } = await exportTable(table, request, working);
     const name = [
-      `${dataset}-${format === 'redcap' ? 'redcap' : 'table'}`,
+      `${dataset}${version === undefined ? '' : `-v${version}`}-${format === 'redcap' ? 'redcap' : 'table'}`,
       format === 'xlsx' ? '.xlsx' : '.csv',
     ] as const;
     return await underFreeName(folder, name, async (path) => await copyFile(file, path, constants.COPYFILE_EXCL));
@@ -110,7 +111,21 @@ export function createLabelService({ vault, endLabelling, onChanged, ...options 
     answerSample: ({ dataset, ...answer }) => sampleAfter(dataset, (current) => current.answerSample(answer)),
     undoSample: ({ dataset }) => sampleAfter(dataset, (current) => current.undoSample()),
     finishSample: ({ dataset }) => reviewing(dataset, (current) => current.finishSample()),
-    export: (request) => viewing(request.dataset, ({ table }) => saveTable(table, request)),
+    earlier: ({ dataset }) => inTurn(async () => await earlierValues(vault.expectOpen(), dataset, options.nowMs())),
+    restore: ({ dataset }) =>
+      inTurn(async () => {
+        await endLabelling();
+        return await restoreValues(vault.expectOpen(), dataset, options.nowMs()).finally(onChanged);
+      }),
+    export: (request) => {
+      const { dataset, version } = request;
+      return viewing(dataset, ({ table }) =>
+        saveTable(
+          version === undefined ? table : new DatasetTable(table.data, dataset, options.nowMs, version),
+          request,
+        ),
+      );
+    },
     close: async () => {
       await inTurn(end);
       // Listing the datasets hashes all their labels, so corrections are announced once here rather than one by one.

@@ -1,0 +1,50 @@
+// Finds the imports of a dataset. An import begins with the version that was read from a file, and includes the versions that only add
+// labels or forms to its rows. One of them holds the import's table: its record IDs and everything that people entered.
+
+import { z } from 'zod';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { importedVersionOf, type DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
+import type { Vault } from '../../../security/storage/vault.ts';
+import type { DatasetRegistry } from '../datasets.ts';
+import { leftOutOf } from '../left-out.ts';
+
+export type Store = { readonly vault: Pick<Vault, 'database'>; readonly datasets: DatasetRegistry };
+
+/** Returns the version that holds the table of each import that has not been erased, newest first. */
+export function tableVersions({ datasets }: Store, dataset: string): DatasetCard[] {
+  const byImport = new Map<number, DatasetCard>();
+  for (const { card, state } of datasets.versionsOf(dataset))
+    if (state !== 'removed' && card.labelled === undefined) byImport.set(importedVersionOf(card), card);
+  return [...byImport.values()].toReversed();
+}
+
+/** Returns the rows for which a person entered a label, a form or part of a form. */
+export function enteredRows({ vault }: Store, { dataset, version, form }: DatasetCard): Set<number> {
+  const tables = form === undefined ? ['given_label'] : ['given_label', 'reviewed_label', 'form_draft'];
+  const found = tables.flatMap((table) =>
+    vault.database.all(
+      `select row from ${table} where dataset = ? and version = ?`,
+      [dataset, version],
+      z.object({ row: z.int() }),
+    ),
+  );
+  return new Set(found.map(({ row }) => row));
+}
+
+export const patientColumnOf = ({ columns }: DatasetCard): string | undefined =>
+  columns.find(({ use }) => use === 'person')?.name;
+
+/**
+ * Refuses a version in which withdrawn patients cannot be found, because they are known only by the patient IDs of a later import.
+ * @throws Failure not-permitted, dataset-damaged.
+ */
+export async function expectWithdrawalsApply(store: Store, card: DatasetCard): Promise<void> {
+  const { vault, datasets } = store;
+  const leftOut = leftOutOf(vault, card.dataset);
+  for (const { card: later, state } of datasets.versionsOf(card.dataset)) {
+    if (state === 'removed' || later.version <= card.version || patientColumnOf(later) === patientColumnOf(card))
+      continue;
+    if ((await datasets.countRows(later, leftOut)).people > 0)
+      throw failureFor('not-permitted', 'withdrawnUnknown', { version: card.version, title: card.title });
+  }
+}

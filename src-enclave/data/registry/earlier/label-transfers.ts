@@ -1,0 +1,78 @@
+// Decides which labels of an earlier import apply to the newest one. A label is copied with its annotator, its correction, its review and
+// its second label. Labels are stored as positions in a list, so they are translated by name.
+
+import { z } from 'zod';
+import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
+import { specOf } from '../../../common/schemas/tasks/index.ts';
+import { GivenLabels, storedLabelsSchema } from '../given-labels.ts';
+import type { HospitalData } from '../hospital-data.ts';
+import { currentToLabel } from '../labelling-descriptions.ts';
+import { SecondLabels } from '../second-labels.ts';
+import type { MatchedRow, PlanTransfer } from './match-rows.ts';
+
+const recordSchema = z.record(z.string(), z.union([z.string(), z.number(), z.null()]));
+
+const areSame = (one: readonly string[], other: readonly string[]): boolean =>
+  one.length === other.length && one.every((name) => other.includes(name));
+
+/** False if the labels may mean something else now, as "yes" does under another question. */
+async function isSameQuestion({ vault }: HospitalData, earlier: DatasetCard, newest: DatasetCard): Promise<boolean> {
+  const before = earlier.toLabel;
+  const now = newest.toLabel;
+  if (before === undefined || earlier.task !== newest.task) return false;
+  if (now === undefined) return true;
+  if (!areSame(before.labels, now.labels)) return false;
+  if (before.question !== '' && now.question !== '') return before.question === now.question;
+  if (before.description === undefined || now.description === undefined) return true;
+  return [before, await currentToLabel(vault, earlier)].some((one) => one?.description === now.description);
+}
+
+export async function labelTransfers(
+  data: HospitalData,
+  earlier: DatasetCard,
+  newest: DatasetCard,
+): Promise<PlanTransfer> {
+  if (!(await isSameQuestion(data, earlier, newest))) return () => ({ left: 'redefined' });
+  const { vault } = data;
+  const given = new GivenLabels(vault, earlier).all();
+  const order = new Map([...given.keys()].map((row, place) => [row, place]));
+  const own = new GivenLabels(vault, newest).all();
+  const namesOf = (labels: readonly number[]): string[] =>
+    labels.flatMap((label) => earlier.toLabel?.labels[label] ?? []);
+  const translated = (stored: unknown): string => {
+    const names = namesOf(storedLabelsSchema.parse(stored));
+    return JSON.stringify(newest.toLabel?.labels.flatMap((name, place) => (names.includes(name) ? place : [])));
+  };
+  const copy = (table: string, from: MatchedRow, { row, person }: MatchedRow): void => {
+    const sql = `select * from ${table} where dataset = ? and version = ? and row = ?`;
+    for (const { place: _place, ...found } of vault.database.all(
+      sql,
+      [earlier.dataset, earlier.version, from.row],
+      recordSchema,
+    )) {
+      const cells = Object.entries({ ...found, version: newest.version, row, person });
+      vault.database.run(
+        `insert into ${table} (${cells.map(([column]) => column).join()}) values (${cells.map(() => '?').join()})`,
+        cells.map(([column, value]) => (column.endsWith('labels') ? translated(value) : value)),
+      );
+    }
+  };
+  const unfinishedIn = (card: DatasetCard): Set<number> =>
+    new Set(new SecondLabels(vault, card).all().flatMap(({ row, isFinal }) => (isFinal ? [] : row)));
+  // A version can have only one unfinished sample of a second annotator.
+  const withoutSecond = unfinishedIn(newest).size > 0 ? unfinishedIn(earlier) : new Set();
+  return (from, to) => {
+    const label = given.get(from.row);
+    if (label === undefined || own.has(to.row)) return {};
+    if (newest.toLabel === undefined) {
+      const isInFile = areSame(namesOf(label.labels), specOf(newest.task).target.labelsIn(to.outcome));
+      return isInFile || label.state !== 'given' ? {} : { left: 'conflict' };
+    }
+    const write = (): void => {
+      copy('given_label', from, to);
+      copy('reviewed_label', from, to);
+      if (!withoutSecond.has(from.row)) copy('second_label', from, to);
+    };
+    return { write, order: order.get(from.row) ?? 0 };
+  };
+}
