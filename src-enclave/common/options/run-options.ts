@@ -19,6 +19,7 @@ import { checkConflicts, expectCombinable, impliesRounds, ruleOf } from './confl
 import { schemaOf } from './option-schemas.ts';
 import { isLinearExtractor, linearModel } from '../schemas/tasks/fields/options.ts';
 import { expectCombination } from './combinations/refusals.ts';
+import { tuningConstants } from './tuning-policy.ts';
 
 function checkModelOrAdapter(
   { adapter, model }: { readonly adapter: string | null; readonly model: string | null },
@@ -60,9 +61,6 @@ type Resolved<Choices, Fields extends keyof Choices> = Readonly<
 >;
 
 type Dependent = 'task' | 'alpha' | 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'threads';
-
-/** The maximum number of restarts. Each restart divides the learning rates by three. */
-const maxRestarts = 2;
 
 type ResolvedTrainingOptions = {
   /** The shielding mode. Null for a run without an accelerator. */
@@ -164,7 +162,7 @@ export function resolveRunOptions(
     open: trainingNumberSchema.options.filter(
       (number) => choices[number] === null && !(hasRates && number.endsWith('Rate')),
     ),
-    restarts: hasRates ? 0 : maxRestarts,
+    restarts: hasRates ? 0 : tuningConstants.collapse.maxRestarts,
     readsMean: true,
     pooling: 'auto' as const,
     readsWhole: true,

@@ -9,19 +9,13 @@ import {
   labelEntropy,
   priorOnlyStats,
   noNorms,
-  stepsBetweenChecks,
   withNorm,
 } from '../../ml/training/collapse-detection.ts';
 import type { Stepping } from './coordinator-snapshot.ts';
+import { tuningConstants } from '../../common/options/tuning-policy.ts';
 
-/** Thresholds for how much is left to learn, as fractions of the loss of a model that knows only the label distribution. */
-const [nothingLeft, littleLeft, muchLeft] = [0.02, 0.15, 0.5];
-/** The length of a round once nothing is left to learn: just enough steps to finish the learning-rate schedule. */
-const lastSteps = 10;
-/** Training has plateaued, and more steps would not help, unless the loss is below this fraction of its value two checks earlier. */
-const plateauRatio = 0.9;
-/** The factor by which the last round may be extended. */
-const lastRoundFactor = 2;
+const { nothingLeft, littleLeft, muchLeft, lastSteps, plateauRatio, lastRoundFactor } = tuningConstants.adaptiveLength;
+const { stepsBetweenChecks } = tuningConstants.collapse;
 
 /** The initial state, before the row counts are known. */
 export const initialStepping: Stepping = {

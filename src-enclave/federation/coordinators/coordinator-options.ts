@@ -48,6 +48,7 @@ export type SteppingPlan = {
   readonly lengthFor: (rows: number, afterLinear?: AfterLinearStage) => Pick<Stepping, 'batch' | 'steps' | 'rateShare'>;
   /** True if the user did not fix the length of training, so that it adapts to the loss. */
   readonly isLengthOpen?: boolean | undefined;
+  readonly usesSecureAggregation?: boolean | undefined;
   /** The minimum number of rows behind one hospital's gradient, unless the hospital has fewer rows in total. */
   readonly leastRows: number;
   readonly rateOf: (tensor: string) => number;

@@ -15,11 +15,13 @@ import { LinearCoordinator } from './linear-coordinator.ts';
 import { awaitedIn, isOverdue } from './office-orders.ts';
 import { announcementOf } from './outbox.ts';
 import { recordSums } from './record-stages.ts';
+import type { TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
 
 const averagePrefix = 'average';
 
 export abstract class FedAvgBase<State extends CoordinatorState> extends LinearCoordinator<State> {
   protected readonly linearPlan: (LinearPlan & { readonly waitMs: null; readonly allowsTurns: true }) | undefined;
+  protected readonly tuningSettings: TuningSettings;
   /** The server optimiser's state between rounds. */
   protected optimiser: NamedTensors = new Map();
   /** The adapter that the hospitals train on from. It is empty if that is the published one. */
@@ -28,6 +30,7 @@ export abstract class FedAvgBase<State extends CoordinatorState> extends LinearC
   constructor(options: RoundCoordinatorOptions, state: State) {
     super(options, state);
     this.linearPlan = options.linear && { ...options.linear, waitMs: null, allowsTurns: true };
+    this.tuningSettings = { ...options.linear, mode: 'rounds' };
   }
 
   /** Advances the round that the hospitals are training. */
@@ -105,8 +108,8 @@ export abstract class FedAvgBase<State extends CoordinatorState> extends LinearC
   protected concludeRound(average: NamedTensors, outcome: RoundOutcome, contributors: readonly string[]): void {
     this.state = recordSums(this.state, 'rounds', contributors);
     if (!this.linear?.facts) return this.#publish(average, outcome);
-    const { maxServerRate = 1, task } = expectDefined(this.linearPlan, 'linear plan');
-    const rate = this.linear.facts.hasRandomHead ? 1 : Math.min(maxServerRate, Math.sqrt(contributors.length));
+    const { task } = expectDefined(this.linearPlan, 'linear plan');
+    const rate = Math.min(this.tuningPlan.maxServerRate, Math.sqrt(contributors.length));
     // The head is already fitted, and its updates mostly follow each hospital's label frequencies.
     this.#average = withServerRate(this.values, average, rate, task.headTensors);
     this.state = { ...this.state, aggregated: outcome };

@@ -5,9 +5,7 @@
 import { expectDefined } from '../../common/base/expect.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { adapterHash } from '../shared/adapter-hash.ts';
-import { hasManyWindows } from '../../ml/training/batching/windows.ts';
 import { adapterIn } from '../../ml/training/linear/published-model.ts';
-import { tuningPlan } from '../../ml/training/linear/tuning-plan.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import { LinearCoordinator } from './linear-coordinator.ts';
 import type { FedSgdCoordinatorOptions, SteppingPlan } from './coordinator-options.ts';
@@ -40,18 +38,28 @@ import {
 } from './adaptive-schedule.ts';
 import { StepOptimiser } from './step-optimiser.ts';
 import { copyOf } from '../shared/tensor-checks.ts';
+import type { TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
 
 export type RoundTotals = Pick<CompletedRound, 'hospitals' | 'examples' | 'loss'>;
 
 export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { readonly stepping: Stepping }> {
   protected readonly linearPlan;
   protected readonly plan: SteppingPlan;
+  protected readonly tuningSettings: TuningSettings;
   readonly #optimiser: StepOptimiser;
 
   constructor(options: FedSgdCoordinatorOptions) {
     super(options, { ...initialState(options), stepping: initialStepping });
     this.plan = options.stepping;
     this.linearPlan = this.plan.linear && { ...this.plan.linear, waitMs: this.plan.startMs ?? null };
+    const { linear, restarts, isLengthOpen, usesSecureAggregation } = this.plan;
+    this.tuningSettings = {
+      ...linear,
+      mode: 'synchronous',
+      restarts,
+      hasFixedEpochs: !isLengthOpen,
+      usesSecureAggregation,
+    };
     this.#optimiser = new StepOptimiser(adapterIn(options.initialAdapter), options.stepping.rateOf);
   }
 
@@ -197,7 +205,8 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
   /** Plans the batch size and the number of steps. Call it once the row counts are known. */
   protected planLength(): void {
     const { stepping } = this.state;
-    const afterLinear = this.#afterLinear;
+    const { rounds } = tuningRounds(stepping, this.state);
+    const afterLinear = this.linear?.facts ? { ...this.tuningPlan, rounds } : undefined;
     const length = this.plan.lengthFor(rowsOf(stepping), afterLinear);
     const head = afterLinear ? undefined : this.plan.head;
     const headSteps = head && (head.isUnweighed || labelsOf(stepping).length > 0) ? head.steps : 0;
@@ -208,12 +217,6 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
       headSteps,
       begunAfter: headSteps,
     });
-  }
-
-  get #afterLinear() {
-    const facts = this.linear?.facts ?? undefined;
-    const { rounds } = tuningRounds(this.state.stepping, this.state);
-    return facts && { rounds, isLong: hasManyWindows(facts.counts), ...tuningPlan(facts, this.plan.linear ?? {}) };
   }
 
   /** Takes one optimiser step with the mean gradient of the current step. */
@@ -252,8 +255,9 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
    */
   #restartIfCollapsed(): void {
     const { round, stepping } = this.state;
-    const { restarts: most = 0 } = this.plan;
-    if (tuningRounds(stepping, this.state).round > 1 || stepping.restarts >= most || !hasCollapsed(stepping)) return;
+    const { maxRestarts } = this.tuningPlan;
+    if (tuningRounds(stepping, this.state).round > 1 || stepping.restarts >= maxRestarts || !hasCollapsed(stepping))
+      return;
     this.#optimiser.reset(this.adapter);
     this.change(restartedStepping(stepping));
     this.outbox.tell({ kind: 'begun-again', round, steps: stepping.step });
@@ -270,7 +274,7 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
   #endSteps(result: NamedTensors): void {
     const outcome = { ...this.closeRound(), receipts: [] };
     const { round, rounds, stepping } = this.state;
-    const next = { round: round + 1, rounds, isOpen: this.plan.isLengthOpen === true && !this.#afterLinear?.isLong };
+    const next = { round: round + 1, rounds, isOpen: this.tuningPlan.adaptsLength };
     const begun = { step: 1, steps: stepsOfNext(stepping, next), before: stepping.before + stepping.steps, asked: [] };
     if (!this.endRound(result, outcome, { stepping: { ...stepping, ...begun } })) return;
     this.openRound();
@@ -310,8 +314,7 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
 
   #rateOf(tensor: string): number {
     const { linear, rateOf } = this.plan;
-    const isSlowed = this.linear?.facts?.hasRandomHead && !linear?.task.headTensors.includes(tensor);
-    return rateOf(tensor) / (isSlowed ? (linear?.tuningFactor ?? 1) : 1);
+    return rateOf(tensor) / (linear?.task.headTensors.includes(tensor) ? 1 : this.tuningPlan.rateDivisor);
   }
 
   /** Returns the factor by which the learning rates are multiplied in the current step. */

@@ -10,7 +10,7 @@ import { fitLinearStage, type Baseline, type KeptModel, type LinearTask } from '
 import { mixOfCounts, priorOffsets } from '../../ml/training/linear/label-prior.ts';
 import { packModel, unpackModel, historyAfter, type ModelHistory } from '../../ml/training/linear/published-model.ts';
 import type { Fit } from '../../ml/training/linear/sums.ts';
-import { tuningPlan } from '../../ml/training/linear/tuning-plan.ts';
+import { planTuning, type TuningPlan, type TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
 import type { MessageOf } from './common-coordinator.ts';
 import type { LinearPlan } from './coordinator-options.ts';
 import { linearStateOf, linearStateSchema, type CoordinatorState, type LinearState } from './coordinator-snapshot.ts';
@@ -53,6 +53,7 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
 
   /** The plan of the linear stage, or undefined if the study has none. */
   protected abstract readonly linearPlan: Plan | undefined;
+  protected abstract readonly tuningSettings: TuningSettings;
   protected abstract storeLinear(linear: LinearState): void;
   /** The newest values of the adapter. */
   protected abstract get values(): NamedTensors;
@@ -93,6 +94,10 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
       this.#declined.add(participant);
   }
 
+  protected get tuningPlan(): TuningPlan {
+    return planTuning(this.tuningSettings, this.linear?.facts ?? null);
+  }
+
   /** How the hospitals fine-tune after the linear stage. It is empty if there was none. */
   protected get tuningRules(): Pick<MessageOf<'step'>, 'readsKeyPassages' | 'labelOffsets'> {
     const [facts, plan] = [this.linear?.facts, this.linearPlan];
@@ -100,7 +105,7 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
     const { prior } = mixOfCounts(facts.counts.labels, facts.counts.rows, plan.task.isMultiLabel);
     const clamped = (offset: number): number => Math.max(-maxLabelOffset, Math.min(maxLabelOffset, offset));
     return {
-      ...(tuningPlan(facts, plan).readsKeyPassages && { readsKeyPassages: true }),
+      ...(this.tuningPlan.readsKeyPassages && { readsKeyPassages: true }),
       labelOffsets: Array.from(priorOffsets(prior, 'plain'), clamped),
     };
   }
@@ -238,9 +243,9 @@ export abstract class LinearCoordinator<State extends CoordinatorState> extends 
     const chosen = yield* whileFinite(
       this.linear?.members.length === 0
         ? chooseUnvalidated(task, stage ?? before, this.values)
-        : stage
+        : stage && this.tuningPlan.keepsBest
           ? chooseAgain(task, stage, before, this.values)
-          : chooseModel(task, before, this.values),
+          : chooseModel(task, stage ?? before, this.values),
     );
     this.#then = () => {
       const keep = (kept: KeptModel): boolean =>

@@ -23,7 +23,7 @@ import { fitLinearStage } from '../../ml/training/linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../../ml/training/linear/label-prior.ts';
 import { historyAfter, packModel, unpackModel } from '../../ml/training/linear/published-model.ts';
 import { BagSite, type ProgressOptions } from '../../ml/training/linear/site.ts';
-import { passesOverLongTexts, tuningPlan } from '../../ml/training/linear/tuning-plan.ts';
+import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 
 /** Training examples without their input tokens, together with access to their hidden states. */
@@ -35,7 +35,7 @@ export type SplitExamples = {
 };
 
 /** How one set of examples is trained, and what is published. */
-export type Course = {
+export type SplitPlan = {
   readonly options: TrainerOptions;
   /** The number of steps in all rounds. */
   readonly steps: number;
@@ -47,20 +47,22 @@ export type Course = {
   readonly evaluate: (published: NamedTensors, progress: ProgressOptions) => Promise<Evaluation>;
 };
 
-export type CourseInputs = {
+export type SplitInputs = {
   readonly recipe: Recipe;
   readonly rounds: number;
   readonly examples: SplitExamples;
 };
 
 /** Fits the linear stage, and plans fine-tuning from its result. @throws Failure cancelled, engine-failed. */
-export async function linearCourse(
+export async function planWithLinearStage(
   frozen: FrozenModel,
-  { recipe, linear, rounds, examples: { texts, heldOut, states } }: CourseInputs & { readonly linear: SplitLinear },
+  { recipe, linear, rounds, examples: { texts, heldOut, states } }: SplitInputs & { readonly linear: SplitLinear },
   whileFitting: ProgressOptions,
-): Promise<Course> {
+): Promise<SplitPlan> {
   const { layout, config, headParameterNames } = frozen.session.definition;
-  const [{ labelSpace, encoder }, { revision }, rows] = [frozen, linear, texts.length];
+  const { labelSpace, encoder } = frozen;
+  const { revision } = linear;
+  const rows = texts.length;
   const task = { ...logitEvaluatorOf(recipe), ...labelSpace, headTensors: [...headParameterNames], revision };
   const train = linearRows(texts, linear, { width: config.hiddenSize });
   const site = new BagSite({ ...labelSpace, train, validation: heldOut, encoder, revision });
@@ -69,13 +71,11 @@ export async function linearCourse(
   const packed = packModel(stage.model, stage.baseline, { fineTuning: 'not-reached' });
   const unpack = (tensors: NamedTensors) => unpackModel(tensors, labelSpace.classes);
 
-  const { maxPasses, readsKeyPassages } = tuningPlan(stage.facts, linear);
-  // The epochs over long texts are limited by their cost. Fewer trained layers make a step cheaper, and need more steps to learn as much.
-  const saving = config.layers / (config.layers - states.cut);
-  const affordable = maxPasses && Math.min(passesOverLongTexts.max, Math.ceil(maxPasses * saving));
-  const known = { rows, rounds, isLong: areLong(texts), maxPasses: affordable };
+  const layerSaving = config.layers / (config.layers - states.cut);
+  const plan = planTuning({ ...linear, mode: 'split', layerSaving }, stage.facts);
+  const known = { rows, rounds, isLong: areLong(texts), maxEpochs: plan.maxEpochs };
   const numbers = splitNumbers({ ...recipe, epochs: linear.epochs }, linear.fitted, known);
-  const learningRate = numbers.learningRate / (stage.facts.hasRandomHead ? (linear.tuningFactor ?? 1) : 1);
+  const learningRate = numbers.learningRate / plan.rateDivisor;
   const perEpoch = Trainer.stepsPerEpoch(rows, numbers.batch);
   // Every round of fine-tuning takes at least one step.
   const epochs = Math.max(numbers.epochs, Math.ceil((rounds - 1) / perEpoch));
@@ -84,7 +84,7 @@ export async function linearCourse(
     options: {
       ...trainerOptions({ ...trainerNumbers(recipe), ...numbers, epochs, learningRate }, steps),
       roundRules: { labelOffsets: priorOffsets(mixOf(texts, labelSpace.classes).prior, 'plain') },
-      passagesBy: readsKeyPassages && train.length === rows ? frozen : undefined,
+      passagesBy: plan.readsKeyPassages && train.length === rows ? frozen : undefined,
     },
     steps,
     linearRound: rounds > 1 ? { adapter: packed, examples: rows, loss: stage.facts.loss } : null,

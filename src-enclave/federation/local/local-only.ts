@@ -1,7 +1,7 @@
 // Chooses how a model is fine-tuned on the rows of one site: a hospital's local-only model, in a study or a simulation, a simulation's
 // centralised model, and the folds of a cross-validation. The caller trains with the resulting options, and keeps its own journal.
 
-import { defaultHyperparameters, withTuningRate } from '../../common/options/default-hyperparameters.ts';
+import { defaultHyperparameters, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { SimulateOptions } from '../../common/options/run-options.ts';
 import { trainingNumberSchema, type RunPlan, type Task } from '../../common/schemas/results/run-events.ts';
 import type { InvitationBody } from '../../common/schemas/study/study.ts';
@@ -13,29 +13,29 @@ import type { Tune } from '../../ml/training/head-first/head-first.ts';
 import {
   trainingRecipe,
   warmupFraction,
-  withPasses,
+  withTuningPlan,
   type TrainingNumbers,
 } from '../../ml/training/scale-to-dataset.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
+import type { TuningPlan } from '../../ml/training/linear/tuning-plan.ts';
 
 type LocalRecipe = Pick<TrainerNumbers, 'seed' | 'weightDecay' | 'warmup'> & {
-  readonly task: Task;
   /** The site's index, which selects its stream of random numbers. */
   readonly stream: number;
-  readonly numbers: (texts: readonly EncodedText[], hasRandomHead?: boolean) => TrainingNumbers;
+  readonly numbers: (texts: readonly EncodedText[], plan: TuningPlan) => TrainingNumbers;
 };
 
 /** Returns a function that fine-tunes for all epochs, without validation, restarts or early stopping. */
 export function localTuning<Event>(
-  { numbers, task, stream, ...settings }: LocalRecipe,
+  { numbers, stream, ...settings }: LocalRecipe,
   train: (
     texts: readonly EncodedText[],
     options: TrainerOptions,
     initial: Float32Array,
   ) => AsyncGenerator<Event, Pick<Trainer, 'parameters'> | null, void>,
 ): Tune<Event> {
-  return async function* (texts, initial, labelOffsets, { maxPasses, passagesBy, hasRandomHead } = {}) {
-    const own = withPasses(numbers(texts, hasRandomHead), task, texts.length, maxPasses);
+  return async function* ({ plan, train: texts, start: initial, labelOffsets, passagesBy }) {
+    const own = numbers(texts, plan);
     const steps = own.epochs * Trainer.stepsPerEpoch(texts.length, own.batch);
     const options = trainerOptions({ ...settings, ...own }, steps, stream);
     const rules = labelOffsets && { roundRules: { labelOffsets } };
@@ -60,15 +60,16 @@ export function recipeInStudy(
   isHeadFirst: boolean,
 ): LocalRecipe {
   const { recipe, rounds, steps, hospitals } = terms;
-  const numbers: LocalRecipe['numbers'] = (texts, hasRandomHead) => {
-    const [rows, { task, batch, learningRate, headLearningRate }] = [texts.length, recipe];
-    const [usual, rates] = [defaultHyperparameters(recipe), { learningRate, headLearningRate }];
-    if (isHeadFirst)
-      return fittedTo(
-        texts,
-        hasRandomHead ? usual : withTuningRate(usual, { ...recipe, model: terms.model.name }),
-        task,
-      );
+  const numbers: LocalRecipe['numbers'] = (texts, { maxEpochs, rateDivisor }) => {
+    const rows = texts.length;
+    const { task, batch, learningRate, headLearningRate } = recipe;
+    if (isHeadFirst) {
+      const usual = defaultHyperparameters(recipe);
+      const factor = tuningFactor({ ...recipe, model: terms.model.name }) / rateDivisor;
+      const fitted = fittedTo(texts, { ...usual, learningRate: factor * usual.learningRate }, task);
+      return withTuningPlan(fitted, task, rows, { maxEpochs });
+    }
+    const rates = { learningRate, headLearningRate };
     return steps === undefined
       ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
       : trainingRecipe({ ...rates, batch, epochs: steps.passes }, { rows, task, open: steps.fitted });
@@ -84,7 +85,7 @@ export function recipeInStudy(
 export function numbersInSimulation(
   options: SimulateOptions,
   { data, training, federation }: RunPlan,
-): Pick<LocalRecipe, 'numbers'> & { readonly isTuningAsked: boolean } {
+): { readonly numbers: (texts: readonly EncodedText[]) => TrainingNumbers; readonly isTuningAsked: boolean } {
   const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
   if (training.headFirst === undefined) return { numbers: () => ofFederation, isTuningAsked: true };
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.

@@ -18,9 +18,9 @@ import type { ProgressOptions } from '../../ml/training/linear/site.ts';
 import { ModelSession } from '../../ml/training/model-session.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../../ml/training/resumable-training.ts';
 import { Trainer, type TrainerSnapshot } from '../../ml/training/trainer.ts';
-import { linearCourse, type Course, type CourseInputs } from './linear-course.ts';
+import { planWithLinearStage, type SplitPlan, type SplitInputs } from './linear-course.ts';
 
-type SplitTraining = CourseInputs & {
+type SplitTraining = SplitInputs & {
   readonly definition: ModelDefinition;
   readonly executor: Executor;
   /** The parameters before the first round. */
@@ -47,8 +47,8 @@ type SplitJournal = {
 /** A finished step. `step` and `steps` count within the round; `before` and `ahead` are the steps of earlier and later rounds. */
 type SplitStep = TimedStep & Readonly<Record<'before' | 'ahead' | 'roundPasses', number>>;
 
-/** Returns the course without a linear stage: every round takes equally many steps and publishes the bare adapter. */
-function plainCourse(session: ModelSession, training: SplitTraining): Course {
+/** Returns the plan without a linear stage: every round takes equally many steps and publishes the bare adapter. */
+function plainPlan(session: ModelSession, training: SplitTraining): SplitPlan {
   const { recipe, rounds, initial, privacy, examples } = training;
   const [{ texts, heldOut }, { layout }] = [examples, session.definition];
   const [batch, epochs] = [batchInStudy({ recipe, rounds }, texts.length), rounds * recipe.epochs];
@@ -81,7 +81,7 @@ function plainCourse(session: ModelSession, training: SplitTraining): Course {
 export class SplitTrainer {
   readonly #training: SplitTraining;
   readonly #session: ModelSession;
-  #course: Course | null = null;
+  #plan: SplitPlan | null = null;
 
   constructor(training: SplitTraining) {
     this.#training = training;
@@ -101,8 +101,8 @@ export class SplitTrainer {
     progress: ProgressOptions,
   ): AsyncGenerator<Event, TrainingResult, void> {
     const { definition, rounds, privacy, examples } = this.#training;
-    const course = await this.#courseFor(progress);
-    const { linearRound, steps, options } = course;
+    const plan = await this.#planFor(progress);
+    const { linearRound, steps, options } = plan;
     if (linearRound && round === 1) return linearRound;
     const skipped = linearRound ? 1 : 0;
     const stepsUntil = (last: number): number => Math.ceil((steps * (last - skipped)) / (rounds - skipped));
@@ -111,7 +111,7 @@ export class SplitTrainer {
     const isResumed = saved && !saved.isStale && saved.snapshot.step >= before && saved.snapshot.step <= end;
     const start = isResumed
       ? saved.snapshot
-      : this.#snapshotAt(before, await course.startFrom(published, before, progress), saved);
+      : this.#snapshotAt(before, await plan.startFrom(published, before, progress), saved);
     // A round reports the mean loss of its own steps, so a sum that began in an earlier round is dropped.
     const savedSince = saved?.lossSince ?? before;
     const keepsSum = start.step > before && (savedSince >= before || start.step === end);
@@ -128,7 +128,7 @@ export class SplitTrainer {
     if (start.step < end)
       yield* trainResumably(trainer, { isDue: journalPace(every), write: save }, afterStep, progress.signal);
     return {
-      adapter: await course.publish(splitParameters(definition.layout, trainer.parameters), progress),
+      adapter: await plan.publish(splitParameters(definition.layout, trainer.parameters), progress),
       examples: examples.texts.length,
       loss: privacy ? 0 : trainer.snapshot().lossSum / (end - lossSince),
     };
@@ -138,19 +138,19 @@ export class SplitTrainer {
   async evaluate(published: NamedTensors, progress: ProgressOptions): Promise<Evaluation | null> {
     const { examples, privacy } = this.#training;
     if (examples.heldOut.length === 0 || privacy) return null;
-    return await (await this.#courseFor(progress)).evaluate(published, progress);
+    return await (await this.#planFor(progress)).evaluate(published, progress);
   }
 
   async dispose(): Promise<void> {
     await this.#session.dispose();
   }
 
-  async #courseFor(progress: ProgressOptions): Promise<Course> {
+  async #planFor(progress: ProgressOptions): Promise<SplitPlan> {
     const { recipe, initial } = this.#training;
     const linear = recipe.split?.linear;
-    return (this.#course ??= linear
-      ? await linearCourse(new FrozenModel(this.#session, initial), { ...this.#training, linear }, progress)
-      : plainCourse(this.#session, this.#training));
+    return (this.#plan ??= linear
+      ? await planWithLinearStage(new FrozenModel(this.#session, initial), { ...this.#training, linear }, progress)
+      : plainPlan(this.#session, this.#training));
   }
 
   #snapshotAt(step: number, parameters: Float32Array, saved: SavedTraining | null): TrainerSnapshot {

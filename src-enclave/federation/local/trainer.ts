@@ -31,6 +31,7 @@ import type { TimedStep } from '../../ml/training/resumable-training.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 import { linearSums, type LinearHost } from './linear-sums.ts';
 import { dpSgdOptions, privacySpent, type SiteNoise } from './site-noise.ts';
+import { rateDivisorFor } from '../../ml/training/linear/tuning-plan.ts';
 
 /** One hospital in a federation: its rows, and the settings that it trains with. */
 export type Site = Pick<
@@ -169,12 +170,14 @@ async function afterLinearStage(
   { terms, frozen }: StageHost,
   found: MessageOf<'announce'>['afterLinear'],
 ): Promise<TrainerOptions> {
-  const slowed = { ...options, learningRate: options.learningRate / (terms.tuningFactor ?? 1) };
-  if (found === undefined || noise !== null) return slowed;
+  const isUsed = found !== undefined && noise === null;
+  const learningRate = options.learningRate / rateDivisorFor(terms, !isUsed || found.hasRandomHead);
+  if (!isUsed) return { ...options, learningRate };
   const model = found.readsKeyPassages && (await frozen());
   const offsets = found.labelOffsets?.length === classes && { labelOffsets: Float32Array.from(found.labelOffsets) };
   return {
-    ...(found.hasRandomHead ? slowed : options),
+    ...options,
+    learningRate,
     roundRules: { ...offsets, ...options.roundRules },
     passagesBy: model && windowCount(texts) <= maxWindowsOf(terms, model.features.width) ? model : undefined,
   };

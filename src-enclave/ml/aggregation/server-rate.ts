@@ -4,9 +4,6 @@
 import { expectDefined } from '../../common/base/expect.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 
-/** Beyond this factor, rounds would diverge if all hospitals reached the same optimum. */
-export const maxServerRate = 2;
-
 /** Multiplies the update from `start` to `average` by `rate`, except in the tensors named in `unchanged`. */
 export function withServerRate(
   start: NamedTensors,

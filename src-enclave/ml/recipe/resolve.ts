@@ -1,7 +1,6 @@
 // The one place that decides how a new run or study trains. It is pure, and it does not know which command called it: the result
 // depends only on the options, the model and the data. A run that is resumed reads its recipe instead (stored.ts).
 
-import { maxServerRate } from '../aggregation/server-rate.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { deltaFor } from '../../security/privacy/plan-noise.ts';
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
@@ -16,7 +15,7 @@ import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
 import { proposeTogether, type Proposal } from '../training/federated/recommend-mode.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { linearSumBytes } from './linear-size.ts';
-import { tuningPlan } from '../training/linear/tuning-plan.ts';
+import { planTuning } from '../training/linear/tuning-plan.ts';
 import { trainingRecipe } from '../training/scale-to-dataset.ts';
 import type { DataFacts, FederationOptions, ModelFacts, RecipeOptions } from './facts.ts';
 import { askedFrozenLayers, statedSettings, type Recipe } from './recipe.ts';
@@ -26,6 +25,7 @@ import { maxExtractorBytes } from '../training/fields/fit-extractor.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { splitWithLinearStage } from './split.ts';
+import { tuningConstants } from '../../common/options/tuning-policy.ts';
 
 type Inputs = { readonly options: RecipeOptions; readonly model: ModelFacts; readonly data: DataFacts | null };
 
@@ -174,7 +174,11 @@ function stageBeforeRounds(recipe: Recipe, federation: FederationOptions, inputs
   const { isFinal: _isFinal, ...linear } = linearStageOf(recipe, federation, inputs);
   const { aggregation } = federation;
   const isMean = aggregation === 'fedavg' || (aggregation.rule === 'mean' && aggregation.server === undefined);
-  return { ...linear, headTensors: [...inputs.model.headTensors], ...(isMean && { maxServerRate }) };
+  return {
+    ...linear,
+    headTensors: [...inputs.model.headTensors],
+    ...(isMean && { maxServerRate: tuningConstants.maxServerRate }),
+  };
 }
 
 function inRounds(recipe: Recipe, federation: FederationOptions, inputs: Inputs): Recipe {
@@ -271,8 +275,8 @@ function proposalFor(recipe: Recipe, asked: FederationOptions, { model, data }: 
   const { head, linear } = federation?.steps ?? {};
   // The linear stage takes the first round and replaces the head-only steps. The estimate assumes that it fits well.
   const tuning = linear ? Math.max(1, rounds - 1) : rounds;
-  const { maxPasses } = linear && data ? tuningPlan({ counts: data, isUnsolved: false }, linear) : {};
-  const known = { rounds: tuning, isLong: maxPasses !== undefined, maxPasses };
+  const settings = { ...plan, ...linear, mode: 'synchronous' } as const;
+  const known = { ...planTuning(settings, linear && data ? { counts: data } : null), rounds: tuning };
   return proposeTogether({
     labelCounts: data && data.hospitals.map(({ labelCounts }) => labelCounts),
     steps: (linear ? 0 : (head?.steps ?? 0)) + tuning * plan.lengthFor(data?.rows ?? expectedRows, known).steps,

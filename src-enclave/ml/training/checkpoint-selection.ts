@@ -5,6 +5,7 @@
 import { assertNever } from '../../common/base/expect.ts';
 import { measureOf, scoreBy } from '../../common/schemas/results/case-figures.ts';
 import type { EpochScore, Measure, Metrics } from '../../common/schemas/results/metrics.ts';
+import { tuningConstants } from '../../common/options/tuning-policy.ts';
 
 export type SelectionState = {
   /** The checkpoint to keep. It is null before the first validation, and in journals of releases that did not record it. */
@@ -57,15 +58,12 @@ function standardError(measure: Measure, score: number, metrics: Metrics): numbe
   }
 }
 
-/** With fewer positives in the validation set, a single one can make a checkpoint's F1 look clearly better. */
-const minCasesToCompare = 20;
-
 /** Returns true if an earlier checkpoint beats the last one by more than one standard error, or by 1% of the loss. */
 function isClearlyBetter(earlier: EpochScore, last: EpochScore, metrics: Metrics): boolean {
   const { measure } = last;
   if (!Number.isFinite(last.loss)) return true;
   if (measure === 'loss') return earlier.loss < 0.99 * last.loss;
-  if (measure === 'f1' && (metrics.finding?.cases ?? 0) < minCasesToCompare) return false;
+  if (measure === 'f1' && (metrics.finding?.cases ?? 0) < tuningConstants.selection.minPositives) return false;
   const errors = [earlier, last].map(({ score }) => standardError(measure, score, metrics));
   return earlier.score - last.score > Math.max(...errors);
 }

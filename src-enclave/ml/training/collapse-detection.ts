@@ -2,6 +2,7 @@
 // small, so a resumed run makes the same decisions.
 
 import { labelsOf, type Targeted } from '../model/objectives/objective.ts';
+import { tuningConstants } from '../../common/options/tuning-policy.ts';
 
 type Norms = {
   readonly firstNorm: number;
@@ -17,22 +18,8 @@ export type WatchState = Norms & {
 };
 export const initialWatch: WatchState = { restarts: 0, lossSum: 0, ...noNorms };
 
-export const stepsBetweenChecks = 50;
-const firstSteps = 20;
-/**
- * A model has learned nothing if its loss is at least this fraction of the label prior's loss. One that is learning soon falls well below
- * it.
- */
-const priorLossRatio = 0.98;
-/** If the loss exceeds the label prior's by both this factor and this margin, the learning rate is too high. */
-const divergenceMargins = { times: 1.15, more: 0.1 };
-/**
- * The threshold for collapse, relative to the initial gradient norm. A collapsed model predicts the same for every input, and its gradients
- * fall below half of the initial norm. A model that is only slow to start, as on text pairs, keeps the initial norm for up to 150 steps.
- */
-const collapsedNormRatio = 0.6;
-/** The factor by which the learning rates are multiplied at each restart. */
-const restartRateFactor = 1 / 3;
+const { stepsBetweenChecks, firstSteps, priorLossRatio, divergenceMargins, collapsedNormRatio, restartRateFactor } =
+  tuningConstants.collapse;
 
 /**
  * Returns the entropy of the label distribution in nats, which is the loss of a model that has learned only the label prior. Returns null

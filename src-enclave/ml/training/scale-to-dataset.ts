@@ -5,6 +5,7 @@
 import type { Task, TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { defaultBatchSize } from '../../common/options/default-hyperparameters.ts';
 import { hasFields, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
+import type { TuningPlan } from './linear/tuning-plan.ts';
 
 /** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */
 export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
@@ -25,18 +26,19 @@ export const warmupFraction = 0.06;
 /** Gradients are clipped to this global norm. */
 export const maxGradientNorm = 1;
 
-/**
- * Returns the hyperparameters for fine-tuning after the linear stage.
- * @param maxPasses If given, the epochs are set to reach the task's `enoughSteps`, up to this many (linear/tuning-plan.ts).
- */
-export function withPasses<Numbers extends TrainingNumbers>(
+/** Applies a fine-tuning plan to the hyperparameters. With `maxEpochs`, the epochs are set to reach the task's `enoughSteps`, up to that many. */
+export function withTuningPlan<Numbers extends TrainingNumbers>(
   numbers: Numbers,
   task: Task,
   rows: number,
-  maxPasses?: number,
+  { maxEpochs, rateDivisor = 1 }: Partial<Pick<TuningPlan, 'maxEpochs' | 'rateDivisor'>>,
 ): Numbers {
   const enough = Math.ceil(specOf(task).defaults.enoughSteps / Math.ceil(rows / numbers.batch));
-  return maxPasses === undefined ? numbers : { ...numbers, epochs: Math.min(maxPasses, enough) };
+  return {
+    ...numbers,
+    epochs: maxEpochs === undefined ? numbers.epochs : Math.min(maxEpochs, enough),
+    learningRate: numbers.learningRate / rateDivisor,
+  };
 }
 
 /**

@@ -1,7 +1,6 @@
 // Formats the events of a run as human-readable text. Events that need no line of their own, such as progress updates, give null.
 
 import { isForManyLabels } from '../../common/wire/linear-sums.ts';
-import { passesOverLongTexts } from '../../ml/training/linear/tuning-plan.ts';
 import { assertNever } from '../../common/base/expect.ts';
 import { adapterWithTargets } from '../../reports/adapter-name.ts';
 import { costOfRounds } from '../../reports/describe-training-mode.ts';
@@ -37,6 +36,7 @@ import { printable } from './invocation.ts';
 import { renderMessage } from '../../common/i18n/sentence.ts';
 import { aggregationClauses } from '../../common/wire/aggregation-clauses.ts';
 import { fieldSentence } from '../../common/i18n/form-messages.ts';
+import { tuningConstants } from '../../common/options/tuning-policy.ts';
 
 export function settingTitle(setting: Setting): string {
   switch (setting) {
@@ -145,7 +145,7 @@ function headOf(classifier: 'new' | 'published', labels: number): string {
 }
 
 function describeRecipe({ epochs, headFirst, folds }: RunPlan['training']): string {
-  const passes = plural(headFirst?.canExtend ? passesOverLongTexts.max : epochs, 'epoch', 'epochs');
+  const passes = plural(headFirst?.canExtend ? tuningConstants.longTexts.maxEpochs : epochs, 'epoch', 'epochs');
   if (headFirst === undefined) return passes;
   const head = `linear stage (${headFirst.words ? 'head and word features' : 'head'}), then up to ${passes} of fine-tuning`;
   return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;

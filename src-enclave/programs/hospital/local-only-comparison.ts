@@ -28,6 +28,8 @@ import { journalledRound } from './round-training.ts';
 import { answersOf, ownDecision, type Judge } from './shared-result.ts';
 import { adapterFolderIn, whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { fitAtSite } from '../../ml/training/fields/fit-at-site.ts';
+import { planTuning, type TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
+import { tuningFactor } from '../../common/options/default-hyperparameters.ts';
 
 /**
  * Trains the local-only model and evaluates it on the test set. It trains as `cloister train` would if the terms read whole texts and the
@@ -50,9 +52,15 @@ async function* trainAndEvaluateLocalOnly(
     );
     return runRound({ round: 1, adapter: splitParameters(layout, start), options, spent: null }, signal);
   });
+  const { terms } = invitation;
+  const settings: TuningSettings = {
+    mode: 'local-only',
+    revision: terms.steps?.linear ? terms.steps.linear.revision : revisionFor(model.evaluator.labels),
+    tuningFactor: tuningFactor({ ...terms.recipe, model: terms.model.name }),
+  };
   const initial = await model.initial();
   if (!isHeadFirst) {
-    const values = yield* tune(train, initial, null);
+    const values = yield* tune({ plan: planTuning(settings, null), train, start: initial });
     const judge: Judge = (parameters, texts, decision) =>
       judgeModel(model.session(), texts, model.evaluator, parameters, evaluationBatch, signal, undefined, decision);
     const judged = await judge(values, test, await ownDecision(model, judge, values));
@@ -60,18 +68,8 @@ async function* trainAndEvaluateLocalOnly(
   }
   const frozen = new FrozenModel(model.session(), initial);
   await frozen.read([...train, ...validation, ...test], { signal });
-  const { steps } = invitation.terms;
   const rows = { evaluator: model.evaluator, train, validation };
-  const learned = yield* learnHeadFirst({
-    ...rows,
-    frozen,
-    tune,
-    revision: steps?.linear ? steps.linear.revision : revisionFor(model.evaluator.labels),
-    countsWords: true,
-    isTuningAsked: false,
-    canExtend: true,
-    signal,
-  });
+  const learned = yield* learnHeadFirst({ ...rows, frozen, tune, settings, countsWords: true, signal });
   return model.evaluator.judge(await learned.logits(test), test, learned.decision);
 }
 

@@ -1,14 +1,13 @@
 // Centralised training, with all rows at one site. The same recipe serves `train`, each fold of its cross-validation, and the local-only
 // and centralised baselines of a simulation.
 
-import { withStartRate } from '../../common/options/default-hyperparameters.ts';
+import { tuningFactor } from '../../common/options/default-hyperparameters.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
 import { bytesOfStates } from '../../ml/training/activations/cut-parts.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { learnAsBefore } from '../../ml/training/head-first/earlier/learn.ts';
 import { learnHeadFirst, type Tune } from '../../ml/training/head-first/head-first.ts';
 import type { Learned } from '../../ml/training/head-first/learned.ts';
-import type { TrainingNumbers } from '../../ml/training/scale-to-dataset.ts';
 import { localTuning } from '../../federation/local/local-only.ts';
 import { reportLinearModel } from './linear-result.ts';
 import { expectDefined } from '../../common/base/expect.ts';
@@ -19,6 +18,8 @@ import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { fitAtSite } from '../../ml/training/fields/fit-at-site.ts';
 import { rowsForExtractor } from '../../ml/training/fields/extractor-rows.ts';
 import type { Trained } from './evaluation/run-evaluator.ts';
+import { withTuningPlan, type TrainingNumbers } from '../../ml/training/scale-to-dataset.ts';
+import type { TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
 
 /** The number of windows that the frozen model processes between two progress events. */
 const windowsPerChunk = 128;
@@ -47,6 +48,23 @@ export async function* readOnce(
   }
 }
 
+/** @param isTuningAsked True if the user chose how long to fine-tune the adapter. */
+export function tuningSettings(
+  { prepared, options }: RunContext,
+  mode: 'train' | 'local-only',
+  isTuningAsked: boolean,
+): TuningSettings {
+  const { headFirst, restarts = null } = prepared.plan.training;
+  return {
+    mode,
+    revision: headFirst?.revision,
+    tuningFactor: tuningFactor(options),
+    restarts,
+    isTuningAsked,
+    hasFixedEpochs: isTuningAsked || !headFirst?.canExtend,
+  };
+}
+
 type Training = {
   /** The name under which this training's progress is journalled. */
   readonly name: string;
@@ -62,9 +80,8 @@ export function plainTuning(context: RunContext, { name, stream, numbers, toEven
   return localTuning(
     {
       ...plannedRecipe(plan),
-      task: plan.data.task,
       stream,
-      numbers: (texts, hasRandomHead) => withStartRate(numbers(texts), context.options, hasRandomHead),
+      numbers: (texts, tuning) => withTuningPlan(numbers(texts), plan.data.task, texts.length, tuning),
     },
     (texts, options, initial) => context.train({ name, isRound: false }, texts, options, { initial }, toEvent),
   );
@@ -87,10 +104,7 @@ type CentralisedTraining = {
   readonly train: readonly EncodedText[];
   readonly validation: readonly EncodedText[];
   readonly tune: Tune<RunEvent>;
-  /** True if the user chose how long to fine-tune the adapter. */
-  readonly isTuningAsked: boolean;
-  /** True for the run's main model, whose linear stage is reported with its validation metrics. */
-  readonly isOwn?: boolean;
+  readonly settings: TuningSettings;
 };
 
 /**
@@ -98,15 +112,15 @@ type CentralisedTraining = {
  */
 export async function* trainCentralised(
   context: RunContext,
-  { tune, isOwn = false, ...toLearn }: CentralisedTraining,
+  { tune, ...inputs }: CentralisedTraining,
 ): AsyncGenerator<RunEvent, Learned, void> {
   const { prepared, state, signal, onHeartbeat } = context;
   const { plan, evaluator, frozen, definition } = prepared;
-  const { validation, isTuningAsked } = toLearn;
+  const { validation, settings } = inputs;
   const isHeadAll = definition.parameters.length === definition.headParameterNames.size;
   const onLinear = async function* (model: Learned, isFinal: boolean): AsyncGenerator<RunEvent, void, void> {
-    // A resumed run has reported it already.
-    if (!isOwn || state.progress !== null || validation.length === 0) return;
+    // Only the run's main model is reported, and a resumed run has reported it already.
+    if (settings.mode !== 'train' || state.progress !== null || validation.length === 0) return;
     const { evaluation } = await context.judge(model, 'validation', Infinity, model.decision);
     const place = { setting: 'train', hospital: null, round: null, split: 'validation' } as const;
     yield* context.emit({ kind: 'evaluation', ...place, ...evaluation });
@@ -114,13 +128,11 @@ export async function* trainCentralised(
   };
   return yield* learnHeadFirst(
     {
-      ...toLearn,
+      ...inputs,
       frozen: expectDefined(frozen ?? undefined, 'frozen model'),
       evaluator,
-      revision: plan.training.headFirst?.revision,
       countsWords: plan.training.headFirst?.words === true,
-      canExtend: plan.training.headFirst?.canExtend === true && !isTuningAsked,
-      tune: isHeadAll && !isTuningAsked ? null : tune,
+      tune: isHeadAll && !settings.isTuningAsked ? null : tune,
       onLinear,
       signal,
       onHeartbeat,

@@ -2,7 +2,6 @@
 
 import { join } from 'node:path';
 import { Failure } from '../../common/base/failure.ts';
-import { withStartRate } from '../../common/options/default-hyperparameters.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
 import type { OpenDatasets } from '../../data/registry/dataset-access.ts';
@@ -10,11 +9,11 @@ import { HiddenStates } from '../../federation/server/hidden-states.ts';
 import { earlierWordsWarning } from '../../ml/model/adapters/word-file.ts';
 import { cutLimits } from '../../ml/training/activations/cut-parts.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
-import type { Tune } from '../../ml/training/head-first/head-first.ts';
+import type { Tune, TuningInputs } from '../../ml/training/head-first/head-first.ts';
 import type { Learned } from '../../ml/training/head-first/learned.ts';
 import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
 import { ModelSession } from '../../ml/training/model-session.ts';
-import { withPasses } from '../../ml/training/scale-to-dataset.ts';
+import { withTuningPlan } from '../../ml/training/scale-to-dataset.ts';
 import { Diverged, Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 import { rateAfterRestarts } from '../../ml/training/collapse-detection.ts';
 import { chosenOptions } from './plan/chosen-options.ts';
@@ -22,7 +21,7 @@ import { computeStates } from './split/compute-states.ts';
 import { hiddenStatesFolder } from '../../security/storage/sent-states.ts';
 import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './evaluation/cross-validation.ts';
 import { trainerOptions, isTuningChosen, trainerNumbers } from '../../ml/recipe/schedule.ts';
-import { trainCentralised, trainExtractor, readOnce } from './centralised.ts';
+import { trainCentralised, trainExtractor, readOnce, tuningSettings } from './centralised.ts';
 import { plannedNoise } from './plan/plan-dp-sgd.ts';
 import { prepareRun } from './prepare-run.ts';
 import type { DataControls } from './run-data.ts';
@@ -36,6 +35,7 @@ import { withResolved } from '../../ml/recipe/stored.ts';
 import { askedFrozenLayers, type Recipe } from '../../ml/recipe/recipe.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { keptModelOf } from '../../common/schemas/results/kept-model.ts';
+import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
 
 const name = 'train';
 
@@ -50,11 +50,10 @@ async function* trainToEnd(
   recipe: Recipe,
   patience: number,
   { texts, session, passagesBy }: Rows,
-  { start, labelOffsets }: { readonly start: Float32Array; readonly labelOffsets: Float32Array | null },
+  { plan: tuning, start, labelOffsets }: TuningInputs,
 ): AsyncGenerator<RunEvent, Trainer, void> {
   const { state, prepared } = context;
   const { plan } = prepared;
-  const maxRestarts = recipe.restarts ?? 0;
   const steps = recipe.epochs * Trainer.stepsPerEpoch(texts.length, recipe.batch);
   const noise = plannedNoise(plan, name, context.folder.path);
   const asked = {
@@ -82,11 +81,11 @@ async function* trainToEnd(
         gentler,
         { initial: start },
         (step) => ({ kind: 'step', setting: 'train', hospital: null, round: null, ...step }),
-        watchTraining(context, { batch: recipe.batch, patience }),
+        watchTraining(context, tuning, { batch: recipe.batch, patience }),
       );
       if (state.watch.restarts === restarts) return trainer;
     } catch (error) {
-      if (!(error instanceof Diverged) || error.step === 1 || restarts >= maxRestarts) throw error;
+      if (!(error instanceof Diverged) || error.step === 1 || restarts >= tuning.maxRestarts) throw error;
       yield* restartTraining(context, `Training diverged at step ${error.step}: the loss was not a finite number.`);
       await context.journal();
     }
@@ -98,9 +97,10 @@ async function* trainToEnd(
  * disk, encrypted, unless they are already held in memory.
  */
 function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEvent> {
-  return async function* (texts, start, labelOffsets, { maxPasses, passagesBy, hasRandomHead } = {}) {
+  return async function* (inputs) {
+    const { train: texts, passagesBy } = inputs;
     const { definition, executor, session, plan, recipe: planned } = context.prepared;
-    const recipe = withPasses(withStartRate(planned, options, hasRandomHead), plan.data.task, texts.length, maxPasses);
+    const recipe = withTuningPlan(planned, plan.data.task, texts.length, inputs.plan);
     if (recipe.epochs > planned.epochs && context.state.progress === null) {
       const message = `The linear model leaves room for improvement, so fine-tuning will run for ${recipe.epochs} epochs.`;
       yield* context.emit({ kind: 'status', message });
@@ -119,7 +119,7 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
           passagesBy: passagesBy && new FrozenModel(above, passagesBy.initial),
         };
       }
-      const trainer = yield* trainToEnd(context, recipe, options.patience, rows, { start, labelOffsets });
+      const trainer = yield* trainToEnd(context, recipe, options.patience, rows, inputs);
       return context.state.best ?? trainer.parameters;
     } finally {
       await cache.remove(name);
@@ -142,12 +142,13 @@ async function* learn(
   const form = linearForm(plan.data);
   if (form !== undefined) return { ...(yield* trainExtractor(context, form, texts.train)), isTuned: false };
   const tune = watchedTuning(context, options);
-  if (plan.training.headFirst === undefined)
-    return { parameters: yield* tune(texts.train, initial, null), isTuned: true };
   const isTuningAsked = isTuningChosen(options) || options.patience > 0;
+  const settings = tuningSettings(context, 'train', isTuningAsked);
+  if (plan.training.headFirst === undefined)
+    return { parameters: yield* tune({ ...texts, plan: planTuning(settings, null), start: initial }), isTuned: true };
   yield* readOnce(context, [...texts.train, ...texts.validation, ...texts.test]);
   if (plan.training.folds !== undefined) yield* crossValidate(context, options, isTuningAsked);
-  const learned = yield* trainCentralised(context, { ...texts, tune, isTuningAsked, isOwn: true });
+  const learned = yield* trainCentralised(context, { ...texts, tune, settings });
   yield* context.emit({ kind: 'status', message: whatIsKept(context, learned) });
   for (const message of earlierWordsWarning(learned.words)) yield* context.emit({ kind: 'status', message });
   return learned;

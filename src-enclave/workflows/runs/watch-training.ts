@@ -12,10 +12,11 @@ import {
   isStuck,
   learnedNothing,
   priorOnlyStats,
-  stepsBetweenChecks,
   withNorm,
 } from '../../ml/training/collapse-detection.ts';
 import type { AfterStep, RunContext } from './run-context.ts';
+import { tuningConstants } from '../../common/options/tuning-policy.ts';
+import type { TuningPlan } from '../../ml/training/linear/tuning-plan.ts';
 
 /** Resets the run's state after a collapse and emits a warning. The caller then restarts from the first step with lower learning rates. */
 export async function* restartTraining(context: RunContext, what: string): AsyncGenerator<RunEvent, void, void> {
@@ -26,22 +27,24 @@ export async function* restartTraining(context: RunContext, what: string): Async
   yield* context.emit({ kind: 'warning', code: 'begun-again', message: `${what} ${beginsAgain}` });
 }
 
-export function watchTraining(context: RunContext, options: Pick<TrainOptions, 'batch' | 'patience'>): AfterStep {
+export function watchTraining(
+  context: RunContext,
+  plan: TuningPlan,
+  options: Pick<TrainOptions, 'batch' | 'patience'>,
+): AfterStep {
   const { state, prepared } = context;
-  const { texts, plan } = prepared;
-  // Null for a run of an earlier release, which resumes without restarts.
-  const restarts = plan.training.restarts ?? null;
-  const mix =
-    restarts === null ? null : priorOnlyStats(countLabels(texts.train, prepared.labels.length), options.batch);
+  const { texts } = prepared;
+  const { stepsBetweenChecks } = tuningConstants.collapse;
+  const mix = priorOnlyStats(countLabels(texts.train, prepared.labels.length), options.batch);
   const stepsPerEpoch = Trainer.stepsPerEpoch(texts.train.length, options.batch);
   return async function* (trainer, step) {
     state.watch = { ...state.watch, ...withNorm(state.watch, step.gradientNorm, step.step) };
-    if (restarts !== null && step.step % stepsBetweenChecks === 0) {
+    if (plan.maxRestarts > 0 && step.step % stepsBetweenChecks === 0) {
       const { lossSum } = trainer.snapshot();
       const meanLoss = (lossSum - state.watch.lossSum) / stepsBetweenChecks;
       const learnsNothing = isStuck(meanLoss, state.watch, step.step, mix);
       state.watch = { ...state.watch, lossSum };
-      if (learnsNothing && state.watch.restarts < restarts) {
+      if (learnsNothing && state.watch.restarts < plan.maxRestarts) {
         yield* restartTraining(context, learnedNothing(step.step));
         return 'stop';
       }
@@ -60,7 +63,7 @@ export function watchTraining(context: RunContext, options: Pick<TrainOptions, '
     if (step.step === stepsPerEpoch && step.step < step.steps)
       yield* context.evaluateEarly(metrics, trainer.parameters);
     const { patience } = options;
-    if (patience === 0 && restarts === null) return 'journal';
+    if (patience === 0 && !plan.keepsBest) return 'journal';
     const epoch = step.step / stepsPerEpoch;
     await scoreUnrecordedCheckpoint(context, epoch);
     state.earlyStopping = selectCheckpoint(state.earlyStopping, metrics, {

@@ -9,7 +9,7 @@ import { numbersInSimulation } from '../../federation/local/local-only.ts';
 import { remarks } from '../../common/i18n/en/findings.ts';
 import { localOnlyTestRows } from '../runs/evaluation/evaluated-rows.ts';
 import { trainingHospitals } from '../runs/plan/planned-steps.ts';
-import { trainCentralised, trainExtractor, plainTuning, readOnce } from '../runs/centralised.ts';
+import { trainCentralised, trainExtractor, plainTuning, readOnce, tuningSettings } from '../runs/centralised.ts';
 import type { RunContext } from '../runs/run-context.ts';
 import type { EvaluatedRows } from '../runs/evaluation/run-evaluator.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
@@ -20,6 +20,7 @@ import { evaluationEvent } from './measured.ts';
 import type { TimedStep } from '../../ml/training/resumable-training.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
+import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
 
 type Party = {
   readonly setting: Setting;
@@ -46,10 +47,13 @@ async function* trainAndTest(
     step.step <= alreadyReportedSteps ? null : { kind: 'step', setting, hospital, round: null, ...step };
   const { numbers, isTuningAsked } = numbersInSimulation(options, plan);
   const tune = plainTuning(context, { name, stream, numbers, toEvent });
-  if (plan.training.headFirst === undefined)
-    return await context.testOther({ parameters: yield* tune(rows.train, initial, null) }, limit);
+  const settings = tuningSettings(context, 'local-only', isTuningAsked);
+  if (plan.training.headFirst === undefined) {
+    const parameters = yield* tune({ plan: planTuning(settings, null), train: rows.train, start: initial });
+    return await context.testOther({ parameters }, limit);
+  }
   yield* readOnce(context, [...rows.train, ...rows.validation, ...evenlySpread(texts.test, limit)]);
-  const learned = yield* trainCentralised(context, { ...rows, tune, isTuningAsked });
+  const learned = yield* trainCentralised(context, { ...rows, tune, settings });
   return await context.testOther(learned, limit);
 }
 

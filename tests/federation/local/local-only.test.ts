@@ -3,6 +3,7 @@ import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study
 import { localTuning, recipeInStudy } from '../../../src-enclave/federation/local/local-only.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
+import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
 
 const text: EncodedText = { ids: new Int32Array(4), typeIds: new Int32Array(4), target: { kind: 'class', label: 0 } };
 
@@ -13,7 +14,8 @@ async function optionsOf(terms: StudyTerms, rows: number, isHeadFirst = false) {
     return null;
   });
   const texts = Array.from({ length: rows }, () => text);
-  const first = await tune(texts, new Float32Array(), null).next();
+  const plan = planTuning({ mode: 'local-only' }, null);
+  const first = await tune({ plan, train: texts, start: new Float32Array() }).next();
   return first.done === true ? null : first.value;
 }
 

@@ -42,7 +42,7 @@ it('covers the planned steps with two restarts and a doubled last round, for any
   const terms = { ...small, recipe, rounds: 3, adapterBytes: 1e7, steps: { ...steps, fitted: [...open], restarts: 2 } };
   const plan = steppingPlan({ task: 'pair', rounds: 3, passes: 3, batch: 16, open });
   for (let rows = 5; rows < 50_000; rows = Math.ceil(1.1 * rows))
-    for (const known of [{ isLong: false }, { isLong: true, maxPasses: 6 }]) {
+    for (const known of [{ isLong: false }, { isLong: true, maxEpochs: 6 }]) {
       const ofRound = plan.lengthFor(2 * rows, { rounds: 3, ...known }).steps;
       expect(padBytesNeeded(terms, rows)).toBeGreaterThan(6 * ofRound * padUseOf(terms).bytes);
     }

@@ -91,12 +91,12 @@ it.each([
   ['short.csv', undefined, 16],
 ])(
   'a study that does not know the rows of %s (at most %s passes) ends up with the same recipe',
-  async (file, maxPasses, passes) => {
+  async (file, maxEpochs, passes) => {
     const simulated = await recipeOf(parseSimulateOptions({ ...rowsIn(file), ...virtual }, machine()));
     const asked = { ...office, model, task: 'classification', labels: 'no,yes' };
     const { recipe } = (await planStudy(asked, machine())).choices;
     // The server learns these from the first sum of the linear stage.
-    const [rows, known] = [48, { rounds: 2, isLong: file === 'long.csv', maxPasses }];
+    const [rows, known] = [48, { rounds: 2, isLong: file === 'long.csv', maxEpochs }];
     const [own, expected] = [recipe, simulated].map((one) => {
       const { rateShare, ...length } = expectDefined(
         steppingOf(one, () => 1),

@@ -5,7 +5,7 @@ import type { EncodedText } from '../../../src-enclave/ml/training/batching/enco
 import { windowsOf } from '../../../src-enclave/ml/training/batching/windows.ts';
 import { keyPassages } from '../../../src-enclave/ml/training/head-first/key-passages.ts';
 import { steppingPlan } from '../../../src-enclave/ml/training/federated/stepping-plan.ts';
-import { tuningPlan } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
+import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
 
 /** Each window is one token, and its logit for the second class is that token minus 10. */
 const frozen = {
@@ -46,15 +46,16 @@ it('leaves a short text as it is', async () => {
 
 it.each([
   ['sentences', 1, false, 2, {}],
-  ['notes', 4, false, 2, { maxPasses: 5, readsKeyPassages: true }],
-  ['letters', 30, false, 2, { maxPasses: 2, readsKeyPassages: true }],
-  ['letters that the linear stage cannot classify', 30, true, 2, { maxPasses: 6 }],
+  ['notes', 4, false, 2, { maxEpochs: 5, readsKeyPassages: true }],
+  ['letters', 30, false, 2, { maxEpochs: 2, readsKeyPassages: true }],
+  ['letters that the linear stage cannot classify', 30, true, 2, { maxEpochs: 6 }],
   ['letters in a run of release 0.2.0', 30, false, undefined, {}],
 ] as const)('plans the fine-tuning of %s', (_, windows, isUnsolved, revision, plan) => {
   const counts = { rows: 300, windows: 300 * windows, validationRows: 0, labels: [200, 100] };
   const facts = { counts, isUnsolved, hasLearned: true, isTuned: false, positive: 1, scales: [1], loss: 0.3 };
-  expect(tuningPlan(facts, { revision })).toEqual(plan);
-  expect(tuningPlan({ ...facts, hasRandomHead: true }, { revision }).readsKeyPassages).toBeUndefined();
+  const settings = { mode: 'train', revision } as const;
+  expect(planTuning(settings, facts)).toMatchObject({ maxEpochs: undefined, readsKeyPassages: false, ...plan });
+  expect(planTuning(settings, { ...facts, hasRandomHead: true }).readsKeyPassages).toBe(false);
 });
 
 it.each([
@@ -71,6 +72,10 @@ it.each([
       open: ['batch', 'epochs'],
       usesSecureAggregation,
     });
-    expect(plan.lengthFor(400, { rounds: 2, isLong: true, maxPasses: 2 })).toMatchObject(length);
+    const tuning = planTuning(
+      { ...plan, mode: 'synchronous', revision: 2 },
+      { counts: { rows: 400, windows: 12_000 } },
+    );
+    expect(plan.lengthFor(400, { ...tuning, rounds: 2 })).toMatchObject(length);
   },
 );

@@ -3,15 +3,12 @@
 
 import type { Task, TrainingNumber } from '../../../common/schemas/results/run-events.ts';
 import { minRowsInSum } from '../../../common/wire/masked-steps.ts';
-import { passesOverLongTexts } from '../linear/tuning-plan.ts';
-import { trainingRecipe, warmupFraction, withPasses } from '../scale-to-dataset.ts';
+import { trainingRecipe, warmupFraction, withTuningPlan } from '../scale-to-dataset.ts';
 
 /** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/explanations/security.md). */
 export const minRowsPerHospital = 4;
 /** At least two hospitals take part in each step. */
 const minBatch = 2 * minRowsPerHospital;
-/** Secure aggregation doubles the smallest batch and so halves the steps of an epoch. Long texts get a third epoch to make up for it. */
-const minSecurePasses = 3;
 
 type ToTrain = {
   readonly task: Task;
@@ -34,7 +31,7 @@ type ToTrain = {
 export type AfterLinearStage = {
   readonly rounds: number;
   readonly isLong: boolean;
-  readonly maxPasses?: number | undefined;
+  readonly maxEpochs?: number | undefined;
 };
 
 type StepLength = {
@@ -62,6 +59,7 @@ export function steppingPlan({
   return {
     leastRows: minRowsPerHospital,
     warmupFraction: warmup,
+    usesSecureAggregation,
     hasNoise: noisySteps !== undefined,
     lengthFor: (rows: number, known: AfterLinearStage = { rounds, isLong }): StepLength => {
       if (noisySteps !== undefined)
@@ -71,9 +69,8 @@ export function steppingPlan({
         { batch: usesSecureAggregation ? Math.max(given, minBatchRows) : given, epochs: passes, ...rates },
         { rows, task, open, isLong: known.isLong, minBatchRows },
       );
-      const maxPasses =
-        usesSecureAggregation && known.maxPasses === passesOverLongTexts.min ? minSecurePasses : known.maxPasses;
-      const { batch, epochs } = withPasses(recipe, task, rows, open.includes('epochs') ? maxPasses : undefined);
+      const maxEpochs = open.includes('epochs') ? known.maxEpochs : undefined;
+      const { batch, epochs } = withTuningPlan(recipe, task, rows, { maxEpochs });
       const steps = Math.ceil((epochs * Math.ceil(rows / batch)) / known.rounds);
       return { batch, passes: epochs, steps, rateShare: recipe.learningRate };
     },

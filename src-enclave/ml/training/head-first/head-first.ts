@@ -3,7 +3,6 @@
 // it again.
 
 import { flatParameters, splitParameters } from '../../engine/parameter-layout.ts';
-import type { Revised } from '../../../common/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
 import { foldsOf } from '../evaluation/folds.ts';
@@ -12,23 +11,25 @@ import { fitLinearStage, type KeptModel } from '../linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../linear/label-prior.ts';
 import type { ProgressOptions } from '../linear/site.ts';
 import { LinearSite } from '../linear/text-site.ts';
-import { tuningPlan, type TuningPlan } from '../linear/tuning-plan.ts';
 import type { TrainerOptions } from '../trainer.ts';
 import type { FrozenModel } from './frozen-model.ts';
 import { asLearned, type Learned } from './learned.ts';
+import { planTuning, type TuningPlan, type TuningSettings } from '../linear/tuning-plan.ts';
+import { tuningConstants } from '../../../common/options/tuning-policy.ts';
 
-/** Trains the adapter and the head from `start`. `labelOffsets` are added to the logits in the loss. */
-export type Tune<Event> = (
-  texts: readonly EncodedText[],
-  start: Float32Array,
-  labelOffsets: Float32Array | null,
-  afterLinear?: Pick<TuningPlan, 'maxPasses'> &
-    Pick<TrainerOptions, 'passagesBy'> &
-    Pick<KeptModel['facts'], 'hasRandomHead'>,
-) => AsyncGenerator<Event, Float32Array, void>;
+export type TuningInputs = Pick<TrainerOptions, 'passagesBy'> & {
+  readonly plan: TuningPlan;
+  readonly train: readonly EncodedText[];
+  readonly start: Float32Array;
+  /** These offsets are added to the logits in the loss. */
+  readonly labelOffsets?: Float32Array;
+};
 
-export type ToLearn<Event> = ProgressOptions & {
-  readonly revision: Revised['revision'];
+/** Trains the adapter and the head, and returns the parameters to keep. */
+export type Tune<Event> = (inputs: TuningInputs) => AsyncGenerator<Event, Float32Array, void>;
+
+export type ClassifierInputs<Event> = ProgressOptions & {
+  readonly settings: TuningSettings;
   readonly frozen: FrozenModel;
   readonly evaluator: Evaluator;
   readonly train: readonly EncodedText[];
@@ -37,39 +38,36 @@ export type ToLearn<Event> = ProgressOptions & {
   readonly countsWords: boolean;
   /** Fine-tunes the adapter. Null if only the head is trained. */
   readonly tune: Tune<Event> | null;
-  /** True if the user configured fine-tuning, so it runs even if the linear stage leaves nothing to gain. */
-  readonly isTuningAsked: boolean;
-  /** True if the user did not set the number of epochs, so long texts may get more. */
-  readonly canExtend: boolean;
   /** Called with the linear model as soon as it exists. `isFinal` is true if no fine-tuning follows. */
   readonly onLinear?: ((model: Learned, isFinal: boolean) => AsyncGenerator<Event, void, void>) | undefined;
 };
 
-const standInFolds = 8;
+const { standInFolds } = tuningConstants.selection;
 
-async function* learnWithLinearStage<Event>(toLearn: ToLearn<Event>): AsyncGenerator<Event, Learned, void> {
-  const { frozen, evaluator, train, validation, tune, onLinear, revision } = toLearn;
+async function* learnWithLinearStage<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Event, Learned, void> {
+  const { frozen, evaluator, train, validation, tune, onLinear, settings } = inputs;
+  const { revision } = settings;
   const { layout, headParameterNames } = frozen.session.definition;
   const site = new LinearSite({ ...frozen.labelSpace, train, validation, encoder: frozen.encoder, revision });
   const task = { ...evaluator, ...frozen.labelSpace, headTensors: [...headParameterNames], revision };
   const initial = splitParameters(layout, frozen.initial);
-  const stage = await site.run(fitLinearStage(task, initial, toLearn.countsWords), toLearn);
+  const stage = await site.run(fitLinearStage(task, initial, inputs.countsWords), inputs);
   const learnedOf = ({ model, facts: { isTuned } }: KeptModel): Learned => ({
-    ...asLearned(frozen, { ...model, baseline: stage.baseline }, toLearn),
+    ...asLearned(frozen, { ...model, baseline: stage.baseline }, inputs),
     isTuned,
   });
-  const isTuned = tune !== null && (toLearn.isTuningAsked || (await site.run(canImprove(task, stage), toLearn)));
+  const plan = planTuning(settings, stage.facts);
+  const isTuned = tune !== null && (!plan.skipsIfSolved || (await site.run(canImprove(task, stage), inputs)));
   if (onLinear) yield* onLinear(learnedOf(stage), !isTuned);
   if (!isTuned) return { ...learnedOf(stage), fineTuning: tune === null ? 'head-only' : 'not-needed' };
-  const offsets = priorOffsets(mixOf(train, evaluator.labels.length).prior, 'plain');
-  const { maxPasses, readsKeyPassages } = tuningPlan(stage.facts, task);
-  const afterLinear = {
-    ...(toLearn.canExtend && { maxPasses }),
-    passagesBy: readsKeyPassages && frozen,
-    hasRandomHead: stage.facts.hasRandomHead,
-  };
-  const tuned = yield* tune(train, flatParameters(layout, stage.start), offsets, afterLinear);
-  const kept = learnedOf(await site.run(chooseModel(task, stage, splitParameters(layout, tuned)), toLearn));
+  const tuned = yield* tune({
+    plan,
+    train,
+    start: flatParameters(layout, stage.start),
+    labelOffsets: priorOffsets(mixOf(train, evaluator.labels.length).prior, 'plain'),
+    passagesBy: plan.readsKeyPassages ? frozen : undefined,
+  });
+  const kept = learnedOf(await site.run(chooseModel(task, stage, splitParameters(layout, tuned)), inputs));
   return kept.isTuned
     ? { ...kept, fineTuning: 'kept', linear: learnedOf(stage) }
     : { ...kept, fineTuning: 'discarded' };
@@ -77,14 +75,15 @@ async function* learnWithLinearStage<Event>(toLearn: ToLearn<Event>): AsyncGener
 
 /** @throws Failure cancelled, and what `tune` throws. */
 export async function* learnHeadFirst<Event>(
-  toLearn: ToLearn<Event>,
+  inputs: ClassifierInputs<Event>,
   learn = learnWithLinearStage<Event>,
 ): AsyncGenerator<Event, Learned, void> {
-  const { train, validation, tune } = toLearn;
-  if (tune === null || validation.length > 0 || train.length < standInFolds) return yield* learn(toLearn);
+  const { train, validation, tune } = inputs;
+  if (tune === null || validation.length > 0 || train.length < standInFolds) return yield* learn(inputs);
   const folds = foldsOf(train, standInFolds);
-  const [rest, standIn] = [train.filter((_, at) => folds[at] !== 0), train.filter((_, at) => folds[at] === 0)];
-  const tried = yield* learn({ ...toLearn, train: rest.length > 0 ? rest : train, validation: standIn });
+  const rest = train.filter((_, at) => folds[at] !== 0);
+  const standIn = train.filter((_, at) => folds[at] === 0);
+  const tried = yield* learn({ ...inputs, train: rest.length > 0 ? rest : train, validation: standIn });
   if (tried.isTuned) return tried;
-  return { ...(yield* learn({ ...toLearn, tune: null, onLinear: undefined })), fineTuning: tried.fineTuning };
+  return { ...(yield* learn({ ...inputs, tune: null, onLinear: undefined })), fineTuning: tried.fineTuning };
 }

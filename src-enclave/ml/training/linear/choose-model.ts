@@ -20,15 +20,9 @@ import {
 } from './fit-linear.ts';
 import { priorShare } from './label-prior.ts';
 import { withPrefix, type Fit } from './sums.ts';
+import { policyOf, tuningConstants } from '../../../common/options/tuning-policy.ts';
 
-/** Differences in the summed validation loss below this many nats are chance, because the blend is fitted on the same rows. */
-const chanceLoss = 1.5;
-/** A model with at most this summed validation loss makes almost no mistakes. */
-const solvedLoss = 2 * chanceLoss;
-/** The validation rows, and the positives expected among them, that can calibrate a model about as well as cross-validation did. */
-const minToCalibrate = { rows: 50, cases: 5 };
-/** In runs of release 0.2.0, a fine-tuned model keeps the linear stage's threshold if the validation set has fewer positives than this. */
-const minCasesForThreshold = 20;
+const { chanceLoss, solvedLoss, minToCalibrate, minPositives } = tuningConstants.selection;
 
 /** Compares two summed losses. The standard error of their difference grows with the square root of their size. */
 const isClearlyBelow = (loss: number, other: number): boolean => loss < other - Math.sqrt(other);
@@ -43,7 +37,7 @@ function rescaled(words: WordHead, byClass: ArrayLike<number>): WordHead {
  */
 function withSteadyThreshold(decision: Decision | null, earlier: Decision | null): Decision | null {
   const [own, kept] = [decision?.finding, earlier?.finding];
-  if (!decision || !own || own.cases >= minCasesForThreshold || own.label !== kept?.label) return decision;
+  if (!decision || !own || own.cases >= minPositives || own.label !== kept?.label) return decision;
   return { ...decision, finding: { ...own, threshold: kept.fitted, fitted: kept.fitted } };
 }
 
@@ -84,10 +78,10 @@ function* validationLoss(kept: KeptModel, { scoredWith, blendOf }: ReturnType<ty
 }
 
 /** Returns true if the validation set can calibrate a fine-tuned model. Runs of release 0.2.0 never rely on that. */
-function canCalibrate({ revision }: LinearTask, { counts, positive }: KeptFacts): boolean {
+function canCalibrate(task: LinearTask, { counts, positive }: KeptFacts): boolean {
   const { validationRows, labels, rows } = counts;
   const cases = positive === null ? Infinity : (validationRows * (labels[positive] ?? 0)) / rows;
-  return revision !== undefined && validationRows >= minToCalibrate.rows && cases >= minToCalibrate.cases;
+  return policyOf(task).averagesModels && validationRows >= minToCalibrate.rows && cases >= minToCalibrate.cases;
 }
 
 /** Returns the blend of an adapter without word features if it makes almost no mistakes on the validation rows, and otherwise null. */
@@ -167,7 +161,7 @@ export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTens
     model: {
       adapter: withHead(adapter, task, (values, isBias) => (isBias && !words ? plus(values, shift) : values.slice())),
       words: words && { ...words, bias: plus(words.bias, shift) },
-      decision: task.revision
+      decision: policyOf(task).averagesModels
         ? withPooledThreshold(own, adapter === tuned ? null : model.decision)
         : withSteadyThreshold(own, model.decision),
     },

@@ -16,6 +16,7 @@ import type { FittedPart, FittedParts, RowCounts } from './parts.ts';
 import type { Fit, Pace } from './sums.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { fitExtractor, type ExtractorTerms } from '../fields/fit-extractor.ts';
+import { policyOf, tuningConstants } from '../../../common/options/tuning-policy.ts';
 
 /** A stand-alone word-count model, with the calibration and thresholds for its logits. */
 export type Baseline = { readonly words: WordHead; readonly decision: Decision | null };
@@ -39,7 +40,7 @@ export type KeptFacts = {
   readonly isTuned: boolean;
   /** False if the model is no better than the label prior. */
   readonly hasLearned: boolean;
-  /** True if the linear model's held-out loss is still high, and there are enough rows for fine-tuning to lower it (see `unsolved`). */
+  /** True if the linear model's held-out loss is still high, and there are enough rows for fine-tuning to lower it. */
   readonly isUnsolved: boolean;
   /** True if the head alone is no better than the label prior, so fine-tuning starts from a random one. Release 0.2.0 omits it. */
   readonly hasRandomHead?: boolean | undefined;
@@ -59,15 +60,9 @@ export type LinearTask = Pick<Evaluator, 'labels' | 'fitHistograms'> &
 
 export const hasBias = ({ headTensors }: LinearTask): boolean => headTensors.length > 1;
 
-/** A model has learned nothing that generalises if its held-out loss is at least this fraction of the label prior's. */
-const maxLossShare = 0.95;
+const { maxLossShare, minUnsolvedRows } = tuningConstants.linearStage;
 /** The word models must lower the held-out loss by one nat for each of their two weights in the blend (Akaike's criterion). */
 const costOfWords = 2;
-/**
- * The thresholds for `isUnsolved`: the linear model's held-out loss exceeds `lossShare` of the loss of predicting only the label
- * frequencies, and there are at least `minRows` training rows. Runs of release 0.2.0 use `earlierLossShare`.
- */
-const unsolved = { lossShare: 0.85, earlierLossShare: 0.5, minRows: 200 };
 const minRowsForDecision = 10;
 
 const noTerms = { terms: new Float32Array(0), idf: new Float32Array(0), weight: new Float32Array(0) };
@@ -239,9 +234,7 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   const words = hasWords ? asWordHead(outputs, fitted.parts.slice(1, 3), [1, 2].map(together.factorsOf)) : null;
   const restOfShift = together.shift.map((shift, label) => shift - (alone.shift[label] ?? 0));
   const { positive } = outputs;
-  const isUnsolved =
-    best.loss > (task.revision ? unsolved.lossShare : unsolved.earlierLossShare) * priorLoss &&
-    counts.rows >= unsolved.minRows;
+  const isUnsolved = best.loss > policyOf(task).unsolvedLossShare * priorLoss && counts.rows >= minUnsolvedRows;
   const hasRandomHead = !(headOnly.loss < maxLossShare * priorLoss);
   const hasLearned = best.loss < maxLossShare * priorLoss;
   return {

@@ -1,32 +1,96 @@
-// Decides how long texts are fine-tuned, from what the linear stage has learned.
+// Decides how an adapter is fine-tuned, from the training mode, the recipe and what the linear stage has found. Trainers, coordinators and
+// cost estimates only carry out this plan. The function is pure, so a resumed run or study makes the same plan again.
 
-import type { Revised } from '../../../common/wire/linear-sums.ts';
+import { policyOf, tuningConstants, type TuningMode } from '../../../common/options/tuning-policy.ts';
+import type { LinearTerms } from '../../../common/wire/linear-sums.ts';
 import { hasManyWindows } from '../batching/windows.ts';
 import type { KeptFacts } from './fit-linear.ts';
 
-export const passesOverLongTexts = { min: 2, max: 6 };
-/** Texts of few windows are cheap to read, so they get as many epochs as it takes to pass over this many windows of each. */
-const windowsPerText = 20;
-
-export type TuningPlan = {
-  /** The maximum number of epochs, if the user did not set them. Without it, the planned epochs apply. */
-  readonly maxPasses?: number | undefined;
-  /** Set if steps read only the key passages of a text (../head-first/key-passages.ts). */
-  readonly readsKeyPassages?: true | undefined;
+/** What is known before the linear stage. */
+export type TuningSettings = Pick<LinearTerms, 'revision' | 'tuningFactor' | 'maxServerRate'> & {
+  readonly mode: TuningMode;
+  /** The recipe's limit on restarts. Null if training must not be monitored at all, as under differential privacy. */
+  readonly restarts?: number | null | undefined;
+  /** True if the user configured fine-tuning, so it runs even if the linear stage leaves nothing to gain. */
+  readonly isTuningAsked?: boolean;
+  /** True if the recipe's number of epochs must not change. */
+  readonly hasFixedEpochs?: boolean;
+  readonly usesSecureAggregation?: boolean | undefined;
+  /** For split training: the number of all layers divided by the number of trained layers. */
+  readonly layerSaving?: number;
 };
 
-type TuningFacts = Pick<KeptFacts, 'isUnsolved' | 'hasRandomHead'> & {
+/** What the linear stage has found. A cost estimate gives only the counts, and so assumes that the stage fits well. */
+type TuningFacts = Partial<Pick<KeptFacts, 'isUnsolved' | 'hasRandomHead'>> & {
   readonly counts: Pick<KeptFacts['counts'], 'rows' | 'windows'>;
 };
 
-/** If the linear stage fits poorly, as it does when the label depends on word order, its head cannot point to the key passages. */
-export function tuningPlan({ counts, isUnsolved, hasRandomHead }: TuningFacts, { revision }: Revised): TuningPlan {
-  const { min, max } = passesOverLongTexts;
-  if (!hasManyWindows(counts)) return {};
-  if (isUnsolved) return { maxPasses: max };
-  if (revision === undefined) return {};
-  const affordable = Math.min(max, Math.floor((windowsPerText * counts.rows) / counts.windows));
-  return hasRandomHead
-    ? { maxPasses: Math.max(1, affordable) }
-    : { maxPasses: Math.max(min, affordable), readsKeyPassages: true };
+export type TuningPlan = {
+  /** True if fine-tuning is skipped when the validation set shows nothing to gain. */
+  readonly skipsIfSolved: boolean;
+  /** True if the linear stage was fitted on long texts. */
+  readonly isLong: boolean;
+  /** The maximum number of epochs over long texts. If it is undefined, the recipe's epochs apply. */
+  readonly maxEpochs: number | undefined;
+  /** True if steps read only the key passages of a text (../head-first/key-passages.ts). */
+  readonly readsKeyPassages: boolean;
+  /** The adapter's learning rate is divided by this. The head's stays as it is. */
+  readonly rateDivisor: number;
+  /** The largest factor by which the server extends a round's mean update. */
+  readonly maxServerRate: number;
+  readonly maxRestarts: number;
+  /** True if an earlier epoch or round is kept when it was clearly better on the validation set. */
+  readonly keepsBest: boolean;
+  /** True if rounds are shortened or extended according to the training loss. */
+  readonly adaptsLength: boolean;
+};
+
+/**
+ * Undoes the higher learning rate of a fitted head if the head is random, because large steps could keep it from learning at all. A hospital
+ * that trains in rounds calls this itself, since the server announces only `hasRandomHead`.
+ */
+export function rateDivisorFor(
+  { tuningFactor = 1 }: Pick<LinearTerms, 'tuningFactor'>,
+  hasRandomHead: boolean,
+): number {
+  return hasRandomHead ? tuningFactor : 1;
+}
+
+function epochsOverWholeModel(settings: TuningSettings, facts: TuningFacts): number | undefined {
+  const { minEpochs, maxEpochs, windowsPerText } = tuningConstants.longTexts;
+  if (facts.isUnsolved) return maxEpochs;
+  if (!policyOf(settings).readsKeyPassages) return undefined;
+  const affordable = Math.floor((windowsPerText * facts.counts.rows) / facts.counts.windows);
+  return Math.max(facts.hasRandomHead ? 1 : minEpochs, Math.min(maxEpochs, affordable));
+}
+
+function epochsOverLongTexts(settings: TuningSettings, facts: TuningFacts): number | undefined {
+  const { minEpochs, minSecureEpochs, maxEpochs } = tuningConstants.longTexts;
+  const epochs = epochsOverWholeModel(settings, facts);
+  if (epochs === undefined) return undefined;
+  if (settings.usesSecureAggregation && epochs === minEpochs) return minSecureEpochs;
+  // Fewer trained layers make a step cheaper, and need more steps to learn as much.
+  return Math.min(maxEpochs, Math.ceil(epochs * (settings.layerSaving ?? 1)));
+}
+
+/** @param facts Null if there is no linear stage, or if it was abandoned. */
+export function planTuning(settings: TuningSettings, facts: TuningFacts | null): TuningPlan {
+  const { mode, restarts, maxServerRate = 1 } = settings;
+  const policy = policyOf(settings);
+  const isLong = facts !== null && hasManyWindows(facts.counts);
+  const hasRandomHead = facts?.hasRandomHead === true;
+  // In rounds, every hospital trains the epochs that the terms state.
+  const areEpochsOpen = !settings.hasFixedEpochs && mode !== 'rounds';
+  return {
+    skipsIfSolved: policy.skipsIfSolved.includes(mode) && facts !== null && !settings.isTuningAsked,
+    isLong,
+    maxEpochs: isLong && areEpochsOpen ? epochsOverLongTexts(settings, facts) : undefined,
+    // A head that fits poorly, as it does when the label depends on word order, cannot point to the key passages.
+    readsKeyPassages: policy.readsKeyPassages && isLong && !facts.isUnsolved && !hasRandomHead,
+    rateDivisor: rateDivisorFor(settings, hasRandomHead),
+    maxServerRate: hasRandomHead ? 1 : maxServerRate,
+    maxRestarts: policy.restarts.includes(mode) ? (restarts ?? 0) : 0,
+    keepsBest: policy.keepsBest.includes(mode) && restarts !== null,
+    adaptsLength: policy.adaptsLength.includes(mode) && areEpochsOpen && !isLong,
+  };
 }

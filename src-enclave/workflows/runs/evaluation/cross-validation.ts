@@ -11,7 +11,7 @@ import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import type { Evaluation } from '../../../ml/training/evaluation/evaluation.ts';
 import { foldsOf } from '../../../ml/training/evaluation/folds.ts';
 import { rowsIn } from '../../../ml/training/batching/window-steps.ts';
-import { trainCentralised, plainTuning } from '../centralised.ts';
+import { trainCentralised, plainTuning, tuningSettings } from '../centralised.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 import type { RunContext } from '../run-context.ts';
 import { fewCasesWarnings } from '../plan/run-warnings.ts';
@@ -83,6 +83,7 @@ export async function* crossValidate(
   const { prepared, state, signal, onHeartbeat } = context;
   const { evaluator } = prepared;
   const folds = splitIntoFolds(assignFolds(prepared));
+  const settings = tuningSettings(context, 'local-only', isTuningAsked);
   for (const [fold, { train, test }] of folds.entries()) {
     if (fold < state.folds.length) continue;
     yield {
@@ -92,7 +93,7 @@ export async function* crossValidate(
     };
     const toEvent = (): null => (onHeartbeat?.(), null);
     const tune = plainTuning(context, { name: `fold ${fold}`, stream: 0, numbers: () => options, toEvent });
-    const learned = yield* trainCentralised(context, { train, validation: [], tune, isTuningAsked });
+    const learned = yield* trainCentralised(context, { train, validation: [], tune, settings });
     const baseline = learned.baseline ?? (await fitOwnBaseline({ train, evaluator }, { signal, onHeartbeat }));
     const linear = learned.linear ?? (learned.isTuned ? undefined : learned);
     state.folds.push({

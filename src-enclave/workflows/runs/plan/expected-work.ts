@@ -3,8 +3,9 @@
 
 import { defaultBatchSize } from '../../../common/options/default-hyperparameters.ts';
 import { areEpochsOpen, type RunPlan, type Task } from '../../../common/schemas/results/run-events.ts';
-import { passesOverLongTexts } from '../../../ml/training/linear/tuning-plan.ts';
-import { trainingRecipe, withPasses } from '../../../ml/training/scale-to-dataset.ts';
+import { planTuning } from '../../../ml/training/linear/tuning-plan.ts';
+import { trainingRecipe, withTuningPlan } from '../../../ml/training/scale-to-dataset.ts';
+import { recipeRevision } from '../../../common/wire/linear-sums.ts';
 
 /** The stages in the order in which a run reaches them. */
 export const stages = ['reading', 'folds', 'training', 'localOnly', 'centralised'] as const;
@@ -58,10 +59,8 @@ function recipePasses({ task, isLong, isHeadFirst, windows = letterWindows }: Ru
   const given = { batch: defaultBatchSize(task), epochs: 3, learningRate: 1, headLearningRate: 1 };
   const numbers = trainingRecipe(given, { rows, task, open: ['batch', 'epochs'], isLong: isLong && isHeadFirst });
   if (!isLong || !isHeadFirst) return numbers.epochs;
-  // This approximates `tuningPlan`: a text gets more epochs the fewer windows it has.
-  const { min, max } = passesOverLongTexts;
-  const maxPasses = Math.min(max, min * Math.max(1, letterWindows / windows));
-  return withPasses(numbers, task, rows, maxPasses).epochs * Math.min(1, keyWindows / windows);
+  const plan = planTuning({ mode: 'train', revision: recipeRevision }, { counts: { rows, windows: rows * windows } });
+  return withTuningPlan(numbers, task, rows, plan).epochs * Math.min(1, keyWindows / windows);
 }
 
 export function expectedWork(shape: RunShape): Work {

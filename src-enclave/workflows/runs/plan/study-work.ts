@@ -13,8 +13,7 @@ import { recipeOfTerms } from '../../../ml/recipe/stored.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { batchInStudy } from '../../../ml/training/batching/fitting-batch.ts';
 import { windowsAtOnce } from '../../../ml/training/batching/window-steps.ts';
-import { hasManyWindows } from '../../../ml/training/batching/windows.ts';
-import { tuningPlan, type TuningPlan } from '../../../ml/training/linear/tuning-plan.ts';
+import { planTuning, type TuningPlan } from '../../../ml/training/linear/tuning-plan.ts';
 import { quickCheckRows } from '../evaluation/evaluated-rows.ts';
 import { evaluationBatch } from '../../../ml/training/evaluation/evaluation.ts';
 import { keyWindows, responseCost, stepCost, windowFill } from './expected-work.ts';
@@ -63,7 +62,7 @@ function readingOf({ recipe: { task, maxTokens, window, extractor, form } }: Stu
   };
 }
 
-function courseOf(terms: StudyTerms, { rows, allRows }: HospitalSize, tuning: TuningPlan, isLong: boolean) {
+function courseOf(terms: StudyTerms, { rows, allRows }: HospitalSize, tuning: TuningPlan) {
   const { recipe, rounds, steps } = terms;
   const plan = steppingOf(recipeOfTerms(terms), () => recipe.learningRate);
   if (steps?.linear?.isFinal) return { epochs: 0, steps: 0, batch: 1 };
@@ -73,7 +72,7 @@ function courseOf(terms: StudyTerms, { rows, allRows }: HospitalSize, tuning: Tu
   }
   if (plan === null) return { epochs: rounds * recipe.epochs, steps: 0, batch: batchInStudy(terms, rows) };
   const tuningRounds = steps?.linear ? Math.max(1, rounds - 1) : rounds;
-  const length = plan.lengthFor(allRows, { rounds: tuningRounds, isLong, maxPasses: tuning.maxPasses });
+  const length = plan.lengthFor(allRows, { ...tuning, rounds: tuningRounds });
   const share = (length.batch * rows) / allRows;
   // Without secure aggregation, a hospital whose share is below the smallest batch skips steps.
   const batch = isSecure(terms.aggregation) ? share : Math.max(plan.leastRows, share);
@@ -113,9 +112,11 @@ export function studyWork(terms: StudyTerms, size: HospitalSize, layers: number)
   }
   const linear = linearStageIn(terms);
   const counts = { rows: allRows, windows: allRows * windows };
-  const isLong = linear !== undefined && hasManyWindows(counts);
-  const tuning = linear ? tuningPlan({ counts, isUnsolved: false }, linear) : {};
-  const course = courseOf(terms, size, tuning, isLong);
+  const tuning = planTuning(
+    { ...linear, mode: steps ? 'synchronous' : 'rounds', usesSecureAggregation: isSecure(terms.aggregation) },
+    linear ? { counts } : null,
+  );
+  const course = courseOf(terms, size, tuning);
   // A head is trained on cached vectors, so each text is read once.
   if (recipe.adapter === 'head' && (recipe.privacy || course.epochs === 0))
     return { ...idle, steps: course.steps, read: rows + (rounds + 1) * heldOut };

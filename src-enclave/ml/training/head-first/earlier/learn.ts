@@ -6,10 +6,11 @@ import { wordLogits, plusWords, type WordHead } from '../../../model/heads/word-
 import { countLabels } from '../../collapse-detection.ts';
 import { mixOf, priorOffsets, priorShare } from '../../linear/label-prior.ts';
 import { shifted } from '../frozen-model.ts';
-import type { ToLearn } from '../head-first.ts';
+import type { ClassifierInputs } from '../head-first.ts';
 import type { Learned } from '../learned.ts';
 import { fitBlend, lossOf, type Blend, type HeldOut } from './blend.ts';
 import { fitHead, fitWords } from './fit-parts.ts';
+import { planTuning } from '../../linear/tuning-plan.ts';
 
 /** A fine-tuned adapter is kept only if its validation loss is this many nats lower than the linear model's. */
 const margin = 3;
@@ -17,12 +18,12 @@ const margin = 3;
 const maxLossShare = 0.95;
 const minCases = 20;
 
-export async function* learnAsBefore<Event>(toLearn: ToLearn<Event>): AsyncGenerator<Event, Learned, void> {
-  const { frozen, evaluator, train, validation, tune } = toLearn;
+export async function* learnAsBefore<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Event, Learned, void> {
+  const { frozen, evaluator, train, validation, tune } = inputs;
   const { classes } = frozen.features;
   const { prior, loss: priorLoss } = mixOf(train, classes);
   const validationOf = async (parameters: Float32Array, words: WordHead | null): Promise<HeldOut[]> => {
-    const logits = await frozen.logitsAt(parameters, validation, toLearn);
+    const logits = await frozen.logitsAt(parameters, validation, inputs);
     return validation.map(({ target, source = [] }, row) => ({
       target,
       model: expectDefined(logits[row], 'logits'),
@@ -49,13 +50,13 @@ export async function* learnAsBefore<Event>(toLearn: ToLearn<Event>): AsyncGener
     const logitsOf = (row: HeldOut) =>
       ofBest.map((shift, at) => (row.model[at] ?? 0) + best.words * (row.words?.[at] ?? 0) + shift);
     const logits: Learned['logits'] = async (texts) =>
-      (await frozen.logitsAt(parameters, texts, toLearn)).map((row, at) => plusWords(row, words, texts[at]?.source));
+      (await frozen.logitsAt(parameters, texts, inputs)).map((row, at) => plusWords(row, words, texts[at]?.source));
     const decision = evaluator.fitDecision(rows.map(logitsOf), rows);
     return { parameters, words, decision, logits, baseline: null, isTuned: false };
   };
 
-  const fitted = await fitHead(frozen, train, toLearn);
-  const words = toLearn.countsWords ? await fitWords(train, classes, toLearn) : null;
+  const fitted = await fitHead(frozen, train, inputs);
+  const words = inputs.countsWords ? await fitWords(train, classes, inputs) : null;
   const folded = train.map(({ target }, row) => ({
     target,
     model: expectDefined(fitted.folded[row], 'logits'),
@@ -68,10 +69,11 @@ export async function* learnAsBefore<Event>(toLearn: ToLearn<Event>): AsyncGener
   const [validationLoss, cases] = [lossOf(heldOut, blends.best, prior), Math.min(...countLabels(validation, classes))];
   const hasFewCases = classes === 2 && cases < minCases && cases < validation.length / 4;
   const canGain = validationLoss >= 2 * margin && !hasFewCases;
-  if (tune === null || (hasLearned(blends.best) && !canGain && !toLearn.isTuningAsked)) return linear;
+  if (tune === null || (hasLearned(blends.best) && !canGain && !inputs.settings.isTuningAsked)) return linear;
 
   const initial = hasLearned(blends.plain) ? linear.parameters : frozen.initial;
-  const tuned = yield* tune(train, initial, priorOffsets(prior, 'plain'));
+  const plan = planTuning(inputs.settings, null);
+  const tuned = yield* tune({ plan, train, start: initial, labelOffsets: priorOffsets(prior, 'plain') });
   const kept = linear.words && (words?.head ?? null);
   const rows = await validationOf(tuned, kept);
   const after = await fitBlend(rows, prior);

@@ -1,0 +1,107 @@
+// The constants of fine-tuning. `planTuning` (ml/training/linear/tuning-plan.ts) applies them to a training, and docs/reference/accuracy.md
+// explains them. A stored run or study keeps the policy that it began with, so never edit a released value: move it from `tuningConstants`
+// to `TuningPolicy`, and add a policy.
+
+import type { Revised } from '../wire/linear-sums.ts';
+
+/** `local-only` also covers a simulation's centralised baseline and the folds of a cross-validation. */
+export type TuningMode = 'train' | 'local-only' | 'synchronous' | 'rounds' | 'split';
+
+/** The values that all policies share. */
+export const tuningConstants = {
+  /** A fitted head gives useful gradients from the first step, so the clinical encoder's learning rate is multiplied by these factors. */
+  rateFactors: { lora: 2, prefix: 6, prompt: 1, head: 1 },
+  /** The largest factor by which the server extends a round's update. More would diverge if all hospitals reached the same optimum. */
+  maxServerRate: 2,
+  linearStage: {
+    /** A model has learned nothing that generalises if its held-out loss is at least this fraction of the label prior's. */
+    maxLossShare: 0.95,
+    /** With fewer training rows, longer fine-tuning would not solve what the linear stage leaves unsolved. */
+    minUnsolvedRows: 200,
+  },
+  longTexts: {
+    minEpochs: 2,
+    /** Secure aggregation doubles the smallest batch and so halves the steps of an epoch. A third epoch makes up for it. */
+    minSecureEpochs: 3,
+    maxEpochs: 6,
+    /** Texts of few windows are cheap to read, so they get as many epochs as it takes to pass over this many windows of each. */
+    windowsPerText: 20,
+  },
+  collapse: {
+    maxRestarts: 2,
+    /** The factor by which the learning rates are multiplied at each restart. */
+    restartRateFactor: 1 / 3,
+    stepsBetweenChecks: 50,
+    /** The number of steps over which the initial gradient norm is averaged. */
+    firstSteps: 20,
+    /** A model has learned nothing if its training loss is at least this fraction of the label prior's. */
+    priorLossRatio: 0.98,
+    /** If the loss exceeds the label prior's by both this factor and this margin, the learning rate is too high. */
+    divergenceMargins: { times: 1.15, more: 0.1 },
+    /**
+     * The threshold for collapse, relative to the initial gradient norm. A collapsed model's gradients fall below half of that norm. A model
+     * that is only slow to start, as on text pairs, keeps it for up to 150 steps.
+     */
+    collapsedNormRatio: 0.6,
+  },
+  adaptiveLength: {
+    /** These three thresholds say how much is left to learn, as fractions of the label prior's loss. */
+    nothingLeft: 0.02,
+    littleLeft: 0.15,
+    muchLeft: 0.5,
+    /** The length of a round once nothing is left to learn: just enough steps to finish the learning-rate schedule. */
+    lastSteps: 10,
+    /** Training has plateaued unless the loss is below this fraction of its value two checks earlier. */
+    plateauRatio: 0.9,
+    /** The factor by which the last round may be extended. */
+    lastRoundFactor: 2,
+  },
+  selection: {
+    /** Without a validation set, one of this many folds of the training rows stands in for it. */
+    standInFolds: 8,
+    /** Differences in the summed validation loss below this many nats are chance, because the blend is fitted on the same rows. */
+    chanceLoss: 1.5,
+    /** A model with at most this summed validation loss makes almost no mistakes. */
+    solvedLoss: 3,
+    /** The validation rows, and the positives expected among them, that can calibrate a model about as well as cross-validation did. */
+    minToCalibrate: { rows: 50, cases: 5 },
+    /** With fewer positives in the validation set, a single one can move a threshold or make a checkpoint's F1 look clearly better. */
+    minPositives: 20,
+  },
+} as const;
+
+type TuningPolicy = {
+  /** The linear stage leaves a task unsolved if its held-out loss exceeds this fraction of the label prior's. */
+  readonly unsolvedLossShare: number;
+  /** True if steps read only the key passages of long texts, which makes more epochs affordable. */
+  readonly readsKeyPassages: boolean;
+  /** True if an adapter that is not clearly better than the linear stage is averaged with it. */
+  readonly averagesModels: boolean;
+  /** The modes that do not fine-tune if the linear stage leaves nothing to gain. */
+  readonly skipsIfSolved: readonly TuningMode[];
+  /** The modes that restart with lower learning rates after a collapse. */
+  readonly restarts: readonly TuningMode[];
+  /** The modes that keep an earlier epoch or round if it was clearly better. */
+  readonly keepsBest: readonly TuningMode[];
+  /** The modes that shorten or extend their rounds according to the training loss. */
+  readonly adaptsLength: readonly TuningMode[];
+};
+
+/** The policy of release 0.2.0 and earlier. */
+const policy1: TuningPolicy = {
+  unsolvedLossShare: 0.5,
+  readsKeyPassages: false,
+  averagesModels: false,
+  skipsIfSolved: ['train', 'local-only'],
+  restarts: ['train', 'synchronous'],
+  keepsBest: ['train', 'synchronous', 'rounds'],
+  adaptsLength: ['synchronous'],
+};
+
+/** The policy of release 0.3.0. */
+const policy2: TuningPolicy = { ...policy1, unsolvedLossShare: 0.85, readsKeyPassages: true, averagesModels: true };
+
+/** Returns the policy that a run or study began with. */
+export function policyOf({ revision }: Revised): TuningPolicy {
+  return revision === undefined ? policy1 : policy2;
+}
