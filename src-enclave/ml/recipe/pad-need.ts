@@ -2,7 +2,7 @@
 // the terms allow, so most studies use much less (docs/explanations/channel.md).
 
 import { assumedSize } from '../../common/schemas/study/expected-size.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { maxSteps } from './response-limits.ts';
 import { studyTraffic } from './study-traffic.ts';
 
@@ -34,5 +34,7 @@ export function padBytesNeeded(terms: StudyTerms, rowsPerHospital: number): numb
   });
   // A round's adapter may be sent again when the round is announced.
   const repeated = (terms.rounds + 1) * terms.adapterBytes;
-  return 1e6 * Math.ceil((reserveBytes + Math.max(up, down) + repeated + (terms.linear ? turnsBytes : 0)) / 1e6);
+  const { mode, linear } = decodeTerms(terms);
+  const turns = mode === 'rounds' && linear ? turnsBytes : 0;
+  return 1e6 * Math.ceil((reserveBytes + Math.max(up, down) + repeated + turns) / 1e6);
 }

@@ -1,19 +1,18 @@
 // Derives from a study's terms how many requests an honest server can send to a hospital.
 
 import type { ResponseLimits } from '../../common/schemas/study/response-limits.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
-import { isForManyLabels, linearStageIn, type LinearTerms } from '../../common/wire/linear-sums.ts';
+import { isForManyLabels, type LinearTerms } from '../../common/wire/linear-sums.ts';
 import { maxExtractorSums } from '../training/fields/fit-extractor.ts';
 import { maxBlendSums } from '../training/linear/fit-blend.ts';
 import { settings } from '../training/linear/parts.ts';
 import { maxVocabularySums } from '../training/linear/fit-vocabulary.ts';
 import { maxTermSums } from '../training/linear/many-labels/sizes.ts';
 
-type Steps = NonNullable<StudyTerms['steps']>;
-
 /** Adds the steps that can follow from the loss: a restart repeats at most the first round, and the last round can be doubled. */
-function withExtensions({ rounds }: StudyTerms, { linear, restarts = 0, fitted }: Steps, planned: number): number {
+function withExtensions(terms: StudyTerms, planned: number): number {
+  const { rounds, linear, restarts, fitted } = decodeTerms(terms);
   const tuningRounds = Math.max(1, linear ? rounds - 1 : rounds);
   const repeated = restarts + (fitted.includes('epochs') && rounds > 1 ? 1 : 0);
   return rounds + (tuningRounds + repeated) * Math.ceil(planned / tuningRounds);
@@ -24,26 +23,26 @@ const maxAdaptedSteps = ({ recipe }: StudyTerms): number => 2 * specOf(recipe.ta
 
 /** Returns an upper bound for the steps of synchronous training on at most `rows` rows, with every restart and extension. */
 export function maxSteps(terms: StudyTerms, rows: number): number {
-  const { recipe, steps } = terms;
+  const { recipe, steps, fitted, totalEpochs } = decodeTerms(terms);
   if (steps === undefined) return 0;
   if (recipe.dpSgd !== undefined) return recipe.dpSgd.steps;
-  const maxEpochs = steps.fitted.includes('epochs') ? specOf(recipe.task).defaults.maxEpochs : 0;
-  const minBatch = steps.fitted.includes('batch') ? Math.min(recipe.batch, 2 * steps.leastRows) : recipe.batch;
-  const adapted = Math.max(steps.passes, maxEpochs) * Math.ceil(rows / minBatch);
-  const planned = Math.max(steps.passes * Math.ceil(rows / recipe.batch), Math.min(maxAdaptedSteps(terms), adapted));
-  return (steps.head?.steps ?? 0) + withExtensions(terms, steps, planned);
+  const maxEpochs = fitted.includes('epochs') ? specOf(recipe.task).defaults.maxEpochs : 0;
+  const minBatch = fitted.includes('batch') ? Math.min(recipe.batch, 2 * steps.leastRows) : recipe.batch;
+  const adapted = Math.max(totalEpochs, maxEpochs) * Math.ceil(rows / minBatch);
+  const planned = Math.max(totalEpochs * Math.ceil(rows / recipe.batch), Math.min(maxAdaptedSteps(terms), adapted));
+  return (steps.head?.steps ?? 0) + withExtensions(terms, planned);
 }
 
 /** This allowance covers repeated steps, and a row count that was randomised before the server planned with it. */
 const allowance = 1.25;
 
 function gradientLimits(terms: StudyTerms): Pick<ResponseLimits, 'gradients' | 'gradientsPerThousandRows'> {
-  const { recipe, steps } = terms;
+  const { recipe, steps, fitted, totalEpochs } = decodeTerms(terms);
   if (steps === undefined) return { gradients: 0, gradientsPerThousandRows: 0 };
   if (recipe.dpSgd !== undefined) return { gradients: recipe.dpSgd.steps, gradientsPerThousandRows: 0 };
-  const limitFor = (planned: number): number => Math.ceil(allowance * withExtensions(terms, steps, planned));
-  const perThousand = steps.passes * Math.ceil(1000 / recipe.batch);
-  const isAdapted = steps.fitted.includes('epochs') || steps.fitted.includes('batch');
+  const limitFor = (planned: number): number => Math.ceil(allowance * withExtensions(terms, planned));
+  const perThousand = totalEpochs * Math.ceil(1000 / recipe.batch);
+  const isAdapted = fitted.includes('epochs') || fitted.includes('batch');
   return {
     gradients: limitFor(Math.max(perThousand, isAdapted ? maxAdaptedSteps(terms) : 0)),
     gradientsPerThousandRows: limitFor(perThousand),
@@ -63,7 +62,7 @@ const sumsOfChoice = 2 + 3 * maxBlendSums + 1;
 
 /** Returns the limits for new terms, and for terms of earlier releases, which state none. */
 export function responseLimitsOf(terms: StudyTerms): ResponseLimits {
-  const linear = linearStageIn(terms);
+  const linear = summedStageOf(terms);
   // Each hospital that the study can do without may drop out of a step, and come back.
   const dispensable = Math.max(0, terms.hospitals.length - terms.minimumHospitals) + (terms.mayAddHospitals ? 5 : 0);
   return {

@@ -4,10 +4,9 @@
 import { sumBy } from '../../common/base/sums.ts';
 import { termKinds } from '../model/heads/word-head.ts';
 import { padUseOf } from '../../common/schemas/study/pad-use.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
-import { isSecure } from '../../common/wire/aggregation-rule.ts';
-import { isForManyLabels, linearParts, linearStageIn, type LinearTerms } from '../../common/wire/linear-sums.ts';
+import { isForManyLabels, linearParts, type LinearTerms } from '../../common/wire/linear-sums.ts';
 import { extractorWeightBytes } from '../training/fields/fit-extractor.ts';
 import { settings } from '../training/linear/parts.ts';
 import { sparseStageBytes } from '../training/linear/many-labels/sizes.ts';
@@ -84,18 +83,18 @@ function linearTraffic(
 
 /** The hidden states of a split study and the final counts are not included. */
 export function studyTraffic(terms: StudyTerms, extent: Extent): Traffic {
-  const { rounds, adapterBytes, recipe } = terms;
-  const stage = linearStageIn(terms);
+  const { mode, rounds, adapterBytes, isSecure, keepsModel } = decodeTerms(terms);
+  const stage = summedStageOf(terms);
   const linear = stage ? linearTraffic(terms, stage, extent) : { up: 0, down: 0, roundTrips: 0 };
   const [{ steps }, message] = [extent, messageBytes(terms)];
   const sent = padUseOf(terms).bytes;
   // Weights arrive in float16, also where secure aggregation needs 32 bits for a gradient.
-  const received = isSecure(terms.aggregation) ? sent / 2 : sent;
+  const received = isSecure ? sent / 2 : sent;
   // A round's secure aggregation takes several messages.
   const messages = (steps + 10 * (rounds + 1)) * message;
   return {
-    up: linear.up + messages + (terms.steps ? steps : recipe.split ? 0 : rounds) * sent,
-    down: linear.down + messages + steps * received + (recipe.split?.keepsModel ? 0 : rounds + 1) * adapterBytes,
+    up: linear.up + messages + { steps, rounds, split: 0 }[mode] * sent,
+    down: linear.down + messages + steps * received + (keepsModel ? 0 : rounds + 1) * adapterBytes,
     roundTrips: linear.roundTrips + steps + rounds,
   };
 }

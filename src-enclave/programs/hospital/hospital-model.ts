@@ -14,8 +14,7 @@ import { describeLabelCounts, summariseLabels, suppressed } from '../../data/row
 import { expectPlausible } from '../../data/rows/plausibility.ts';
 import type { TaskDataset } from '../../data/rows/task-data.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
-import type { InvitationBody, StudyTerms } from '../../common/schemas/study/study.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
+import { decodeTerms, summedStageOf, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { expectRoom } from '../../workflows/runs/plan/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../workflows/runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../workflows/runs/run-model.ts';
@@ -130,10 +129,11 @@ export type StudyModel = Pick<HospitalModel, 'definition' | 'initial' | 'session
  * @throws Failure model-missing, option-invalid, or model-corrupt if the local model is not the one that the terms name.
  */
 export async function openStudyModel(
-  { recipe, model }: StudyTerms,
+  terms: StudyTerms,
   { weights, ...place }: ModelPlace,
   texts: () => readonly (readonly EncodedText[])[] = () => [],
 ): Promise<StudyModel> {
+  const { recipe, model, frozenLayers } = decodeTerms(terms);
   const checkpoint = await openNamedModel(place.storeRoot, model.name, weights);
   try {
     if (checkpoint.sha256() !== model.sha256)
@@ -148,7 +148,7 @@ export async function openStudyModel(
     const opened = () => {
       if (engine === null) {
         const executor = newExecutor();
-        engine = { executor, session: openSession(definition, executor, recipe.keptLayers ?? 0, texts()) };
+        engine = { executor, session: openSession(definition, executor, frozenLayers, texts()) };
       }
       return engine;
     };
@@ -228,7 +228,7 @@ async function rowsFor(
     | 'rowCounts'
   >
 > {
-  const { recipe, steps, hospitals, counts } = terms;
+  const { mode, recipe, linear: stage, privacy, hospitals, counts } = decodeTerms(terms);
   const { labels: asked } = recipe;
   const { checkpoint, definition } = model;
   const dataset = await rowsOf(job, kept, recipe, data);
@@ -243,7 +243,7 @@ async function rowsFor(
   const examples = job.validates ? { train: [], validation: [], test: all } : parts;
   // A virtual hospital trains on the rows assigned to it, and leaves evaluation to the simulation run.
   const own = job.data.rows?.map((row) => expectDefined(examples.train[row], 'row')) ?? examples.train;
-  const isFollowed = job.evaluatesShared || (job.ownRows > 0 && steps === undefined);
+  const isFollowed = job.evaluatesShared || (job.ownRows > 0 && mode !== 'steps');
   const encode = (wanted: Partial<typeof parts>) => {
     const chosen = { ...dataset, examples: { train: [], validation: [], test: [], ...wanted } };
     return encodeRows(chosen, checkpoint.tokenizer(), checkpoint.config, recipe);
@@ -261,7 +261,7 @@ async function rowsFor(
     throw new Failure('run-invalid', 'The data file has changed since this run began. Start a new run.');
   // A virtual hospital uses its run's engine, and the run has already checked the memory.
   const isOwnEngine = job.lender === undefined && !job.validates;
-  const ownStage = recipe.form ? undefined : linearStageIn(terms);
+  const ownStage = recipe.form ? undefined : summedStageOf(terms);
   const sizes = sizesOf(Object.values(encoded).flatMap(({ texts }) => texts));
   const space = isOwnEngine
     ? await expectRowSpace(sizes, ownStage?.usesAllRows ? { ...ownStage, width: checkpoint.config.hiddenSize } : null)
@@ -275,12 +275,11 @@ async function rowsFor(
   expectLabelMemory(definition, [examples.validation, examples.test], null);
   const computer = { ...job, engine: job.engine ?? 'auto', arithmetic: job.arithmetic ?? 'float32' } as const;
   const hours =
-    isOwnEngine && !recipe.split && !linearForm(recipe)
+    isOwnEngine && mode !== 'split' && !linearForm(recipe)
       ? await longRunMessage(definition, train, passes, computer)
       : null;
   const validation = encoded.validation.texts;
   const place = hospitals.indexOf(job.hospital ?? '');
-  const stage = linearStageIn(terms) ?? recipe.split?.linear;
   // Virtual hospitals share one validation set. Release 0.2.0 also divided that of a real hospital, and its running studies must keep
   // their rows, or the hospital would stop contributing exact sums (linear-participant.ts). The linear extractor uses no validation rows.
   const isDealt = stage !== undefined && (job.data.rows !== null || stage.revision === undefined);
@@ -309,7 +308,7 @@ async function rowsFor(
             `${truncatedTextsMessage(truncated, train.length, recipe.maxTokens)} This limit is set by the study’s terms.`,
           ]),
       ...(hours === null ? [] : [hours]),
-      ...(recipe.from !== undefined && recipe.privacy !== undefined ? [earlierAdapterPrivacyWarning] : []),
+      ...(recipe.from !== undefined && privacy !== undefined ? [earlierAdapterPrivacyWarning] : []),
       ...(kept?.change == null ? [] : [kept.change]),
     ],
   };

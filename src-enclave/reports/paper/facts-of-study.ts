@@ -14,7 +14,7 @@ import {
 } from '../../common/schemas/study/counts.ts';
 import { officeViewSchema } from '../../common/schemas/study/office.ts';
 import type { StudyProgress, StudyRecord } from '../../common/schemas/study/study-record.ts';
-import { termsSchema, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, termsSchema, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { isUnattested } from '../../common/schemas/study/unattested.ts';
 import { labelMeanings } from '../../common/schemas/study/term-rows.ts';
 import { withHospitalNames } from '../../common/i18n/hospital-names.ts';
@@ -47,8 +47,9 @@ type Known = Pick<OfficeSource, 'terms' | 'threshold'> & {
   readonly result: ResultModel;
 };
 
-function trainingOf({ recipe, steps, aggregation }: StudyTerms, result: ResultModel): Training {
-  const { split } = recipe;
+function trainingOf(terms: StudyTerms, result: ResultModel): Training {
+  const { mode, recipe, linear, fitted, totalEpochs, frozenLayers, aggregation } = decodeTerms(terms);
+  const ofRounds = mode === 'split' ? (linear ?? recipe).epochs * result.rounds.done : recipe.epochs;
   return {
     ...result,
     aggregation,
@@ -56,11 +57,9 @@ function trainingOf({ recipe, steps, aggregation }: StudyTerms, result: ResultMo
     isLora: recipe.adapter === 'lora',
     settings: clauses(
       optionClauses('adapter', recipe),
-      optionClauses('training', { ...recipe, frozenLayers: recipe.keptLayers }),
+      optionClauses('training', { ...recipe, frozenLayers: frozenLayers || undefined }),
     ),
-    epochs: (split?.linear ?? (steps?.linear && steps))?.fitted.includes('epochs')
-      ? null
-      : (steps?.passes ?? Math.round((split?.linear?.epochs ?? recipe.epochs) * (split ? result.rounds.done : 1))),
+    epochs: linear && fitted.includes('epochs') ? null : mode === 'steps' ? totalEpochs : Math.round(ofRounds),
     from: recipe.from ?? null,
   };
 }

@@ -13,9 +13,8 @@ import { federationOptions } from '../../common/options/table.ts';
 import type { Arithmetic } from '../../common/schemas/results/run-events.ts';
 import { assumedSize } from '../../common/schemas/study/expected-size.ts';
 import type { CostRequest, StudyCost } from '../../common/schemas/study/study-cost.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
 import { studyTraffic, type Traffic } from '../../ml/recipe/study-traffic.ts';
 import { measurePace, sequenceProducts, type Computer } from '../runs/compute/measure-pace.ts';
 import { computingFor } from '../runs/compute/model-computing.ts';
@@ -62,7 +61,7 @@ function trafficOf(terms: StudyTerms, size: HospitalSize, work: StudyWork, width
     tokens: size.allRows * Math.min(tokens, size.tokens),
     width,
   });
-  const { split } = terms.recipe;
+  const { split } = decodeTerms(terms);
   const states = split ? (1 + heldOutShare) * size.rows * tokens * bytesPerToken(split.format, width) : 0;
   return { ...traffic, up: traffic.up + states };
 }
@@ -85,7 +84,7 @@ export function studyCost(request: Request, machine: Machine): StudyCost {
   const traffic = trafficOf(terms, size, work, config.hiddenSize);
   const generates = isGenerative(recipe.task) || recipe.extractor !== undefined;
   const heldRows = rows.count * (validates ? 1 : 1 + 2 * heldOutShare);
-  const linear = validates ? undefined : linearStageIn(terms);
+  const linear = validates ? undefined : summedStageOf(terms);
 
   const activations = activationsOf({ ...machine, isGenerative: generates }, work, availableBytes);
   const passes =

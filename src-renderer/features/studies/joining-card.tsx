@@ -5,6 +5,7 @@ import type { ReactElement } from 'react';
 import {
   areTooFewForVerdict,
   compareWithLocalOnly,
+  decodeTerms,
   findingOf,
   intervalOf,
   type MeasuredShare,
@@ -26,7 +27,7 @@ export function JoiningCard({ study }: { readonly study: StudyView }): ReactElem
   const { t } = useTexts();
   const { state, terms, agreement, progress, isComparing } = study;
   if (state !== 'finished' || agreement === null) return null;
-  if (terms.recipe.split?.keepsModel === true)
+  if (decodeTerms(terms).keepsModel)
     return (
       <Card title={t('joining.title')}>
         <p>{t('joining.kept')}</p>

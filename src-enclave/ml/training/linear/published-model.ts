@@ -10,7 +10,7 @@ import { decisionSchema, type Decision } from '../../../common/schemas/results/d
 import type { Baseline, CompleteModel } from './fit-linear.ts';
 import { underPrefix, withPrefix } from './sums.ts';
 import { fineTuningSchema, type FineTuning, outcomeFor } from '../../../common/schemas/results/kept-model.ts';
-import type { StudyTerms } from '../../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import { linearForm } from '../../../common/options/reading.ts';
 
 /** How a model came about. Only terms with `linear.revision` publish it, so that the models of earlier studies keep their hashes. */
@@ -97,10 +97,10 @@ export function unpackModel(tensors: NamedTensors, classes: number): PublishedMo
 }
 
 /** Returns the outcome of fine-tuning for a study's published model. It is undefined if it is unknown, and for the linear extractor. */
-export function fineTuningIn({ recipe, steps, counts }: StudyTerms, tensors: NamedTensors): FineTuning | undefined {
+export function fineTuningIn(terms: StudyTerms, tensors: NamedTensors): FineTuning | undefined {
+  const { recipe, isLinearOnly, counts } = decodeTerms(terms);
   if (linearForm(recipe) || counts?.given !== undefined) return undefined;
   const carried = tensors.get(`${modelPrefix}/${decisionName}`);
-  const outcome =
-    carried === undefined ? 'kept' : steps?.linear?.isFinal ? 'head-only' : carriedIn(carried)?.fineTuning;
+  const outcome = carried === undefined ? 'kept' : isLinearOnly ? 'head-only' : carriedIn(carried)?.fineTuning;
   return outcomeFor(recipe.adapter === 'head' && recipe.sparse === undefined, outcome);
 }

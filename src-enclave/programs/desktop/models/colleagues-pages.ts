@@ -26,6 +26,7 @@ import { mainCount } from '../../../common/schemas/study/counts.ts';
 import { describeCount } from '../../../common/i18n/count-messages.ts';
 import { resultOfHospital, resultOfRun } from '../../../common/schemas/results/result-model.ts';
 import { progressOf } from '../../../common/schemas/study/study-progress.ts';
+import { decodeTerms } from '../../../common/schemas/study/study.ts';
 
 /** The withdrawal certificates, or null while the stored data is locked. */
 type Certificates = readonly SignedCertificate[] | null;
@@ -136,7 +137,7 @@ export function pageOfStudy(
   const sent = egress.find((one) => one.study === terms.id);
   const isRegistered = agreement.registered !== null;
   const own = agreement.epsilon === null ? null : { epsilon: agreement.epsilon, delta: fallbackDelta };
-  const wanted = strictest(recipe.privacy, own);
+  const wanted = strictest(decodeTerms(terms).privacy, own);
   const count = mainCount(progress.counts.toReversed());
   // No privacy guarantee is stated if the study started from an earlier adapter, because a hospital does not know how that was trained.
   const privacy =
