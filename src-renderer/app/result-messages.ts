@@ -8,6 +8,7 @@ import {
   sayFinding,
   sayScore,
   shareWithRows,
+  type Comparison,
   type Finding,
   type LargeFigure,
   type Measure,
@@ -32,7 +33,7 @@ export type ResultMessages = ReturnType<typeof resultNumbers> & {
   readonly large: (metrics: Metrics | null) => readonly LargeFigure[] | null;
   readonly measure: (measure: Measure) => string;
   /** Formats a score. Accuracy is a bare percentage, and any other metric is shown with its name. */
-  readonly score: (measure: Measure | undefined, score: number) => string;
+  readonly score: (measure: Comparison['measure'], score: number) => string;
   readonly finding: (finding: Finding, whose?: 'each' | 'own') => ReturnType<typeof sayFinding>;
 };
 

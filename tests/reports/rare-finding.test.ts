@@ -37,6 +37,24 @@ describe('the result of a rare finding', () => {
     for (const page of [terminal, report]) expect(page).not.toMatch(/accuracy/i);
   });
 
+  it('compares every hospital by AUROC if one of them flags no row, although their mean F1 is usable', () => {
+    const told = rareFindingEvents(true);
+    const result = expectDefined(
+      told.findLast((event) => event.kind === 'result'),
+      'result',
+    );
+    expect(result.localOnly?.finding?.f1).toBeGreaterThan(72 / 336);
+    const shared = result.federated?.auroc?.toFixed(3);
+    const report = renderReport(told);
+    for (const page of [inApp(told).join(' '), closingTable(result), report]) {
+      expect(page).toContain(`AUROC ${shared}, compared with ${result.localOnly?.auroc?.toFixed(3)} with local-only`);
+      expect(page).toContain(`AUROC ${shared}, the baseline ${result.federated?.baseline?.auroc?.toFixed(3)}`);
+      expect(page).not.toMatch(/\+[\d.]+ (percentage )?points/);
+    }
+    expect(report).toContain('Gain in AUROC');
+    expect(report.split(`<b>${shared}</b>`).length - 1).toBe(5);
+  });
+
   it('of a run of an older version follows from its confusion matrices', () => {
     const older = ({ examples, loss, accuracy, macroF1, auroc }: Metrics): Metrics => ({
       examples,

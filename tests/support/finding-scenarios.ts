@@ -39,15 +39,22 @@ function saysNo(cases: number, others: number) {
   return { metrics: { ...metrics, unread: 0.55 }, confusion };
 }
 
-/** A whole simulation of three rounds. */
-export function rareFindingEvents(): readonly RunEvent[] {
+/** A model that ranks a little better than chance, but whose threshold flags no row. */
+function findsNothing(seed: number) {
+  const { logits, texts } = scoredRows({ cases: 36, others: 264, apart: 0.5, seed });
+  const lowered = logits.map((row) => [row[0] ?? 0, (row[1] ?? 0) - 12]);
+  return judgeLogits(lowered, texts, labels, null);
+}
+
+/** A whole simulation of three rounds. @param hasIdleModels If true, the baseline and one local-only model flag no row. */
+export function rareFindingEvents(hasIdleModels = false): readonly RunEvent[] {
   const shared = judged(3, 1);
-  const federated = besideWords(shared, judged(2.2, 2), {
+  const federated = besideWords(shared, hasIdleModels ? findsNothing(2) : judged(2.2, 2), {
     test: shared.texts,
     evaluator: singleLabelEvaluator(labels),
   });
   const alone = [3, 4, 5, 6].map((seed) => {
-    const { metrics, said } = judged(seed / 3, seed);
+    const { metrics, said } = hasIdleModels && seed === 3 ? findsNothing(seed) : judged(seed / 3, seed);
     return { ...metrics, ...besideShared(said, { ...shared, labels }) };
   });
   const left = [...alone];
@@ -186,6 +193,7 @@ export const findingScenarios: readonly Scenario[] = [
   },
   { name: 'study-like-run', place: `#/new-study/run/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
   { name: 'run-several-labels', place: `#/runs/${id}`, state: () => withRun(labelSetEvents(), 'finished') },
+  { name: 'run-by-auroc', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(true), 'finished') },
   { name: 'run-rare-finding', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
   ...Object.entries({ mistakes: 'Errors', figures: 'Metrics', training: 'Training', record: 'Run details' }).map(
     ([tab, press]) => ({

@@ -4,7 +4,7 @@
 import { aurocIntervalOf } from '../schemas/results/auroc.ts';
 import { measureOf, rareFinding } from '../schemas/results/case-figures.ts';
 import { areTooFewForVerdict, intervalOf } from '../schemas/results/confidence-intervals.ts';
-import type { CaseFigures, Measure, Metrics } from '../schemas/results/metrics.ts';
+import type { CaseFigures, ComparedMeasure, Metrics } from '../schemas/results/metrics.ts';
 import type { Figures } from '../schemas/study/counts.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
@@ -16,8 +16,8 @@ import { formMessages, wholeForms } from './form-messages.ts';
 export const caseMessages = messagesOf('cases');
 
 /** Formats a score with its measure, such as "F1 71.4%". */
-export function sayScore(measure: Measure, score: number, language: ResultLanguage): string {
-  return caseMessages[language].score[measure]({ score: resultNumbers(language).percent(score) });
+export function sayScore(measure: ComparedMeasure, score: number, language: ResultLanguage): string {
+  return caseMessages[language].score[measure]({ score: resultNumbers(language).scaleOf(measure).value(score) });
 }
 
 /** Formats the true and false positives, such as "9 of 12 found, 3 false alarms". */

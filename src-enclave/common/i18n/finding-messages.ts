@@ -34,15 +34,24 @@ function verdictText(verdict: Verdict, values: Values, language: ResultLanguage)
   return { sentence: say('sentence'), detail: say('detail') };
 }
 
-function comparisonValues({ measure, together, alone, difference }: Comparison, language: ResultLanguage): Values {
-  const { percent, count, points, pointsBetween } = resultNumbers(language);
-  return {
+function sayComparison(
+  finding: Extract<Finding, Comparison>,
+  language: ResultLanguage,
+  whose: LocalOnlyScope,
+): VerdictText {
+  const { kind, measure, together, alone, difference } = finding;
+  const { count, scaleOf } = resultNumbers(language);
+  const scale = scaleOf(measure);
+  const values = {
+    ...aloneWords(finding, texts[language], whose),
     together: sayScore(measure ?? 'accuracy', together.share, language),
-    alone: percent(alone.share),
+    alone: scale.value(alone.share),
     rows: count(alone.examples),
-    difference: points(difference.difference),
-    between: pointsBetween(difference),
+    difference: scale.difference(difference.difference),
+    between: scale.between(difference),
   };
+  const said = verdictText(kind, values, language);
+  return measure === 'auroc' ? { ...said, detail: texts[language].byAuroc(values) } : said;
 }
 
 /** If at least this fraction of the text was truncated, truncation is a likely cause of a poor result. */
@@ -85,7 +94,7 @@ export function findingLines(
       .map((detail, index) => `${index === 0 ? noise : ''}${isSuspect ? detail.replace(advice, '') : detail}`.trim())
       .filter((detail) => detail !== ''),
     ...sayKept(finding.fineTuning, language),
-    ...(baseline === undefined ? [] : [sayBaseline(baseline.paired, baseline.examples, language, isGuessing)]),
+    ...(baseline === undefined ? [] : [sayBaseline(baseline, language, isGuessing)]),
     ...(folds === undefined ? [] : [words.folds({ folds: count(folds) })]),
     ...(movedToFind === undefined ? [] : [words.moved({ find: count(movedToFind) })]),
     ...(movedTo === undefined ? [] : [words.movedTo({ threshold: resultNumbers(language).percent(movedTo) })]),
@@ -172,11 +181,7 @@ function sayWithoutReason(
     case 'gain':
     case 'noGain':
     case 'worse':
-      return verdictText(
-        finding.kind,
-        { ...aloneWords(finding, words, whose), ...comparisonValues(finding, language) },
-        language,
-      );
+      return sayComparison(finding, language, whose);
     case 'perplexity':
     case 'worsePerplexity':
     case 'unlearned':

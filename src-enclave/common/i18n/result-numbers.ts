@@ -4,9 +4,17 @@ import type { Difference, Interval, MeasuredShare } from '../schemas/results/con
 import { intervalOf } from '../schemas/results/confidence-intervals.ts';
 import { formatIn } from './number-format.ts';
 import { messagesOf } from './sentence.ts';
+import type { ComparedMeasure } from '../schemas/results/metrics.ts';
 
 export const resultLanguages = ['en', 'de'] as const;
 export type ResultLanguage = (typeof resultLanguages)[number];
+
+/** Formats the scores of a comparison, their difference with its sign, and the interval of that difference. */
+type Scale = {
+  readonly value: (score: number) => string;
+  readonly difference: (difference: number) => string;
+  readonly between: (difference: Difference) => string;
+};
 
 type ResultNumbers = {
   readonly count: (value: number) => string;
@@ -24,16 +32,28 @@ type ResultNumbers = {
   readonly points: (difference: number) => string;
   /** Formats the interval of a difference in percentage points, such as "−1.2 to +3.4". */
   readonly pointsBetween: (difference: Difference) => string;
+  /** An AUROC has three decimal places. Other measures are percentages, and differ by percentage points. */
+  readonly scaleOf: (measure: ComparedMeasure | undefined) => Scale;
   readonly perplexity: (value: number) => string;
 };
 
 const small = messagesOf('numbers');
 
 function numbersOf(language: ResultLanguage): ResultNumbers {
-  const { count, percent, perplexity, points: signed } = formatIn(language);
+  const { count, number, percent, perplexity, points: signed } = formatIn(language);
   const points = (difference: number): string => signed(difference * 100);
   const wholePercent = (share: number): string => percent(share, 0);
   const { of, to, testRows } = small[language];
+  const scale = (value: Scale['value'], difference: Scale['difference']): Scale => ({
+    value,
+    difference,
+    between: ({ low, high }) => `${difference(low)} ${to} ${difference(high)}`,
+  });
+  const ofShares = scale((share) => percent(share), points);
+  const ofAuroc = scale(
+    (area) => number(area, 3),
+    (difference) => `${difference > 0 ? '+' : ''}${number(difference, 3)}`,
+  );
   return {
     count,
     percent: (share) => percent(share),
@@ -44,7 +64,8 @@ function numbersOf(language: ResultLanguage): ResultNumbers {
     testRows: (rows) => testRows({ count: rows }),
     rightOf: ({ share, examples }) => `${count(Math.round(share * examples))} ${of} ${count(examples)}`,
     points,
-    pointsBetween: ({ low, high }) => `${points(low)} ${to} ${points(high)}`,
+    pointsBetween: ofShares.between,
+    scaleOf: (measure) => (measure === 'auroc' ? ofAuroc : ofShares),
     perplexity,
   };
 }

@@ -3,9 +3,11 @@
 
 import { sayScore } from './case-messages.ts';
 import { areTooFewForVerdict, isSignificant } from '../schemas/results/confidence-intervals.ts';
-import type { CaseFigures, Paired } from '../schemas/results/metrics.ts';
+import type { CaseFigures } from '../schemas/results/metrics.ts';
+import type { Finding } from '../schemas/results/run-finding.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { messagesOf } from './sentence.ts';
+import type { Lead } from '../schemas/results/fair-comparison.ts';
 
 export const verdictMessages = messagesOf('verdict');
 
@@ -32,19 +34,30 @@ export function sayExpected({ sensitivity, ppv }: CaseFigures, language: ResultL
   return [ppv === null ? expect({ found }) : expectBoth({ found, right: interval(ppv) })];
 }
 
-export function verdictOnBaseline(paired: Paired, examples: number): keyof typeof verdictMessages.en.baseline {
+export function verdictOnBaseline(paired: Lead, examples: number): keyof typeof verdictMessages.en.baseline {
   if (isSignificant(paired)) return paired.difference > 0 ? 'better' : 'worse';
   if (areTooFewForVerdict(examples)) return 'few';
   return paired.difference > 0 ? 'ahead' : 'level';
 }
 
 /** @param isGuessing True if the model is not clearly better than chance. Even guessing has a higher F1 than a baseline that finds nothing. */
-export function sayBaseline(paired: Paired, examples: number, language: ResultLanguage, isGuessing = false): string {
-  const { percent, points, pointsBetween } = resultNumbers(language);
-  const { baseline, against } = verdictMessages[language];
+export function sayBaseline(
+  { paired, examples, isTrivial }: NonNullable<Finding['baseline']>,
+  language: ResultLanguage,
+  isGuessing = false,
+): string {
+  const { baseline, against, againstAuroc, trivial } = verdictMessages[language];
   const { measure, score, difference } = paired;
+  if (isTrivial) return trivial({ words: sayScore(measure, score, language) });
+  const scale = resultNumbers(language).scaleOf(measure);
   const own = sayScore(measure, score + difference, language);
-  const figures = against({ own, words: percent(score), points: points(difference), between: pointsBetween(paired) });
+  const values = {
+    own,
+    words: scale.value(score),
+    points: scale.difference(difference),
+    between: scale.between(paired),
+  };
+  const figures = measure === 'auroc' ? againstAuroc(values) : against(values);
   const verdict = verdictOnBaseline(paired, examples);
   return `${baseline[isGuessing && verdict === 'better' ? 'chance' : verdict]}: ${figures}`;
 }

@@ -7,7 +7,7 @@ import { html, type Html } from '../html-escape.ts';
 import { bytesOf, mainTest, measureIn, scoreOf, type RunView } from '../run-view.ts';
 import { card, dataTable, legend, namedNumbers, tableUnder, type Cell } from '../tables.ts';
 import { caseMessages } from '../../common/i18n/case-messages.ts';
-import type { Measure } from '../../common/schemas/results/metrics.ts';
+import type { ComparedMeasure } from '../../common/schemas/results/metrics.ts';
 import { compareWithLocalOnly, type Comparison } from '../../common/schemas/results/run-finding.ts';
 import { resultNumbers } from '../../common/i18n/finding-messages.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
@@ -21,7 +21,7 @@ type Compared = { readonly alone: number | null; readonly together: number | nul
 function compared(view: RunView, hospital: string | null): Compared {
   const alone = hospital === null ? (view.result?.localOnly ?? null) : localOnlyMetrics(view, hospital);
   const together = mainTest(view)?.metrics ?? null;
-  const comparison = compareWithLocalOnly(together, alone);
+  const comparison = compareWithLocalOnly(together, alone, view.result?.localOnly);
   if (comparison !== null)
     return {
       alone: comparison.alone.share,
@@ -44,13 +44,13 @@ function signed(difference: number, { numbers: { perplexity } }: RunView): strin
   return `${difference > 0 ? '+' : '−'}${size}`;
 }
 
-function differenceWords({ difference }: Comparison, { language }: RunView): string {
-  const { points, pointsBetween } = resultNumbers(language);
-  return `${points(difference.difference)} (${pointsBetween(difference)})`;
+function differenceWords({ measure, difference }: Comparison, { language }: RunView): string {
+  const scale = resultNumbers(language).scaleOf(measure);
+  return `${scale.difference(difference.difference)} (${scale.between(difference)})`;
 }
 
 /** Returns the metric of the comparison. Runs of older versions always compared by accuracy, whatever their labels. */
-function comparedBy(view: RunView): Measure {
+function comparedBy(view: RunView): ComparedMeasure {
   const comparison = compareWithLocalOnly(mainTest(view)?.metrics, view.result?.localOnly);
   return comparison === null ? measureIn(view) : (comparison.measure ?? 'accuracy');
 }
@@ -60,13 +60,20 @@ function measureName(view: RunView): string {
   return measure === 'accuracy' ? view.say.hospitals.accuracy : caseMessages[view.language].measures[measure];
 }
 
+function centralisedScore(view: RunView): number | null {
+  const metrics = view.result?.centralised;
+  if (metrics === undefined) return null;
+  const measure = comparedBy(view);
+  return measure === 'auroc' ? (metrics.auroc ?? null) : scoreOf(view, metrics, measure);
+}
+
 function meanScores(view: RunView): Score {
   const { result } = view;
   const main = mainTest(view);
   return {
     alone: result?.localOnly === undefined ? null : scoreOf(view, result.localOnly),
     together: main === null ? null : scoreOf(view, main.metrics),
-    pooled: result?.centralised === undefined ? null : scoreOf(view, result.centralised, comparedBy(view)),
+    pooled: centralisedScore(view),
   };
 }
 
@@ -76,8 +83,9 @@ const barStyles = [
   ['pooled', 'bar-pooled'],
 ] as const;
 
-function scoreFormat({ plan, numbers }: RunView): (value: number) => string {
-  return (value) => (isGenerative(plan.data.task) ? numbers.perplexity(value) : numbers.percent(value));
+function scoreFormat(view: RunView): (value: number) => string {
+  const { perplexity, scaleOf } = resultNumbers(view.language);
+  return isGenerative(view.plan.data.task) ? perplexity : scaleOf(comparedBy(view)).value;
 }
 
 function barsOf(score: Score, format: (value: number) => string): readonly Bar[] {
@@ -116,7 +124,8 @@ export function comparisonCard(view: RunView): Html | null {
       .join(' '),
     groups,
     max: isGeneration ? Math.max(...values) : 1,
-    formatTick: (value) => (isGeneration ? numbers.number(value) : numbers.percent(value, 0)),
+    formatTick: (value) =>
+      isGeneration || comparedBy(view) === 'auroc' ? numbers.number(value) : numbers.percent(value, 0),
   });
   if (chart === null) return null;
   const shown = barNames.filter(([key]) => all.some((score) => score[key] !== null));
@@ -226,7 +235,8 @@ export function hospitalsCard(view: RunView): Html | null {
     numbers.bytes(all.up),
     numbers.bytes(all.down),
   ]);
-  const gain = isGenerative(view.plan.data.task) ? say.difference : say.gain;
+  const ofScores = comparedBy(view) === 'auroc' ? say.gainInAuroc : say.gain;
+  const gain = isGenerative(view.plan.data.task) ? say.difference : ofScores;
   const heads = [
     say.hospital,
     say.examples,

@@ -16,12 +16,15 @@ function meanFinding(all: readonly Metrics[]): Pick<Metrics, 'finding'> {
 }
 
 /** Averages the paired comparisons. The mean of the interval bounds is a conservative (too wide) interval for the mean. */
-function meanPaired(all: readonly Metrics[]): Pick<NonNullable<Metrics['besideShared']>, 'paired'> {
+function meanPaired(all: readonly Metrics[]): Pick<NonNullable<Metrics['besideShared']>, 'paired' | 'lowestScore'> {
   const each = all.flatMap(({ besideShared }) => besideShared?.paired ?? []);
   const [first] = each;
   if (first === undefined || each.length < all.length) return {};
   const of = (name: 'score' | 'difference' | 'low' | 'high'): number => meanOf(each.map((one) => one[name]));
-  return { paired: { ...first, score: of('score'), difference: of('difference'), low: of('low'), high: of('high') } };
+  return {
+    paired: { ...first, score: of('score'), difference: of('difference'), low: of('low'), high: of('high') },
+    lowestScore: Math.min(...each.map(({ score }) => score)),
+  };
 }
 
 function meanForm(all: readonly Metrics[]): Pick<Metrics, 'form'> {

@@ -13,7 +13,8 @@ export function GainOverLocalOnly({ run }: { readonly run: RunSummary }): ReactE
   if (comparison === null) return <span className="t3">{t('runs.notMeasured')}</span>;
   const verdict = verdictOn(comparison);
   if (verdict === 'few' || verdict === 'same') return <span className="t3">{t(`runs.gainUnclear.${verdict}`)}</span>;
+  const points = results.scaleOf(comparison.measure).difference(comparison.difference.difference);
   return (
-    <span className="num">{t('runs.gainPoints', { points: results.points(comparison.difference.difference) })}</span>
+    <span className="num">{t(comparison.measure === 'auroc' ? 'runs.gainAuroc' : 'runs.gainPoints', { points })}</span>
   );
 }

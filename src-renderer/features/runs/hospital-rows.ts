@@ -46,7 +46,7 @@ export function hospitalRows({ plan, points, summary }: RunRecord): readonly Hos
       id,
       examples,
       share: shareOf(labelCounts, examples),
-      comparison: compareWithLocalOnly(together, alone.get(id)),
+      comparison: compareWithLocalOnly(together, alone.get(id), summary.localOnly),
     })),
     {
       id: null,

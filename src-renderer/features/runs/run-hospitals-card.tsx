@@ -89,15 +89,17 @@ export function RunHospitalsCard({ record }: { readonly record: RunRecord }): Re
     },
     {
       id: 'difference',
-      header: t('runs.hospitals.difference'),
+      header: t(
+        all?.comparison?.measure === 'auroc' ? 'runs.hospitals.differenceInAuroc' : 'runs.hospitals.difference',
+      ),
       align: 'end',
       priority: 2,
       cell: ({ comparison }) =>
         comparison === null ? null : (
           <span className="num">
             {t('runs.hospitals.differenceValue', {
-              difference: results.points(comparison.difference.difference),
-              between: results.pointsBetween(comparison.difference),
+              difference: results.scaleOf(comparison.measure).difference(comparison.difference.difference),
+              between: results.scaleOf(comparison.measure).between(comparison.difference),
             })}
           </span>
         ),

@@ -109,17 +109,21 @@ function gainFigure(run: RunSummary, t: TFunction, results: ResultMessages): Key
       : { id: 'gain', label, figure: t('runs.figures.pending'), detail: t('runs.figures.pendingDetail') };
   const { measure, together, alone, difference } = comparison;
   const verdict = verdictOn(comparison);
+  const scale = results.scaleOf(measure);
   return {
     id: 'gain',
     label,
     // An unclear difference is not shown as a large number, which would be read as a gain. The detail line gives its interval.
     ...(verdict === 'few' || verdict === 'same'
       ? { figure: t('runs.figures.gainUnclear') }
-      : { figure: results.points(difference.difference), unit: t('runs.figures.points') }),
+      : {
+          figure: scale.difference(difference.difference),
+          unit: t(measure === 'auroc' ? 'runs.figures.auroc' : 'runs.figures.points'),
+        }),
     detail: t('runs.figures.gainDetail', {
       alone: results.score(measure, alone.share),
-      together: results.percent(together.share),
-      between: results.pointsBetween(difference),
+      together: scale.value(together.share),
+      between: scale.between(difference),
     }),
   };
 }

@@ -36,6 +36,7 @@ export const runs: Texts<typeof english> = {
   learnedNothingAt: 'Kein Lernerfolg, {{time}}',
   roundsOf: '{{done}} von {{rounds}}',
   gainPoints: '{{points}} Prozentpunkte',
+  gainAuroc: '{{points}} AUROC',
   gainUnclear: { few: 'zu wenige Testzeilen', same: 'kein klarer Unterschied' },
   notMeasured: 'nicht gemessen',
   adapter: {
@@ -66,6 +67,7 @@ export const runs: Texts<typeof english> = {
     gain: 'Vorteil gegenüber lokalem Training',
     gainDetail: '{{alone}} nur lokal → {{together}} föderiert · 95-%-KI {{between}}',
     points: 'Prozentpunkte',
+    auroc: 'AUROC',
     gainUnclear: 'unklar',
     gainWritten: 'ROUGE-1 {{alone}} nur lokal, {{together}} föderiert; kein Intervall',
     gainNoneDetail: 'dieser Lauf enthielt kein rein lokales Training',
@@ -107,6 +109,7 @@ export const runs: Texts<typeof english> = {
       'Dieser Lauf enthielt kein rein lokales Training; der Vorteil des föderierten Trainings ist daher unbekannt.',
     together: 'Föderiert',
     difference: 'Unterschied in Prozentpunkten (95-%-KI)',
+    differenceInAuroc: 'Unterschied (95-%-KI)',
     differenceValue: '{{difference}} ({{between}})',
     joining: 'Föderiertes Ergebnis',
     verdict: {

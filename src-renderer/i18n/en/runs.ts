@@ -35,6 +35,7 @@ export const runs = defineTexts({
   learnedNothingAt: 'Did not learn, {{time}}',
   roundsOf: '{{done}} of {{rounds}}',
   gainPoints: '{{points}} points',
+  gainAuroc: '{{points}} AUROC',
   gainUnclear: { few: 'too few test rows', same: 'no clear difference' },
   notMeasured: 'not measured',
   adapter: {
@@ -65,6 +66,7 @@ export const runs = defineTexts({
     gain: 'Gain over local-only training',
     gainDetail: '{{alone}} local-only → {{together}} federated · 95% interval {{between}}',
     points: 'points',
+    auroc: 'AUROC',
     gainUnclear: 'unclear',
     gainWritten: 'ROUGE-1 {{alone}} local-only, {{together}} federated; no interval',
     gainNoneDetail: 'this run did not include local-only training',
@@ -105,6 +107,7 @@ export const runs = defineTexts({
     footEarly: 'This run did not include local-only training, so the gain from federated training is unknown.',
     together: 'Federated',
     difference: 'Difference in points (95% interval)',
+    differenceInAuroc: 'Difference (95% interval)',
     differenceValue: '{{difference}} ({{between}})',
     joining: 'Federated result',
     verdict: {

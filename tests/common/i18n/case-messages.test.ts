@@ -97,8 +97,41 @@ describe('behind a verdict', () => {
     const paired = { measure: 'f1', score: 0, difference: 0.464, low: 0.375, high: 0.546 } as const;
     const baseline = { accuracy: 0.69, macroF1: 0.41, auroc: 0.594, paired };
     expect(said(cases(49, 5, 108, 14, { auroc: 0.534, baseline })).at(-1)).toContain(
+      'The model does not beat the word-count baseline (TF-IDF): the model has AUROC 0.534, the baseline 0.594',
+    );
+    expect(said(cases(49, 5, 108, 14, { baseline })).at(-1)).toContain(
       'The model scores above the word-count baseline (TF-IDF), but not clearly above chance: the model has F1 46.4%',
     );
+  });
+
+  it('the demo of release 0.3.0 is compared by AUROC, because always predicting “yes” has an F1 of 47.0%', () => {
+    const lead = (score: number) => ({ measure: 'f1', score, difference: 0.904 - score, low: 0.3, high: 1 }) as const;
+    const federated = cases(52, 2, 9, 113, { auroc: 0.984, baseline: { macroF1: 0.41, auroc: 0.6, paired: lead(0) } });
+    const linesAt = (score: number) => {
+      const besideShared = { onlyThis: 2, onlyShared: 60, paired: lead(score) };
+      return findingLines(
+        findingOf({ federated, localOnly: cases(20, 34, 38, 84, { auroc: 0.599, besideShared }) }),
+        'en',
+      );
+    };
+    expect(linesAt(0.356).slice(2)).toEqual([
+      expect.stringContaining('AUROC 0.984, compared with 0.599 with local-only training. The difference is +0.385'),
+      expect.stringContaining('the model has AUROC 0.984, the baseline 0.600 (+0.384, 95% CI +0.291 to +0.477).'),
+    ]);
+    expect(linesAt(0.469)[2]).toContain('AUROC 0.984');
+    expect(linesAt(0.471)[2]).toContain('F1 90.4%, compared with 47.1%');
+  });
+
+  it('no lead is claimed over a multi-label baseline that scores below a constant prediction', () => {
+    const paired = { measure: 'microF1', score: 0, difference: 0.8, low: 0.7, high: 0.9 } as const;
+    const test = {
+      examples: 200,
+      loss: 0.2,
+      microF1: 0.8,
+      commonest: 0.3,
+      baseline: { macroF1: 0, auroc: 0.6, paired },
+    };
+    expect(said(test).at(-1)).toMatch(/baseline \(TF-IDF\) has micro-F1 0\.0%, .* not a useful comparison\.$/);
   });
 
   it('what was cut is the first suspect of a poor model, in place of more rows', () => {

@@ -12,8 +12,15 @@ export const numbers = {
 };
 
 export const cases = {
-  measures: { accuracy: 'Genauigkeit', f1: 'F1 des positiven Labels', macroF1: 'Makro-F1', microF1: 'Mikro-F1' },
+  measures: {
+    accuracy: 'Genauigkeit',
+    f1: 'F1 des positiven Labels',
+    macroF1: 'Makro-F1',
+    microF1: 'Mikro-F1',
+    auroc: 'AUROC',
+  },
   score: {
+    auroc: 'AUROC {{score}}',
     accuracy: '{{score}} Genauigkeit',
     f1: 'F1 {{score}}',
     macroF1: 'Makro-F1 {{score}}',

@@ -46,6 +46,8 @@ export const finding = {
     detail:
       'Das Modell hat etwas gelernt: Bei {{ranked}} der Paare bewertet es eine Zeile mit einem Label höher als eine Zeile ohne dieses Label (AUROC). Verwenden Sie die Wahrscheinlichkeiten statt der vorhergesagten Labels.',
   },
+  byAuroc:
+    'Der Unterschied beträgt {{difference}} (95-%-KI {{between}}). F1 wird nicht verglichen, weil schon eine stets positive Vorhersage den F1-Wert eines rein lokalen Modells übertrifft.',
   gain: {
     sentence: 'Föderiertes Training war besser: {{together}} gegenüber {{alone}} {{who}}.',
     detail:
@@ -107,6 +109,10 @@ export const verdict = {
     few: 'Für einen verlässlichen Vergleich mit der Wortzählungs-Baseline (TF-IDF) gibt es zu wenige Zeilen',
   },
   against: 'Das Modell erreicht {{own}}, die Baseline {{words}} ({{points}} Prozentpunkte, 95-%-KI {{between}}).',
+  againstAuroc:
+    'Das Modell erreicht {{own}}, die Baseline {{words}} ({{points}}, 95-%-KI {{between}}). F1 wird nicht verglichen, weil schon eine stets positive Vorhersage den F1-Wert der Baseline übertrifft.',
+  trivial:
+    'Die Wortzählungs-Baseline (TF-IDF) erreicht mit {{words}} weniger als eine konstante Vorhersage und eignet sich daher nicht zum Vergleich.',
   folds:
     'Die Ergebnisse stammen aus {{folds}}-facher Kreuzvalidierung: Jede Zeile wurde von einem Modell beurteilt, das nicht mit ihr trainiert wurde.',
   moved:

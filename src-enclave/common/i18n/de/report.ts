@@ -128,6 +128,7 @@ export const report = {
     rounds: 'Runden',
     roundsOf: '{{done}} von {{planned}}',
     difference: 'Differenz',
+    gainInAuroc: 'AUROC-Gewinn (95-%-KI)',
     gain: 'Gewinn, Prozentpunkte (95-%-KI)',
     sent: 'Gesendet',
     received: 'Empfangen',

@@ -12,8 +12,15 @@ export const numbers = {
 } as const;
 
 export const cases = {
-  measures: { accuracy: 'Accuracy', f1: 'F1 of the positive label', macroF1: 'Macro-F1', microF1: 'Micro-F1' },
+  measures: {
+    accuracy: 'Accuracy',
+    f1: 'F1 of the positive label',
+    macroF1: 'Macro-F1',
+    microF1: 'Micro-F1',
+    auroc: 'AUROC',
+  },
   score: {
+    auroc: 'AUROC {{score}}',
     accuracy: '{{score}} accuracy',
     f1: 'F1 {{score}}',
     macroF1: 'macro-F1 {{score}}',

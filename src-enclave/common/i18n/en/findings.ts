@@ -46,6 +46,8 @@ export const finding = {
     detail:
       'The model has learned something: it ranks a row with a given label above a row without that label in {{ranked}} of pairs (AUROC). Use its probabilities rather than its predicted labels.',
   },
+  byAuroc:
+    'The difference is {{difference}} (95% CI {{between}}). F1 is not compared, because always predicting the positive label beats the F1 of a local-only model.',
   gain: {
     sentence: 'Federated training did better: {{together}}, compared with {{alone}} {{who}}.',
     detail: 'On the same {{rows}} test rows, the difference is {{difference}} percentage points (95% CI {{between}}).',
@@ -105,6 +107,10 @@ export const verdict = {
     few: 'There are too few rows for a reliable comparison with the word-count baseline (TF-IDF)',
   },
   against: 'the model has {{own}}, the baseline {{words}} ({{points}} percentage points, 95% CI {{between}}).',
+  againstAuroc:
+    'the model has {{own}}, the baseline {{words}} ({{points}}, 95% CI {{between}}). F1 is not compared, because always predicting the positive label beats the baseline’s F1.',
+  trivial:
+    'The word-count baseline (TF-IDF) has {{words}}, which is less than a constant prediction scores, so it is not a useful comparison.',
   folds:
     'Results are from {{folds}}-fold cross-validation: each row was predicted by a model that was not trained on it.',
   moved:

@@ -127,6 +127,7 @@ export const report = {
     rounds: 'Rounds',
     roundsOf: '{{done}} of {{planned}}',
     difference: 'Difference',
+    gainInAuroc: 'Gain in AUROC (95% CI)',
     gain: 'Gain, points (95% CI)',
     sent: 'Sent',
     received: 'Received',

@@ -96,6 +96,8 @@ export type FormFigures = z.infer<typeof formFiguresSchema>;
 /** The metrics that classifiers are compared by. `f1` is the F1 score of the positive label. */
 const measureSchema = z.enum(['accuracy', 'f1', 'macroF1', 'microF1']);
 export type Measure = z.infer<typeof measureSchema>;
+/** Two models are compared by AUROC if F1 would mislead (./fair-comparison.ts). */
+export type ComparedMeasure = Measure | 'auroc';
 
 /** How the checkpoint after an epoch did on the validation set. `score` is the value of `measure`. */
 export const epochScoreSchema = z.object({
@@ -181,7 +183,15 @@ export const metricsSchema = z.object({
    * For a local-only model: the number of rows on which only this model was right, and on which only the federated model was. In a mean
    * over hospitals these are means too. `paired` is present if the main metric is not accuracy. Absent in runs from older versions.
    */
-  besideShared: z.object({ onlyThis: rows, onlyShared: rows, paired: pairedSchema.optional() }).optional(),
+  besideShared: z
+    .object({
+      onlyThis: rows,
+      onlyShared: rows,
+      paired: pairedSchema.optional(),
+      /** In a mean over hospitals, the lowest `paired.score`. Absent up to release 0.3.0. */
+      lowestScore: z.number().optional(),
+    })
+    .optional(),
   /** The perplexity of this model and of the initial model on a subset of these rows. Absent in runs from older versions. */
   besideUntrained: z.object({ trained: z.number(), untrained: z.number() }).optional(),
   /** The number of responses that were generated and compared with the reference responses. */

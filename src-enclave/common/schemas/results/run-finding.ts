@@ -12,7 +12,8 @@ import {
   type Difference,
   type MeasuredShare,
 } from './confidence-intervals.ts';
-import type { CaseFigures, Confusion, Measure, Metrics, Paired } from './metrics.ts';
+import type { CaseFigures, ComparedMeasure, Confusion, Metrics } from './metrics.ts';
+import { isInflated, leadInAuroc, type Lead } from './fair-comparison.ts';
 
 /** Perplexities that differ by less than this fraction count as equal. */
 const perplexityTolerance = 0.01;
@@ -21,7 +22,7 @@ const minRowsForConstantPrediction = 10;
 
 type Measured = Pick<
   Metrics,
-  'accuracy' | 'microF1' | 'microF1Interval' | 'examples' | 'commonest' | 'besideShared' | 'finding'
+  'accuracy' | 'microF1' | 'microF1Interval' | 'examples' | 'commonest' | 'besideShared' | 'finding' | 'auroc'
 >;
 
 /** Returns the accuracy with its number of rows, or null if the metrics have none, as for text generation. */
@@ -55,23 +56,34 @@ export function isGuessing(metrics: Measured | null | undefined): boolean {
 /** A comparison of the federated model (`together`) with a local-only model (`alone`). It is paired if the run recorded that. */
 export type Comparison = {
   /** The metric that is compared. If absent, it is accuracy. */
-  readonly measure?: Measure;
+  readonly measure?: ComparedMeasure;
   readonly together: MeasuredShare;
   readonly alone: MeasuredShare;
   readonly difference: Difference;
 };
 
-/** Compares the federated model with a local-only model. Returns null if either has neither accuracy nor micro-F1. */
+/** Returns the lead in AUROC if one of the local-only models in `mean` has no usable threshold, and null otherwise. */
+function leadWithoutThreshold(shared: Measured, local: Measured, mean: Measured): Lead | null {
+  const { paired, lowestScore } = mean.besideShared ?? {};
+  return paired && isInflated(paired, shared, lowestScore) ? leadInAuroc(shared, local) : null;
+}
+
+/**
+ * Compares the federated model with a local-only model. Returns null if either has neither accuracy nor micro-F1.
+ * @param mean For one hospital of a simulation, the mean of all hospitals, so that all are compared by the same measure.
+ */
 export function compareWithLocalOnly(
   shared: Measured | null | undefined,
   local: Measured | null | undefined,
+  mean?: Measured | null,
 ): Comparison | null {
+  if (!shared || !local) return null;
   const [together, alone] = [shareOf(shared), shareOf(local)];
   if (together === null || alone === null) return null;
-  if (local?.besideShared === undefined) return { together, alone, difference: differenceOf(together, alone) };
+  if (local.besideShared === undefined) return { together, alone, difference: differenceOf(together, alone) };
   const { onlyThis, onlyShared, paired } = local.besideShared;
   if (paired !== undefined) {
-    const { measure, score, ...difference } = paired;
+    const { measure, score, ...difference } = leadWithoutThreshold(shared, local, mean ?? local) ?? paired;
     const of = (share: number): MeasuredShare => ({ share, examples: alone.examples });
     return { measure, together: of(score + difference.difference), alone: of(score), difference };
   }
@@ -94,7 +106,12 @@ type Noisy = { readonly isNoisy?: true };
 type FindingDetails = Pick<Metrics, 'folds' | 'unread' | 'fineTuning'> & {
   readonly cases?: CaseFigures;
   readonly leaked?: Pick<Metrics, 'examples' | 'leakage'> | undefined;
-  readonly baseline?: { readonly paired: Paired; readonly examples: number };
+  readonly baseline?: {
+    readonly paired: Lead;
+    readonly examples: number;
+    /** Set if the baseline's micro-F1 is below that of a constant prediction, so that a lead over it means little. */
+    readonly isTrivial?: true;
+  };
   readonly movedToFind?: number;
   readonly movedTo?: number;
   /** The metrics of a task with several labels per text, whose F1 score is then the headline. */
@@ -197,18 +214,29 @@ function significantAuroc({ auroc, examples, microF1, commonest = 0 }: Metrics):
   return isAurocAboveChance(auroc, Math.round((1 - commonest) * examples), examples) ? auroc : null;
 }
 
+function baselineDetail(metrics: Metrics): Pick<FindingDetails, 'baseline'> {
+  const { baseline, examples, commonest = 0 } = metrics;
+  if (baseline === undefined) return {};
+  const { paired } = baseline;
+  if (paired.difference <= 0) return { baseline: { paired, examples } };
+  // Predicting "yes" for every row has a higher F1 than a baseline that never does, which is no merit.
+  if (onlyLabelOf(metrics) !== null) return {};
+  if (paired.measure === 'microF1' && paired.score < commonest)
+    return { baseline: { paired, examples, isTrivial: true } };
+  const byAuroc = isInflated(paired, metrics) ? leadInAuroc(metrics, baseline) : null;
+  return { baseline: { paired: byAuroc ?? paired, examples } };
+}
+
 function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): FindingDetails {
   if (metrics === null) return {};
-  const { folds, unread, baseline, finding, examples, fineTuning, linearStage, leakage } = metrics;
+  const { folds, unread, finding, examples, fineTuning, linearStage, leakage } = metrics;
   // Without a linear stage there was no choice, so a fine-tuned model needs no remark.
   const isObvious = fineTuning === 'kept' && linearStage === undefined;
   const cases = rareFinding(metrics);
-  // Predicting "yes" for every row has a higher F1 than a baseline that never does, which is no merit.
-  const isComparable = baseline !== undefined && (onlyLabelOf(metrics) === null || baseline.paired.difference <= 0);
   return {
     ...(cases === null ? {} : { cases }),
     ...(metrics.microF1 === undefined ? {} : { labelled: metrics }),
-    ...(isComparable ? { baseline: { paired: baseline.paired, examples } } : {}),
+    ...baselineDetail(metrics),
     ...(finding?.movedToFind === undefined ? {} : { movedToFind: finding.movedToFind }),
     ...(finding?.movedTo === undefined ? {} : { movedTo: finding.movedTo }),
     ...(metrics.answers === undefined ? {} : { written: { metrics, alone: alone?.rouge1 ?? null } }),
