@@ -106,12 +106,3 @@ export const linearTermsSchema = z.strictObject({
   maxBytes: z.int().positive().max(maxLinearBytes),
 });
 export type LinearTerms = z.infer<typeof linearTermsSchema>;
-
-type WithStage<Stage> = { readonly linear?: Stage | null | undefined };
-
-/** Returns the linear stage of a study's terms or of a recipe's federation, in either training mode. */
-export const linearStageIn = <Stage>({
-  steps,
-  linear,
-}: WithStage<Stage> & { readonly steps?: WithStage<Stage> | null | undefined }): Stage | undefined =>
-  steps?.linear ?? linear ?? undefined;

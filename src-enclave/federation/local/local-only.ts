@@ -4,7 +4,7 @@
 import { defaultHyperparameters, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { SimulateOptions } from '../../common/options/run-options.ts';
 import { trainingNumberSchema, type RunPlan, type Task } from '../../common/schemas/results/run-events.ts';
-import type { InvitationBody } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
 import { isTuningChosen, trainerOptions, type TrainerNumbers } from '../../ml/recipe/schedule.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
@@ -59,7 +59,7 @@ export function recipeInStudy(
   { terms, hospital }: Pick<InvitationBody, 'terms' | 'hospital'>,
   isHeadFirst: boolean,
 ): LocalRecipe {
-  const { recipe, rounds, steps, hospitals } = terms;
+  const { mode, recipe, rounds, totalEpochs, fitted, hospitals } = decodeTerms(terms);
   const numbers: LocalRecipe['numbers'] = (texts, { maxEpochs, rateDivisor }) => {
     const rows = texts.length;
     const { task, batch, learningRate, headLearningRate } = recipe;
@@ -70,11 +70,11 @@ export function recipeInStudy(
       return withTuningPlan(fitted, task, rows, { maxEpochs });
     }
     const rates = { learningRate, headLearningRate };
-    return steps === undefined
+    return mode !== 'steps'
       ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
-      : trainingRecipe({ ...rates, batch, epochs: steps.passes }, { rows, task, open: steps.fitted });
+      : trainingRecipe({ ...rates, batch, epochs: totalEpochs }, { rows, task, open: fitted });
   };
-  const warmup = steps === undefined && !isHeadFirst ? 0 : warmupFraction;
+  const warmup = mode !== 'steps' && !isHeadFirst ? 0 : warmupFraction;
   return { warmup, ...recipe, stream: hospitals.indexOf(hospital), numbers };
 }
 

@@ -6,16 +6,15 @@ import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { steppingOf } from '../../ml/recipe/schedule.ts';
 import { logitEvaluatorOf } from '../../ml/tasks/heads.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
 
-/** Returns undefined if the recipe has no linear stage. @param initial The adapter before any training. */
+/** Returns undefined if the recipe has no linear stage that is fitted from sums. @param initial The adapter before any training. */
 export function linearPlanOf(recipe: Recipe, initial: NamedTensors): LinearPlan | undefined {
-  const linear = recipe.federation && linearStageIn(recipe.federation);
-  if (!linear) return undefined;
+  if (recipe.federation?.mode === 'split' || !recipe.federation?.linear) return undefined;
+  const { linear, steps } = recipe.federation;
   const task = {
     ...logitEvaluatorOf(recipe),
     isMultiLabel: hasLabelSets(recipe.task),
-    headTensors: linear.headTensors ?? recipe.federation?.steps?.head?.tensors ?? [],
+    headTensors: linear.headTensors ?? steps?.head?.tensors ?? [],
     form: recipe.form,
     revision: linear.revision,
     countsCues: linear.countsCues,

@@ -5,7 +5,15 @@
 import type { SparseConfig } from '../model/adapters/sparse.ts';
 import { recipeOptions } from '../../common/options/recorded.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
-import type { HeadSteps, RunPlan, TrainingNumber, Method } from '../../common/schemas/results/run-events.ts';
+import type {
+  HeadSteps,
+  RunPlan,
+  Split,
+  SplitLinear,
+  TrainingNumber,
+  Method,
+} from '../../common/schemas/results/run-events.ts';
+import type { WantedPrivacy } from '../../common/schemas/dp/dp-plan.ts';
 import type { StudyRecipe } from '../../common/schemas/study/study.ts';
 import type { LinearTerms } from '../../common/wire/linear-sums.ts';
 import type { minOtherRowsInSum } from '../../common/wire/masked-steps.ts';
@@ -22,26 +30,23 @@ export type StepsRecipe = {
   readonly isLengthOpen: boolean;
   /** The steps that fit the head before the adapter is trained, or null if both are trained from the first step. */
   readonly head: HeadSteps | null;
-  /**
-   * The settings of the linear stage, which fits linear models before fine-tuning. It replaces the `head` steps, which remain as its
-   * fallback. Null if there is no such stage.
-   */
-  readonly linear: LinearTerms | null;
   /** The minimum number of a secure sum's rows outside any one hospital. */
   readonly minOtherRows?: typeof minOtherRowsInSum;
 };
 
-export type FederationRecipe = {
-  readonly rounds: number;
-  readonly aggregation: Aggregation;
-  /** The settings of synchronous training. Null for training in rounds (FedAvg) and for a split model. */
-  readonly steps: StepsRecipe | null;
-  /** The linear stage of training in rounds. */
-  readonly linear?: LinearTerms | undefined;
-};
+/** `linear` is the linear stage, which fits linear models before fine-tuning. It replaces `steps.head`, which remains as its fallback. */
+export type FederationRecipe = { readonly rounds: number; readonly aggregation: Aggregation } & Readonly<
+  | { mode: 'rounds'; linear: LinearTerms | undefined; steps?: never }
+  | { mode: 'steps'; linear: LinearTerms | undefined; steps: StepsRecipe }
+  | { mode: 'split'; linear: SplitLinear | undefined; steps?: never }
+>;
 
 /** `epochs` counts the passes of one round. In synchronous training it can be a fraction. */
-export type Recipe = Readonly<Omit<StudyRecipe, 'from' | 'describedLabels' | 'keptLayers' | 'headFirst'>> & {
+export type Recipe = Readonly<
+  Omit<StudyRecipe, 'from' | 'describedLabels' | 'keptLayers' | 'headFirst' | 'split' | 'privacy'>
+> & {
+  readonly split?: Split | undefined;
+  readonly privacy?: WantedPrivacy | undefined;
   /** The number of lower layers that get no adapter. Their output is computed once for each text. */
   readonly frozenLayers: number;
   /** Set if the head is fitted on the frozen model before the adapter is trained. */

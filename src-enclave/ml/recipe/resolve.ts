@@ -81,11 +81,11 @@ function extractorOnly(recipe: Recipe, form: Form, federation: FederationOptions
     isFinal: true,
     maxBytes: maxExtractorBytes(form),
   } as const;
-  const steps = { head: null, linear, fitted: [], isLengthOpen: false };
+  const steps = { head: null, fitted: [], isLengthOpen: false };
   return {
     ...recipe,
     restarts: null,
-    federation: federation && { rounds: 1, aggregation: federation.aggregation, steps },
+    federation: federation && { mode: 'steps', rounds: 1, aggregation: federation.aggregation, linear, steps },
   };
 }
 
@@ -184,10 +184,14 @@ function stageBeforeRounds(recipe: Recipe, federation: FederationOptions, inputs
 function inRounds(recipe: Recipe, federation: FederationOptions, inputs: Inputs): Recipe {
   const [{ rounds, aggregation, split }, { options, data }] = [federation, inputs];
   const linear = stageBeforeRounds(recipe, federation, inputs);
-  const federated = {
+  const federated: Recipe = {
     ...(linear && openNumbers(options).includes('learningRate') ? withTuningRate(recipe, options) : recipe),
     restarts: null,
-    federation: { rounds, aggregation, steps: null, ...(linear && { linear }) },
+    federation: {
+      rounds,
+      aggregation,
+      ...(split ? { mode: 'split', linear: split.linear } : { mode: 'rounds', linear }),
+    },
   };
   if (data === null || !openNumbers(options).includes('batch')) return federated;
   const rows = (split ? [data] : data.hospitals).map((party) => party.rows);
@@ -225,18 +229,15 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
   const { task, open } = options;
   const isPrivate = recipe.privacy !== undefined;
   const head = recipe.headFirst === null || isPrivate ? null : model.headSteps;
-  const linear = head === null ? null : linearStageOf(recipe, federation, inputs);
+  const linear = head === null ? undefined : linearStageOf(recipe, federation, inputs);
   const [rounds, { aggregation }] = [linear?.isFinal ? 1 : federation.rounds, federation];
   // A collapse is detected by comparing the loss with what the label counts alone would give.
   const restarts = recipe.restarts && supports(task, 'restarts') ? recipe.restarts : null;
-  const stages = {
-    head,
-    linear,
-    ...(isSecure(aggregation) && !isPrivate && ({ minOtherRows: minOtherRowsInSum } as const)),
-  };
+  const synchronous = { mode: 'steps', rounds, aggregation, linear } as const;
+  const stages = { head, ...(isSecure(aggregation) && !isPrivate && ({ minOtherRows: minOtherRowsInSum } as const)) };
   if (data === null) {
     const steps = { ...stages, fitted: open, isLengthOpen: open.includes('epochs') };
-    return { ...recipe, restarts, federation: { rounds, aggregation, steps } };
+    return { ...recipe, restarts, federation: { ...synchronous, steps } };
   }
   const isLong = head !== null && data.isLong;
   const { batch, passes, rateShare } = steppingPlan({
@@ -249,7 +250,8 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
     isLong,
     usesSecureAggregation: isSecure(aggregation),
   }).lengthFor(data.rows);
-  const isLengthOpen = open.includes('epochs') && (isLong ? linear !== null && !linear.isFinal : restarts !== null);
+  const isLengthOpen =
+    open.includes('epochs') && (isLong ? linear !== undefined && !linear.isFinal : restarts !== null);
   return {
     ...recipe,
     batch,
@@ -257,7 +259,7 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
     learningRate: recipe.learningRate * rateShare,
     headLearningRate: recipe.headLearningRate * rateShare,
     restarts,
-    federation: { rounds, aggregation, steps: { ...stages, fitted: [], isLengthOpen } },
+    federation: { ...synchronous, steps: { ...stages, fitted: [], isLengthOpen } },
   };
 }
 
@@ -267,19 +269,18 @@ const supposedRows = 1000;
 function proposalFor(recipe: Recipe, asked: FederationOptions, { model, data }: Inputs): Proposal {
   const { line, aggregation, expectedRows = supposedRows } = asked;
   const { frozenLayers, federation } = recipe;
-  const rounds = federation?.rounds ?? 1;
+  const { rounds, steps, linear } = expectDefined(federation, 'federation');
   const plan = expectDefined(
     steppingOf(recipe, () => recipe.learningRate),
     'plan of the steps',
   );
-  const { head, linear } = federation?.steps ?? {};
   // The linear stage takes the first round and replaces the head-only steps. The estimate assumes that it fits well.
   const tuning = linear ? Math.max(1, rounds - 1) : rounds;
   const settings = { ...plan, ...linear, mode: 'synchronous' } as const;
   const known = { ...planTuning(settings, linear && data ? { counts: data } : null), rounds: tuning };
   return proposeTogether({
     labelCounts: data && data.hospitals.map(({ labelCounts }) => labelCounts),
-    steps: (linear ? 0 : (head?.steps ?? 0)) + tuning * plan.lengthFor(data?.rows ?? expectedRows, known).steps,
+    steps: (linear ? 0 : (steps?.head?.steps ?? 0)) + tuning * plan.lengthFor(data?.rows ?? expectedRows, known).steps,
     isSecure: isSecure(aggregation),
     adapterBytes: model.adapterBytes(frozenLayers),
     megabitsPerSecond: line,

@@ -17,7 +17,7 @@ export type TrainerNumbers = TrainingNumbers & {
 
 /** Returns the share of steps in which the learning rates rise. Training in rounds has no warm-up by default. */
 export function warmupOf({ warmup, federation, split }: Recipe): number {
-  return warmup ?? (federation === null || federation.steps !== null || split?.linear ? warmupFraction : 0);
+  return warmup ?? (federation === null || federation.mode === 'steps' || split?.linear ? warmupFraction : 0);
 }
 
 /** Returns the hyperparameters that `trainerOptions` needs, with the default warm-up filled in. */
@@ -26,16 +26,15 @@ export const trainerNumbers = (recipe: Recipe): TrainerNumbers => ({ ...recipe, 
 /** Returns the coordinator's plan for synchronous training, or null for training in rounds. */
 export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
   const { task, batch, weightDecay, restarts, dpSgd, federation } = recipe;
-  if (!federation?.steps) return null;
-  const { rounds, aggregation, steps } = federation;
+  if (federation?.mode !== 'steps') return null;
+  const { rounds, aggregation, steps, linear } = federation;
   return {
     ...steppingPlan({
       task,
       rounds,
       passes: passesOf(recipe),
       batch,
-      open:
-        steps.linear && steps.isLengthOpen && recipe.headFirst?.canExtend ? ['epochs', ...steps.fitted] : steps.fitted,
+      open: linear && steps.isLengthOpen && recipe.headFirst?.canExtend ? ['epochs', ...steps.fitted] : steps.fitted,
       usesSecureAggregation: isSecure(aggregation),
       noisySteps: dpSgd?.steps,
       warmup: warmupOf(recipe),

@@ -54,6 +54,6 @@ export function splitWithLinearStage(given: Recipe, options: RecipeOptions, data
     epochs,
     split: { ...split, linear },
     restarts: null,
-    federation: { rounds, aggregation, steps: null },
+    federation: { mode: 'split', rounds, aggregation, linear },
   };
 }

@@ -4,15 +4,14 @@
 import { readingOf } from '../../common/options/reading.ts';
 import { planOptions } from '../../common/options/recorded.ts';
 import type { RunPlan, TrainingNumber } from '../../common/schemas/results/run-events.ts';
-import type { StudyTerms } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type DecodedTerms, type TrainingTerms } from '../../common/schemas/study/decode-terms.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { minRowsPerHospital } from '../training/federated/stepping-plan.ts';
 import { tensorRates } from '../training/optimizer/tensor-rates.ts';
 import { maxGradientNorm } from '../training/scale-to-dataset.ts';
 import { expectDefined } from '../../common/base/expect.ts';
-import { passesOf, statedSettings, type Recipe, type SharedOptions } from './recipe.ts';
+import { passesOf, statedSettings, type FederationRecipe, type Recipe, type SharedOptions } from './recipe.ts';
 import { warmupOf } from './schedule.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
 
 /** Returns the `training` section of plan.json. */
 export function plannedTraining(recipe: Recipe): RunPlan['training'] {
@@ -35,15 +34,14 @@ export function plannedTraining(recipe: Recipe): RunPlan['training'] {
 
 /** Returns the recipe's part of the `federation` section of plan.json. */
 export function plannedFederation({ federation, split }: Recipe) {
-  const { rounds, aggregation, steps } = expectDefined(federation, 'federation');
-  const linear = federation && linearStageIn(federation);
+  const { mode, rounds, aggregation, steps, linear } = expectDefined(federation, 'federation');
   return {
     rounds,
     aggregation,
     ...(steps && { together: 'steps' as const }),
     ...(steps?.head && { headSteps: steps.head }),
     ...(steps?.minOtherRows && { minOtherRows: steps.minOtherRows }),
-    ...(linear && { linear }),
+    ...(mode !== 'split' && linear && { linear }),
     ...(split && { split }),
   };
 }
@@ -64,15 +62,16 @@ export function withResolved<Options extends SharedOptions>(options: Options, re
   };
 }
 
+function federationOfRun(planned: NonNullable<RunPlan['federation']>, isLengthOpen: boolean): FederationRecipe {
+  const { rounds, aggregation, together, split, linear, headSteps = null, minOtherRows } = planned;
+  if (split) return { mode: 'split', rounds, aggregation, linear: split.linear };
+  if (together !== 'steps') return { mode: 'rounds', rounds, aggregation, linear };
+  const steps = { fitted: [], isLengthOpen, head: headSteps, ...(minOtherRows && { minOtherRows }) };
+  return { mode: 'steps', rounds, aggregation, linear, steps };
+}
+
 /** Returns the recipe that a run began with, whichever release began it. @param options The run's stored options. */
 export function recipeOfRun({ data, training, privacy, federation }: RunPlan, options: SharedOptions): Recipe {
-  const steps = {
-    fitted: [],
-    isLengthOpen: training.isLengthOpen === true,
-    head: federation?.headSteps ?? null,
-    linear: federation?.linear ?? null,
-    ...(federation?.minOtherRows && { minOtherRows: federation.minOtherRows }),
-  };
   return {
     ...statedSettings(options),
     labels: data.labels,
@@ -83,21 +82,14 @@ export function recipeOfRun({ data, training, privacy, federation }: RunPlan, op
     headFirst: training.headFirst ?? null,
     frozenLayers: training.cut ?? 0,
     restarts: training.restarts ?? null,
-    federation: federation && {
-      rounds: federation.rounds,
-      aggregation: federation.aggregation,
-      steps: federation.together === 'steps' ? steps : null,
-      ...(federation.together !== 'steps' && federation.linear && { linear: federation.linear }),
-    },
+    federation: federation && federationOfRun(federation, training.isLengthOpen === true),
   };
 }
 
-type RecipeTerms = Pick<StudyTerms, 'recipe' | 'rounds' | 'aggregation' | 'steps' | 'linear'>;
-
 /** Returns the recipe's part of study.json. The server has no model, so the terms list the learning rate of each tensor. */
-export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): RecipeTerms {
+export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): TrainingTerms {
   const { frozenLayers, headFirst, restarts, federation, ...settings } = recipe;
-  const { rounds, aggregation, steps, linear } = expectDefined(federation, 'federation');
+  const { mode, rounds, aggregation, steps, linear } = expectDefined(federation, 'federation');
   const passes = passesOf(recipe);
   const terms = {
     rounds,
@@ -109,7 +101,8 @@ export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): Reci
       ...(headFirst && recipe.split && !recipe.privacy && { headFirst: true as const }),
     },
   };
-  if (steps === null) return { ...terms, ...(linear && { linear }) };
+  if (mode === 'split') return terms;
+  if (mode === 'rounds') return { ...terms, ...(linear && { linear }) };
   const rateOf = tensorRates(definition, recipe);
   const rates = definition.layout.entries.map(({ name }) => [name, rateOf(name)] as const);
   // study.json has no field for a training length that depends on the loss. It is recorded by listing `epochs` among the hyperparameters
@@ -124,36 +117,34 @@ export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): Reci
       fitted: [...length, ...steps.fitted],
       ...(restarts !== null && { restarts }),
       ...(steps.head && { head: steps.head }),
-      ...(steps.linear && { linear: steps.linear }),
+      ...(linear && { linear }),
       rates: Object.fromEntries(rates.filter(([, rate]) => rate !== recipe.learningRate)),
     },
   };
 }
 
+function federationOfTerms(terms: DecodedTerms<TrainingTerms>): FederationRecipe {
+  const { mode, rounds, aggregation, linear, fitted } = terms;
+  if (mode === 'split') return { mode, rounds, aggregation, linear };
+  if (mode === 'rounds') return { mode, rounds, aggregation, linear };
+  const { head = null, minOtherRows } = terms.steps;
+  const steps = { fitted, isLengthOpen: fitted.includes('epochs'), head, ...(minOtherRows && { minOtherRows }) };
+  return { mode, rounds, aggregation, linear, steps };
+}
+
 /** Returns the recipe of a study, whichever release created it. */
-export function recipeOfTerms({ recipe, rounds, aggregation, steps, linear }: RecipeTerms): Recipe {
-  const { from: _from, describedLabels: _described, keptLayers = 0, headFirst, ...settings } = recipe;
-  const { words = false, revision } = steps?.linear ?? linear ?? {};
+export function recipeOfTerms(stored: TrainingTerms): Recipe {
+  const terms = decodeTerms(stored);
+  const { mode, linear } = terms;
+  const { from: _from, describedLabels: _described, keptLayers: _kept, headFirst: _first, ...settings } = terms.recipe;
+  const { words = false, revision } = (mode !== 'split' && linear) || {};
   return {
     ...settings,
-    ...(steps && { epochs: steps.passes / rounds }),
-    ...(recipe.split?.linear && { epochs: recipe.split.linear.epochs }),
-    frozenLayers: keptLayers,
-    headFirst: headFirst || steps?.head || linear ? { words, ...(revision && { revision }) } : null,
-    restarts: steps?.restarts ?? null,
-    federation: {
-      rounds,
-      aggregation,
-      ...(linear && { linear }),
-      steps: steps
-        ? {
-            fitted: steps.fitted,
-            isLengthOpen: steps.fitted.includes('epochs'),
-            head: steps.head ?? null,
-            linear: steps.linear ?? null,
-            ...(steps.minOtherRows && { minOtherRows: steps.minOtherRows }),
-          }
-        : null,
-    },
+    ...(mode === 'steps' && { epochs: terms.totalEpochs / terms.rounds }),
+    ...(mode === 'split' && linear && { epochs: linear.epochs }),
+    frozenLayers: terms.frozenLayers,
+    headFirst: terms.fitsHeadFirst ? { words, ...(revision && { revision }) } : null,
+    restarts: terms.restarts || null,
+    federation: federationOfTerms(terms),
   };
 }

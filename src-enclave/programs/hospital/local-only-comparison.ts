@@ -13,7 +13,7 @@ import { asTrained, type Decision } from '../../common/schemas/results/decision.
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import { linearForm, isReadWhole } from '../../common/options/reading.ts';
-import type { InvitationBody } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
 import { localTuning, recipeInStudy } from '../../federation/local/local-only.ts';
 import { openAdapter } from '../../workflows/runs/open-adapter.ts';
 import { evaluationBatch, judgeModel, type Judgement } from '../../ml/training/evaluation/evaluation.ts';
@@ -52,10 +52,10 @@ async function* trainAndEvaluateLocalOnly(
     );
     return runRound({ round: 1, adapter: splitParameters(layout, start), options, spent: null }, signal);
   });
-  const { terms } = invitation;
+  const terms = decodeTerms(invitation.terms);
   const settings: TuningSettings = {
     mode: 'local-only',
-    revision: terms.steps?.linear ? terms.steps.linear.revision : revisionFor(model.evaluator.labels),
+    revision: terms.mode === 'steps' && terms.linear ? terms.linear.revision : revisionFor(model.evaluator.labels),
     tuningFactor: tuningFactor({ ...terms.recipe, model: terms.model.name }),
   };
   const initial = await model.initial();
@@ -143,7 +143,7 @@ export async function compareWithLocalOnly(
           'option-invalid',
           'This hospital only validates the model, so it has no local-only model to compare.',
         );
-      if (terms.recipe.split?.keepsModel === true)
+      if (decodeTerms(terms).keepsModel)
         throw new Failure(
           'option-invalid',
           'The model of this study stays on the server, so it cannot be compared with a local-only model.',
@@ -158,6 +158,7 @@ export async function compareWithLocalOnly(
       const { test, labels } = model;
       if (test.length === 0)
         throw new Failure('data-empty', 'This hospital has no test set, so the models cannot be compared.');
+      const { privacy } = decodeTerms(terms);
       const adapter = adapterFolderIn(folder.path, terms.isSimulated);
       const alone = await evaluateLocalOnly(opened, { emit, signal });
       // Release the first engine, because two at once would need twice the memory.
@@ -173,7 +174,7 @@ export async function compareWithLocalOnly(
         kind: 'compared',
         together: withoutDetails(together.metrics),
         alone: { ...withPositiveLabel(withoutDetails(alone.metrics), together.metrics.finding?.label), ...beside },
-        ...(terms.recipe.privacy === undefined ? {} : { hiding: terms.recipe.privacy }),
+        ...(privacy && { hiding: privacy }),
       };
       const atMs = Date.now();
       await folder.append(compared, atMs);

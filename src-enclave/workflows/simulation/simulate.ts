@@ -106,9 +106,10 @@ class Simulation {
   async *federated(runRounds: RunRounds): AsyncGenerator<RunEvent, Trained, void> {
     const { prepared, state } = this.#context;
     const { layout } = prepared.definition;
+    const { federation } = prepared.recipe;
     // Hospitals that fit a head together use the run's engine to compute the frozen model's outputs for their texts.
     if (
-      (prepared.plan.federation?.headSteps ?? prepared.recipe.federation?.linear) !== undefined &&
+      (federation?.mode === 'rounds' ? federation.linear : federation?.steps?.head) &&
       (state.shared?.round ?? 0) === 0
     )
       yield* readOnce(this.#context, Object.values(prepared.texts).flat());
@@ -193,7 +194,7 @@ export async function* simulate(
     yield* context.start(warnings);
     const finished = await context.finishedResult();
     if (finished) return yield finished;
-    const isLinearOnly = ready.recipe.federation?.steps?.linear?.isFinal;
+    const isLinearOnly = ready.recipe.federation?.mode === 'steps' && ready.recipe.federation.linear?.isFinal;
     if (ready.proposal !== null)
       yield* context.emit({
         kind: 'status',

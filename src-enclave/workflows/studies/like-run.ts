@@ -25,7 +25,6 @@ import { passesOf, type Recipe, type SharedOptions } from '../../ml/recipe/recip
 import { recipeOfRun, recipeOfTerms } from '../../ml/recipe/stored.ts';
 import { openNamedModel } from '../runs/run-model.ts';
 import { clinicalModel, defaultModel } from '../../common/options/built-in-models.ts';
-import { linearStageIn } from '../../common/wire/linear-sums.ts';
 
 /** A flag whose value is `undefined` cancels the run's value. The app's form uses this for a field that was cleared. */
 type Flags = Readonly<Record<string, unknown>>;
@@ -165,7 +164,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
   }
 }
 
-const isSynchronous = ({ federation }: Recipe): boolean => federation === null || federation.steps !== null;
+const isSynchronous = ({ federation }: Recipe): boolean => federation === null || federation.mode === 'steps';
 
 const isLengthOpen = ({ federation, headFirst, split }: Recipe): boolean =>
   split?.linear?.fitted.includes('epochs') ??
@@ -198,8 +197,8 @@ export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: Fe
   };
 }
 
-const countsWords = ({ federation, headFirst, split }: Recipe): boolean =>
-  (federation === null ? headFirst : (split?.linear ?? linearStageIn(federation)))?.words === true;
+const countsWords = ({ federation, headFirst }: Recipe): boolean =>
+  (federation === null ? headFirst : federation.linear)?.words === true;
 
 /** Groups the settings of a recipe by topic. A field that is not named here is compared as `other`. */
 function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
@@ -220,7 +219,11 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
     mode: [federation === null, isSynchronous(recipe), split && { ...split, linear: split.linear !== undefined }],
     privacy: [privacy, dpSgd],
     batch: [batch, hasSmallerBatches, fitted.includes('batch')],
-    passes: [passesOf(recipe), !privacy && isLengthOpen(recipe), federation?.steps?.linear?.isFinal],
+    passes: [
+      passesOf(recipe),
+      !privacy && isLengthOpen(recipe),
+      federation?.mode === 'steps' && !!federation.linear?.isFinal,
+    ],
     learningRates: [learningRate, headLearningRate, fitted.includes('learningRate')],
     headFirst: headFirst !== null && !privacy && (isSynchronous(recipe) || (split ?? federation?.linear) !== undefined),
     restarts: restarts ?? 0,

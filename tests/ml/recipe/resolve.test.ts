@@ -71,7 +71,7 @@ it('leaves the numbers open if the rows are unknown, and the server then fits th
 
 it('chooses rounds on a slow connection, unless the user chose steps', () => {
   const slow = resolve(dataOf([500, 500]), { line: 0.01 });
-  expect([slow.recipe.federation?.steps, slow.proposal?.reason]).toEqual([null, 'slow-line']);
+  expect([slow.recipe.federation?.mode, slow.proposal?.reason]).toEqual(['rounds', 'slow-line']);
   const chosen = resolve(dataOf([500, 500]), { line: 0.01, together: 'steps' });
   expect([chosen.recipe.federation?.steps?.head, chosen.proposal]).toEqual([headSteps, null]);
 });
@@ -100,14 +100,14 @@ describe('the linear stage', () => {
     resolve(null, { together: 'steps', ...federation }, flags).recipe.federation;
 
   it('counts words by default, and is followed by steps', () => {
-    expect(stageOf({})).toMatchObject({ rounds: 3, steps: { linear: { words: true } } });
-    expect(stageOf({})?.steps?.linear?.isFinal).toBeUndefined();
-    expect(stageOf({}, { words: false })?.steps?.linear?.words).toBe(false);
+    expect(stageOf({})).toMatchObject({ rounds: 3, mode: 'steps', linear: { words: true } });
+    expect(stageOf({})?.linear).not.toHaveProperty('isFinal');
+    expect(stageOf({}, { words: false })?.linear?.words).toBe(false);
   });
 
   it('is the whole study if only the head is trained, unless the user asks for passes', () => {
-    expect(stageOf({}, { adapter: 'head' })).toMatchObject({ rounds: 1, steps: { linear: { isFinal: true } } });
-    expect(stageOf({}, { adapter: 'head', epochs: '2' })?.steps?.linear?.isFinal).toBeUndefined();
+    expect(stageOf({}, { adapter: 'head' })).toMatchObject({ rounds: 1, linear: { isFinal: true } });
+    expect(stageOf({}, { adapter: 'head', epochs: '2' })?.linear).not.toHaveProperty('isFinal');
   });
 
   it('is not counted among the estimated steps, which include the epochs over key passages', () => {
@@ -120,12 +120,12 @@ describe('the linear stage', () => {
   it('uses all rows of 500,000 letters', () => {
     const letters = { ...dataOf([250_000, 250_000], true), windows: 1e7 };
     expect(resolve(letters, null).recipe.headFirst).toEqual(resolve(dataOf([500], true), null).recipe.headFirst);
-    expect(resolve(letters, { together: 'steps' }).recipe.federation?.steps?.linear?.usesAllRows).toBe(true);
+    expect(resolve(letters, { together: 'steps' }).recipe.federation?.linear?.usesAllRows).toBe(true);
     expect(resolve(letters, { together: 'rounds' }).recipe.federation?.linear?.usesAllRows).toBe(true);
   });
 
   it('is left out with differential privacy or a chosen learning rate', () => {
     const others = [stageOf({}, { epsilon: '3' }), stageOf({}, { learningRate: '0.01' })];
-    expect(others.map((federation) => federation?.steps?.linear)).toEqual([null, null]);
+    expect(others.map((federation) => federation?.linear)).toEqual([undefined, undefined]);
   });
 });

@@ -82,7 +82,7 @@ it.each(['long.csv', 'short.csv'])('the three commands have the same recipe for 
   expect(training(simulated)).toEqual(training(trained));
   expect(training(study.recipe)).toEqual(training(trained));
   expect(study.recipe.federation?.steps?.head).toEqual(simulated.federation?.steps?.head);
-  expect(study.recipe.federation?.steps?.linear).toEqual(expectDefined(simulated.federation?.steps?.linear, 'stage'));
+  expect(study.recipe.federation?.linear).toEqual(expectDefined(simulated.federation?.linear, 'stage'));
 });
 
 it.each([
@@ -103,7 +103,7 @@ it.each([
         'plan',
       ).lengthFor(rows, known);
       const rates = { learningRate: rateShare * one.learningRate, headLearningRate: rateShare * one.headLearningRate };
-      return { ...training(one), ...length, ...rates, hasSmallerBatches: null, linear: one.federation?.steps?.linear };
+      return { ...training(one), ...length, ...rates, hasSmallerBatches: null, linear: one.federation?.linear };
     });
     expect(own).toEqual(expected);
     expect(own?.passes).toBe(passes);

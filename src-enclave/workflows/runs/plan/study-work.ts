@@ -4,10 +4,8 @@
 import { sumBy, sumOf } from '../../../common/base/sums.ts';
 import { linearForm } from '../../../common/options/reading.ts';
 import { usualAnswers } from '../../../common/schemas/results/generation-metrics.ts';
-import type { StudyTerms } from '../../../common/schemas/study/study.ts';
+import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import { specOf, supports, isGenerative } from '../../../common/schemas/tasks/index.ts';
-import { isSecure } from '../../../common/wire/aggregation-rule.ts';
-import { linearStageIn } from '../../../common/wire/linear-sums.ts';
 import { steppingOf } from '../../../ml/recipe/schedule.ts';
 import { recipeOfTerms } from '../../../ml/recipe/stored.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
@@ -63,19 +61,19 @@ function readingOf({ recipe: { task, maxTokens, window, extractor, form } }: Stu
 }
 
 function courseOf(terms: StudyTerms, { rows, allRows }: HospitalSize, tuning: TuningPlan) {
-  const { recipe, rounds, steps } = terms;
+  const { recipe, rounds, linear, isLinearOnly, isSecure, totalEpochs } = decodeTerms(terms);
   const plan = steppingOf(recipeOfTerms(terms), () => recipe.learningRate);
-  if (steps?.linear?.isFinal) return { epochs: 0, steps: 0, batch: 1 };
+  if (isLinearOnly) return { epochs: 0, steps: 0, batch: 1 };
   if (recipe.dpSgd) {
     const { steps: count, sampleRate } = recipe.dpSgd;
     return { epochs: count * sampleRate, steps: plan ? count : 0, batch: Math.min(recipe.batch, rows * sampleRate) };
   }
-  if (plan === null) return { epochs: rounds * recipe.epochs, steps: 0, batch: batchInStudy(terms, rows) };
-  const tuningRounds = steps?.linear ? Math.max(1, rounds - 1) : rounds;
+  if (plan === null) return { epochs: totalEpochs, steps: 0, batch: batchInStudy(terms, rows) };
+  const tuningRounds = linear ? Math.max(1, rounds - 1) : rounds;
   const length = plan.lengthFor(allRows, { ...tuning, rounds: tuningRounds });
   const share = (length.batch * rows) / allRows;
   // Without secure aggregation, a hospital whose share is below the smallest batch skips steps.
-  const batch = isSecure(terms.aggregation) ? share : Math.max(plan.leastRows, share);
+  const batch = isSecure ? share : Math.max(plan.leastRows, share);
   return { epochs: length.passes, steps: Math.ceil((tuningRounds * length.steps * share) / batch), batch };
 }
 
@@ -88,7 +86,9 @@ function testing({ recipe: { task, extractor } }: StudyTerms, rows: number): num
 }
 
 export function studyWork(terms: StudyTerms, size: HospitalSize, layers: number): StudyWork {
-  const [{ recipe, rounds, steps }, { rows, allRows }] = [terms, size];
+  const { mode, recipe, rounds, split, linear, fitted, frozenLayers, isSecure, privacy, keepsModel } =
+    decodeTerms(terms);
+  const { rows, allRows } = size;
   const { isPooled, isTruncated, windows, sequence } = readingOf(terms, size.tokens);
   const heldOut = heldOutShare * rows;
   const idle = {
@@ -103,30 +103,26 @@ export function studyWork(terms: StudyTerms, size: HospitalSize, layers: number)
   };
   if (linearForm(recipe)) return idle;
   if (size.validates) return { ...idle, read: testing(terms, rows) };
-  if (recipe.split) {
-    const evaluated = testing(terms, heldOut) + (recipe.privacy ? rounds : 1) * heldOut;
-    return {
-      ...idle,
-      read: ((rows + heldOut) * recipe.split.cut) / layers + (recipe.split.keepsModel ? 0 : evaluated),
-    };
+  if (mode === 'split') {
+    const evaluated = testing(terms, heldOut) + (privacy ? rounds : 1) * heldOut;
+    return { ...idle, read: ((rows + heldOut) * split.cut) / layers + (keepsModel ? 0 : evaluated) };
   }
-  const linear = linearStageIn(terms);
   const counts = { rows: allRows, windows: allRows * windows };
   const tuning = planTuning(
-    { ...linear, mode: steps ? 'synchronous' : 'rounds', usesSecureAggregation: isSecure(terms.aggregation) },
+    { ...linear, mode: mode === 'steps' ? 'synchronous' : mode, usesSecureAggregation: isSecure },
     linear ? { counts } : null,
   );
   const course = courseOf(terms, size, tuning);
   // A head is trained on cached vectors, so each text is read once.
-  if (recipe.adapter === 'head' && (recipe.privacy || course.epochs === 0))
+  if (recipe.adapter === 'head' && (privacy || course.epochs === 0))
     return { ...idle, steps: course.steps, read: rows + (rounds + 1) * heldOut };
-  const frozenShare = (recipe.keptLayers ?? 0) / layers;
+  const frozenShare = frozenLayers / layers;
   const stepWindows = tuning.readsKeyPassages ? Math.min(windows, keyWindows) : windows;
   // The local-only model of a pooled comparison is assumed to take as many epochs as the study.
   const trainings = terms.counts?.alone ? 2 : 1;
   const seen = (trainings * rows * course.epochs * (1 - frozenShare) * stepWindows) / windows;
   const validated =
-    rounds * heldOut + (steps ? 0 : rounds * Math.min(heldOut, quickCheckRows) + (linear ? heldOut : 0));
+    rounds * heldOut + (mode === 'steps' ? 0 : rounds * Math.min(heldOut, quickCheckRows) + (linear ? heldOut : 0));
   const isHeadOnly = recipe.adapter === 'head';
   return {
     ...idle,
@@ -134,8 +130,7 @@ export function studyWork(terms: StudyTerms, size: HospitalSize, layers: number)
     read: (linear ? 1 : frozenShare) * rows + (isPooled || isHeadOnly ? seen : 0) + validated + testing(terms, heldOut),
     trained: isHeadOnly ? 0 : seen * (isPooled ? slopedShare : 1),
     steps: course.steps,
-    isLengthOpen:
-      steps !== undefined && !recipe.privacy && steps.fitted.includes('epochs') && !isGenerative(recipe.task),
+    isLengthOpen: !privacy && fitted.includes('epochs') && !isGenerative(recipe.task),
   };
 }
 
