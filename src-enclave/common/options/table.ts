@@ -200,13 +200,13 @@ export const computeOptions = {
   engine: choice(
     '<name>',
     ['auto', 'onnx', 'tfjs', 'gpu'],
-    'compute backend: onnx, tfjs, gpu, or auto to choose a correct and fast one by self-test',
+    'compute backend: onnx, tfjs, gpu, or auto to use a GPU that is set up, or else the CPU',
     { default: 'auto' },
   ),
   arithmetic: choice(
     '<kind>',
     ['auto', 'float32', 'int8', 'int16'],
-    'precision of the frozen layers’ matrix products: float32, int16, int8 (less precise), or auto to choose by self-test',
+    'precision of the frozen layers’ matrix products: float32, int16, int8 (less precise), or auto to choose by CPU and model',
     { default: 'auto' },
   ),
 };

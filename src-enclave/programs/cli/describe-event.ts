@@ -185,6 +185,8 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
   if (isReadWhole(data)) lines.push('         no text is truncated');
   if (plan.arithmetic)
     lines.push(`Compute  frozen layers in ${integerBits[plan.arithmetic]}-bit integers, the rest in float32`);
+  if (plan.arithmetic === 'int8')
+    lines.push(`         the model is calibrated and tested in ${plan.inferenceArithmetic ?? 'int8'}`);
   if (plan.shielding !== undefined)
     lines.push(
       `Shield   frozen layers run on an accelerator, on values hidden by one-time pads; pads are prepared by ${plan.shielding === 'book' ? 'this process' : 'a second accelerator, which must not collude with the first'}`,

@@ -22,7 +22,12 @@ import { decodeTerms, type InvitationBody } from '../../common/schemas/study/stu
 import { openResponseJournal, type ResponseJournal } from './response-journal.ts';
 import type { SeenEvidence } from './server-check.ts';
 import { gpuProviderSchema, type GpuProvider } from '../../ml/engine/gpu-probe-result.ts';
-import { arithmeticSchema, type Arithmetic } from '../../common/schemas/results/run-events.ts';
+import {
+  arithmeticSchema,
+  preciseArithmeticSchema,
+  type Arithmetic,
+  type PreciseArithmetic,
+} from '../../common/schemas/results/run-events.ts';
 import { type HospitalEvent, type TimedEvent } from '../../common/schemas/study/hospital-events.ts';
 import { eventsOfFolder, studyEventsFile } from '../../security/storage/study-events.ts';
 
@@ -198,6 +203,17 @@ export class HospitalFolder {
     return await this.#kept('arithmetic.json', z.union([arithmeticSchema, gpuProviderSchema]), async () =>
       this.#isNew ? await choose() : 'float32',
     );
+  }
+
+  /**
+   * Returns the arithmetic that accompanies int8 for everything except gradients. A study that began here without one continues in int8
+   * throughout, because its linear stage must see the same vectors again.
+   */
+  async inferenceArithmetic(
+    choose: () => Promise<PreciseArithmetic | undefined>,
+  ): Promise<PreciseArithmetic | undefined> {
+    const create = async () => (this.#isNew ? ((await choose()) ?? null) : null);
+    return (await this.#kept('inference-arithmetic.json', preciseArithmeticSchema.nullable(), create)) ?? undefined;
   }
 
   /** Returns how redacted identifiers are written in the texts of a file. The style is fixed when the study starts here. */

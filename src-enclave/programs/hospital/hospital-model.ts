@@ -97,7 +97,10 @@ async function rowsOf(
 }
 
 /** Where models are stored on this computer, and which engine runs them. */
-type ModelPlace = Pick<HospitalJob, 'storeRoot' | 'weights' | 'threads' | 'engine' | 'arithmetic' | 'accelerators'> & {
+type ModelPlace = Pick<
+  HospitalJob,
+  'storeRoot' | 'weights' | 'threads' | 'engine' | 'arithmetic' | 'inferenceArithmetic' | 'accelerators'
+> & {
   /** If given, the parent process computes instead of an engine in this process. */
   readonly lender?: AskLender;
 };
@@ -105,14 +108,22 @@ type ModelPlace = Pick<HospitalJob, 'storeRoot' | 'weights' | 'threads' | 'engin
 /** Returns a factory for the executor to use. The accelerator code is loaded only if there are accelerators. */
 async function executorsOf(
   weights: WeightSource,
-  { storeRoot, threads, engine, arithmetic = 'float32', accelerators, lender }: Omit<ModelPlace, 'weights'>,
+  {
+    storeRoot,
+    threads,
+    engine,
+    arithmetic = 'float32',
+    inferenceArithmetic,
+    accelerators,
+    lender,
+  }: Omit<ModelPlace, 'weights'>,
 ): Promise<() => Executor> {
   if (lender !== undefined) return () => new RemoteExecutor(lender);
   if (accelerators !== undefined) {
     const { createShieldedExecutor } = await import('../../workflows/runs/compute/shielded-engine.ts');
     return () => createShieldedExecutor(weights, { threads, addresses: accelerators });
   }
-  const computing = await resolveComputing({ storeRoot, engine: engine ?? 'auto', arithmetic });
+  const computing = await resolveComputing({ storeRoot, engine: engine ?? 'auto', arithmetic, inferenceArithmetic });
   return () => createExecutor(computing, weights, threads);
 }
 

@@ -96,14 +96,14 @@ export async function evaluateLocalOnly(
  * @param decided Turns the adapter's saved thresholds into the ones to use.
  */
 export async function evaluateSavedAdapter(
-  { storeRoot, weights, threads, engine, arithmetic = 'float32' }: HospitalJob,
+  { storeRoot, weights, threads, engine, arithmetic = 'float32', inferenceArithmetic }: HospitalJob,
   { adapter, model, test }: { readonly adapter: string; readonly model: string; readonly test: HospitalModel },
   signal: AbortSignal,
   decided: (saved: Decision | null) => Decision | null,
 ): Promise<Judgement> {
   const { checkpoint, definition, parameters, decision } = await openAdapter({ adapter, model, weights, storeRoot });
   try {
-    const computing = await resolveComputing({ storeRoot, engine: engine ?? 'auto', arithmetic });
+    const computing = await resolveComputing({ storeRoot, engine: engine ?? 'auto', arithmetic, inferenceArithmetic });
     const executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
     try {
       const session = new ModelSession(definition, executor);

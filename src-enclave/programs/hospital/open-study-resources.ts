@@ -11,7 +11,7 @@ import { arithmeticSchema, type Arithmetic } from '../../common/schemas/results/
 import type { InvitationBody } from '../../common/schemas/study/study.ts';
 import { expectRegistered } from '../../data/registry/permission.ts';
 import { gpuProviderSchema, knownGpu } from '../../ml/engine/gpu-probe-result.ts';
-import { chooseArithmetic } from '../../workflows/runs/compute/model-computing.ts';
+import { chooseArithmetic, chooseInferenceArithmetic } from '../../workflows/runs/compute/model-computing.ts';
 import { openNamedModel } from '../../workflows/runs/run-model.ts';
 import { areVoided, hiddenStatesFolder, removeParts } from '../../security/storage/sent-states.ts';
 import type { DataQuestions } from './data-questions.ts';
@@ -21,6 +21,8 @@ import { keepJoined } from '../../workflows/runs/study-job.ts';
 import { KeptRows } from './persistent-split.ts';
 import { ownPrivacyIn } from './hospital-privacy-setting.ts';
 import { effectivePrivacy } from './hospital-site.ts';
+import type { ComputingChoice } from '../../ml/engine/choose-engine.ts';
+import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 
 export type Opened = {
   readonly invitation: InvitationBody;
@@ -42,10 +44,14 @@ export const adapterFolderIn = (folder: string, isSimulated: boolean): string =>
 
 type Computer = Pick<HospitalJob, 'storeRoot' | 'weights' | 'threads' | 'engine' | 'arithmetic' | 'accelerators'>;
 
-async function arithmeticFor(model: string, { storeRoot, weights }: Computer): Promise<Arithmetic> {
+async function chooseFor<Choice>(
+  model: string,
+  { storeRoot, weights }: Computer,
+  choose: (checkpoint: Checkpoint, choice: Pick<ComputingChoice, 'storeRoot' | 'engine'>) => Promise<Choice>,
+): Promise<Choice> {
   const checkpoint = await openNamedModel(storeRoot, model, weights);
   try {
-    return await chooseArithmetic(checkpoint, { storeRoot });
+    return await choose(checkpoint, { storeRoot, engine: 'auto' });
   } finally {
     checkpoint.close();
   }
@@ -65,7 +71,7 @@ export async function computingIn(
   const isOther = job.engine !== undefined && job.engine !== 'onnx';
   const kept = await folder.arithmetic(async () => {
     if (isOther) return 'float32';
-    return (isOpen ? await knownGpu(job.storeRoot) : null) ?? (await arithmeticFor(model, job));
+    return (isOpen ? await knownGpu(job.storeRoot) : null) ?? (await chooseFor(model, job, chooseArithmetic));
   });
   const engine = gpuProviderSchema.safeParse(kept).data;
   if (engine === undefined && !isOther) return { arithmetic: arithmeticSchema.parse(kept) };
@@ -113,7 +119,13 @@ export async function whileOpen(
       ...(job.data.rows === null && (await folder.splitsByHash(hasNoise)) && { splitsByHash: true }),
     };
     await expect(invitation, folder);
-    const computing = await computingIn(folder, job, terms.model.name);
+    const chosen = await computingIn(folder, job, terms.model.name);
+    // A lender has made this choice itself.
+    const inferenceArithmetic =
+      chosen.arithmetic === 'int8' && lender === undefined
+        ? await folder.inferenceArithmetic(() => chooseFor(terms.model.name, job, chooseInferenceArithmetic))
+        : undefined;
+    const computing = { ...chosen, inferenceArithmetic };
     // No split needs to be remembered without a data file, or for virtual hospitals, whose rows come from one file that does not change.
     const kept = job.data.data === null || job.data.rows !== null ? null : await KeptRows.open(job.folder);
     const model = await openHospitalModel(

@@ -4,7 +4,6 @@
 import { bufferBytes } from '../../common/base/memory.ts';
 import { withInt4Weights, withInt8Weights } from '../../ml/model/checkpoint.ts';
 import type { ModelConfig } from '../../ml/model/config.ts';
-import { weightBytes } from '../../ml/model/weights/weight-bytes.ts';
 import { choicesOfHospital } from '../../common/options/combinations/choices.ts';
 import { refusalsOf } from '../../common/options/combinations/refusals.ts';
 import { linearForm } from '../../common/options/reading.ts';
@@ -17,7 +16,7 @@ import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schema
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { studyTraffic, type Traffic } from '../../ml/recipe/study-traffic.ts';
 import { measurePace, sequenceProducts, type Computer } from '../runs/compute/measure-pace.ts';
-import { computingFor } from '../runs/compute/model-computing.ts';
+import { heldWeightBytes, trainingComputing } from '../runs/compute/model-computing.ts';
 import { shieldedFactor, stepCost } from '../runs/plan/expected-work.ts';
 import { rowSpace } from '../runs/plan/row-space.ts';
 import { activationsOf, processBytes } from '../runs/plan/study-memory.ts';
@@ -134,8 +133,8 @@ export async function estimateCost(request: Request, computer: Computer, paceOf 
   const stored = await openNamedModel(computer.storeRoot, request.terms.model.name);
   try {
     const formats = { stored, int8: withInt8Weights(stored), int4: withInt4Weights(stored) };
-    const computing = await computingFor(formats[request.weights ?? 'stored'], computer);
-    const bytesOf = (weights: WeightsChoice): number => weightBytes(formats[weights].weights, computing.arithmetic);
+    const computing = await trainingComputing(formats[request.weights ?? 'stored'], computer);
+    const bytesOf = (weights: WeightsChoice): number => heldWeightBytes(formats[weights], computing);
     return studyCost(request, {
       config: stored.config,
       arithmetic: computing.arithmetic,

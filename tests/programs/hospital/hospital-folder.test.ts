@@ -122,6 +122,18 @@ it('masks to its end in the style that it began with: padded, where the folder d
   expect([await style(), await style()]).toEqual(['padded', 'padded']);
 });
 
+it('keeps its arithmetic for inference, and chooses none for a study that began without one', async () => {
+  const path = temporaryFolder();
+  const invitation = invitationOfSomeOffice();
+  const keptInsteadOf = async (chosen: 'int16' | 'float32') => {
+    const folder = await HospitalFolder.open(path, invitation, new Date());
+    return await folder.inferenceArithmetic(async () => chosen).finally(() => folder.close());
+  };
+  expect([await keptInsteadOf('int16'), await keptInsteadOf('float32')]).toEqual(['int16', 'int16']);
+  rmSync(join(path, 'inference-arithmetic.json'));
+  expect(await keptInsteadOf('int16')).toBeUndefined();
+});
+
 it('deletes the noise key and the seeds of its masks, and still gives no second sum of a round', async () => {
   const random = createRandom(1);
   const members = membersOf(3, random);

@@ -5,7 +5,7 @@ import { isEncoder, type ModelConfig } from '../../../ml/model/config.ts';
 import type { RunEstimateRequest, TimeEstimate } from '../../../common/ipc/run-calls.ts';
 import { isGenerative, supports } from '../../../common/schemas/tasks/index.ts';
 import { paceMeter, tokenProducts, usualComputer } from '../../../workflows/runs/compute/measure-pace.ts';
-import { computingFor } from '../../../workflows/runs/compute/model-computing.ts';
+import { trainingComputing } from '../../../workflows/runs/compute/model-computing.ts';
 import { windowFor } from '../../../workflows/runs/plan/choose-reading.ts';
 import {
   expectedWork,
@@ -64,7 +64,7 @@ export function timeEstimator(surroundings: ChoiceSurroundings): (run: RunEstima
   const computer = usualComputer(surroundings.modelsFolder, surroundings.cores);
   return async (run) => {
     const checkpoint = await openNamedModel(surroundings.modelsFolder, run.choice.model);
-    const computing = await computingFor(checkpoint, computer).finally(() => checkpoint.close());
+    const computing = await trainingComputing(checkpoint, computer).finally(() => checkpoint.close());
     return timeAhead(run, checkpoint.config, await paceOf({ ...computer, ...computing }));
   };
 }

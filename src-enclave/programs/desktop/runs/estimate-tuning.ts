@@ -7,13 +7,12 @@ import { bufferBytes } from '../../../common/base/memory.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import { isEncoder, type ModelConfig } from '../../../ml/model/config.ts';
 import { createModelStore } from '../../../ml/model/store/model-store.ts';
-import { weightBytes } from '../../../ml/model/weights/weight-bytes.ts';
 import type { TuningEstimate, TuningRequest } from '../../../common/ipc/generation-calls.ts';
 import { defaultHyperparameters } from '../../../common/options/default-hyperparameters.ts';
 import { trainSchema } from '../../../common/options/run-options.ts';
 import { encoderRefusal } from '../../../common/schemas/results/unfit-model.ts';
 import { measurePace, sequenceProducts, usualComputer } from '../../../workflows/runs/compute/measure-pace.ts';
-import { computingFor } from '../../../workflows/runs/compute/model-computing.ts';
+import { heldWeightBytes, trainingComputing } from '../../../workflows/runs/compute/model-computing.ts';
 import { responseCost, stepCost } from '../../../workflows/runs/plan/expected-work.ts';
 import { askedText } from '../../../workflows/runs/predict/encode-prompt.ts';
 import { openNamedModel } from '../../../workflows/runs/run-model.ts';
@@ -83,13 +82,13 @@ export async function estimateTuning(storeRoot: string, request: TuningRequest):
   const computer = usualComputer(storeRoot, availableParallelism());
   const checkpoint = await openNamedModel(storeRoot, request.model);
   try {
-    const computing = await computingFor(checkpoint, computer);
+    const computing = await trainingComputing(checkpoint, computer);
     // The chat template adds tokens to every row, often a whole system prompt.
     const template = askedText('?', checkpoint, { task: request.task }).ids.length;
     const templated = { ...request, tokens: request.tokens.map((length) => length + template) };
     return tuningEstimate(templated, {
       config: checkpoint.config,
-      heldBytes: weightBytes(checkpoint.weights, computing.arithmetic),
+      heldBytes: heldWeightBytes(checkpoint, computing),
       pace: await measurePace({ ...computer, ...computing }),
       availableBytes: bufferBytes(),
     });

@@ -73,9 +73,16 @@ export async function quantisationError(checkpoint: Checkpoint, threads: number)
 const leavesRoomForStep = (bytes: number, memory: number): boolean =>
   bytes + Math.min(maxStepBytes, memory / 4) + programBytes <= memory;
 
-/** Training in int8 keeps a second copy of the weights for inference. */
-const fitsTwice = ({ weights }: Checkpoint, inference: PreciseArithmetic, memory: number): boolean =>
-  leavesRoomForStep(weightBytes(weights, 'int8') + weightBytes(weights, inference), memory);
+/** Returns the memory for a model's weights. Training in int8 keeps a second copy of them for inference. */
+export function heldWeightBytes(
+  { weights }: Checkpoint,
+  { arithmetic, inferenceArithmetic }: Omit<Computing, 'engine'>,
+): number {
+  return weightBytes(weights, arithmetic) + (inferenceArithmetic ? weightBytes(weights, inferenceArithmetic) : 0);
+}
+
+const fitsTwice = (checkpoint: Checkpoint, inferenceArithmetic: PreciseArithmetic, memory: number): boolean =>
+  leavesRoomForStep(heldWeightBytes(checkpoint, { arithmetic: 'int8', inferenceArithmetic }), memory);
 
 async function suitsInt8(checkpoint: Checkpoint, storeRoot: string, memory: number): Promise<boolean> {
   if (!fitsTwice(checkpoint, 'float32', memory)) return false;
