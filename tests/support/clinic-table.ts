@@ -2,6 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import type { ImportAnswers } from '../../src-enclave/common/schemas/datasets/import-steps.ts';
+import { isNhsNumber } from '../../src-enclave/data/identifiers/detectors/checksums.ts';
 import { filledLetters } from './filled-forms.ts';
 import { questionAnswers } from './steward.ts';
 
@@ -21,3 +22,6 @@ export const clinicAnswers: ImportAnswers = questionAnswers({
     recordId: 'note_id',
   },
 });
+
+/** Valid NHS numbers from the range 999, which is reserved for tests. */
+export const nhsNumbers = Array.from({ length: 400 }, (_, at) => String(9_991_002_000 + at)).filter(isNhsNumber);

@@ -31,6 +31,14 @@ const signed: ImportAnswers = {
   split: { split: { kind: 'ratio', train: 0.8, validation: 0.1, test: 0.1, seed: 1 }, duplicates: 'refuse' },
 };
 
+function withIdentifyingIds(override: NonNullable<ImportAnswers['identifiers']>['override']) {
+  const columns = signed.fields?.columns ?? {};
+  const recordId = Object.keys(columns).find((name) => columns[name] === 'person');
+  const answers = { ...signed, fields: { columns, recordId }, identifiers: decided && { ...decided, override } };
+  const recordIds = { class: 'record-number', rows: reading.rows };
+  return withData({ imports: [importView(answers, { reading: { ...reading, recordIds }, split })] });
+}
+
 const finding = (row: number): FindingsPage['findings'][number] => ({
   id: `${row}.0.41-47.0123456789ab`,
   class: 'name',
@@ -251,6 +259,12 @@ export const dataScenarios: readonly Scenario[] = [
     name: 'import-sign-off',
     place: atPage('sign-off'),
     state: () => withData({ imports: [importView(signed, { reading, split })] }),
+  },
+  { name: 'import-identifying-ids', place: atPage('identifiers'), state: () => withIdentifyingIds(null) },
+  {
+    name: 'import-sign-off-record-id',
+    place: atPage('sign-off'),
+    state: () => withIdentifyingIds({ reason: 'Registry linkage', decidedBy: 'A. Steward', confirmedBy: 'B. Steward' }),
   },
   {
     name: 'import-signed',

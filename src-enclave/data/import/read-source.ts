@@ -15,6 +15,7 @@ import {
   type Finding,
   type IdentifierClass,
 } from '../identifiers/identifier-class.ts';
+import { RecordIdCheck } from '../identifiers/record-id-check.ts';
 import { withLabels, type SecondDetector } from '../identifiers/second-detector.ts';
 import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { responseColumn } from '../readers/chat-marks.ts';
@@ -32,7 +33,7 @@ import { zerosNotes } from '../rows/label-counts.ts';
 import { readLabelSets, type LabelSource } from '../rows/label-sets.ts';
 import { DistinctCount } from './distinct-count.ts';
 import { findingsJob } from './findings-job.ts';
-import { packFindings, SealedLines, type StagedRow } from './staging.ts';
+import { packFindings, SealedLines, textOf, type StagedRow } from './staging.ts';
 import { readFilledForms, readForm } from '../forms/read-form.ts';
 import { formColumn } from '../../common/schemas/tasks/fields/index.ts';
 import { findInValues } from '../forms/form-identifiers.ts';
@@ -196,7 +197,13 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       }
     }
   }
-  const inputOf = (row: UncheckedRow) => [row.first, row.second, isGenerative(task.task) ? row.outcome : null];
+  const inputOf = (row: UncheckedRow) => [
+    row.first,
+    row.second,
+    isGenerative(task.task) ? row.outcome : null,
+    row.id ?? null,
+  ];
+  const idCheck = columns.id === null ? null : new RecordIdCheck(columns.id);
   const checked = mapInParallel(findingsJob, options.sitePatterns, { items: usableRows(), inputOf, signal });
   for await (const [row, byRules] of checked) {
     const found = [
@@ -212,12 +219,15 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       ...row,
       findings: [packFindings(found[0]), packFindings(found[1]), packFindings(found[2])],
     };
+    const texts = found.map((findings, field) => ({ text: textOf(staged, field), findings }));
+    if (row.id !== undefined) idCheck?.add(row.id, texts, byRules[3]);
     tally.add(staged, found.flat(), target.labelsIn(row.outcome));
     options.plausibility?.add(staged);
     await lines.add(JSON.stringify(staged));
   }
   return {
     ...tally.facts(summary, [...notes, ...outcomes.notes]),
+    ...(idCheck && { recordIds: idCheck.result() }),
     ...(labelValues.length > 0 && { labelValues }),
     ...(form && { form: form.form }),
     ...(form?.declared && { declaredForm: form.declared }),

@@ -52,7 +52,11 @@ export async function inspectSource(
     ...(form?.kind === 'workbook'
       ? { sheets: form.sheets, hasAlikeSheets: form.hasSimilarSheets }
       : { sheets: [], hasAlikeSheets: false }),
-    columns: stats.columns().map((column) => ({ ...column, identifier: identifiers.of(column.name) })),
+    columns: stats.columns().map((column) => ({
+      ...column,
+      identifier: identifiers.of(column.name),
+      ...(identifiers.hasIdentifyingIds(column.name) && { hasIdentifyingIds: true as const }),
+    })),
     rowsEstimate,
     rowsSampled: log.rows,
     sizeBytes: source.recordBytes,

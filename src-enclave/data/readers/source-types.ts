@@ -217,6 +217,8 @@ export type SourceReport = {
   readonly columns: readonly (SourceColumn & {
     /** The column's most frequent identifier class. Null unless at least a fifth of its values contain it. */
     readonly identifier: { readonly class: string; readonly share: number } | null;
+    /** Present if the column is named like a record ID, but its values are identifiers. */
+    readonly hasIdentifyingIds?: true;
   })[];
   /** The number of rows. It is exact for Parquet and small files, and otherwise estimated from the sample. */
   readonly rowsEstimate: number;

@@ -21,6 +21,7 @@ export function identifierReportOf(
   const decisions = answer?.decisions ?? {};
   const classes = reading.identifiers.map((entry) => ({ ...entry, decision: decisions[entry.class] ?? null }));
   const findings = classes.reduce((sum, entry) => sum + entry.findings, 0);
+  const keepsOthers = singly.keep > 0 || Boolean(reading.recordIds);
   return {
     version: identifierCheckVersion,
     texts: reading.rows,
@@ -29,21 +30,25 @@ export function identifierReportOf(
     classes,
     detectors: reading.detectors,
     singly,
+    ...(reading.recordIds !== undefined && { recordIds: reading.recordIds }),
     verdict:
-      undecided.length > 0 ? { kind: 'undecided', classes: [...undecided] } : verdictOf(classes, answer, singly, at),
+      undecided.length > 0
+        ? { kind: 'undecided', classes: [...undecided] }
+        : verdictOf(classes, answer, keepsOthers, at),
     summary: `identifiers check: ${findings} ${findings === 1 ? 'finding' : 'findings'}, version ${identifierCheckVersion}`,
   };
 }
 
+/** @param keepsOthers True if single findings or identifying record IDs are kept. */
 function verdictOf(
   classes: Report['classes'],
   answer: ImportAnswer<'identifiers'> | undefined,
-  singly: SinglyDecided,
+  keepsOthers: boolean,
   at: Date,
 ): Report['verdict'] {
   const found = classes.filter((entry) => entry.findings > 0);
   const override = answer?.override ?? null;
-  if (override !== null && (singly.keep > 0 || found.some((entry) => entry.decision === 'keep')))
+  if (override !== null && (keepsOthers || found.some((entry) => entry.decision === 'keep')))
     return { kind: 'override', ...override, confirmedAt: at.toISOString() };
   return { kind: found.length === 0 ? 'pass' : 'mask' };
 }

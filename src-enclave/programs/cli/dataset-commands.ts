@@ -3,6 +3,7 @@
 
 import { assertNever } from '../../common/base/expect.ts';
 import { coversVersion, duoTerms, splitUnitOf, type DatasetView } from '../../common/schemas/datasets/dataset.ts';
+import { idColumns } from '../../common/schemas/datasets/id-column.ts';
 import { rowsOf } from '../../data/registry/card-facts.ts';
 import { permissionFor } from '../../data/registry/permission.ts';
 import { datasetView } from '../../data/registry/dataset-view.ts';
@@ -114,11 +115,7 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
     ...describeLabelling(card),
     `Patients    ${card.statistics.people === null ? 'not reported' : formatCount(card.statistics.people)}; ${formatCount(withdrawn)} withdrawn`,
     `Source      ${card.source.fileName}, ${formatCount(card.source.rows)} rows, ${formatCount(card.source.rowErrors)} unreadable`,
-    `Columns     ${card.columns
-      .filter(({ use }) => use !== 'leave-out')
-      .map(({ name, use }) => `${name} (${use})`)
-      .join(', ')}; ${card.columns.filter(({ use }) => use === 'leave-out').length} left out`,
-    ...(card.recordId === undefined ? [] : [`Record ID   ${card.recordId}, stored encrypted apart from the rows`]),
+    ...describeColumns(card),
     `Split       ${splitWords[splitUnitOf(card.split)]}`,
     `Identifiers ${card.identifiers.summary}, ${card.identifiers.verdict.kind}`,
     ...(card.identifiers.valuesRemoved
@@ -131,6 +128,17 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
       ({ run, kind, study, firstRound, lastRound }) =>
         `Used in     ${run} (${kind}, ${study}), rounds ${firstRound ?? 'none yet'} to ${lastRound ?? 'none yet'}`,
     ),
+  ];
+}
+
+function describeColumns({ columns, recordId, identifiers: { recordIds } }: DatasetView['card']): readonly string[] {
+  const ids = idColumns(columns, recordId);
+  const used = columns.filter(({ use }) => use !== 'leave-out').map(({ name, use }) => `${name} (${use})`);
+  const leftOut = columns.filter(({ name, use }) => use === 'leave-out' && !ids.includes(name));
+  const kept = recordIds ? `; contains identifiers (${recordIds.class}) that two stewards decided to keep` : '';
+  return [
+    `Columns     ${used.join(', ')}; ${leftOut.length} left out`,
+    ...(ids.length === 0 ? [] : [`Record ID   ${ids.join(', ')}, stored encrypted and exported unredacted${kept}`]),
   ];
 }
 

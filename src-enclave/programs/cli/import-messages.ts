@@ -19,6 +19,8 @@ const hints: Partial<Record<ImportProblem['code'], string>> = {
   'sample-unread':
     'To review the sample, run cloister import interactively. If 60 texts have no missed identifier, fewer than 5% of all texts are likely to have one.',
   'sample-left': 'Review more texts, or add patterns for the missed identifiers.',
+  'record-ids-identify':
+    'In the answers file, remove "recordId" under "fields", or fill in "override" under "identifiers".',
   'permission-later': 'Add a consent record with cloister consent add.',
   'duplicates-across':
     'Set "duplicates": "one-side" under "split" in the answers file, or remove the duplicates from the source.',

@@ -53,6 +53,7 @@ export async function answerOnTerminal(
       view = await askLabelValues(view, session, prompter);
       session.say(describeReading(view));
       view = await askSpelling(view, session, prompter);
+      view = await askIdentifyingIds(view, session, prompter);
     }
     if (before.facts.split === null) session.say(describeSplit(view));
     const isToLabel = view.answers.fields?.toLabel !== undefined;
@@ -61,6 +62,18 @@ export async function answerOnTerminal(
   }
   for (const problem of view.problems) session.say([`note: ${describeProblem(problem)}`]);
   return view;
+}
+
+/** Offers to leave out a record ID that has turned out to contain identifiers. */
+async function askIdentifyingIds(view: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {
+  const found = view.facts.reading?.recordIds;
+  if (!found || view.answers.fields === undefined) return view;
+  const { recordId, ...fields } = view.answers.fields;
+  const question = `The record ID ${recordId} contains identifiers (${found.class}). Keep it? This requires a reason and a second data steward.`;
+  if (await prompter.confirm(question, false)) return view;
+  const { imports } = session.data;
+  await imports.answer(view.id, 'fields', fields, session.signal);
+  return await imports.work(view.id, session);
 }
 
 /** Hand-typed labels often differ only in case. Asks the user whether such labels are the same. */
@@ -269,7 +282,8 @@ async function askIdentifiers(view: ImportView, session: ImportSession, prompter
   }
   const review = { id, classes: Object.keys(decisions), decided: before.findings };
   const findings = await reviewFindings(review, session, prompter);
-  const isKept = [...Object.values(decisions), ...Object.values(findings)].includes('keep');
+  const isKept =
+    Boolean(facts.reading?.recordIds) || [...Object.values(decisions), ...Object.values(findings)].includes('keep');
   const override = isKept
     ? {
         reason: await prompter.input('Reason for keeping these identifiers'),

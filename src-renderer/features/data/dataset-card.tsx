@@ -1,10 +1,11 @@
 // Shows a dataset's card: how it was made, what was checked and who signed it. Label counts below ten are suppressed.
 
 import type { ReactElement } from 'react';
-import { splitUnitOf, type DatasetCard } from '../../../src-main/contract/index.ts';
+import { idColumns, splitUnitOf, type DatasetCard } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { useRecordIdSummary } from '../dataset-import/record-id-summary.ts';
 import { termKey } from '../governance/record-facts.ts';
 import { HashValue } from '../models/hash-value.tsx';
 import { LabelCountsTable } from './answers-table.tsx';
@@ -16,6 +17,7 @@ export function FactsCard({ card, withdrawn }: FactsProps): ReactElement {
   const { t, say, format } = useTexts();
   const { source, leftOut, identifiers, permittedUse } = card;
   const used = usedColumnsOf(card);
+  const idSummary = useRecordIdSummary(idColumns(card.columns, card.recordId), card.identifiers.recordIds);
   return (
     <Card title={t('data.card.facts')}>
       <KeyValues
@@ -36,7 +38,7 @@ export function FactsCard({ card, withdrawn }: FactsProps): ReactElement {
               names: format.list(used.map(({ name, use }) => `${name} (${t(`importing.fields.uses.${use}`)})`)),
             }),
           },
-          card.recordId !== undefined && { term: t('labels.columns.id'), value: card.recordId },
+          card.recordId !== undefined && { term: t('labels.columns.id'), value: idSummary },
           {
             term: t('data.detail.split'),
             value: t(`data.card.split.${splitUnitOf(card.split)}`),

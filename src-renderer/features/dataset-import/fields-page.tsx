@@ -2,6 +2,7 @@
 
 import { useState, type ReactElement } from 'react';
 import {
+  idColumns,
   canBeRecordId,
   type ColumnUse,
   type ImportAnswer,
@@ -39,7 +40,7 @@ export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, f
   const [isPreviewing, setPreviewing] = useState(false);
   const { columns, recordId } = forms.fields;
   const all = view.facts.source?.columns ?? [];
-  const { used, kept, dropped } = columnCounts(all.length, columns, recordId);
+  const { used, kept, dropped } = columnCounts(all.length, columns, idColumns(all, recordId));
   const problems = problemsOf('fields', view, forms).filter(({ isBlocking }) => isBlocking);
   const [first] = problems;
   /** True if the page offers to treat each file in a folder of letters as one person. Only the user can know whether that is so. */
@@ -149,6 +150,7 @@ type ColumnsTableProps = {
 };
 
 function ColumnsTable({ columns, rowsSampled, uses, recordId, choices, onUse }: ColumnsTableProps): ReactElement {
+  const ids = idColumns(columns, recordId);
   const { t } = useTexts();
   const holds = useHolds(rowsSampled);
   const useOf = ({ name }: Column): ColumnUse => uses[name] ?? 'leave-out';
@@ -194,7 +196,7 @@ function ColumnsTable({ columns, rowsSampled, uses, recordId, choices, onUse }: 
           priority: 4,
           cell: (column) => {
             const use = useOf(column);
-            if (column.name === recordId) return <Tag>{t('labels.id.kept')}</Tag>;
+            if (ids.includes(column.name)) return <Tag>{t('labels.id.kept')}</Tag>;
             if (use === 'leave-out') return <span className="t2">{t('importing.fields.effects.leave-out')}</span>;
             const reaches = use === 'text' || use === 'pair' || use === 'answer';
             return <Tag tone={reaches ? 'proved' : 'neutral'}>{t(`importing.fields.effects.${use}`)}</Tag>;

@@ -66,9 +66,12 @@ export function IdentifiersPage(props: PageProps): ReactElement {
   const set = (changed: Partial<ImportAnswer<'identifiers'>>): void => {
     const merged = { ...identifiers, ...changed };
     const override = merged.override ?? { reason: '', decidedBy: '', confirmedBy: '' };
-    change({ identifiers: { ...merged, override: keeps(merged) ? override : null } });
+    // An empty reason cannot be saved, so it must not stay behind if the user goes back to remove the record ID.
+    const isUntouched = Boolean(reading.recordIds) && Object.values(override).every((text) => text === '');
+    change({ identifiers: { ...merged, override: keeps(merged) && !isUntouched ? override : null } });
   };
-  const [first] = blocking;
+  // The note on the record ID is too long to repeat beside the button.
+  const first = blocking.find(({ code }) => code !== 'record-ids-identify');
   const isIncomplete = isKept && !isSigned(identifiers);
   const blockedReason =
     refused.length > 0
@@ -90,7 +93,7 @@ export function IdentifiersPage(props: PageProps): ReactElement {
       title={
         refused.length > 0
           ? t('importing.identifiers.refusedTitle')
-          : found.length === 0
+          : found.length === 0 && !isKept
             ? t('importing.identifiers.clean')
             : open.length > 0
               ? t('importing.identifiers.decide', { count: open.length, kinds: format.count(open.length) })
@@ -122,6 +125,14 @@ export function IdentifiersPage(props: PageProps): ReactElement {
           {t('importing.identifiers.blocked')}
         </Note>
       )}
+      {reading.recordIds && (
+        <Note tone="caution" action={toFields}>
+          {t('importProblems.rules.record-ids-identify', {
+            column: view.answers.fields?.recordId ?? '',
+            classes: say(`governance.classes.${reading.recordIds.class}`),
+          })}
+        </Note>
+      )}
       <ImportReading view={view} identifiers={identifiers} onChange={set} action={toFields} />
       <ReadingNotes reading={reading} />
       <div className="split identifiers">
@@ -133,7 +144,7 @@ export function IdentifiersPage(props: PageProps): ReactElement {
             onDecide={(name, decision) => set({ decisions: { ...identifiers.decisions, [name]: decision } })}
             onReview={setReviewed}
           />
-          {isKept ? <OverrideCard identifiers={identifiers} onChange={set} /> : null}
+          {isKept || identifiers.override !== null ? <OverrideCard identifiers={identifiers} onChange={set} /> : null}
         </div>
         <div className="stack loose">
           <SampleCard

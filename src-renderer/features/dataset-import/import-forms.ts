@@ -183,11 +183,11 @@ export function withLabelling(
 export function columnCounts(
   all: number,
   columns: ImportAnswer<'fields'>['columns'],
-  recordId?: string,
+  ids: readonly string[] = [],
 ): { readonly used: number; readonly kept: number; readonly dropped: number } {
   const uses = Object.values(columns);
   const used = uses.filter((use) => use === 'text' || use === 'pair' || use === 'answer').length;
-  const isOnlyId = recordId !== undefined && (columns[recordId] ?? 'leave-out') === 'leave-out';
-  const kept = Number(isOnlyId) + uses.filter((use) => use === 'person' || use === 'date' || use === 'group').length;
+  const onlyIds = ids.filter((name) => (columns[name] ?? 'leave-out') === 'leave-out');
+  const kept = onlyIds.length + uses.filter((use) => use === 'person' || use === 'date' || use === 'group').length;
   return { used, kept, dropped: all - used - kept };
 }

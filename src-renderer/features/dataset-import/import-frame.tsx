@@ -136,8 +136,9 @@ function useDetails(view: ImportView | null): (page: ImportPage) => string | und
       case 'identifiers': {
         const found = (facts.reading?.identifiers ?? []).filter(({ findings }) => findings > 0);
         const kept = found.filter((one) => answers.identifiers?.decisions[one.class] === 'keep');
+        const keptIds = facts.reading?.recordIds?.rows ?? 0;
         const count = (rows: typeof found): string =>
-          format.count(rows.reduce((sum, { findings }) => sum + findings, 0));
+          format.count(rows.reduce((sum, { findings }) => sum + findings, keptIds));
         return t('importing.details.identifiers', { found: count(found), kept: count(kept) });
       }
       case 'permission': {

@@ -1,7 +1,7 @@
 // Asks a data steward for the review and the signature that the quick start postponed.
 
 import { useState, type ReactElement } from 'react';
-import type { DatasetCard, FailureRecord, ReadSample } from '../../../src-main/contract/index.ts';
+import { idColumns, type DatasetCard, type FailureRecord, type ReadSample } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Dialog } from '../../components/dialog.tsx';
@@ -10,6 +10,7 @@ import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { useRecordIdSummary } from './record-id-summary.ts';
 import { SampleDialog } from './sample-dialog.tsx';
 import { SourceRefused } from './source-choosing.tsx';
 
@@ -33,6 +34,7 @@ export function SignOffDialog({ card, onSigned, onClose }: SignOffDialogProps): 
   const found = card.identifiers.classes
     .filter(({ findings }) => findings > 0)
     .map((kind) => `${say(`governance.classes.${kind.class}`)} (${format.count(kind.findings)})`);
+  const idSummary = useRecordIdSummary(idColumns(card.columns, card.recordId), card.identifiers.recordIds);
   const sign = async (): Promise<void> => {
     setPending(true);
     setFailure(null);
@@ -64,6 +66,11 @@ export function SignOffDialog({ card, onSigned, onClose }: SignOffDialogProps): 
       <div className="stack loose">
         <SourceRefused failure={failure} />
         <p>{found.length === 0 ? t('trial.signOff.none') : t('trial.signOff.found', { list: format.list(found) })}</p>
+        {card.recordId !== undefined && (
+          <p>
+            {t('labels.columns.id')} {idSummary}
+          </p>
+        )}
         <div className="row wrap">
           <Button icon="eye" onPress={() => setReviewing(true)}>
             {t(read === 0 ? 'importing.sample.open' : 'importing.sample.more')}

@@ -3,6 +3,7 @@
 
 import type { ReactElement } from 'react';
 import {
+  idColumns,
   isSamePerson,
   needsSecondSignature,
   type ImportAnswer,
@@ -21,8 +22,10 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { studiesOf } from '../governance/record-facts.ts';
 import { ImportFrame } from './import-frame.tsx';
+import { columnCounts } from './import-forms.ts';
 import { Draft } from './permission-page.tsx';
 import { useProblemMessages } from './problem-messages.ts';
+import { useRecordIdSummary } from './record-id-summary.ts';
 import { WorkLine } from './work-line.tsx';
 import type { PageProps } from './page-props.ts';
 
@@ -119,8 +122,12 @@ function useRecord({ view, forms, frame }: PageProps): readonly KeyValue[] {
   const { t, say, format } = useTexts();
   const records = useApp((state) => state.governanceRecords) ?? [];
   const { facts, answers } = view;
-  const uses = Object.entries(answers.fields?.columns ?? {});
-  const dropped = (facts.source?.columns.length ?? 0) - uses.length;
+  const { columns = {}, recordId } = answers.fields ?? {};
+  const all = facts.source?.columns ?? [];
+  const uses = Object.entries(columns).filter(([, use]) => use !== 'leave-out');
+  const ids = idColumns(all, recordId);
+  const idSummary = useRecordIdSummary(ids, facts.reading?.recordIds);
+  const { dropped } = columnCounts(all.length, columns, ids);
   const found = (facts.reading?.identifiers ?? []).filter(({ findings }) => findings > 0);
   const decisions = answers.identifiers?.decisions ?? {};
   const study = studiesOf(records).find(({ id }) => id === forms.permission.study);
@@ -147,6 +154,7 @@ function useRecord({ view, forms, frame }: PageProps): readonly KeyValue[] {
         dropped: format.count(dropped),
       }),
     ),
+    ...(ids.length === 0 ? [] : [{ term: t('labels.columns.id'), value: idSummary }]),
     part(
       'identifiers',
       found.length === 0

@@ -24,7 +24,7 @@ import type { Review } from './review.ts';
 
 type ExportTableDialogProps = { readonly review: Review; readonly onClose: () => void };
 
-export function ExportTableDialog({ review: { card }, onClose }: ExportTableDialogProps): ReactElement {
+export function ExportTableDialog({ review: { card, summary }, onClose }: ExportTableDialogProps): ReactElement {
   const { t, language } = useTexts();
   const [chosen, setChosen] = useState<TableExportFormat>('csv');
   const [wantsText, setWantsText] = useState(false);
@@ -87,6 +87,7 @@ export function ExportTableDialog({ review: { card }, onClose }: ExportTableDial
         >
           {t('labels.export.text')}
         </Checkbox>
+        {summary.idNote && <Note tone="caution">{messageOf(summary.idNote)}</Note>}
         <p className="t2">{t('labels.export.patientData')}</p>
         {failure && <FailureNote failure={failure} />}
       </div>

@@ -340,6 +340,9 @@ export const importing: Texts<typeof english> = {
     help: 'Prüfen Sie Ihre Angaben, bevor Sie unterschreiben.',
     record: 'Zusammenfassung',
     changeOf: '{{page}} ändern',
+    recordId: '{{names}}: gespeichert und ungeschwärzt exportiert',
+    identifyingIds:
+      '{{names}}: enthält identifizierende Angaben ({{kind}}), die gespeichert und ungeschwärzt exportiert werden',
     columnsValue: '{{names}}; {{dropped}} ausgeschlossen',
     identifiersNone: 'keine gefunden',
     noPermission: 'noch keine: Studien und reguläres Training brauchen zuerst eine Freigabe',

@@ -328,6 +328,8 @@ export const importing = defineTexts({
     help: 'Check your choices before you sign.',
     record: 'Summary',
     changeOf: 'Change {{page}}',
+    recordId: '{{names}}: stored, and exported unredacted',
+    identifyingIds: '{{names}}: contains identifiers ({{kind}}) that are stored, and exported unredacted',
     columnsValue: '{{names}}; {{dropped}} excluded',
     identifiersNone: 'none found',
     noPermission: 'none yet: studies and regular training need a consent first',

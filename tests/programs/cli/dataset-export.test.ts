@@ -2,8 +2,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
-import { clinicAnswers, writeClinicLetters } from '../../support/clinic-table.ts';
-import { passphrase, prepareStore } from '../../support/steward.ts';
+import { clinicAnswers, nhsNumbers, writeClinicLetters } from '../../support/clinic-table.ts';
+import { maskAll, openStewardData, passphrase, prepareStore } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fakeContext } from './support/fake-context.ts';
 
@@ -63,4 +63,36 @@ it('suggests the record ID of a REDCap export, and writes no file for REDCap wit
   expect(readFileSync(file('out.csv'), 'utf8').replaceAll('"', '')).toContain(
     'record_id,redcap_event_name,lvef\r\n0,visit_0_arm_1,20\r\n0,visit_1_arm_1,21\r\n1,',
   );
+});
+
+it('does not suggest national numbers as the record ID, and keeps them only with two signatures', async () => {
+  const { file, cloister } = commandLine();
+  const lines = nhsNumbers.map((id, row) => `${id},The LVEF was ${20 + row}% today.,${20 + row}`);
+  writeFileSync(file('letters.csv'), ['id,letter,lvef', ...lines].join('\n'));
+  expect(await cloister('import', file('letters.csv'), '--print-answers')).not.toContain('recordId');
+  const importWith = async (change: object, ...flags: readonly string[]): Promise<string> => {
+    const fields = { columns: { letter: 'text', lvef: 'answer' }, recordId: 'id' };
+    writeFileSync(
+      file('answers.json'),
+      JSON.stringify({ ...clinicAnswers, fields, permission: { when: 'later' }, ...change }),
+    );
+    return await cloister('import', file('letters.csv'), '--answers', file('answers.json'), ...flags);
+  };
+  expect(await importWith({})).toMatch(/record ID “id” contains identifiers \(national-id\)[^]*not registered/);
+  const identifiers = {
+    ...maskAll,
+    override: { reason: 'Registry linkage', decidedBy: 'A. Steward', confirmedBy: 'B. Steward' },
+  };
+  expect(await importWith({ identifiers }, '--json')).toContain('second-signature');
+  await importWith({ identifiers, 'sign-off': { ...clinicAnswers['sign-off'], secondName: 'B. Steward' } });
+  expect(await cloister('dataset', 'show', 'letters')).toMatch(
+    /0 left out\nRecord ID +id, .*\(national-id\)[^]*override[^]*B\. Steward/,
+  );
+  const exported = async (name: string) => await cloister('dataset', 'export', 'letters', '--out', file(name));
+  expect(await exported('a.csv')).toContain('warning: The record ID "id" contains identifiers');
+  // The cards of release 0.3.0 lack the result of the check.
+  const data = await openStewardData(file('home'));
+  data.vault.database.run("update dataset_version set card = json_remove(card, '$.identifiers.recordIds')");
+  data.close();
+  expect(await exported('b.csv')).toContain('an earlier release stored unchecked');
 });

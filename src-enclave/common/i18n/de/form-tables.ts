@@ -31,6 +31,9 @@ export const formTableNotes = {
     'Kein REDCap-Event hat Werte für alle diese Felder: {{names}}. Wo ein Feld nicht erhoben wurde, wird es als „nicht angegeben“ gelernt, daher wird das Modell Werte übersehen. Trainieren Sie je Event ein Modell mit dessen Feldern.',
   'letters-ordered':
     '„first“ und „last“ richten sich nach den Dateinamen, wobei Zahlen nach ihrem Wert sortiert werden. Ist das nicht die zeitliche Reihenfolge, beginnen Sie jeden Namen mit JJJJ-MM-TT.',
+  'record-ids-kept': 'Die Record-ID „{{column}}“ enthält identifizierende Angaben, die ungeschwärzt exportiert werden.',
+  'record-ids-unapproved':
+    'Die Record-ID „{{column}}“ enthält identifizierende Angaben, die eine frühere Version ungeprüft gespeichert hat. Sie werden ungeschwärzt exportiert. Löschen Sie diese Spalte, bevor Sie die Datei weitergeben.',
   'redcap-other-id':
     'REDCap erkennt Records an „{{wanted}}“, aber die Record-ID dieses Datensatzes ist „{{kept}}“. Importieren Sie die Datei mit „{{wanted}}“ als Record-ID, um für REDCap zu exportieren.',
   'redcap-unknown-id':

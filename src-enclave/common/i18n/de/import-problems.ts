@@ -74,6 +74,8 @@ export const importProblems = {
     'language-unknown':
       'Die meisten Texte sind zu kurz, um ihre Sprache zu erkennen. Die De-Identifizierung unterstützt Englisch, Französisch, Deutsch, Spanisch und Chinesisch.',
     undecided: 'Entscheiden Sie über diese Identifikatoren: {{classes}}',
+    'record-ids-identify':
+      'Die Record-ID „{{column}}“ enthält identifizierende Angaben ({{classes}}), die ungeschwärzt exportiert würden. Wählen Sie eine andere Record-ID oder keine. Um sie zu behalten, sind ein Grund und zwei Datenverantwortliche nötig.',
     'override-needed':
       'Um Identifikatoren zu behalten, sind eine Begründung und zwei datenverantwortliche Personen nötig.',
     'override-same-person': 'Die zweite datenverantwortliche Person muss jemand anderes sein.',

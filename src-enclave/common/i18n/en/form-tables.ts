@@ -30,6 +30,9 @@ export const formTableNotes = {
     'No REDCap event has values of all these fields: {{names}}. Where a field was not collected, it is learned as “not stated”, so the model will miss values. Train one model for each event’s fields.',
   'letters-ordered':
     '“First” and “last” follow the names of the files, with numbers in numerical order. If that is not the order of their dates, begin each name with YYYY-MM-DD.',
+  'record-ids-kept': 'The record ID "{{column}}" contains identifiers, which are exported unredacted.',
+  'record-ids-unapproved':
+    'The record ID "{{column}}" contains identifiers that an earlier release stored unchecked. They are exported unredacted, so delete that column before you share the file.',
   'redcap-other-id':
     'REDCap identifies records by "{{wanted}}", but this dataset’s record ID is "{{kept}}". To export it for REDCap, import the file with "{{wanted}}" as the record ID.',
   'redcap-unknown-id':

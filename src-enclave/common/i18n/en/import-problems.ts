@@ -72,6 +72,8 @@ export const importProblems = {
     'language-unknown':
       'Most texts are too short to detect their language. De-identification supports English, French, German, Spanish and Chinese.',
     undecided: 'Decide how to handle these identifiers: {{classes}}',
+    'record-ids-identify':
+      'The record ID “{{column}}” contains identifiers ({{classes}}), which would be exported unredacted. Choose another record ID or none. Keeping it requires a reason and two data stewards.',
     'override-needed': 'Keeping identifiers requires a reason and two data stewards.',
     'override-same-person': 'The second data steward must be a different person.',
     'outlives-approval': 'The approval ends on {{approval}}. Choose that day or an earlier one.',

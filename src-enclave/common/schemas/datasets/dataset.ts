@@ -95,6 +95,10 @@ export const signatureSchema = z.strictObject({
   atMs: z.number(),
 });
 
+/** The number of record IDs that are identifiers, and their most frequent class (identifiers/record-id-check.ts). */
+export const identifyingIdsSchema = z.strictObject({ class: z.string(), rows: count });
+export type IdentifyingIds = z.infer<typeof identifyingIdsSchema>;
+
 /** The part of an identifiers check that may be stored. `registry/identifier-report.ts` produces it. */
 const identifierReportSchema = z.strictObject({
   version: z.string(),
@@ -120,6 +124,8 @@ const identifierReportSchema = z.strictObject({
   sample: z.strictObject({ read: count, textsLeft: count, maskedAgain: count }).nullable().default(null),
   /** The number of a form's values that were removed as identifiers. Absent if the values were not checked. */
   valuesRemoved: count.optional(),
+  /** Null if the record IDs are not identifiers. Absent if there are none, or if they were not checked. */
+  recordIds: identifyingIdsSchema.nullable().optional(),
   verdict: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('pass') }),
     z.strictObject({ kind: z.literal('mask') }),

@@ -2,7 +2,7 @@
 // never the content of a row. Labels are included as class names, and are shown to the steward who imports them.
 
 import { z } from 'zod';
-import { singlyDecidedSchema } from './dataset.ts';
+import { identifyingIdsSchema, singlyDecidedSchema } from './dataset.ts';
 import { valueQuestionSchema } from '../tasks/multi-label/value-schemas.ts';
 import { dataNoteSchema } from './notes.ts';
 import { formSchema } from '../tasks/fields/form.ts';
@@ -39,6 +39,8 @@ export const sourceFactsSchema = z.object({
       /** The length of the lists, if they are multi-hot vectors. */
       positions: count.optional(),
       hasSpans: z.literal(true).optional(),
+      /** Present if the column is named like a record ID, but its sampled values are identifiers. */
+      hasIdentifyingIds: z.literal(true).optional(),
       /** The class of identifier that most of the column's sampled values contain. Null if there is none. */
       identifier: z.object({ class: z.string(), share: z.number() }).nullable().default(null),
     }),
@@ -60,6 +62,7 @@ const readingFactsSchema = z.object({
   identifiers: z.array(z.object({ class: z.string(), letter: z.string(), findings: count, texts: count })),
   detectors: z.record(z.string(), count),
   textsWithFindings: count,
+  recordIds: identifyingIdsSchema.nullable().optional(),
   /** The fraction of the sampled texts in each language (ISO 639-3). A null language means that the text was too short to detect it. */
   languages: z.array(z.object({ language: z.string().nullable(), share: z.number() })),
   /** The labels, most frequent first. Null if there are more than 2,000 distinct labels, and empty if the task has none. */

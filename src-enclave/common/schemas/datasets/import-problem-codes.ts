@@ -34,6 +34,7 @@ export const importProblemCodes = [
   'language-unknown',
   'undecided',
   'override-needed',
+  'record-ids-identify',
   'override-same-person',
   'outlives-approval',
   'permission-over',

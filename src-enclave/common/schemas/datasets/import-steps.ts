@@ -284,7 +284,9 @@ function identifiersRules({ answers, facts }: ImportState): readonly ImportProbl
   const isKept = needsSecondSignature({ answers, facts });
   if (hasDates(reading.form) && !(isKept && answers.identifiers?.decisions['date'] === 'keep')) block('dates-needed');
   const override = answers.identifiers?.override ?? null;
-  if (isKept && override === null) block('override-needed');
+  if (reading.recordIds && override === null)
+    block('record-ids-identify', { column: answers.fields?.recordId ?? '', classes: reading.recordIds.class });
+  else if (isKept && override === null) block('override-needed');
   if (isKept && override !== null && isSamePerson(override.decidedBy, override.confirmedBy))
     block('override-same-person');
   return found;
@@ -351,10 +353,11 @@ function signOffRules(state: ImportState): readonly ImportProblem[] {
   return found;
 }
 
-/** True if any identifiers are kept unredacted, whether a whole class or single findings. */
+/** True if any identifiers are kept unredacted, whether a whole class, single findings or the record IDs. */
 export function needsSecondSignature({ answers, facts }: ImportState): boolean {
   const { decisions = {}, findings = {} } = answers.identifiers ?? {};
   return (
+    Boolean(facts.reading?.recordIds) ||
     Object.values(findings).includes('keep') ||
     (facts.reading?.identifiers.some((entry) => entry.findings > 0 && decisions[entry.class] === 'keep') ?? false)
   );

@@ -2,6 +2,7 @@
 // dataset's label names, and `row` is a row's position in the stored version. See docs/guides/reviewing-labels.md.
 
 import { z } from 'zod';
+import { dataNoteSchema } from './notes.ts';
 import { agreementSchema } from '../results/kappa.ts';
 import { datasetRowSchema } from './dataset.ts';
 import { labellerSchema } from './labelling.ts';
@@ -47,6 +48,8 @@ export const reviewSummarySchema = z.object({
   annotators: z.array(z.string()),
   /** The default name for corrections: the most recent annotator, or else the person who signed the import. */
   by: z.string(),
+  /** A warning if the record IDs are identifiers. */
+  idNote: dataNoteSchema.nullable().optional(),
 });
 export type ReviewSummary = z.infer<typeof reviewSummarySchema>;
 

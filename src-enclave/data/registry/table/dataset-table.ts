@@ -24,6 +24,7 @@ import { cardToReview } from '../label-list.ts';
 import { numberedRows, type PooledRow } from '../labelled-versions.ts';
 import { leftOutOf } from '../left-out.ts';
 import { rowValues } from '../row-values.ts';
+import { identifyingIdsNote } from './identifying-ids.ts';
 import { tableModelOf } from './stored-predictions.ts';
 import { expectWithdrawalsApply, tableVersions } from '../earlier/earlier-imports.ts';
 import { requireLocalUse } from '../permission.ts';
@@ -151,6 +152,7 @@ export class DatasetTable {
       names: [...this.#names],
       annotators: [...new Set(names)].toSorted(),
       by: names.at(-1) ?? importerOf(this.card),
+      idNote: identifyingIdsNote(this.data.vault, this.card),
     };
   }
 

@@ -14,6 +14,7 @@ import { hasPair, specOf } from '../../../common/schemas/tasks/index.ts';
 import { messagesOf } from '../../../common/i18n/sentence.ts';
 import { SecondLabels } from '../../../data/registry/second-labels.ts';
 import { labelsValue, type DatasetTable, type JoinedRow } from '../../../data/registry/table/dataset-table.ts';
+import { identifyingIdsNote } from '../../../data/registry/table/identifying-ids.ts';
 import { valueCell } from '../fields/form-lines.ts';
 import { tableWriter, type TableWriter } from '../predict/table-formats.ts';
 import { detailColumns, type Column } from './detail-columns.ts';
@@ -154,7 +155,10 @@ export async function exportTable(table: DatasetTable, request: Request, working
     file,
     rows,
     toReview,
-    notes: [format === 'redcap' ? redcapIdNote(table.card) : null].filter((note) => note !== null),
+    notes: [
+      identifyingIdsNote(table.data.vault, table.card),
+      format === 'redcap' ? redcapIdNote(table.card) : null,
+    ].filter((note) => note !== null),
     withheld: all.flatMap(({ name }, at) => (values.includes(at) ? [] : [name ?? 'value'])),
   };
 }

@@ -35,7 +35,8 @@ function headerOf(card: DatasetCard, variables: readonly Variable[]): string {
   const { recordId, title, columns } = card;
   if (recordId === undefined) throw refuse(phrase('redcapNeedsIds', { title }));
   const note = redcapIdNote(card);
-  if (note?.code === 'redcap-other-id') throw failureFor('option-invalid', 'redcapOtherId', note.args);
+  if (note?.code === 'redcap-other-id')
+    throw failureFor('option-invalid', 'redcapOtherId', { kept: recordId, wanted: note.args['wanted'] });
   const names = [recordId, ...placeColumns(columns).filter(isRaw), ...variables.map(({ name }) => name)];
   const heads = names.map(variableOf);
   const unfit = heads.findIndex((head, at) => !/^[a-z]/.test(head) || heads.indexOf(head) < at);
