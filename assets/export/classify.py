@@ -2,14 +2,21 @@
 
     python classify.py "A text" ["Its pair"]
 
-In Python, call `Classifier(folder)(text)`. Requires onnxruntime, tokenizers and safetensors.
+In Python, call `Classifier(folder)(text)`. Requires onnxruntime, safetensors and tokenizers below version 1.
 This script does not redact identifiers, and does not convert HTML or RTF to plain text.
 """
 
-import collections, json, math, pathlib, re, sys, unicodedata, zlib
+import collections, json, math, os, pathlib, re, sys, unicodedata, zlib
 from collections.abc import Callable, Iterator
 
+# ONNX Runtime sends telemetry to Microsoft unless this is set before it is first imported.
+os.environ["ORT_DISABLE_TELEMETRY"] = "1"
+
 import numpy, onnxruntime, safetensors.numpy, tokenizers
+
+onnxruntime.disable_telemetry_events()  # Windows uses trace events instead.
+if not tokenizers.__version__.startswith("0."):
+    raise ImportError(f'This script does not support tokenizers {tokenizers.__version__}. Run: pip install "tokenizers<1"')
 
 Ids = list[int]
 # The places to split a text, in order of preference: after a sentence, after a line, after a word.

@@ -195,7 +195,12 @@ export function encoderOnnx({ trained }: ExportJob): Exported {
     ],
     loading: [
       '`classify.py` reproduces Cloister’s predictions. Run it as a script or import it as a module:',
-      ...codeBlock('sh', 'pip install onnxruntime tokenizers safetensors', 'python classify.py "A text" ["Its pair"]'),
+      ...codeBlock(
+        'sh',
+        'pip install onnxruntime "tokenizers<1" safetensors',
+        'python classify.py "A text" ["Its pair"]',
+      ),
+      'The script turns off ONNX Runtime’s telemetry. If your own program imports `onnxruntime` first, set `ORT_DISABLE_TELEMETRY=1` in its environment.',
       `\`model.onnx\` takes ${model.inputs.map(({ name }) => `\`${name}\``).join(', ')} (int64, right-padded), with one row per window.`,
       ...(definition.words === null
         ? []
