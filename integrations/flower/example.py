@@ -43,7 +43,8 @@ def free_port() -> int:
 
 # 1. Give each hospital its own rows, and keep a test set that no hospital trains on.
 work.mkdir(parents=True)
-os.environ.update(CLOISTER_HOME=str(work / "home"), FLWR_HOME=str(work / "flwr"), FLWR_TELEMETRY_ENABLED="0")
+os.environ.update(CLOISTER_HOME=str(work / "home"), FLWR_HOME=str(work / "flwr"))
+os.environ.update(FLWR_TELEMETRY_ENABLED="0", FLWR_DISABLE_UPDATE_CHECK="1")
 with (checkout / "assets/samples/sample-pairs.csv").open(encoding="utf-8", newline="") as table:
     head, *rows = list(csv.reader(table))
 split = json.loads((checkout / "assets/samples/sample-pairs.split.json").read_text())
