@@ -23,7 +23,7 @@ import { placeholderLora, withoutPlaceholder } from './head-only.ts';
 import { parsePeftConfig, peftConfigFields } from './peft-config.ts';
 import { headOf, withHeadOfBase } from './stored-head.ts';
 import { readSparseDeltas, writeSparseDeltas } from './sparse-files.ts';
-import { readWordHead, wordColumns, writeWordHead } from './word-file.ts';
+import { readWordHead, wordColumns, writeWordHead, needsSchema2 } from './word-file.ts';
 import { taskSchema } from '../../../common/schemas/results/run-events.ts';
 import { hasFields } from '../../../common/schemas/tasks/index.ts';
 import { canFold, foldedSchema, foldLora, unfoldLora } from './folded-lora.ts';
@@ -166,7 +166,7 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
       await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(folded?.fields ?? fields, null, 2));
     const described = sidecar && {
       ...storedSidecar(sidecar, definition),
-      ...(definition.words?.counting && { schema: 2 }),
+      ...(definition.words && needsSchema2(definition.words) && { schema: 2 }),
       baseModel: adapterConfig.kind === 'head' ? save.baseModel : undefined,
       ...folded?.sidecar,
     };

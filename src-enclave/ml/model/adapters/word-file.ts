@@ -64,6 +64,23 @@ export function wordTensors({ bias, chars, counting, profile, usualAssertions, .
   ]);
 }
 
+/** True if release 0.2.0 would apply this word head differently, so that its adapter needs a schema which that release refuses. */
+export const needsSchema2 = ({ counting, profile, usualAssertions }: WordHead): boolean =>
+  (counting ?? profile ?? usualAssertions) !== undefined;
+
+/**
+ * Checks that a word head has used all tensors that it was read from, because ignoring one could change its predictions or review marks.
+ * @throws Failure adapter-invalid.
+ */
+export function expectNoUnknownTensors(head: WordHead, names: readonly string[]): void {
+  const known = wordTensors(head);
+  if (names.some((name) => !known.has(name)))
+    throw new Failure(
+      'adapter-invalid',
+      'This model’s word features have a tensor that needs a newer version of Cloister. Update Cloister to use it.',
+    );
+}
+
 /** Returns null if a tensor is missing or does not fit the number of classes. */
 export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | null {
   const termWeights = (prefix: string): TermWeights | null => {
@@ -103,13 +120,16 @@ export async function writeWordHead(folder: string, words: WordHead | null): Pro
   await writeSafetensorsFile(path, wordTensors(words), { format: 'pt' });
 }
 
-/** @throws Failure adapter-invalid if the file is missing or does not fit the number of classes; model-corrupt. */
+/** @throws Failure adapter-invalid if the file is missing, has an unknown tensor or does not fit the number of classes; model-corrupt. */
 export function readWordHead(folder: string, classes: number): WordHead {
   const path = join(folder, wordFileName);
-  const head = existsSync(path) ? wordHeadOf(floatTensors(readSafetensorsFile(path)), classes) : null;
-  if (head !== null) return head;
-  throw new Failure(
-    'adapter-invalid',
-    `This adapter uses word features, but ${wordFileName} in ${basename(folder)} is missing or damaged. Copy the adapter's whole folder, or export it again.`,
-  );
+  const tensors: NamedTensors = existsSync(path) ? floatTensors(readSafetensorsFile(path)) : new Map();
+  const head = wordHeadOf(tensors, classes);
+  if (head === null)
+    throw new Failure(
+      'adapter-invalid',
+      `This adapter uses word features, but ${wordFileName} in ${basename(folder)} is missing or damaged. Copy the adapter's whole folder, or export it again.`,
+    );
+  expectNoUnknownTensors(head, [...tensors.keys()]);
+  return head;
 }

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { Failure } from '../../../common/base/failure.ts';
 import { jsonOrNull } from '../../../common/base/json.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
-import { wordHeadOf, wordTensors } from '../../model/adapters/word-file.ts';
+import { wordHeadOf, wordTensors, expectNoUnknownTensors } from '../../model/adapters/word-file.ts';
 import { decisionSchema, type Decision } from '../../../common/schemas/results/decision.ts';
 import type { Baseline, CompleteModel } from './fit-linear.ts';
 import { underPrefix, withPrefix } from './sums.ts';
@@ -80,10 +80,15 @@ function partOf(tensors: NamedTensors, classes: number): Part {
       'adapter-mismatch',
       'The model from the server does not match this study. Tell the study office.',
     );
+  if (words !== null)
+    expectNoUnknownTensors(
+      words,
+      [...tensors.keys()].filter((name) => name !== decisionName),
+    );
   return { words, decision, ...(fineTuning && { fineTuning }) };
 }
 
-/** @throws Failure adapter-mismatch if the word heads or decisions are damaged. */
+/** @throws Failure adapter-mismatch if the word heads or decisions are damaged; adapter-invalid if they are of a newer release. */
 export function unpackModel(tensors: NamedTensors, classes: number): PublishedModel {
   const [own, other] = [underPrefix(modelPrefix, tensors), underPrefix(baselinePrefix, tensors)];
   const adapter = adapterIn(tensors);
