@@ -1,5 +1,8 @@
 import { defineConfig } from 'oxlint';
 
+/** The deprecated parts of docx, React Aria and the DOM that are still in use. */
+const deprecatedByOthers = ['addChildElement', 'AriaCheckbox', 'AriaSwitch', 'Radio', 'execCommand'];
+
 export default defineConfig({
   plugins: ['typescript', 'import', 'unicorn', 'promise', 'vitest'],
   jsPlugins: ['./build/lint-rules.ts'],
@@ -35,6 +38,18 @@ export default defineConfig({
     {
       files: ['src-*/**'],
       rules: { 'cloister/no-task-literal': 'error', 'cloister/no-bare-rename': 'error', 'cloister/layers': 'error' },
+    },
+    // The stored fields that `decodeTerms` replaces are marked as deprecated. Only the code that writes, validates or decodes terms reads them.
+    { files: ['src-*/**'], rules: { 'typescript/no-deprecated': ['error', { allow: deprecatedByOthers }] } },
+    {
+      files: [
+        'src-enclave/common/schemas/study/decode-terms.ts',
+        'src-enclave/common/schemas/study/stored-terms.ts',
+        'src-enclave/common/schemas/study/study.ts',
+        'src-enclave/ml/recipe/stored.ts',
+        'src-enclave/workflows/studies/create-study.ts',
+      ],
+      rules: { 'typescript/no-deprecated': 'off' },
     },
     { files: ['src-enclave/common/base/rename.ts'], rules: { 'cloister/no-bare-rename': 'off' } },
     {

@@ -8,7 +8,7 @@ import { expectPrimitives } from '../../security/channel/self-test.ts';
 import type { AskLender } from '../../ml/engine/remote/remote-executor.ts';
 import type { HospitalJob, LocalData } from '../../common/schemas/study/hospital-job.ts';
 import { arithmeticSchema, type Arithmetic } from '../../common/schemas/results/run-events.ts';
-import type { InvitationBody } from '../../common/schemas/study/study.ts';
+import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
 import { expectRegistered } from '../../data/registry/permission.ts';
 import { gpuProviderSchema, knownGpu } from '../../ml/engine/gpu-probe-result.ts';
 import { chooseArithmetic, chooseInferenceArithmetic } from '../../workflows/runs/compute/model-computing.ts';
@@ -108,8 +108,9 @@ export async function whileOpen(
     if (areVoided(states)) await removeParts(states);
     // Validate the hospital's own privacy setting before it is stored.
     effectivePrivacy(terms, job);
-    const privacy = await ownPrivacyIn(folder, { given: job.privacy, ofTerms: terms.recipe.privacy });
-    const hasNoise = (privacy ?? terms.recipe.privacy) !== undefined;
+    const ofTerms = decodeTerms(terms).privacy;
+    const privacy = await ownPrivacyIn(folder, { given: job.privacy, ofTerms });
+    const hasNoise = (privacy ?? ofTerms) !== undefined;
     const isWholeSample = job.data.data === null && job.data.dataset === null && job.data.rows === null;
     const own: LocalData = {
       ...job.data,
