@@ -37,7 +37,7 @@ type Registry = {
 const soonMs = 30 * 24 * 3_600_000;
 
 export function permissionFor(question: PermissionQuestion, { datasets, records }: Registry): Permission {
-  const { atMs, termsHash } = question;
+  const { atMs } = question;
   const version = datasets.find(question.dataset, question.version);
   if (version === null) return refuse('dataset-unknown', question.dataset);
   const unusable = unusableVersion(version);
@@ -56,20 +56,29 @@ export function permissionFor(question: PermissionQuestion, { datasets, records 
     } as const;
     return refusalOfLocalUse(version.card, records, atMs) ?? permitted;
   }
-  if (!isSignedOff(version.card)) return refuse('dataset-unsigned', null);
+  return permissionInStudy(version.card, question, records);
+}
+
+function permissionInStudy(
+  card: DatasetCard,
+  question: Pick<PermissionQuestion, 'study' | 'atMs' | 'termsHash'>,
+  records: Registry['records'],
+): Permission {
+  const { atMs, termsHash } = question;
+  if (!isSignedOff(card)) return refuse('dataset-unsigned', null);
   const study = records.find(question.study);
   if (study?.kind !== 'study') return refuse('study-unknown', question.study);
   if (endOf(study.endsOn) <= atMs) return refuse('study-ended', study.id, endOf(study.endsOn));
   const consents = records
-    .consentsOf(question.dataset)
+    .consentsOf(card.dataset)
     .filter((consent) => termsHash === undefined || isForTerms(consent, study, termsHash))
-    .filter((consent) => consent.study === study.id && coversVersion(consent, version.card));
+    .filter((consent) => consent.study === study.id && coversVersion(consent, card));
   const outcomes = consents.map((consent) => permissionFromConsent(consent, atMs, records));
   const permitted = outcomes.find((outcome) => outcome.kind === 'permitted');
   if (permitted === undefined) return outcomes.at(-1) ?? refuse('consent-missing', study.id);
   const untilMs = Math.min(permitted.untilMs, endOf(study.endsOn));
   // A dataset that was imported without a permission has no restrictions of its own, so only its consent applies.
-  const { permittedUse } = version.card;
+  const { permittedUse } = card;
   const conflict =
     permittedUse.length === 0
       ? undefined
@@ -111,6 +120,22 @@ function refusalOfLocalUse(card: DatasetCard, records: Registry['records'], atMs
 export function requireLocalUse(card: DatasetCard, { records }: Pick<Registry, 'records'>, atMs: number): void {
   const refusal = refusalOfLocalUse(card, records, atMs);
   if (refusal !== null) throw notUsable(card.dataset, refusal);
+}
+
+/** Returns why a version's texts may not be exported, or null if it is signed and a permission for some project is in force. */
+export function refusalOfTextExport(
+  card: DatasetCard,
+  { records }: Pick<Registry, 'records'>,
+  atMs: number,
+): Failure | null {
+  if (!isSignedOff(card)) return failureFor('not-permitted', 'textsNeedSignature');
+  let why = phrase('noConsentYet');
+  for (const { study } of records.consentsOf(card.dataset)) {
+    const permission = permissionInStudy(card, { study, atMs }, records);
+    if (permission.kind === 'permitted') return null;
+    why = refusalPhrase(permission);
+  }
+  return failureFor('not-permitted', 'textsNeedPermission', { dataset: card.dataset, why });
 }
 
 function unusableVersion({ state, card }: RegisteredVersion): Permission | null {

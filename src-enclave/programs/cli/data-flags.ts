@@ -22,7 +22,7 @@ export const tableFlags: readonly FlagGroup[] = [
     'Table:',
     ['--out <file>', 'file to write, ending in .csv or .xlsx'],
     ['--redcap', 'write a CSV file for REDCap’s Data Import Tool'],
-    ['--texts', 'include the redacted texts; the dataset must be signed'],
+    ['--texts', 'include the redacted texts; needs a consent in force'],
     ['--language <en|de>', 'language of the headers and statuses', 'en'],
     ['--overwrite', 'replace an existing file'],
   ],

@@ -53,7 +53,9 @@ export async function runTableCommand(name: string, asked: Invocation): Promise<
       `Rows saved to ${out}: ${formatCount(rows)}. The file is patient data and is not encrypted.`,
       ...(toReview === 0 ? [] : [`Rows of the dataset that still need review: ${formatCount(toReview)}.`]),
       ...(request.format === 'redcap' ? ['Predictions that need review, and those of a test run, are left out.'] : []),
-      ...(withheld.length === 0 ? [] : [`Left out until a data steward signs the dataset: ${withheld.join(', ')}.`]),
+      ...(withheld.length === 0
+        ? []
+        : [`Left out until the dataset is signed and has a consent in force: ${withheld.join(', ')}.`]),
       ...notes.map(({ message }) => `warning: ${message}`),
     ]);
     return exitCodes.ok;

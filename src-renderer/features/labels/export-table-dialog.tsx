@@ -2,7 +2,6 @@
 
 import { useState, type ReactElement } from 'react';
 import {
-  isSignedOff,
   redcapIdNote,
   tableExportFormats,
   valueColumns,
@@ -31,7 +30,7 @@ export function ExportTableDialog({ review: { card, summary }, onClose }: Export
   const [isSaving, setSaving] = useState(false);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const includesText = wantsText && chosen !== 'redcap';
-  const isSigned = isSignedOff(card);
+  const canExportTexts = summary.withholdsTexts !== true;
   const messageOf = useNoteMessages();
   const redcapNote = chosen === 'redcap' ? redcapIdNote(card) : null;
   const save = async (): Promise<void> => {
@@ -73,9 +72,9 @@ export function ExportTableDialog({ review: { card, summary }, onClose }: Export
         {redcapNote && !failure && <Note tone="caution">{messageOf(redcapNote)}</Note>}
         <Checkbox
           isSelected={includesText}
-          isDisabled={!isSigned || chosen === 'redcap'}
+          isDisabled={!canExportTexts || chosen === 'redcap'}
           help={
-            isSigned
+            canExportTexts
               ? undefined
               : t(
                   valueColumns(card).some(({ isText }) => isText)

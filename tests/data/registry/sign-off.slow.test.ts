@@ -207,7 +207,7 @@ it('stops the use of an unsigned dataset after 90 days, deletes nothing, and res
   expect(new GivenLabels(data.vault, cardToLabel(data, dataset, dueMs)).all().size).toBe(40);
 });
 
-it('exports the table without texts until the dataset is signed', async () => {
+it('exports the table without texts until the dataset is signed and has a consent in force', async () => {
   const { data, labelled } = await hospital();
   await labelled();
   const table = new DatasetTable(data, dataset, () => atMs);
@@ -219,5 +219,14 @@ it('exports the table without texts until the dataset is signed', async () => {
   expect(await exported(false)).not.toContain('Admitted');
   await expect(exported(true)).rejects.toMatchObject({ code: 'not-permitted' });
   await signOff(data, { ...declaration, sample: { read: 0, left: [] } }, atMs);
+  await expect(exported(true)).rejects.toThrow('no consent record');
+  data.records.add({ ...pilotStudy, id: 'later', startsOn: '2080-01-01' }, atMs);
+  data.records.add({ ...pilotApproval, id: 'later-approval', studies: ['later'] }, atMs);
+  data.records.add({ ...consentFor(2), id: 'later-consent', study: 'later', approval: 'later-approval' }, atMs);
+  await expect(exported(true)).rejects.toThrow('1 Jan 2080');
+  expect(table.summary().withholdsTexts).toBe(true);
+  // This consent names the labelled version, and the table shows the imported one.
+  data.records.add(consentFor(2), atMs);
+  expect(table.summary().withholdsTexts).toBe(false);
   expect(await exported(true)).toContain('Admitted');
 });

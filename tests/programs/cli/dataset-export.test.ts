@@ -3,7 +3,14 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { clinicAnswers, nhsNumbers, writeClinicLetters } from '../../support/clinic-table.ts';
-import { maskAll, openStewardData, passphrase, prepareStore } from '../../support/steward.ts';
+import {
+  maskAll,
+  openStewardData,
+  passphrase,
+  pilotApproval,
+  pilotStudy,
+  prepareStore,
+} from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fakeContext } from './support/fake-context.ts';
 
@@ -12,7 +19,7 @@ function commandLine() {
   const file = (name: string): string => join(folder, name);
   const cloister = async (...words: readonly string[]): Promise<string> => {
     const context = fakeContext({ dataRoot: file('home'), environment: { CLOISTER_PASSPHRASE_FILE: file('pass') } });
-    await runProgram(words, context);
+    await runProgram(words, { ...context, nowMs: Date.now });
     return context.stdout.text + context.stderr.text;
   };
   prepareStore(file('home'));
@@ -32,6 +39,12 @@ it('suggests a record ID and exports the table with it, without replacing a file
   const exported = async (name: string, ...flags: readonly string[]) =>
     await cloister('dataset', 'export', 'letters', '--out', join(saved, name), ...flags);
   const table = (): string => readFileSync(join(saved, 'a.csv'), 'utf8');
+  expect(await exported('a.csv', '--texts')).toContain('no consent record');
+  const data = await openStewardData(file('home'));
+  for (const record of [pilotStudy, pilotApproval]) data.records.add(record, Date.now());
+  data.close();
+  writeFileSync(file('answers.json'), JSON.stringify(clinicAnswers));
+  await cloister('import', file('letters.csv'), '--answers', file('answers.json'));
   expect(await exported('a.csv', '--texts')).toContain('still need review: 10');
   expect(table()).toMatch(/\nN-3,4,23,\w+,\w+,\w+,imported,"LVEF was 23%/);
   expect(await exported('a.csv', '--redcap')).toContain('already exists');

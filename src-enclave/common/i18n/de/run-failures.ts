@@ -156,6 +156,9 @@ export const runFailures = {
   cellTooLong: 'Der Text in Zeile {{row}} ist zu lang',
   textsNeedSignature:
     'Texte lassen sich exportieren, sobald eine datenverantwortliche Person den Datensatz unterschrieben hat.',
+  textsNeedPermission: 'Die Texte von {{dataset}} lassen sich nicht exportieren: {{why}}',
+  noConsentYet:
+    'Für den Datensatz ist keine Freigabe erfasst. Erfassen Sie eine, oder exportieren Sie die Tabelle ohne Texte.',
   redcapWithoutTexts: 'Eine REDCap-Datei hat keine Spalte für die Texte. Exportieren Sie sie als CSV oder Excel.',
   nothingToExport: 'Noch keine Zeile hat einen Wert, der sich exportieren lässt. Prüfen Sie zuerst einige Zeilen.',
   notForRedcap: '{{why}} Exportieren Sie die Tabelle stattdessen als CSV oder Excel.',

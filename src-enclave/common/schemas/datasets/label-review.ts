@@ -50,6 +50,8 @@ export const reviewSummarySchema = z.object({
   by: z.string(),
   /** A warning if the record IDs are identifiers. */
   idNote: dataNoteSchema.nullable().optional(),
+  /** True if texts cannot be exported, because the dataset is not signed or has no permission in force. */
+  withholdsTexts: z.boolean().optional(),
 });
 export type ReviewSummary = z.infer<typeof reviewSummarySchema>;
 

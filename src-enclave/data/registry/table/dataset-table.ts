@@ -2,6 +2,7 @@
 // its rows all read this one join. It leaves out withdrawn people, and needs the same permission as labelling.
 
 import { z } from 'zod';
+import type { Failure } from '../../../common/base/failure.ts';
 import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { fieldAt, findInValues } from '../../forms/form-identifiers.ts';
 import {
@@ -27,7 +28,7 @@ import { rowValues } from '../row-values.ts';
 import { identifyingIdsNote } from './identifying-ids.ts';
 import { tableModelOf } from './stored-predictions.ts';
 import { expectWithdrawalsApply, tableVersions } from '../earlier/earlier-imports.ts';
-import { requireLocalUse } from '../permission.ts';
+import { refusalOfTextExport, requireLocalUse } from '../permission.ts';
 
 /** A row of the table with its stored row, which stays in the enclave. */
 export type JoinedRow = Omit<TableRow, 'excerpt'> & { readonly source: PooledRow };
@@ -86,6 +87,12 @@ function readEntries({ vault }: HospitalData, card: DatasetCard) {
   };
 }
 
+/** A consent may name any version of an import and also covers later ones, so permissions are checked on the last one. */
+function lastOfImport({ datasets }: HospitalData, card: DatasetCard): DatasetCard {
+  const cards = datasets.versionsOf(card.dataset).map((version) => version.card);
+  return cards.findLast((other) => importedVersionOf(other) === importedVersionOf(card)) ?? card;
+}
+
 /** Returns the version that holds the table of the import to which `version` belongs. An earlier import also needs its own permission. */
 function tableCard(data: HospitalData, dataset: string, version: number | null, atMs: number): DatasetCard {
   const newest = cardToReview(data, dataset, atMs);
@@ -95,12 +102,7 @@ function tableCard(data: HospitalData, dataset: string, version: number | null, 
   const found = tableVersions(data, dataset).find(isOfImport);
   if (found === undefined)
     throw failureFor('not-permitted', 'notUsable', { dataset: `${dataset}@${version}`, why: phrase('datasetRemoved') });
-  // A consent may name any version of the import and also covers later ones, so the last one is checked.
-  requireLocalUse(
-    data.datasets.versionsOf(dataset).findLast(({ card }) => isOfImport(card))?.card ?? found,
-    data,
-    atMs,
-  );
+  requireLocalUse(lastOfImport(data, found), data, atMs);
   return found;
 }
 
@@ -138,6 +140,11 @@ export class DatasetTable {
     if (!this.isCurrent()) throw failureFor('not-permitted', 'datasetChanged', { title: this.card.title });
   }
 
+  /** Returns why texts, and values that quote them, may not be exported now. */
+  textExportRefusal(): Failure | null {
+    return refusalOfTextExport(lastOfImport(this.data, this.card), this.data, this.#nowMs());
+  }
+
   model(): TableModel | null {
     return this.#currentEntries().predictions.size === 0
       ? null
@@ -152,6 +159,7 @@ export class DatasetTable {
       names: [...this.#names],
       annotators: [...new Set(names)].toSorted(),
       by: names.at(-1) ?? importerOf(this.card),
+      withholdsTexts: this.textExportRefusal() !== null,
       idNote: identifyingIdsNote(this.data.vault, this.card),
     };
   }

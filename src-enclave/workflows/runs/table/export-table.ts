@@ -1,5 +1,5 @@
 // Exports a dataset's table, for the app and for `cloister dataset export`. A human value always replaces a prediction. Texts, and values
-// that quote them, leave only once a data steward has signed the dataset.
+// that quote them, leave only if the dataset is signed and has a permission in force.
 
 import { createWriteStream } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +8,6 @@ import type { Failure, Phrase } from '../../../common/base/failure.ts';
 import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import type { LabelExport } from '../../../common/ipc/label-calls.ts';
 import { needsReview, valueColumns } from '../../../common/schemas/datasets/dataset-table.ts';
-import { isSignedOff } from '../../../common/schemas/datasets/dataset.ts';
 import { redcapIdNote } from '../../../common/schemas/datasets/redcap-keys.ts';
 import { hasPair, specOf } from '../../../common/schemas/tasks/index.ts';
 import { messagesOf } from '../../../common/i18n/sentence.ts';
@@ -91,18 +90,19 @@ function plainLines(columns: readonly Column[], { start, line, pack }: TableWrit
 }
 
 /**
- * Writes the table and its audit log entry. `rows` counts the lines, and `withheld` names the values that need a signature.
+ * Writes the table and its audit log entry. `rows` counts the lines, and `withheld` names the values that need a permission.
  * @param working A private folder. The caller moves `file` out of it and deletes it, also after a failure.
  * @throws Failure option-invalid, not-permitted, dataset-damaged. File system errors are passed on unchanged.
  */
 export async function exportTable(table: DatasetTable, request: Request, working: string) {
   const { format, language, includesText } = request;
   const { dataset, version, contentSha256 } = table.card;
-  const isSigned = isSignedOff(table.data.datasets.version(dataset, version).card);
-  if (includesText && !isSigned) throw failureFor('not-permitted', 'textsNeedSignature');
   if (includesText && format === 'redcap') throw failureFor('option-invalid', 'redcapWithoutTexts');
+  const refusal = table.textExportRefusal();
+  if (includesText && refusal !== null) throw refusal;
   const all = valueColumns(table.card);
-  const values = all.flatMap(({ isText }, at) => (isSigned || !isText ? [at] : []));
+  const values = all.flatMap(({ isText }, at) => (refusal === null || !isText ? [at] : []));
+  if (format === 'redcap' && values.length === 0 && refusal !== null) throw refusal;
   const writer = tableWriter(format === 'xlsx' ? 'xlsx' : 'csv', language);
   const { header, linesOf } =
     format === 'redcap' ? redcapLines(table, values) : plainLines(columnsOf(table, values, request), writer);
