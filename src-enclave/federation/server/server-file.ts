@@ -7,6 +7,7 @@ import { Failure, hasCode } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../../ml/model/weights/safetensors-file.ts';
 import { termsSchema } from '../../common/schemas/study/study.ts';
+import { isFromNewerRelease, newerReleaseMessage } from '../../common/schemas/study/newer-release.ts';
 
 export const serverFileSuffix = '.cloister-server';
 
@@ -29,16 +30,20 @@ export async function writeServerFile(path: string, { initialAdapter, ...content
 
 /** @throws Failure study-invalid, no-permission. */
 export function readServerFile(path: string): ServerFile {
+  let json: unknown;
   try {
     const file = readSafetensorsFile(path);
-    const { schema: _, ...content } = contentSchema.parse(JSON.parse(file.metadata.get('cloister') ?? ''));
+    json = JSON.parse(file.metadata.get('cloister') ?? '');
+    const { schema: _, ...content } = contentSchema.parse(json);
     return { ...content, initialAdapter: floatTensors(file) };
   } catch (error) {
     if (hasCode(error, 'EACCES', 'EPERM') || hasCode(error instanceof Error ? error.cause : null, 'EACCES', 'EPERM'))
       throw unreadable(path, error);
     throw new Failure(
       'study-invalid',
-      `${path} is not a server file for this version of Cloister, or it is damaged. Ask the study office to send the file again.`,
+      isFromNewerRelease(contentSchema, json)
+        ? newerReleaseMessage(path)
+        : `${path} is not a server file, or it is damaged. Ask the study office to send the file again.`,
       { cause: error },
     );
   }

@@ -1,6 +1,7 @@
 // Implements `cloister study` and `cloister invite`, with which the study office sets up a study. It is loaded only when one of them runs.
 
 import { existsSync } from 'node:fs';
+import { productVersion } from '../../common/base/assets.ts';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { Failure } from '../../common/base/failure.ts';
 import { readInvitation, termsHash } from '../../security/channel/invitation.ts';
@@ -98,6 +99,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       termsHash: termsHash(terms),
       officeKey,
       confirmationCode: code,
+      release: productVersion(),
       terms,
       ...files,
       ...(terms.channel === 'pad' && { padBookBytes: padBytesNeeded(terms, statedRows(terms)[0]) }),
@@ -119,6 +121,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
         : ['', 'The server’s operator and all hospitals will receive the earlier adapter.']),
       ...warnings.map((warning) => `warning: ${warning}`),
       '',
+      `The hospitals and the server need Cloister ${productVersion()} or later. An earlier version may refuse this study’s files.`,
       `Hash of the terms   ${termsHash(terms)}`,
       `Study office key    ${officeKey}`,
       `Confirmation code   ${code}`,

@@ -17,6 +17,7 @@ import { devicePublicBytes, ed25519PublicKey } from './device-evidence.ts';
 import { membershipOf } from './membership.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
+import { isFromNewerRelease, newerReleaseMessage } from '../../common/schemas/study/newer-release.ts';
 
 const maxFileBytes = 2_000_000;
 
@@ -131,12 +132,8 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
     throw refused('This file is not a study invitation, or it is incomplete.', error);
   }
   const parsed = invitationFileSchema.safeParse(json);
-  if (parsed.error?.issues.every(({ code }) => code === 'unrecognized_keys'))
-    throw new Failure(
-      'invitation-invalid',
-      'This invitation contains terms that this version of Cloister does not support. Update Cloister and open the invitation again.',
-      { cause: parsed.error },
-    );
+  if (isFromNewerRelease(invitationFileSchema, json))
+    throw new Failure('invitation-invalid', newerReleaseMessage('This invitation'), { cause: parsed.error });
   if (!parsed.success)
     throw refused('This file is not a valid study invitation for this version of Cloister.', parsed.error);
   const { invitation, signature } = parsed.data;
@@ -161,9 +158,8 @@ export function readInvitation(bytes: Uint8Array, officeKey: string | null = nul
  * @throws Failure study-invalid.
  */
 export function readTerms(bytes: Uint8Array): StudyTerms {
-  return orFail(
-    'study-invalid',
-    'This file is not a valid study file for this version of Cloister. Create the file with cloister study.',
-    () => termsSchema.parse(parseJsonBytes(bytes)),
-  );
+  const invalid = 'This file is not a valid study file. Create the file with cloister study.';
+  const json = orFail('study-invalid', invalid, () => parseJsonBytes(bytes));
+  const message = isFromNewerRelease(termsSchema, json) ? newerReleaseMessage('This study file') : invalid;
+  return orFail('study-invalid', message, () => termsSchema.parse(json));
 }

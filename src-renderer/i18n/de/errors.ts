@@ -365,7 +365,7 @@ export const errors: Texts<typeof english> = {
   },
   'invitation-invalid': {
     title: 'Diese Einladung kann nicht geöffnet werden.',
-    todo: 'Bitten Sie die Studienleitung, die Einladung erneut zu senden.',
+    todo: 'Aktualisieren Sie Cloister, wenn die Studienleitung eine neuere Version hat. Bitten Sie sonst erneut um die Einladung.',
   },
   'invitation-expired': {
     title: 'Diese Einladung ist abgelaufen, bevor sie verwendet wurde.',
@@ -389,7 +389,7 @@ export const errors: Texts<typeof english> = {
   },
   'study-invalid': {
     title: 'Dies ist keine gültige Studiendatei.',
-    todo: 'Bitten Sie die Studienleitung, die Datei erneut zu senden.',
+    todo: 'Aktualisieren Sie Cloister, wenn die Studienleitung eine neuere Version hat. Bitten Sie sonst erneut um die Datei.',
   },
   'state-newer': {
     title: 'Dieser Ordner wurde von einer neueren Version von Cloister geschrieben.',

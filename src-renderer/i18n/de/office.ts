@@ -139,7 +139,7 @@ export const office: Texts<typeof english> = {
   },
   files: {
     title: 'Zu versendende Dateien',
-    help: 'Behandeln Sie jede Datei wie ein Passwort, und senden Sie sie nur an ihren Empfänger.',
+    help: 'Behandeln Sie jede Datei wie ein Passwort, und senden Sie sie nur an ihren Empfänger. Dieser braucht Ihre Version von Cloister oder eine neuere.',
     file: 'Datei',
     for: 'Empfänger',
     hospital: '{{hospital}}; dort unter „Studien“ zu öffnen',

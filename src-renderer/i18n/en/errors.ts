@@ -362,7 +362,7 @@ export const errors = defineTexts({
   },
   'invitation-invalid': {
     title: 'This invitation cannot be opened.',
-    todo: 'Ask the study office to send the invitation again.',
+    todo: 'Update Cloister if the study office has a newer version. Otherwise, ask it to send the invitation again.',
   },
   'invitation-expired': {
     title: 'This invitation expired before it was used.',
@@ -386,7 +386,7 @@ export const errors = defineTexts({
   },
   'study-invalid': {
     title: 'This is not a valid study file.',
-    todo: 'Ask the study office to send the file again.',
+    todo: 'Update Cloister if the study office has a newer version. Otherwise, ask it to send the file again.',
   },
   'state-newer': {
     title: 'This folder was written by a newer version of Cloister.',

@@ -134,7 +134,7 @@ export const office = defineTexts({
   },
   files: {
     title: 'Files to send',
-    help: 'Treat each file like a password, and send it only to its recipient.',
+    help: 'Treat each file like a password, and send it only to its recipient, who needs your version of Cloister or a later one.',
     file: 'File',
     for: 'Recipient',
     hospital: '{{hospital}}, to open under Studies',

@@ -5,6 +5,7 @@ import { readInvitation } from '../../../src-enclave/security/channel/invitation
 import { readOfficeFolder, testPolicy, writeInvitation } from '../../../src-enclave/federation/server/office-folder.ts';
 import { cliHere } from '../../support/cli-here.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { productVersion } from '../../../src-enclave/common/base/assets.ts';
 
 const about = ['--title', 'Pairs', '--office', 'Office', '--purpose', 'To see.'];
 const server = 'ws://127.0.0.1:7443';
@@ -19,6 +20,7 @@ it('keeps the real names of hospitals in the signed terms, and invites by name',
   const named = ['--hospitals', "St. Mary's Hospital, 北京协和医院,ash", '--validators', 'Universitätsklinikum Köln'];
   const made = await run(folder, 'study', 'named', ...about, ...named, '--simulated', '--server', server);
   expect(made).toHaveProperty('terms.hospitals', ['st-marys-hospital', 'hospital-3a46e44f', 'ash']);
+  expect(made).toHaveProperty('release', productVersion());
   const invite = async (name: string) => await run(folder, 'invite', '--study', 'named', '--hospital', name);
   expect(await invite('北京协和医院')).toMatchObject({ hospital: 'hospital-3a46e44f' });
   const { invitation } = readInvitation(readFileSync(join(folder, 'pairs-hospital-3a46e44f.cloister-study')));

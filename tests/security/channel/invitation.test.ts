@@ -67,13 +67,13 @@ describe('terms', () => {
   });
 
   it.each([
-    ['with a hospital twice', { hospitals: ['ash', 'ash'] }],
-    ['with a minimum that cannot be reached', { minimumHospitals: 3 }],
-    ['with something that this version does not know', { extra: 1 }],
-    ['of a newer form', { schema: 2 }],
-  ])('%s are refused', (_, change) => {
+    ['with a hospital twice', { hospitals: ['ash', 'ash'] }, /cloister study/],
+    ['with a minimum that cannot be reached', { minimumHospitals: 3 }, /cloister study/],
+    ['with something that this version does not know', { extra: 1 }, /Update Cloister/],
+    ['of a newer form', { schema: 2 }, /Update Cloister/],
+  ])('%s are refused', (_, change, advice) => {
     expect(() => readTerms(Buffer.from(JSON.stringify({ ...terms, ...change })))).toThrow(
-      refusal('study-invalid', /cloister study/),
+      refusal('study-invalid', advice),
     );
   });
 });
