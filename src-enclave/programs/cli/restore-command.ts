@@ -19,7 +19,7 @@ export function describeRestored(dataset: string, version: number, report: Earli
   return [
     ...(copied === 0
       ? []
-      : [`Labels or forms copied from earlier versions to version ${version}: ${formatCount(copied)}.`]),
+      : [`Labels or forms copied to version ${version} from earlier versions: ${formatCount(copied)}.`]),
     ...(moved === 0 ? [] : [`warning: ${messageFor('importProblems.earlier.moved', { rows: moved })}`]),
     ...left.map(
       ({ reason, ...counts }) =>

@@ -25,7 +25,7 @@ export function NextStep({ entry }: { readonly entry: DatasetEntry }): ReactElem
   if (form && !isPermitted)
     return (
       <>
-        <TestRunButton dataset={dataset} />
+        <TestRunButton key={entry.card.version} dataset={dataset} />
         <FillFormsButton dataset={dataset} isPrimary />
       </>
     );

@@ -238,9 +238,9 @@ it('restores, imports and exports an earlier version on the command line', async
     await cloister('dataset', 'export', name, '--out', out);
     return readFileSync(out, 'utf8').match(/^E-\d+,\d+,\d+/gm);
   };
-  expect(await cloister('dataset', 'restore', dataset)).toContain('to version 4: 3.');
+  expect(await cloister('dataset', 'restore', dataset)).toContain('to version 4 from earlier versions: 3.');
   const printed = await cloister('import', fileOf(letters.slice(1)), '--answers', fileOf([answersWith()]));
-  expect(printed).toMatch(/to version 6: 2\.\nwarning: .* only in version 4: 1\./);
+  expect(printed).toMatch(/to version 6 from earlier versions: 2\.\nwarning: .* only version 4 has: 1\./);
   expect(await exported(dataset)).toEqual(['E-1,1,11', 'E-2,2,12']);
   expect(await exported(`${dataset}@2`)).toEqual(['E-0,1,10', 'E-1,2,11', 'E-2,3,12']);
 });

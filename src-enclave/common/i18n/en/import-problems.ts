@@ -19,7 +19,7 @@ export const importProblems = {
     encoding: 'the row is not in the selected encoding.',
   },
   earlier: {
-    left: 'Labels or forms that are only in version {{version}}: {{rows}}.',
+    left: 'Labels or forms that only version {{version}} has: {{rows}}.',
     unmatched: 'The new file has no row with the same redacted text, record ID and patient.',
     ambiguous: 'Several rows have the same redacted text, and no record ID tells them apart.',
     redefined:
