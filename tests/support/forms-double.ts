@@ -26,6 +26,7 @@ export const formReviewDouble: Pick<Handlers<AppContract>['models'], keyof typeo
   formQueue: () => ({ version: 1, rows: [12, 3, 40], later: 0, next: 41, by: 'M. Okafor' }),
   showForm: () => ({
     text,
+    isTestRow: false,
     values: values.map((one) => ({ ...one, score: { right: 22, given: 24 }, isHidden: false })),
   }),
   readForm: () => ({ form: surgeryForm, notes: [], columns: [] }),

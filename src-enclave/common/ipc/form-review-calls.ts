@@ -40,6 +40,8 @@ export type FormQueue = z.infer<typeof formQueueSchema>;
 
 const formToReviewSchema = z.object({
   text: z.string(),
+  /** A test row gets no suggestions, because a person who follows them inflates the model's measured accuracy. */
+  isTestRow: z.boolean(),
   /** Every field of the dataset in its order, with the model's value if it is suggested. */
   values: z.array(
     filledValueSchema.extend({

@@ -19,6 +19,7 @@ import { resultLanguages } from '../i18n/result-numbers.ts';
 import { savedSchema } from './app-records.ts';
 import { invoke } from './contract.ts';
 import { earlierValuesSchema } from '../schemas/datasets/earlier-values.ts';
+import { entriesSchema } from './form-review-calls.ts';
 
 const dataset = z.strictObject({ dataset: datasetIdSchema });
 const count = z.int().nonnegative();
@@ -35,7 +36,8 @@ export type LabelExport = z.infer<typeof labelExportSchema>;
 export const labelCalls = {
   summary: invoke(dataset, reviewSummarySchema),
   page: invoke(dataset.extend({ filter: labelFilterSchema, page: count }), tablePageSchema),
-  text: invoke(dataset.extend({ row: count }), labelTextSchema),
+  /** `draft` is the row's half-filled form, if it has one. */
+  text: invoke(dataset.extend({ row: count }), labelTextSchema.extend({ draft: entriesSchema.optional() })),
   /** Gives, corrects or confirms a row's labels. The row is then no longer listed as a likely mistake. */
   decide: invoke(dataset.extend(labelDecisionSchema.shape), z.void()),
   /** Starts checking a batch of training rows in the background, and returns the progress or the result. Call it again to poll. */

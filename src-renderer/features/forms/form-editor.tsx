@@ -76,7 +76,11 @@ export function FormEditor({ form, onSave, onDraft, children }: FormEditorProps)
     <div className="split even form-review" onKeyDownCapture={onKey}>
       <Card
         label={t('forms.review.letter')}
-        foot={values.some(({ score }) => score) ? undefined : t('forms.review.blank')}
+        foot={
+          values.some(({ score }) => score)
+            ? undefined
+            : t(form.isTestRow ? 'forms.review.testRow' : 'forms.review.blank')
+        }
       >
         <MarkedLetter label={t('labelling.text')} filled={form} current={values[current]?.field.name} />
       </Card>

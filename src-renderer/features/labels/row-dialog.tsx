@@ -14,6 +14,8 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { LabelPicker } from './label-picker.tsx';
 import { RowText } from './label-table.tsx';
 import { useValueMessages, type Review } from './review.ts';
+import { Note } from '../../components/note.tsx';
+import { fieldEntry, suggestionsOf } from './form-entries.ts';
 
 type RowProps = { readonly review: Review; readonly row: TableRow };
 type RowDialogProps = RowProps & { readonly version: number; readonly title: string; readonly onClose: () => void };
@@ -57,22 +59,24 @@ export function RowDialog(props: RowDialogProps): ReactElement {
   );
 }
 
-function FormDialog({ review, row: { row, human, predicted }, version, title, onClose }: RowDialogProps): ReactElement {
-  const { t, language } = useTexts();
+function FormDialog({ review, row: opened, version, title, onClose }: RowDialogProps): ReactElement {
+  const { t, format, language } = useTexts();
+  const { row, part, human } = opened;
+  const predicted = suggestionsOf(opened);
   const word = useValueMessages();
   const { dataset, form } = review.card;
   const { answer: text } = useCallResult(async () => await api.labels.text({ dataset, row }));
   const [typed, setTyped] = useState<Readonly<Record<number, string>>>({});
   const [isChecked, setChecked] = useState(false);
   const values = (form?.fields ?? []).map((field, at) => {
-    // A prediction that needs review is shown below its field, but is not filled in.
-    const known = human === null ? (predicted?.[at]?.isReliable ? predicted[at].value : null) : human[at];
-    const [entry, isSent] = [typed[at] ?? entryOf(known ?? null), human === null || at in typed];
-    return { field, entry, isSent, isInvalid: isSent && typedValue(field, entry, text?.first ?? '') === undefined };
+    const drafted = text?.draft?.find(({ name, entry }) => name === field.name && entry !== '');
+    const own = fieldEntry(opened, at, typed[at] ?? drafted?.entry);
+    return { ...own, field, isInvalid: own.isSent && typedValue(field, own.entry, text?.first ?? '') === undefined };
   });
-  const save = async (): Promise<void> => {
+  const unanswered = values.filter(({ isUnanswered }) => isUnanswered).map(({ field }) => field.title ?? field.name);
+  const save = async ({ allowsUnanswered = false } = {}): Promise<void> => {
     setChecked(true);
-    if (values.some(({ isInvalid }) => isInvalid)) return;
+    if (values.some(({ isInvalid }) => isInvalid) || (unanswered.length > 0 && !allowsUnanswered)) return;
     const entries = values.filter(({ isSent }) => isSent).map(({ field: { name }, entry }) => ({ name, entry }));
     if (await succeeds(api.models.saveForm({ dataset, version, row, by: review.by, entries }))) onClose();
     review.refresh();
@@ -83,24 +87,15 @@ function FormDialog({ review, row: { row, human, predicted }, version, title, on
       title={title}
       onClose={onClose}
       actions={
-        <>
-          {predicted && human === null ? (
-            <Button
-              onPress={() =>
-                setTyped({ ...Object.fromEntries(predicted.map(({ value }, at) => [at, entryOf(value)])), ...typed })
-              }
-            >
-              {t('labels.usePredictions')}
-            </Button>
-          ) : null}
-          <Button variant="primary" onPress={() => void save()}>
-            {t('common.save')}
-          </Button>
-        </>
+        <Button variant="primary" onPress={() => void save()}>
+          {t('common.save')}
+        </Button>
       }
     >
       <div className="stack loose">
         <RowText dataset={dataset} row={row} />
+        {part === 'test' && <p className="t2 sm">{t('forms.review.testRow')}</p>}
+        {predicted && human === null && <p className="t2 sm">{t('forms.review.prefilled')}</p>}
         <div className="field-pair">
           {values.map(({ field, entry, isInvalid }, at) => {
             const label = field.title ?? field.name;
@@ -130,6 +125,19 @@ function FormDialog({ review, row: { row, human, predicted }, version, title, on
             );
           })}
         </div>
+        {isChecked && unanswered.length > 0 && (
+          <Note
+            tone="caution"
+            isAlert
+            action={
+              <Button size="sm" onPress={() => void save({ allowsUnanswered: true })}>
+                {t('forms.review.saveUnanswered')}
+              </Button>
+            }
+          >
+            {t('forms.review.unanswered', { fields: format.list(unanswered) })}
+          </Note>
+        )}
       </div>
     </Dialog>
   );

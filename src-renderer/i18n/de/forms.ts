@@ -70,6 +70,11 @@ export const forms: Texts<typeof english> = {
     model: 'Vorschläge von',
     filling: 'Die nächsten Briefe werden vorbereitet',
     position: 'Brief {{at}} von {{rows}}',
+    testRow: 'Dieser Brief gehört zum Testdatensatz. Er erhält keine Vorschläge, damit das Modell fair gemessen wird.',
+    prefilled:
+      'Die Felder sind mit Vorhersagen vorausgefüllt. Prüfen Sie jedes Feld, denn nach dem Speichern gelten die Werte als Ihre.',
+    unanswered: 'Sie haben {{fields}} nicht ausgefüllt.',
+    saveUnanswered: 'Als „nicht angegeben“ speichern',
     blank: 'Vorschläge erscheinen, sobald sie sich an Ihren gespeicherten Formularen bewährt haben.',
     suggested: 'Vorschlag: {{value}}',
     score: '{{right}} von {{given}} stimmten bei ausgefüllten Formularen',

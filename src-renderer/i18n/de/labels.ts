@@ -52,7 +52,6 @@ export const labels: Texts<typeof english> = {
   testRow: 'Dies ist eine Testzeile. Wer der Vorhersage folgt, schönt die gemessene Genauigkeit des Modells.',
   openRow: 'Öffnen',
   predictedAs: 'Vorhersage: {{value}}',
-  usePredictions: 'Vorhersagen eintragen',
   search: 'Text oder ID suchen',
   all: 'Alle',
   matches: 'Zeilen: {{shown}} von {{total}}',

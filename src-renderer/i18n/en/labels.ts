@@ -50,7 +50,6 @@ export const labels = defineTexts({
   testRow: 'This is a test row. Following the prediction inflates the model’s measured accuracy.',
   openRow: 'Open',
   predictedAs: 'Prediction: {{value}}',
-  usePredictions: 'Fill in predictions',
   search: 'Search texts and IDs',
   all: 'All',
   matches: 'Rows: {{shown}} of {{total}}',

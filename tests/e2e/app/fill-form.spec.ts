@@ -11,6 +11,7 @@ import { choose } from './permission-form.ts';
 import { annotator } from './quick-start.ts';
 import { exportedTable } from './table.ts';
 import { untilState } from './tiny-runs.ts';
+import { skipTestForms } from './test-forms.ts';
 
 type SampleRow = Record<'record_id' | 'patient_id' | 'letter' | 'age' | 'ejection_fraction', string>;
 const letters = parse<SampleRow>(readFileSync(assetPath('samples', 'sample-heart-letters.csv')), {
@@ -109,12 +110,13 @@ test('unlabelled letters lead to blank forms, which survive a crash and train a 
     await expect(app.page.getByLabel(/^Age/)).toHaveValue('about 7');
 
     for (let next = 2; next <= 17; next++) await fillForm(app, next);
+    const position = await skipTestForms(app, 17);
     await see(app, /\d+ of \d+ were right on filled forms/);
     await expect(app.page.getByLabel(/^Age/)).toHaveValue(/^\d\d$/);
     const text = await app.page.getByRole('document', { name: 'Redacted text' }).textContent();
     await app.page.getByLabel(/^Age/).fill('11');
     await press(app, 'Save and next');
-    await see(app, 'Letter 18 of');
+    await see(app, `Letter ${position + 1} of`);
     await testRun(app);
     expect(await app.api.datasets.list()).toMatchObject([{ card: { reviewed: { forms: 18 } }, permissions: [] }]);
     await app.page.evaluate(() => (window.location.hash = '#/data/letters'));

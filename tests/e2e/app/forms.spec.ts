@@ -15,6 +15,7 @@ import { tinyQwen2 } from '../../support/tiny-chats.ts';
 import { enclavePid, expect, openDialog, test, withApp, type RunningApp } from './app-fixture.ts';
 import { choose, fillPermission } from './permission-form.ts';
 import { untilState } from './tiny-runs.ts';
+import { skipTestForms } from './test-forms.ts';
 
 const letters = filledLetters(80);
 const fields = ['weight_kg', 'side', 'fever', 'drug'];
@@ -98,6 +99,7 @@ async function review(app: RunningApp): Promise<void> {
   const { page } = app;
   await press(app, 'Start review');
   await see(app, 'Letter 1 of 80');
+  const position = await skipTestForms(app, 1);
   await expect(page.locator('.form-values > :first-child :focus')).toHaveCount(1);
   await expect(page.locator('mark').first()).toBeVisible();
   const weight = page.getByLabel('weight_kg (number in kg)');
@@ -106,7 +108,7 @@ async function review(app: RunningApp): Promise<void> {
   await see(app, 'Enter one number');
   await weight.fill('99,5');
   await page.keyboard.press('Control+Enter');
-  await see(app, 'Letter 2 of 80');
+  await see(app, `Letter ${position + 1} of 80`);
   await press(app, 'Previous letter');
   await expect(weight).toHaveValue('99.5');
   await press(app, 'Finish');

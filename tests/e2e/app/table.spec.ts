@@ -56,13 +56,31 @@ test('a form’s value that was corrected from 23 to 11 is exported as 11', asyn
       const row = page.getByRole('row', { name: /^N-53 / });
       await expect(row).toContainText('lvef: 23');
       await row.getByRole('button', { name: 'Open' }).click();
-      await page.getByRole('button', { name: 'Fill in predictions' }).click();
       const field = openDialog(page).getByRole('textbox', { name: /^lvef/ });
-      await expect(field).toHaveValue('23');
+      await expect(openDialog(page)).toContainText('This letter is in the test set');
+      await expect(field).toHaveValue('');
       await field.fill('11');
       await page.getByRole('button', { name: 'Save', exact: true }).click();
+      await expect(openDialog(page)).toContainText('You have not filled in fever and side.');
+      await page.getByRole('button', { name: 'Save as “not stated”' }).click();
       await expect(page.getByText('Needs review (9)')).toBeVisible();
-      expect((await exportedTable(app))[53]).toMatchObject({ note_id: 'N-53', lvef: '11', 'lvef (prediction)': '23' });
+      // Outside the test set, the untouched fields keep their predictions.
+      await page
+        .getByRole('row', { name: /^N-50 / })
+        .getByRole('button', { name: 'Open' })
+        .click();
+      await expect(field).toHaveValue('20');
+      await field.fill('12');
+      await page.getByRole('button', { name: 'Save', exact: true }).click();
+      await expect(page.getByText('Needs review (8)')).toBeVisible();
+      const { 50: line, 53: testLine } = await exportedTable(app);
+      expect(testLine).toMatchObject({ note_id: 'N-53', lvef: '11', 'lvef (prediction)': '23' });
+      expect(line).toMatchObject({
+        lvef: '12',
+        fever: line?.['fever (prediction)'],
+        side: line?.['side (prediction)'],
+      });
+      expect(line?.['side']).toMatch(/left|right/);
       expect((await exportedTable(app, 'REDCap')).at(-1)).toMatchObject({ note_id: 'N-53', lvef: '11' });
     },
     { prepare },

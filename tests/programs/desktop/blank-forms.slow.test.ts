@@ -62,11 +62,13 @@ it('starts blank, and then suggests only the field that it has learned', async (
   expect(await missingForms(data, dataset, Date.now())).toBe(10);
   for (let row = 0; row < 24; row++) await save(row);
   await queue();
-  expect(await show(30)).toMatchObject([{ value: letters[30]?.weight_kg, score: { given: 18 } }, ...blank.slice(1)]);
+  expect(await show(32)).toMatchObject([{ value: letters[32]?.weight_kg, score: { given: 18 } }, ...blank.slice(1)]);
+  // Row 30 is in the test set.
+  expect(await show(30)).toMatchObject(blank);
   expect(await missingForms(data, dataset, Date.now())).toBe(0);
   const keys = letters.slice(0, 20).map(({ patient }) => patient);
   await service.handlers.withdrawals.withdraw({ request: { scope: 'list', keys, dataset: null }, hospital: 'North' });
-  expect(await show(30)).toMatchObject(blank);
+  expect(await show(32)).toMatchObject(blank);
 });
 
 it('does not count always saying "no" to a rare finding as useful', () => {
@@ -83,7 +85,7 @@ it('does not count always saying "no" to a rare finding as useful', () => {
 });
 
 it('keeps a half-filled form with its letter in a new version, until it is saved, withdrawn or erased', async () => {
-  const { data, service, save, draft, show, queue } = await imported();
+  const { data, service, labels, save, draft, show, queue } = await imported();
   for (const row of [0, 5, 20]) await draft(row, `half ${row}`);
   await save(5);
   await service.handlers.withdrawals.withdraw({
@@ -93,6 +95,7 @@ it('keeps a half-filled form with its letter in a new version, until it is saved
   expect([...new FormDrafts(data.vault, { dataset, version: 1 }).all().keys()]).toEqual([20]);
   const card = await keepForms(data, dataset, Date.now());
   expect([card.reviewed?.forms, (await queue()).rows[0], (await show(18))[2]?.draft]).toEqual([1, 18, 'half 20']);
+  expect((await labels.text({ dataset, row: 18 })).draft).toEqual([{ name: 'place', entry: 'half 20' }]);
   data.datasets.remove(dataset);
   expect(new FormDrafts(data.vault, card).all().size).toBe(0);
 });

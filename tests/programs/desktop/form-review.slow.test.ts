@@ -127,6 +127,19 @@ it('suggests nothing from a model that is wrong, or that was measured on too few
   }
 });
 
+it('suggests values for every row except those of the test set', async () => {
+  const { data, card, show } = await imported();
+  const stored: DatasetRow[] = await Readable.from(data.datasets.rows(card)).toArray();
+  expect(card.rows.test).toBeGreaterThan(0);
+  for (const [row, { part }] of stored.entries()) {
+    const { isTestRow, values } = await show(row);
+    expect(isTestRow).toBe(part === 'test');
+    expect(values[0]).toMatchObject(
+      isTestRow ? { value: null, quote: null, score: null } : { value: letters[row]?.weight_kg },
+    );
+  }
+});
+
 it('does not show an imported number that the redacted letter lacks', async () => {
   const { show } = await imported(letters.map((one, row) => (row === 3 ? { ...one, weight_kg: 77.7 } : one)));
   const shown = await show(3);

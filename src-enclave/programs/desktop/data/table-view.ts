@@ -1,14 +1,10 @@
 // Shows a dataset's table to the app, one page or one text at a time. The audit log counts each row once, before its text is sent.
 
 import { needsReview, type TablePage, type TableRow } from '../../../common/schemas/datasets/dataset-table.ts';
-import {
-  labelsPerPage,
-  type LabelDecision,
-  type LabelFilter,
-  type LabelText,
-} from '../../../common/schemas/datasets/label-review.ts';
+import { labelsPerPage, type LabelDecision, type LabelFilter } from '../../../common/schemas/datasets/label-review.ts';
 import { GivenLabels } from '../../../data/registry/given-labels.ts';
 import type { DatasetTable, JoinedRow } from '../../../data/registry/table/dataset-table.ts';
+import { FormDrafts } from '../../../data/registry/form-drafts.ts';
 
 const excerptLength = 200;
 
@@ -65,10 +61,11 @@ export class TableView {
   }
 
   /** @throws Failure option-invalid, and those of `page`. */
-  async text(row: number): Promise<LabelText> {
+  async text(row: number) {
     const { first, second } = await this.table.get(row);
     await this.#logShown([row]);
-    return { first, second };
+    const draft = new FormDrafts(this.table.data.vault, this.table.card).all().get(row);
+    return { first, second, ...(draft && { draft }) };
   }
 
   /** Stores the first labels of a row. The caller validates them. @throws The failures of `text`. */

@@ -204,7 +204,10 @@ export class FormReview {
     const data = this.#data;
     const { card, stored, expectCurrent } = await formRow(data, place, atMs);
     const { suggest } = await this.#suggestions(card, extractor, () => false);
-    const [values = []] = await suggest([stored]);
+    const isTestRow = stored.part === 'test';
+    const [values = []] = isTestRow
+      ? [card.form.fields.map((field) => ({ ...blank(field), score: null }))]
+      : await suggest([stored]);
     await data.log.append({
       action: 'rows.shown',
       role: 'steward',
@@ -219,6 +222,7 @@ export class FormReview {
     const letter = new Letter(stored.first);
     return {
       text: stored.first,
+      isTestRow,
       values: values.map((one) => {
         const { field } = one;
         const [saved, draft] = [valueIn(outcome, field), drafted?.find(({ name }) => name === field.name)?.entry];
