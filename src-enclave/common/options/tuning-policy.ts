@@ -2,6 +2,7 @@
 // explains them. A stored run or study keeps the policy that it began with, so never edit a released value: move it from `tuningConstants`
 // to `TuningPolicy`, and add a policy.
 
+import { z } from 'zod';
 import type { Revised } from '../wire/linear-sums.ts';
 
 /** `local-only` also covers a simulation's centralised baseline and the folds of a cross-validation. */
@@ -81,6 +82,10 @@ type TuningPolicy = {
   readonly skipsIfSolved: readonly TuningMode[];
   /** The modes that restart with lower learning rates after a collapse. */
   readonly restarts: readonly TuningMode[];
+  /** True if `train` applies the collapse check to multi-label tasks, although its thresholds assume one label per text. */
+  readonly checksMultiLabel: boolean;
+  /** True if the rows that stand in for a missing validation set also select the checkpoint. */
+  readonly selectsOnStandIn: boolean;
   /** The modes that keep an earlier epoch or round if it was clearly better. */
   readonly keepsBest: readonly TuningMode[];
   /** The modes that shorten or extend their rounds according to the training loss. */
@@ -94,6 +99,8 @@ const policy1: TuningPolicy = {
   averagesModels: false,
   skipsIfSolved: ['train', 'local-only'],
   restarts: ['train', 'synchronous'],
+  checksMultiLabel: true,
+  selectsOnStandIn: false,
   keepsBest: ['train', 'synchronous', 'rounds'],
   adaptsLength: ['synchronous'],
 };
@@ -101,7 +108,21 @@ const policy1: TuningPolicy = {
 /** The policy of release 0.3.0. */
 const policy2: TuningPolicy = { ...policy1, unsolvedLossShare: 0.85, readsKeyPassages: true, averagesModels: true };
 
+const policy3: TuningPolicy = {
+  ...policy2,
+  restarts: ['train', 'local-only', 'synchronous', 'split'],
+  checksMultiLabel: false,
+  selectsOnStandIn: true,
+  keepsBest: ['train', 'local-only', 'synchronous', 'rounds', 'split'],
+};
+
+/** New runs and studies record this number. The two earlier policies are told apart by the linear stage's `revision`. */
+export const currentTuningPolicy = 3;
+export const tuningPolicySchema = z.literal(currentTuningPolicy).optional();
+export type RecordedPolicy = Revised & { readonly tuningPolicy?: z.infer<typeof tuningPolicySchema> };
+
 /** Returns the policy that a run or study began with. */
-export function policyOf({ revision }: Revised): TuningPolicy {
+export function policyOf({ tuningPolicy, revision }: RecordedPolicy): TuningPolicy {
+  if (tuningPolicy === 3) return policy3;
   return revision === undefined ? policy1 : policy2;
 }

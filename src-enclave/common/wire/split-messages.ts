@@ -70,6 +70,8 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
     step: z.int().positive(),
     steps: z.int().positive(),
     ...splitSchedule,
+    /** Set in the first step after a restart with lower learning rates, which only terms with `tuningPolicy` allow. */
+    isRestart: z.literal(true).optional(),
     loss: z.number(),
     learningRate: z.number(),
     gradientNorm: z.number(),

@@ -30,7 +30,7 @@ export abstract class FedAvgBase<State extends CoordinatorState> extends LinearC
   constructor(options: RoundCoordinatorOptions, state: State) {
     super(options, state);
     this.linearPlan = options.linear && { ...options.linear, waitMs: null, allowsTurns: true };
-    this.tuningSettings = { ...options.linear, mode: 'rounds' };
+    this.tuningSettings = { ...options.linear, mode: 'rounds', tuningPolicy: options.linear?.task.tuningPolicy };
   }
 
   /** Advances the round that the hospitals are training. */

@@ -56,6 +56,7 @@ export abstract class FedSgdBase extends LinearCoordinator<CoordinatorState & { 
     this.tuningSettings = {
       ...linear,
       mode: 'synchronous',
+      tuningPolicy: linear?.task.tuningPolicy,
       restarts,
       hasFixedEpochs: !isLengthOpen,
       usesSecureAggregation,

@@ -1,5 +1,5 @@
 // The classifier's recipe (docs/reference/accuracy.md) behind the cut of a split model. The server holds the rows of all hospitals, so it fits the
-// linear stage as one site. Each round's adapter is combined with that stage, never with an earlier round's model, so published word
+// linear stage as one site. Whichever round's adapter is kept, it is combined with that stage, so published word
 // weights always come from the current rows (docs/decisions/0031-a-split-server-is-one-site.md).
 
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
@@ -18,12 +18,12 @@ import { areLong } from '../../ml/training/batching/windows.ts';
 import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import type { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
 import { asLearned } from '../../ml/training/head-first/learned.ts';
-import { chooseModel } from '../../ml/training/linear/choose-model.ts';
+import { chooseModel, chooseOnCurrentRows } from '../../ml/training/linear/choose-model.ts';
 import { fitLinearStage } from '../../ml/training/linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../../ml/training/linear/label-prior.ts';
 import { historyAfter, packModel, unpackModel } from '../../ml/training/linear/published-model.ts';
 import { BagSite, type ProgressOptions } from '../../ml/training/linear/site.ts';
-import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
+import { planTuning, type TuningPlan } from '../../ml/training/linear/tuning-plan.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 
 /** Training examples without their input tokens, together with access to their hidden states. */
@@ -36,6 +36,7 @@ export type SplitExamples = {
 
 /** How one set of examples is trained, and what is published. */
 export type SplitPlan = {
+  readonly tuning: TuningPlan;
   readonly options: TrainerOptions;
   /** The number of steps in all rounds. */
   readonly steps: number;
@@ -43,7 +44,8 @@ export type SplitPlan = {
   readonly linearRound: TrainingResult | null;
   /** Returns the parameters to continue from after `step` steps, if the journal has none for these examples. */
   readonly startFrom: (published: NamedTensors, step: number, progress: ProgressOptions) => Promise<Float32Array>;
-  readonly publish: (tuned: NamedTensors, progress: ProgressOptions) => Promise<NamedTensors>;
+  /** Returns the round's model. `published` is the result of the round before. */
+  readonly publish: (tuned: NamedTensors, published: NamedTensors, progress: ProgressOptions) => Promise<NamedTensors>;
   readonly evaluate: (published: NamedTensors, progress: ProgressOptions) => Promise<Evaluation>;
 };
 
@@ -62,8 +64,15 @@ export async function planWithLinearStage(
   const { layout, config, headParameterNames } = frozen.session.definition;
   const { labelSpace, encoder } = frozen;
   const { revision } = linear;
+  const { tuningPolicy } = recipe;
   const rows = texts.length;
-  const task = { ...logitEvaluatorOf(recipe), ...labelSpace, headTensors: [...headParameterNames], revision };
+  const task = {
+    ...logitEvaluatorOf(recipe),
+    ...labelSpace,
+    headTensors: [...headParameterNames],
+    revision,
+    tuningPolicy,
+  };
   const train = linearRows(texts, linear, { width: config.hiddenSize });
   const site = new BagSite({ ...labelSpace, train, validation: heldOut, encoder, revision });
   const fit = fitLinearStage(task, splitParameters(layout, frozen.initial), linear.words);
@@ -72,7 +81,7 @@ export async function planWithLinearStage(
   const unpack = (tensors: NamedTensors) => unpackModel(tensors, labelSpace.classes);
 
   const layerSaving = config.layers / (config.layers - states.cut);
-  const plan = planTuning({ ...linear, mode: 'split', layerSaving }, stage.facts);
+  const plan = planTuning({ ...linear, ...task, mode: 'split', layerSaving }, stage.facts);
   const known = { rows, rounds, isLong: areLong(texts), maxEpochs: plan.maxEpochs };
   const numbers = splitNumbers({ ...recipe, epochs: linear.epochs }, linear.fitted, known);
   const learningRate = numbers.learningRate / plan.rateDivisor;
@@ -81,6 +90,7 @@ export async function planWithLinearStage(
   const epochs = Math.max(numbers.epochs, Math.ceil((rounds - 1) / perEpoch));
   const steps = epochs * perEpoch;
   return {
+    tuning: plan,
     options: {
       ...trainerOptions({ ...trainerNumbers(recipe), ...numbers, epochs, learningRate }, steps),
       roundRules: { labelOffsets: priorOffsets(mixOf(texts, labelSpace.classes).prior, 'plain') },
@@ -92,8 +102,13 @@ export async function planWithLinearStage(
       const { adapter, fineTuning } = unpack(published);
       return Promise.resolve(flatParameters(layout, fineTuning === 'kept' ? adapter : stage.start));
     },
-    publish: async (tuned, progress) => {
-      const { model, facts } = await site.run(chooseModel(task, stage, tuned), progress);
+    publish: async (tuned, published, progress) => {
+      const earlier = unpack(published);
+      const choice =
+        plan.keepsBest && earlier.fineTuning === 'kept'
+          ? chooseOnCurrentRows(task, stage, earlier, tuned)
+          : chooseModel(task, stage, tuned);
+      const { model, facts } = await site.run(choice, progress);
       return packModel(model, stage.baseline, historyAfter(unpack(packed), facts.isTuned, task.headTensors));
     },
     evaluate: async (published, progress) => {

@@ -9,37 +9,60 @@ import { isTuningChosen, trainerOptions, type TrainerNumbers } from '../../ml/re
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
 import { areLong } from '../../ml/training/batching/windows.ts';
-import type { Tune } from '../../ml/training/head-first/head-first.ts';
+import type { TuningInputs } from '../../ml/training/head-first/head-first.ts';
 import {
   trainingRecipe,
   warmupFraction,
   withTuningPlan,
   type TrainingNumbers,
 } from '../../ml/training/scale-to-dataset.ts';
-import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 import type { TuningPlan } from '../../ml/training/linear/tuning-plan.ts';
+import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
+import { countLabels } from '../../ml/training/collapse-detection.ts';
+import type { SafeguardedTraining } from '../../ml/training/safeguards.ts';
+import type { ModelSession } from '../../ml/training/model-session.ts';
+import type { ProgressOptions } from '../../ml/training/linear/site.ts';
+import { evaluateModel, evaluationBatch, type Evaluator } from '../../ml/training/evaluation/evaluation.ts';
 
-type LocalRecipe = Pick<TrainerNumbers, 'seed' | 'weightDecay' | 'warmup'> & {
+export type LocalRecipe = Pick<TrainerNumbers, 'seed' | 'weightDecay' | 'warmup'> & {
   /** The site's index, which selects its stream of random numbers. */
   readonly stream: number;
   readonly numbers: (texts: readonly EncodedText[], plan: TuningPlan) => TrainingNumbers;
 };
 
-/** Returns a function that fine-tunes for all epochs, without validation, restarts or early stopping. */
-export function localTuning<Event>(
+type LocalModel = ProgressOptions & { readonly session: ModelSession; readonly evaluator: Evaluator };
+
+/** Returns a function that scores checkpoints without reporting them, or null if no checkpoint will be selected. */
+export function unreportedValidation(
+  { plan, validation }: TuningInputs,
+  { session, evaluator, signal, onHeartbeat }: LocalModel,
+): SafeguardedTraining<never>['validate'] {
+  if (!plan.keepsBest || validation.length === 0) return null;
+  return (parameters) =>
+    evaluateModel(session, validation, evaluator, parameters, evaluationBatch, signal, onHeartbeat);
+}
+
+export function localOptions(
   { numbers, stream, ...settings }: LocalRecipe,
-  train: (
-    texts: readonly EncodedText[],
-    options: TrainerOptions,
-    initial: Float32Array,
-  ) => AsyncGenerator<Event, Pick<Trainer, 'parameters'> | null, void>,
-): Tune<Event> {
-  return async function* ({ plan, train: texts, start: initial, labelOffsets, passagesBy }) {
-    const own = numbers(texts, plan);
-    const steps = own.epochs * Trainer.stepsPerEpoch(texts.length, own.batch);
-    const options = trainerOptions({ ...settings, ...own }, steps, stream);
-    const rules = labelOffsets && { roundRules: { labelOffsets } };
-    return (yield* train(texts, { ...options, ...rules, passagesBy }, initial))?.parameters ?? initial;
+  { plan, train, labelOffsets, passagesBy }: TuningInputs,
+): TrainerOptions {
+  const own = numbers(train, plan);
+  const steps = own.epochs * Trainer.stepsPerEpoch(train.length, own.batch);
+  return {
+    ...trainerOptions({ ...settings, ...own }, steps, stream),
+    ...(labelOffsets && { roundRules: { labelOffsets } }),
+    passagesBy,
+  };
+}
+
+/** Returns the arguments of `trainWithSafeguards` that do not depend on the caller's journal. */
+export function localSafeguards(recipe: LocalRecipe, inputs: TuningInputs, model: LocalModel) {
+  const options = localOptions(recipe, inputs);
+  return {
+    plan: inputs.plan,
+    options,
+    labelCounts: countLabels(inputs.train, model.evaluator.labels.length),
+    validate: options.epochs > 1 ? unreportedValidation(inputs, model) : null,
   };
 }
 
@@ -66,8 +89,8 @@ export function recipeInStudy(
     if (isHeadFirst) {
       const usual = defaultHyperparameters(recipe);
       const factor = tuningFactor({ ...recipe, model: terms.model.name }) / rateDivisor;
-      const fitted = fittedTo(texts, { ...usual, learningRate: factor * usual.learningRate }, task);
-      return withTuningPlan(fitted, task, rows, { maxEpochs });
+      const scaled = fittedTo(texts, { ...usual, learningRate: factor * usual.learningRate }, task);
+      return withTuningPlan(scaled, task, rows, { maxEpochs });
     }
     const rates = { learningRate, headLearningRate };
     return mode !== 'steps'

@@ -19,6 +19,9 @@ import { ModelSession } from '../../ml/training/model-session.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../../ml/training/resumable-training.ts';
 import { Trainer, type TrainerSnapshot } from '../../ml/training/trainer.ts';
 import { planWithLinearStage, type SplitPlan, type SplitInputs } from './linear-course.ts';
+import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
+import { initialSafeguards, trainWithSafeguards } from '../../ml/training/safeguards.ts';
+import { countLabels, type WatchState } from '../../ml/training/collapse-detection.ts';
 
 type SplitTraining = SplitInputs & {
   readonly definition: ModelDefinition;
@@ -31,6 +34,7 @@ type SplitTraining = SplitInputs & {
 
 type SavedTraining = {
   readonly snapshot: TrainerSnapshot;
+  readonly watch: WatchState;
   /** The step after which `snapshot.lossSum` began. The default is the start of the round. */
   readonly lossSince?: number | undefined;
   /** True if the snapshot was trained on other examples, because hospitals or people have since joined or left. */
@@ -41,11 +45,15 @@ type SplitJournal = {
   readonly saved: SavedTraining | null;
   /** The maximum number of steps between two snapshots. */
   readonly every: number;
-  readonly write: (snapshot: TrainerSnapshot, lossSince: number) => Promise<unknown>;
+  readonly write: (snapshot: TrainerSnapshot, lossSince: number, watch: WatchState) => Promise<unknown>;
 };
 
 /** A finished step. `step` and `steps` count within the round; `before` and `ahead` are the steps of earlier and later rounds. */
-type SplitStep = TimedStep & Readonly<Record<'before' | 'ahead' | 'roundPasses', number>>;
+type SplitStep = TimedStep &
+  Readonly<Record<'before' | 'ahead' | 'roundPasses', number>> & {
+    /** Set in the first step after a restart with lower learning rates. */
+    readonly isRestart?: true;
+  };
 
 /** Returns the plan without a linear stage: every round takes equally many steps and publishes the bare adapter. */
 function plainPlan(session: ModelSession, training: SplitTraining): SplitPlan {
@@ -56,6 +64,7 @@ function plainPlan(session: ModelSession, training: SplitTraining): SplitPlan {
   // Runs and studies that began before split training had a linear stage fit only the head first.
   const head = recipe.headFirst && !privacy ? startFromHead(new FrozenModel(session, initial), texts) : null;
   return {
+    tuning: planTuning({ mode: 'split', tuningPolicy: recipe.tuningPolicy }, null),
     options: {
       ...trainerOptions({ ...trainerNumbers(recipe), batch, epochs }, steps),
       ...(privacy && { privacy }),
@@ -100,35 +109,59 @@ export class SplitTrainer {
     tell: (step: SplitStep) => AsyncIterable<Event> | Iterable<Event>,
     progress: ProgressOptions,
   ): AsyncGenerator<Event, TrainingResult, void> {
-    const { definition, rounds, privacy, examples } = this.#training;
+    const { definition, recipe, rounds, privacy, examples } = this.#training;
     const plan = await this.#planFor(progress);
-    const { linearRound, steps, options } = plan;
+    const { linearRound, steps, options, tuning } = plan;
     if (linearRound && round === 1) return linearRound;
     const skipped = linearRound ? 1 : 0;
     const stepsUntil = (last: number): number => Math.ceil((steps * (last - skipped)) / (rounds - skipped));
-    const [before, end] = [stepsUntil(round - 1), stepsUntil(round)];
+    const before = stepsUntil(round - 1);
+    const end = stepsUntil(round);
 
     const isResumed = saved && !saved.isStale && saved.snapshot.step >= before && saved.snapshot.step <= end;
-    const start = isResumed
-      ? saved.snapshot
-      : this.#snapshotAt(before, await plan.startFrom(published, before, progress), saved);
+    const startOfRound = async () => this.#snapshotAt(before, await plan.startFrom(published, before, progress), saved);
+    const start = isResumed ? saved.snapshot : await startOfRound();
     // A round reports the mean loss of its own steps, so a sum that began in an earlier round is dropped.
     const savedSince = saved?.lossSince ?? before;
     const keepsSum = start.step > before && (savedSince >= before || start.step === end);
-    const [lossSince, lossSum] = keepsSum ? [savedSince, start.lossSum] : [start.step, 0];
-    const trainer = new Trainer(this.#session, examples.texts, options, { snapshot: { ...start, lossSum } });
+    const lossSince = keepsSum ? savedSince : start.step;
+    const first = { ...start, lossSum: keepsSum ? start.lossSum : 0 };
 
+    const state = { ...initialSafeguards(), ...(saved && start.step > 0 && { watch: saved.watch }) };
+    const restartsBefore = state.watch.restarts;
+    const session = this.#session;
     const place = { steps: end - before, before, ahead: steps - end, roundPasses: options.epochs / (rounds - skipped) };
-    const afterStep = async function* (step: TimedStep): AsyncGenerator<Event, Next, void> {
-      yield* tell({ ...step, ...place, step: step.step - before });
-      return step.step === end ? 'stop' : 'continue';
-    };
     // The loss is not protected by differential privacy, so it is neither stored nor published.
-    const save = (snapshot: TrainerSnapshot) => write({ ...snapshot, ...(privacy && { lossSum: 0 }) }, lossSince);
-    if (start.step < end)
-      yield* trainResumably(trainer, { isDue: journalPace(every), write: save }, afterStep, progress.signal);
+    const save = (snapshot: TrainerSnapshot) =>
+      write({ ...snapshot, ...(privacy && { lossSum: 0 }) }, lossSince, state.watch);
+    const { trainer } = yield* trainWithSafeguards<Event>({
+      // As in synchronous training, a restart must not discard a round that has been published.
+      plan: before === 0 ? tuning : { ...tuning, maxRestarts: 0 },
+      options,
+      state,
+      labelCounts: countLabels(examples.texts, recipe.labels.length),
+      validate: null,
+      attempt: async function* (withRates, afterStep) {
+        const isRestart = state.watch.restarts > restartsBefore;
+        const snapshot = isRestart ? await startOfRound() : first;
+        const current = new Trainer(session, examples.texts, withRates, { snapshot });
+        const report = async function* (step: TimedStep): AsyncGenerator<Event, Next, void> {
+          yield* tell({
+            ...step,
+            ...place,
+            step: step.step - before,
+            ...(isRestart && step.step === 1 && { isRestart }),
+          });
+          yield* afterStep(current, step);
+          return step.step === end ? 'stop' : 'continue';
+        };
+        if (snapshot.step < end)
+          yield* trainResumably(current, { isDue: journalPace(every), write: save }, report, progress.signal);
+        return current;
+      },
+    });
     return {
-      adapter: await plan.publish(splitParameters(definition.layout, trainer.parameters), progress),
+      adapter: await plan.publish(splitParameters(definition.layout, trainer.parameters), published, progress),
       examples: examples.texts.length,
       loss: privacy ? 0 : trainer.snapshot().lossSum / (end - lossSince),
     };

@@ -17,6 +17,7 @@ export function linearPlanOf(recipe: Recipe, initial: NamedTensors): LinearPlan 
     headTensors: linear.headTensors ?? steps?.head?.tensors ?? [],
     form: recipe.form,
     revision: linear.revision,
+    tuningPolicy: recipe.tuningPolicy,
     countsCues: linear.countsCues,
     countsProfile: linear.countsProfile,
   };

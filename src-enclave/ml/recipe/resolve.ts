@@ -25,7 +25,7 @@ import { maxExtractorBytes } from '../training/fields/fit-extractor.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { splitWithLinearStage } from './split.ts';
-import { tuningConstants } from '../../common/options/tuning-policy.ts';
+import { currentTuningPolicy, tuningConstants } from '../../common/options/tuning-policy.ts';
 
 type Inputs = { readonly options: RecipeOptions; readonly model: ModelFacts; readonly data: DataFacts | null };
 
@@ -54,6 +54,7 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
     headFirst,
     frozenLayers: askedFrozenLayers(options) ?? 0,
     restarts: options.restarts,
+    tuningPolicy: currentTuningPolicy,
     federation: null,
     ...privateSettings(inputs),
   };
@@ -71,7 +72,11 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
 }
 
 /** The linear extractor is fitted in the linear stage, and no training steps follow or replace it. */
-function extractorOnly(recipe: Recipe, form: Form, federation: FederationOptions | null): Recipe {
+function extractorOnly(
+  { tuningPolicy: _unused, ...recipe }: Recipe,
+  form: Form,
+  federation: FederationOptions | null,
+): Recipe {
   const linear = {
     words: true,
     revision,

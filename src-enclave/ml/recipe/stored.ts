@@ -25,6 +25,7 @@ export function plannedTraining(recipe: Recipe): RunPlan['training'] {
     warmupFraction: warmupOf(recipe),
     weightDecay,
     maxGradientNorm,
+    ...(recipe.tuningPolicy && { tuningPolicy: recipe.tuningPolicy }),
     ...(restarts !== null && { restarts }),
     ...(recipe.federation?.steps?.isLengthOpen && { isLengthOpen: true }),
     ...(headFirst && { headFirst }),
@@ -82,6 +83,7 @@ export function recipeOfRun({ data, training, privacy, federation }: RunPlan, op
     headFirst: training.headFirst ?? null,
     frozenLayers: training.cut ?? 0,
     restarts: training.restarts ?? null,
+    ...(training.tuningPolicy && { tuningPolicy: training.tuningPolicy }),
     federation: federation && federationOfRun(federation, training.isLengthOpen === true),
   };
 }

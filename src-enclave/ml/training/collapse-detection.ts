@@ -97,3 +97,9 @@ export function rateAfterRestarts(rate: number, restarts: number): number {
 export const learnedNothing = (steps: number): string =>
   `After ${steps} steps, the model has learned only how common each label is.`;
 export const beginsAgain = 'Training restarts with a third of the learning rate.';
+/** The server of a split model reports only that it restarts. */
+export const splitRestartWarning = {
+  kind: 'warning',
+  code: 'begun-again',
+  message: `Fine-tuning has collapsed or diverged. ${beginsAgain}`,
+} as const;

@@ -132,9 +132,13 @@ export class Trainer {
     return Math.ceil(examples / batchSize);
   }
 
+  get stepsPerEpoch(): number {
+    return Trainer.stepsPerEpoch(this.#texts.length, this.#options.batchSize);
+  }
+
   get steps(): number {
     if (this.#options.privacy) return this.#options.privacy.steps;
-    return this.#options.epochs * Trainer.stepsPerEpoch(this.#texts.length, this.#options.batchSize);
+    return this.#options.epochs * this.stepsPerEpoch;
   }
 
   get meanLoss(): number {

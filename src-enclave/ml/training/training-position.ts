@@ -5,6 +5,7 @@ import { expectDefined } from '../../common/base/expect.ts';
 import { Failure } from '../../common/base/failure.ts';
 import { decodeTensorFrame, encodeTensorFrame } from '../../common/wire/tensor-frame.ts';
 import type { TrainerSnapshot } from './trainer.ts';
+import { safeguardFields, type SafeguardState } from './safeguards.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const roundSchema = z.object({
@@ -16,30 +17,36 @@ const roundSchema = z.object({
   lossSince: z.int().nonnegative().optional(),
 });
 type TrainedRound = z.infer<typeof roundSchema>;
-const headerSchema = roundSchema.extend({ step: z.int().positive(), lossSum: z.number() });
+const headerSchema = roundSchema.extend({ step: z.int().positive(), lossSum: z.number(), ...safeguardFields });
 
-type TrainingPosition = TrainedRound & { readonly snapshot: TrainerSnapshot };
+type TrainingPosition = TrainedRound & { readonly snapshot: TrainerSnapshot; readonly safeguards: SafeguardState };
 
 const flat = (values: Float32Array) => ({ shape: [values.length], values });
 
-export function writeTrainingPosition(round: TrainedRound, snapshot: TrainerSnapshot): Uint8Array {
+export function writeTrainingPosition(
+  round: TrainedRound,
+  snapshot: TrainerSnapshot,
+  { best, ...safeguards }: Partial<SafeguardState> = {},
+): Uint8Array {
   const { step, lossSum, parameters, firstMoment, secondMoment } = snapshot;
   const tensors = new Map([
     ['parameters', flat(parameters)],
     ['first', flat(firstMoment)],
     ['second', flat(secondMoment)],
   ]);
-  return encodeTensorFrame({ ...round, step, lossSum }, tensors);
+  if (best) tensors.set('best', flat(best));
+  return encodeTensorFrame({ ...round, step, lossSum, ...safeguards }, tensors);
 }
 
 /** @throws Failure run-invalid. */
 export function readTrainingPosition(bytes: Uint8Array): TrainingPosition {
   try {
     const { message, tensors } = decodeTensorFrame(bytes);
-    const { step, lossSum, ...round } = headerSchema.parse(message);
+    const { step, lossSum, watch, earlyStopping, ...round } = headerSchema.parse(message);
     const values = (name: string): Float32Array => expectDefined(tensors?.get(name), name).values;
     const [parameters, firstMoment, secondMoment] = [values('parameters'), values('first'), values('second')];
-    return { ...round, snapshot: { step, lossSum, parameters, firstMoment, secondMoment } };
+    const safeguards = { watch, earlyStopping, best: tensors?.get('best')?.values ?? null };
+    return { ...round, safeguards, snapshot: { step, lossSum, parameters, firstMoment, secondMoment } };
   } catch (error) {
     throw new Failure(
       'run-invalid',

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Failure } from '../../common/base/failure.ts';
 import { openJournal, type Journal } from '../../common/base/journal.ts';
 import { createExecutor, resolveComputing } from '../../ml/engine/choose-engine.ts';
-import { flatParameters, splitParameters } from '../../ml/engine/parameter-layout.ts';
+import { flatParameters } from '../../ml/engine/parameter-layout.ts';
 import { weightSource } from '../../ml/model/weights/weight-source.ts';
 import { withoutDetails, withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
 import { asTrained, type Decision } from '../../common/schemas/results/decision.ts';
@@ -14,7 +14,7 @@ import type { HospitalEvent } from '../../common/schemas/study/hospital-events.t
 import type { HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import { linearForm, isReadWhole } from '../../common/options/reading.ts';
 import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
-import { localTuning, recipeInStudy } from '../../federation/local/local-only.ts';
+import { recipeInStudy } from '../../federation/local/local-only.ts';
 import { openAdapter } from '../../workflows/runs/open-adapter.ts';
 import { evaluationBatch, judgeModel, type Judgement } from '../../ml/training/evaluation/evaluation.ts';
 import { revisionFor } from '../../common/wire/linear-sums.ts';
@@ -24,12 +24,13 @@ import { ModelSession } from '../../ml/training/model-session.ts';
 import { besideShared } from '../../ml/training/evaluation/paired.ts';
 import { classOf } from '../../ml/model/objectives/objective.ts';
 import type { HospitalModel } from './hospital-model.ts';
-import { journalledRound } from './round-training.ts';
 import { answersOf, ownDecision, type Judge } from './shared-result.ts';
 import { adapterFolderIn, whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { fitAtSite } from '../../ml/training/fields/fit-at-site.ts';
 import { planTuning, type TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
 import { tuningFactor } from '../../common/options/default-hyperparameters.ts';
+import { journalledTuning } from './local-only-training.ts';
+import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
 
 /**
  * Trains the local-only model and evaluates it on the test set. It trains as `cloister train` would if the terms read whole texts and the
@@ -41,26 +42,24 @@ async function* trainAndEvaluateLocalOnly(
   journal: Journal,
   signal: AbortSignal,
 ): AsyncGenerator<HospitalEvent, Judgement, void> {
-  const { definition, train, validation, test, inputsSha256 } = model;
-  const [{ layout }, form, { judgeLinear }] = [definition, linearForm(invitation.terms.recipe), model.evaluator];
+  const { definition, train, validation, test } = model;
+  const { judgeLinear } = model.evaluator;
+  const form = linearForm(invitation.terms.recipe);
   if (form && judgeLinear) return await judgeLinear(await fitAtSite(form, train, { signal }), test, { signal });
   const isHeadFirst = isReadWhole(invitation.terms.recipe) && hasLinearHead(definition);
-  const tune = localTuning(recipeInStudy(invitation, isHeadFirst), (texts, options, start) => {
-    const runRound = journalledRound<HospitalEvent>(
-      { layout, texts, inputsSha256, journal, withSession: (work) => work(model.session()) },
-      { step: (_round, { step, steps }) => ({ kind: 'alone-step', step, steps }) },
-    );
-    return runRound({ round: 1, adapter: splitParameters(layout, start), options, spent: null }, signal);
-  });
+  const tune = journalledTuning(recipeInStudy(invitation, isHeadFirst), model, journal, signal);
   const terms = decodeTerms(invitation.terms);
   const settings: TuningSettings = {
     mode: 'local-only',
+    tuningPolicy: terms.recipe.tuningPolicy,
+    isMultiLabel: hasLabelSets(terms.recipe.task),
+    restarts: terms.restarts,
     revision: terms.mode === 'steps' && terms.linear ? terms.linear.revision : revisionFor(model.evaluator.labels),
     tuningFactor: tuningFactor({ ...terms.recipe, model: terms.model.name }),
   };
   const initial = await model.initial();
   if (!isHeadFirst) {
-    const values = yield* tune({ plan: planTuning(settings, null), train, start: initial });
+    const values = yield* tune({ plan: planTuning(settings, null), train, validation, start: initial });
     const judge: Judge = (parameters, texts, decision) =>
       judgeModel(model.session(), texts, model.evaluator, parameters, evaluationBatch, signal, undefined, decision);
     const judged = await judge(values, test, await ownDecision(model, judge, values));

@@ -19,6 +19,7 @@ import {
 import { FrameError } from '../../common/wire/tensor-frame.ts';
 import type { CutFolder } from './cut-folder.ts';
 import { adapterIn } from '../../ml/training/linear/published-model.ts';
+import { splitRestartWarning } from '../../ml/training/collapse-detection.ts';
 
 export type SplitEvent = Extract<HospitalEvent, { kind: 'status' | 'states' | 'server-step' | 'evaluation' }>;
 
@@ -75,9 +76,10 @@ export async function* takeSplitPart(
         break;
       }
       case 'step': {
-        const { kind: _, ...numbers } = message;
+        const { kind: _, isRestart, ...numbers } = message;
         if (message.round > begun) yield { kind: 'announced', round: message.round, rounds, quorum: 1, deadline: null };
         begun = message.round;
+        if (isRestart) yield splitRestartWarning;
         yield { kind: 'training', round: message.round, event: { kind: 'server-step', ...numbers } };
         break;
       }

@@ -8,7 +8,7 @@ import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { learnAsBefore } from '../../ml/training/head-first/earlier/learn.ts';
 import { learnHeadFirst, type Tune } from '../../ml/training/head-first/head-first.ts';
 import type { Learned } from '../../ml/training/head-first/learned.ts';
-import { localTuning } from '../../federation/local/local-only.ts';
+import { localSafeguards, type LocalRecipe } from '../../federation/local/local-only.ts';
 import { reportLinearModel } from './linear-result.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import type { RunContext } from './run-context.ts';
@@ -20,6 +20,9 @@ import { rowsForExtractor } from '../../ml/training/fields/extractor-rows.ts';
 import type { Trained } from './evaluation/run-evaluator.ts';
 import { withTuningPlan, type TrainingNumbers } from '../../ml/training/scale-to-dataset.ts';
 import type { TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
+import { initialSafeguards, trainWithSafeguards } from '../../ml/training/safeguards.ts';
+import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { attemptName } from './watch-training.ts';
 
 /** The number of windows that the frozen model processes between two progress events. */
 const windowsPerChunk = 128;
@@ -54,9 +57,11 @@ export function tuningSettings(
   mode: 'train' | 'local-only',
   isTuningAsked: boolean,
 ): TuningSettings {
-  const { headFirst, restarts = null } = prepared.plan.training;
+  const { headFirst, tuningPolicy, restarts = null } = prepared.plan.training;
   return {
     mode,
+    tuningPolicy,
+    isMultiLabel: hasLabelSets(prepared.plan.data.task),
     revision: headFirst?.revision,
     tuningFactor: tuningFactor(options),
     restarts,
@@ -68,23 +73,43 @@ export function tuningSettings(
 type Training = {
   /** The name under which this training's progress is journalled. */
   readonly name: string;
+  /** The name of the model in messages. */
+  readonly title: string;
   readonly stream: number;
   readonly numbers: (texts: readonly EncodedText[]) => TrainingNumbers;
   /** Returns the event for a step, or null if the step should not be reported. */
   readonly toEvent: (step: TimedStep) => RunEvent | null;
 };
 
-/** Returns a function that fine-tunes with the run's settings and journal. */
-export function plainTuning(context: RunContext, { name, stream, numbers, toEvent }: Training): Tune<RunEvent> {
-  const { plan } = context.prepared;
-  return localTuning(
-    {
-      ...plannedRecipe(plan),
-      stream,
-      numbers: (texts, tuning) => withTuningPlan(numbers(texts), plan.data.task, texts.length, tuning),
-    },
-    (texts, options, initial) => context.train({ name, isRound: false }, texts, options, { initial }, toEvent),
-  );
+/** Returns a function that fine-tunes a baseline or a fold with the run's settings and journal. */
+export function localTuning(context: RunContext, { name, title, stream, numbers, toEvent }: Training): Tune<RunEvent> {
+  const { state, signal, onHeartbeat } = context;
+  const { plan, session, evaluator } = context.prepared;
+  const recipe: LocalRecipe = {
+    ...plannedRecipe(plan),
+    stream,
+    numbers: (texts, tuning) => withTuningPlan(numbers(texts), plan.data.task, texts.length, tuning),
+  };
+  return async function* (inputs) {
+    const { train, start: initial } = inputs;
+    const isResumed = state.progress?.party === attemptName(name, state);
+    if (!isResumed) Object.assign(state, initialSafeguards());
+    const { parameters } = yield* trainWithSafeguards<RunEvent>({
+      ...localSafeguards(recipe, inputs, { session, evaluator, signal, onHeartbeat }),
+      state,
+      attempt: (options, afterStep) =>
+        context.train(
+          { name: attemptName(name, state), isRound: false },
+          train,
+          options,
+          { initial },
+          toEvent,
+          afterStep,
+        ),
+      onRestart: (message) => context.emit({ kind: 'status', message: `${title}: ${message}` }),
+    });
+    return parameters;
+  };
 }
 
 /** Fits the linear extractor, which leaves the adapter as it is. The fit is deterministic, so a resumed run repeats it. */

@@ -12,7 +12,7 @@ import { sentencePoolingOf } from '../../ml/model/heads/classification-head.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
-import { Trainer, type TrainerOptions, type TrainerSnapshot, type TrainingStep } from '../../ml/training/trainer.ts';
+import { Trainer, type TrainerOptions, type TrainerSnapshot } from '../../ml/training/trainer.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import type { Decision } from '../../common/schemas/results/decision.ts';
@@ -43,14 +43,12 @@ import { testRunStudy } from '../../common/schemas/results/test-run.ts';
 import { isMarkedAsTestRun, readLineage } from './provenance/read-lineage.ts';
 import { trainingOfRun } from './provenance/trainings.ts';
 import { privacySpent } from '../../federation/local/site-noise.ts';
+import type { AfterStep } from '../../ml/training/safeguards.ts';
 
 /** The maximum number of steps between journal entries. A crash can cost this much work, but never changes the result. */
 export const journalEvery = 10;
 
 type Options = SimulateOptions | TrainOptions;
-
-/** Work that follows a step and is journalled with it. It returns whether to continue, to journal first, or to stop. */
-export type AfterStep = (trainer: Trainer, step: TrainingStep) => AsyncGenerator<RunEvent, Next, void>;
 
 /** Awaited wherever a run may pause, with everything so far journalled. It resolves when the run should continue. */
 export type PausePoint = () => Promise<void>;
@@ -282,7 +280,7 @@ export class RunContext {
     options: TrainerOptions,
     start: ConstructorParameters<typeof Trainer>[3],
     toEvent: (step: TimedStep) => RunEvent | null,
-    afterStep?: AfterStep,
+    afterStep?: AfterStep<RunEvent>,
   ): AsyncGenerator<RunEvent, Trainer, void> {
     const { progress } = this.state;
     const from = progress?.party === training.name ? { snapshot: progress.snapshot } : start;

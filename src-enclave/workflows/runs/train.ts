@@ -14,8 +14,7 @@ import type { Learned } from '../../ml/training/head-first/learned.ts';
 import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
 import { ModelSession } from '../../ml/training/model-session.ts';
 import { withTuningPlan } from '../../ml/training/scale-to-dataset.ts';
-import { Diverged, Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
-import { rateAfterRestarts } from '../../ml/training/collapse-detection.ts';
+import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 import { chosenOptions } from './plan/chosen-options.ts';
 import { computeStates } from './split/compute-states.ts';
 import { hiddenStatesFolder } from '../../security/storage/sent-states.ts';
@@ -28,7 +27,7 @@ import type { DataControls } from './run-data.ts';
 import type { OpenEngine } from './compute/run-engine.ts';
 import { RunContext, type RunHandles } from './run-context.ts';
 import { type Trained, fineTuningOf } from './evaluation/run-evaluator.ts';
-import { restartTraining, watchTraining } from './watch-training.ts';
+import { attemptName, watchTraining } from './watch-training.ts';
 import { supports } from '../../common/schemas/tasks/index.ts';
 import { dpSgdOptions, privacySpent } from '../../federation/local/site-noise.ts';
 import { withResolved } from '../../ml/recipe/stored.ts';
@@ -36,6 +35,7 @@ import { askedFrozenLayers, type Recipe } from '../../ml/recipe/recipe.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { keptModelOf } from '../../common/schemas/results/kept-model.ts';
 import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
+import { trainWithSafeguards } from '../../ml/training/safeguards.ts';
 
 const name = 'train';
 
@@ -44,52 +44,41 @@ type Rows = Pick<TrainerOptions, 'passagesBy'> & {
   readonly session: ModelSession;
 };
 
-/** Runs the whole training. If it collapses or diverges, it restarts with lower learning rates, up to the recipe's limit on restarts. */
+/** Runs the whole training, and returns the parameters to keep. */
 async function* trainToEnd(
   context: RunContext,
   recipe: Recipe,
   patience: number,
   { texts, session, passagesBy }: Rows,
-  { plan: tuning, start, labelOffsets }: TuningInputs,
-): AsyncGenerator<RunEvent, Trainer, void> {
+  inputs: TuningInputs,
+): AsyncGenerator<RunEvent, Float32Array, void> {
+  const { start, labelOffsets } = inputs;
   const { state, prepared } = context;
   const { plan } = prepared;
-  const steps = recipe.epochs * Trainer.stepsPerEpoch(texts.length, recipe.batch);
+  const stepsPerEpoch = Trainer.stepsPerEpoch(texts.length, recipe.batch);
   const noise = plannedNoise(plan, name, context.folder.path);
+  const steps = noise?.steps ?? recipe.epochs * stepsPerEpoch;
   const asked = {
-    ...trainerOptions(trainerNumbers(recipe), noise?.steps ?? steps),
+    ...trainerOptions(trainerNumbers(recipe), steps),
     ...(noise && { privacy: await dpSgdOptions(noise, noise.steps) }),
     ...(labelOffsets && { roundRules: { labelOffsets } }),
     passagesBy,
   };
-  for (;;) {
-    const { restarts } = state.watch;
-    const gentler = {
-      ...asked,
-      learningRate: rateAfterRestarts(asked.learningRate, restarts),
-      headLearningRate: rateAfterRestarts(asked.headLearningRate, restarts),
-    };
-    try {
-      const trainer = yield* context.train(
-        {
-          name: restarts === 0 ? name : `${name} ${restarts}`,
-          isRound: false,
-          privacySpentAfter: noise ? (taken) => privacySpent(noise, taken) : undefined,
-          session,
-        },
+  const privacySpentAfter = noise ? (taken: number) => privacySpent(noise, taken) : undefined;
+  const { parameters } = yield* trainWithSafeguards<RunEvent>({
+    ...watchTraining(context, inputs, { patience, hasSeveralEpochs: steps > stepsPerEpoch }),
+    options: asked,
+    attempt: (options, afterStep) =>
+      context.train(
+        { name: attemptName(name, state), isRound: false, privacySpentAfter, session },
         texts,
-        gentler,
+        options,
         { initial: start },
         (step) => ({ kind: 'step', setting: 'train', hospital: null, round: null, ...step }),
-        watchTraining(context, tuning, { batch: recipe.batch, patience }),
-      );
-      if (state.watch.restarts === restarts) return trainer;
-    } catch (error) {
-      if (!(error instanceof Diverged) || error.step === 1 || restarts >= tuning.maxRestarts) throw error;
-      yield* restartTraining(context, `Training diverged at step ${error.step}: the loss was not a finite number.`);
-      await context.journal();
-    }
-  }
+        afterStep,
+      ),
+  });
+  return parameters;
 }
 
 /**
@@ -119,8 +108,7 @@ function watchedTuning(context: RunContext, options: TrainOptions): Tune<RunEven
           passagesBy: passagesBy && new FrozenModel(above, passagesBy.initial),
         };
       }
-      const trainer = yield* trainToEnd(context, recipe, options.patience, rows, inputs);
-      return context.state.best ?? trainer.parameters;
+      return yield* trainToEnd(context, recipe, options.patience, rows, inputs);
     } finally {
       await cache.remove(name);
     }

@@ -9,7 +9,7 @@ import { numbersInSimulation } from '../../federation/local/local-only.ts';
 import { remarks } from '../../common/i18n/en/findings.ts';
 import { localOnlyTestRows } from '../runs/evaluation/evaluated-rows.ts';
 import { trainingHospitals } from '../runs/plan/planned-steps.ts';
-import { trainCentralised, trainExtractor, plainTuning, readOnce, tuningSettings } from '../runs/centralised.ts';
+import { trainCentralised, trainExtractor, localTuning, readOnce, tuningSettings } from '../runs/centralised.ts';
 import type { RunContext } from '../runs/run-context.ts';
 import type { EvaluatedRows } from '../runs/evaluation/run-evaluator.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
@@ -46,10 +46,17 @@ async function* trainAndTest(
   const toEvent = (step: TimedStep): RunEvent | null =>
     step.step <= alreadyReportedSteps ? null : { kind: 'step', setting, hospital, round: null, ...step };
   const { numbers, isTuningAsked } = numbersInSimulation(options, plan);
-  const tune = plainTuning(context, { name, stream, numbers, toEvent });
+  const title = hospital === null ? 'Centralised model' : `Local-only model of ${hospital}`;
+  const tune = localTuning(context, { name, title, stream, numbers, toEvent });
   const settings = tuningSettings(context, 'local-only', isTuningAsked);
   if (plan.training.headFirst === undefined) {
-    const parameters = yield* tune({ plan: planTuning(settings, null), train: rows.train, start: initial });
+    // Without a linear stage the federation keeps its last checkpoint, and so do its baselines.
+    const parameters = yield* tune({
+      plan: planTuning(settings, null),
+      train: rows.train,
+      validation: [],
+      start: initial,
+    });
     return await context.testOther({ parameters }, limit);
   }
   yield* readOnce(context, [...rows.train, ...rows.validation, ...evenlySpread(texts.test, limit)]);

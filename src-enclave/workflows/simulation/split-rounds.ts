@@ -21,6 +21,7 @@ import { SplitTrainer } from '../../federation/local/split-trainer.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { dpSgdOptions, privacySpent } from '../../federation/local/site-noise.ts';
+import { splitRestartWarning } from '../../ml/training/collapse-detection.ts';
 
 /** The name of the server's training in the journal. It must match the journals of released versions. */
 const name = 'back half';
@@ -50,14 +51,16 @@ export const splitRounds: RunRounds = async function* (context, { batch, rounds 
       return yield* trainer.round(
         { round, published },
         {
-          saved: state.progress?.party === name ? state.progress : null,
+          saved: state.progress?.party === name ? { ...state.progress, watch: state.watch } : null,
           every: journalEvery,
-          write: async (snapshot) => {
+          write: async (snapshot, _lossSince, watch) => {
+            state.watch = watch;
             state.progress = { party: name, snapshot };
             await context.journal();
           },
         },
-        async function* ({ before, ahead, roundPasses: _passes, ...step }) {
+        async function* ({ before, ahead, roundPasses: _passes, isRestart, ...step }) {
+          if (isRestart) yield* context.emit(splitRestartWarning);
           const position = { ...step, step: before + step.step, steps: before + step.steps + ahead };
           const event: RunEvent = {
             kind: 'step',

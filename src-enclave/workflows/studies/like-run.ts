@@ -208,7 +208,7 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
   const { batch, hasSmallerBatches, learningRate, headLearningRate, headFirst, restarts, federation, ...last } = more;
   // These fields are not compared: the pooling is copied whenever the model is the same, and the epochs are compared as part of the passes
   // over the data.
-  const { pooling: _pooling, readsMean: _readsMean, epochs: _epochs, ...other } = last;
+  const { pooling: _pooling, readsMean: _readsMean, epochs: _epochs, tuningPolicy, ...other } = last;
   const fitted = privacy ? [] : (federation?.steps?.fitted ?? split?.linear?.fitted ?? []);
   return {
     task,
@@ -226,7 +226,7 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
     ],
     learningRates: [learningRate, headLearningRate, fitted.includes('learningRate')],
     headFirst: headFirst !== null && !privacy && (isSynchronous(recipe) || (split ?? federation?.linear) !== undefined),
-    restarts: restarts ?? 0,
+    restarts: [restarts ?? 0, split?.linear && tuningPolicy],
     ...(federation && { rounds: federation.rounds, aggregation: federation.aggregation }),
     other,
   };

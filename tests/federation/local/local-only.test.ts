@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
-import { localTuning, recipeInStudy } from '../../../src-enclave/federation/local/local-only.ts';
+import { localOptions, recipeInStudy } from '../../../src-enclave/federation/local/local-only.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
@@ -8,33 +8,29 @@ import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.
 const text: EncodedText = { ids: new Int32Array(4), typeIds: new Int32Array(4), target: { kind: 'class', label: 0 } };
 
 /** Returns the options that birch's local-only model is trained with. */
-async function optionsOf(terms: StudyTerms, rows: number, isHeadFirst = false) {
-  const tune = localTuning(recipeInStudy({ terms, hospital: 'birch' }, isHeadFirst), async function* (_, options) {
-    yield await Promise.resolve(options);
-    return null;
-  });
+function optionsOf(terms: StudyTerms, rows: number, isHeadFirst = false) {
   const texts = Array.from({ length: rows }, () => text);
   const plan = planTuning({ mode: 'local-only' }, null);
-  const first = await tune({ plan, train: texts, start: new Float32Array() }).next();
-  return first.done === true ? null : first.value;
+  const inputs = { plan, train: texts, validation: [], start: new Float32Array() };
+  return localOptions(recipeInStudy({ terms, hospital: 'birch' }, isHeadFirst), inputs);
 }
 
-it('trains for as many epochs as all rounds of the study', async () => {
+it('trains for as many epochs as all rounds of the study', () => {
   const terms = sampleTerms({ rounds: 5 });
-  const options = await optionsOf({ ...terms, recipe: { ...terms.recipe, epochs: 2 } }, 64);
+  const options = optionsOf({ ...terms, recipe: { ...terms.recipe, epochs: 2 } }, 64);
   expect(options).toMatchObject({ epochs: 10, batchSize: 16, stream: 1, schedule: { totalSteps: 40, warmupSteps: 0 } });
 });
 
-it('fits the recipe of a synchronous study to the rows of the hospital', async () => {
+it('fits the recipe of a synchronous study to the rows of the hospital', () => {
   const steps = { leastRows: 4, passes: 3, fitted: ['batch', 'epochs', 'learningRate'] as const, rates: {} };
   const terms = sampleTerms({ steps: { ...steps, fitted: [...steps.fitted] } });
-  const few = await optionsOf(terms, 96);
+  const few = optionsOf(terms, 96);
   expect(few).toMatchObject({ epochs: 16, batchSize: 4 });
-  expect(few?.learningRate).toBeLessThan(terms.recipe.learningRate);
-  expect(await optionsOf(terms, 10_000)).toMatchObject({ epochs: 3, batchSize: 16 });
+  expect(few.learningRate).toBeLessThan(terms.recipe.learningRate);
+  expect(optionsOf(terms, 10_000)).toMatchObject({ epochs: 3, batchSize: 16 });
 });
 
-it('uses the defaults of train after a linear stage, whatever the study’s length', async () => {
-  const options = await optionsOf(sampleTerms({ rounds: 9 }), 10_000, true);
+it('uses the defaults of train after a linear stage, whatever the study’s length', () => {
+  const options = optionsOf(sampleTerms({ rounds: 9 }), 10_000, true);
   expect(options).toMatchObject({ epochs: 3, batchSize: 16, headLearningRate: 5e-3 });
 });

@@ -19,7 +19,12 @@ import { evaluatorOf } from '../../../src-enclave/ml/tasks/index.ts';
 import { softmax } from '../../../src-enclave/common/base/softmax.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { foldsOf } from '../../../src-enclave/ml/training/evaluation/folds.ts';
-import { canImprove, chooseAgain, chooseModel } from '../../../src-enclave/ml/training/linear/choose-model.ts';
+import {
+  canImprove,
+  chooseAgain,
+  chooseModel,
+  chooseOnCurrentRows,
+} from '../../../src-enclave/ml/training/linear/choose-model.ts';
 import { asWordHead, fitLinearStage, type KeptModel } from '../../../src-enclave/ml/training/linear/fit-linear.ts';
 import { fitParts } from '../../../src-enclave/ml/training/linear/fit-parts.ts';
 import { fitVocabularies, maxSumBytes } from '../../../src-enclave/ml/training/linear/fit-vocabulary.ts';
@@ -168,6 +173,18 @@ describe.each(Object.entries(shapes))('%s', (_, shape) => {
     const again = (gain: number) => site.run(chooseAgain(task, stage, kept, withGain(gain)));
     expect(await again(2.1)).toEqual(await site.run(chooseModel(task, stage, withGain(2.1))));
     for (const gain of [-1, 0.25]) expect(await again(gain)).toBe(kept);
+
+    const inSplitStudy = (gain: number) => site.run(chooseOnCurrentRows(task, stage, kept.model, withGain(gain)));
+    expect(await inSplitStudy(2.1)).toEqual(await again(2.1));
+    for (const gain of [-1, 0.25]) expect(await inSplitStudy(gain)).toEqual(kept);
+
+    // After a withdrawal, the earlier adapter stays, but its words come from the remaining rows.
+    const fewer = siteOf(shape, linearRows(shape, 158, 0, 0.3), linearRows(shape, 120, 1000, 0.3));
+    const refitted = await fewer.run(stageOf(shape));
+    const { model } = await fewer.run(chooseOnCurrentRows(task, refitted, kept.model, withGain(-1)));
+    expect(model.adapter.get('gain')).toEqual(kept.model.adapter.get('gain'));
+    expect(model.words?.idf).toEqual(expectDefined(refitted.model.words, 'words').idf);
+    expect(model.words?.idf).not.toEqual(kept.model.words?.idf);
   });
 });
 

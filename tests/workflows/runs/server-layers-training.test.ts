@@ -24,9 +24,9 @@ import { unpackModel } from '../../../src-enclave/ml/training/linear/published-m
 const linear: SplitLinear = { words: true, revision: 2, epochs: 1, fitted: [] };
 
 /** The first five rows with the label 1 have the word "rare". */
-async function openStudy(hasLinearStage: boolean) {
+async function openStudy(hasLinearStage: boolean, { epochs = 1, rates = {} } = {}) {
   const folder = temporaryFolder();
-  const split = { cut: 1, format: 'fp32', noise: 0, ...(hasLinearStage && { linear }) } as const;
+  const split = { cut: 1, format: 'fp32', noise: 0, ...(hasLinearStage && { linear: { ...linear, epochs } }) } as const;
   const sparse = { ratio: 0.5, ranking: 'joint' } as const;
   const { terms, study } = await makeStudyOnDisk(folder, {
     rounds: 3,
@@ -34,6 +34,8 @@ async function openStudy(hasLinearStage: boolean) {
       ...sampleTerms().recipe,
       labels: ['false', 'true'],
       batch: 2,
+      tuningPolicy: 3,
+      ...rates,
       split,
       sparse,
       ...(hasLinearStage && { headFirst: true }),
@@ -62,6 +64,7 @@ async function openStudy(hasLinearStage: boolean) {
     },
   };
 
+  const restartRounds: number[] = [];
   /** Trains a round on each set of examples. In round 2, the process ends after each of the given steps. */
   const train = async (inRounds: readonly CutExamples[], stops: readonly number[] = []) => {
     const state = temporaryFolder();
@@ -77,13 +80,13 @@ async function openStudy(hasLinearStage: boolean) {
       }
       const running = server.train(own, done + 1, adapters);
       let next = await running.next();
-      while (next.done !== true) next = await running.next();
+      for (; next.done !== true; next = await running.next()) if (next.value.isRestart) restartRounds.push(done + 1);
       results.push(next.value);
     }
     await server.close();
     return results;
   };
-  return { examples, train };
+  return { examples, train, restartRounds };
 }
 
 it.each([false, true])(
@@ -99,6 +102,19 @@ it.each([false, true])(
     expect(await resultsWith([21, 24])).toEqual(calm);
   },
 );
+
+it('restarts after a collapse, and keeps the lower learning rates if it is stopped', async () => {
+  const { examples, train, restartRounds } = await openStudy(true, {
+    epochs: 3,
+    rates: { learningRate: 10, headLearningRate: 10 },
+  });
+  const lossesWith = async (stops: readonly number[]) =>
+    (await train([examples, examples, examples], stops)).map(({ loss }) => loss);
+  const calm = await lossesWith([]);
+  expect(restartRounds).toEqual([2, 2]);
+  // Step 45 is reached only in the second attempt.
+  expect(await lossesWith([70, 45])).toEqual(calm);
+});
 
 it('stops publishing a word when a withdrawal leaves fewer than five people who have it', async () => {
   const { examples, train } = await openStudy(true);

@@ -19,6 +19,7 @@ import { acceleratorOptions, adapterOptions, federationOptions, simulationOption
 import { taskNames, type Task } from '../tasks/index.ts';
 
 export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './metrics.ts';
+import { tuningPolicySchema } from '../../options/tuning-policy.ts';
 
 /** The training that a metric belongs to. `localOnly` is one hospital on its own rows, and `federated` is all hospitals together. */
 export const settingSchema = z.enum(['federated', 'localOnly', 'centralised', 'train']);
@@ -164,6 +165,8 @@ export const planSchema = z.object({
      * keeps the best checkpoint. Absent in runs from older versions, which do neither.
      */
     restarts: z.int().nonnegative().optional(),
+    /** The rules of fine-tuning. Absent in runs of release 0.3.0 and earlier. */
+    tuningPolicy: tuningPolicySchema,
     /** True if synchronous training runs longer while there is much left to learn, and stops early when there is not. */
     isLengthOpen: z.literal(true).optional(),
     /** Present if training at a single site fits the head first (see training/head-first). `words` means that word counts are tried too. */

@@ -14,6 +14,7 @@ import { maxExpected } from './expected-size.ts';
 import { responseLimitsSchema } from './response-limits.ts';
 import { countTermsSchema, nameInStudySchema } from './count-terms.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
+import { tuningPolicySchema } from '../../options/tuning-policy.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const line = z.string().trim().min(1).max(400);
@@ -28,6 +29,8 @@ const recipeSchema = z.strictObject({
   ...recipeFields,
   /** The earlier adapter that the study starts from: its name and the beginning of its hash. */
   from: line.optional(),
+  /** The rules of fine-tuning. Release 0.3.0 omits this field and refuses terms that have it. */
+  tuningPolicy: tuningPolicySchema,
   /** True if the encoder uses mean pooling, as with a run's `readsMean`. Absent if the setting makes no difference for the model. */
   readsMean: z.literal(true).optional(),
   /** All participants use this pooling, whichever files their copy of the model has. If it is absent, they use the default pooling. */

@@ -20,6 +20,7 @@ import { tuningConstants } from '../../../common/options/tuning-policy.ts';
 export type TuningInputs = Pick<TrainerOptions, 'passagesBy'> & {
   readonly plan: TuningPlan;
   readonly train: readonly EncodedText[];
+  readonly validation: readonly EncodedText[];
   readonly start: Float32Array;
   /** These offsets are added to the logits in the loss. */
   readonly labelOffsets?: Float32Array;
@@ -46,10 +47,10 @@ const { standInFolds } = tuningConstants.selection;
 
 async function* learnWithLinearStage<Event>(inputs: ClassifierInputs<Event>): AsyncGenerator<Event, Learned, void> {
   const { frozen, evaluator, train, validation, tune, onLinear, settings } = inputs;
-  const { revision } = settings;
+  const { revision, tuningPolicy } = settings;
   const { layout, headParameterNames } = frozen.session.definition;
   const site = new LinearSite({ ...frozen.labelSpace, train, validation, encoder: frozen.encoder, revision });
-  const task = { ...evaluator, ...frozen.labelSpace, headTensors: [...headParameterNames], revision };
+  const task = { ...evaluator, ...frozen.labelSpace, headTensors: [...headParameterNames], revision, tuningPolicy };
   const initial = splitParameters(layout, frozen.initial);
   const stage = await site.run(fitLinearStage(task, initial, inputs.countsWords), inputs);
   const learnedOf = ({ model, facts: { isTuned } }: KeptModel): Learned => ({
@@ -63,6 +64,7 @@ async function* learnWithLinearStage<Event>(inputs: ClassifierInputs<Event>): As
   const tuned = yield* tune({
     plan,
     train,
+    validation,
     start: flatParameters(layout, stage.start),
     labelOffsets: priorOffsets(mixOf(train, evaluator.labels.length).prior, 'plain'),
     passagesBy: plan.readsKeyPassages ? frozen : undefined,

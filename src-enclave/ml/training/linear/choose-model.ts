@@ -150,8 +150,17 @@ function* successorOf(task: LinearTask, kept: KeptModel, tuned: NamedTensors): F
 /** Returns the model to keep after fine-tuning. Without validation rows, the fine-tuned adapter always replaces the kept one. */
 export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTensors): Fit<KeptModel> {
   const next = yield* successorOf(task, kept, tuned);
-  if (next === null) return kept;
-  const [{ model, facts }, { adapter, heldOut }] = [kept, next];
+  return next === null ? kept : yield* calibratedModel(task, kept, next, next.adapter !== tuned);
+}
+
+/** Turns a candidate into a complete model. @param resemblesKept True if it is so close to the kept model that their thresholds are pooled. */
+function* calibratedModel(
+  task: LinearTask,
+  { model, facts }: KeptModel,
+  next: Candidate,
+  resemblesKept: boolean,
+): Fit<KeptModel> {
+  const { adapter, heldOut } = next;
   const rows = facts.counts.validationRows;
   const { scales, factorsOf, shift, calibrated } = unblend(heldOut, next.blend, hasBias(task) || next.words !== null);
   const [fitted] = rows > 0 ? yield* fitDecisions(heldOut, [calibrated], { ...task, heldOutRows: rows }) : [];
@@ -162,7 +171,7 @@ export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTens
       adapter: withHead(adapter, task, (values, isBias) => (isBias && !words ? plus(values, shift) : values.slice())),
       words: words && { ...words, bias: plus(words.bias, shift) },
       decision: policyOf(task).averagesModels
-        ? withPooledThreshold(own, adapter === tuned ? null : model.decision)
+        ? withPooledThreshold(own, resemblesKept ? model.decision : null)
         : withSteadyThreshold(own, model.decision),
     },
     facts: { ...facts, scales, loss: next.loss / Math.max(1, rows), isTuned: true, hasLearned: true },
@@ -184,4 +193,31 @@ export function* chooseAgain(task: LinearTask, stage: KeptModel, kept: KeptModel
   const before = yield* validationLoss(kept, validationOf(task, kept));
   const next = yield* chooseModel(task, stage, tuned);
   return next === stage || isClearlyBelow(before, rows * next.facts.loss) ? kept : next;
+}
+
+/**
+ * Works like `chooseAgain` for a split study, whose rows can change between rounds. Only the earlier model's adapter is carried over. Its word
+ * weights and calibration come from the current rows, so that a withdrawal takes effect on them.
+ */
+export function* chooseOnCurrentRows(
+  task: LinearTask,
+  stage: KeptModel,
+  earlier: KeptModel['model'],
+  tuned: NamedTensors,
+): Fit<KeptModel> {
+  const rows = stage.facts.counts.validationRows;
+  const next = yield* chooseModel(task, stage, tuned);
+  if (rows === 0) return next;
+  const { adapter } = earlier;
+  const words = earlier.words && stage.model.words;
+  const validation = validationOf(task, stage);
+  const heldOut = validation.scoredWith(adapter);
+  const fitted = yield* withWords(task, { ...stage, model: { ...stage.model, words } }, heldOut);
+  const stageLoss = yield* validationLoss(stage, validation);
+  const stays =
+    next === stage ? fitted.loss - chanceLoss < stageLoss : isClearlyBelow(fitted.loss, rows * next.facts.loss);
+  if (!stays) return next;
+  const resemblesStage =
+    words === stage.model.words && !stage.facts.hasRandomHead && !isClearlyBelow(fitted.loss, stageLoss);
+  return yield* calibratedModel(task, stage, { ...fitted, adapter, words, heldOut }, resemblesStage);
 }

@@ -16,7 +16,7 @@ import type { FittedPart, FittedParts, RowCounts } from './parts.ts';
 import type { Fit, Pace } from './sums.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { fitExtractor, type ExtractorTerms } from '../fields/fit-extractor.ts';
-import { policyOf, tuningConstants } from '../../../common/options/tuning-policy.ts';
+import { policyOf, tuningConstants, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
 
 /** A stand-alone word-count model, with the calibration and thresholds for its logits. */
 export type Baseline = { readonly words: WordHead; readonly decision: Decision | null };
@@ -50,6 +50,7 @@ export type KeptModel = { readonly model: CompleteModel; readonly facts: KeptFac
 
 export type LinearTask = Pick<Evaluator, 'labels' | 'fitHistograms'> &
   Pace &
+  RecordedPolicy &
   ExtractorTerms & {
     readonly isMultiLabel: boolean;
     /** The names of the head's weight and bias among the adapter's tensors. A decoder's head has no bias. */

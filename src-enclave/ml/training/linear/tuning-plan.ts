@@ -1,24 +1,31 @@
 // Decides how an adapter is fine-tuned, from the training mode, the recipe and what the linear stage has found. Trainers, coordinators and
 // cost estimates only carry out this plan. The function is pure, so a resumed run or study makes the same plan again.
 
-import { policyOf, tuningConstants, type TuningMode } from '../../../common/options/tuning-policy.ts';
+import {
+  policyOf,
+  tuningConstants,
+  type RecordedPolicy,
+  type TuningMode,
+} from '../../../common/options/tuning-policy.ts';
 import type { LinearTerms } from '../../../common/wire/linear-sums.ts';
 import { hasManyWindows } from '../batching/windows.ts';
 import type { KeptFacts } from './fit-linear.ts';
 
 /** What is known before the linear stage. */
-export type TuningSettings = Pick<LinearTerms, 'revision' | 'tuningFactor' | 'maxServerRate'> & {
-  readonly mode: TuningMode;
-  /** The recipe's limit on restarts. Null if training must not be monitored at all, as under differential privacy. */
-  readonly restarts?: number | null | undefined;
-  /** True if the user configured fine-tuning, so it runs even if the linear stage leaves nothing to gain. */
-  readonly isTuningAsked?: boolean;
-  /** True if the recipe's number of epochs must not change. */
-  readonly hasFixedEpochs?: boolean;
-  readonly usesSecureAggregation?: boolean | undefined;
-  /** For split training: the number of all layers divided by the number of trained layers. */
-  readonly layerSaving?: number;
-};
+export type TuningSettings = RecordedPolicy &
+  Pick<LinearTerms, 'tuningFactor' | 'maxServerRate'> & {
+    readonly mode: TuningMode;
+    readonly isMultiLabel?: boolean;
+    /** The recipe's limit on restarts. With null, as under differential privacy, `train` also keeps its last checkpoint. */
+    readonly restarts?: number | null | undefined;
+    /** True if the user configured fine-tuning, so it runs even if the linear stage leaves nothing to gain. */
+    readonly isTuningAsked?: boolean;
+    /** True if the recipe's number of epochs must not change. */
+    readonly hasFixedEpochs?: boolean;
+    readonly usesSecureAggregation?: boolean | undefined;
+    /** For split training: the number of all layers divided by the number of trained layers. */
+    readonly layerSaving?: number;
+  };
 
 /** What the linear stage has found. A cost estimate gives only the counts, and so assumes that the stage fits well. */
 type TuningFacts = Partial<Pick<KeptFacts, 'isUnsolved' | 'hasRandomHead'>> & {
@@ -39,8 +46,12 @@ export type TuningPlan = {
   /** The largest factor by which the server extends a round's mean update. */
   readonly maxServerRate: number;
   readonly maxRestarts: number;
+  /** If false, only a loss that is not finite causes a restart. */
+  readonly detectsCollapse: boolean;
   /** True if an earlier epoch or round is kept when it was clearly better on the validation set. */
   readonly keepsBest: boolean;
+  /** True if the rows that stand in for a missing validation set may decide that. */
+  readonly selectsOnStandIn: boolean;
   /** True if rounds are shortened or extended according to the training loss. */
   readonly adaptsLength: boolean;
 };
@@ -81,6 +92,9 @@ export function planTuning(settings: TuningSettings, facts: TuningFacts | null):
   const hasRandomHead = facts?.hasRandomHead === true;
   // In rounds, every hospital trains the epochs that the terms state.
   const areEpochsOpen = !settings.hasFixedEpochs && mode !== 'rounds';
+  // These modes store no limit of their own. After a linear stage their learning rates are the defaults, which may be lowered.
+  const hasDefaultLimit = facts !== null && (mode === 'local-only' || mode === 'split');
+  const maxRestarts = hasDefaultLimit ? tuningConstants.collapse.maxRestarts : (restarts ?? 0);
   return {
     skipsIfSolved: policy.skipsIfSolved.includes(mode) && facts !== null && !settings.isTuningAsked,
     isLong,
@@ -89,8 +103,10 @@ export function planTuning(settings: TuningSettings, facts: TuningFacts | null):
     readsKeyPassages: policy.readsKeyPassages && isLong && !facts.isUnsolved && !hasRandomHead,
     rateDivisor: rateDivisorFor(settings, hasRandomHead),
     maxServerRate: hasRandomHead ? 1 : maxServerRate,
-    maxRestarts: policy.restarts.includes(mode) ? (restarts ?? 0) : 0,
-    keepsBest: policy.keepsBest.includes(mode) && restarts !== null,
+    maxRestarts: policy.restarts.includes(mode) ? maxRestarts : 0,
+    detectsCollapse: policy.checksMultiLabel || !settings.isMultiLabel,
+    keepsBest: policy.keepsBest.includes(mode) && (mode !== 'train' || restarts !== null),
+    selectsOnStandIn: policy.selectsOnStandIn,
     adaptsLength: policy.adaptsLength.includes(mode) && areEpochsOpen && !isLong,
   };
 }

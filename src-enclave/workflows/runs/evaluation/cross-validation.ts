@@ -11,7 +11,7 @@ import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import type { Evaluation } from '../../../ml/training/evaluation/evaluation.ts';
 import { foldsOf } from '../../../ml/training/evaluation/folds.ts';
 import { rowsIn } from '../../../ml/training/batching/window-steps.ts';
-import { trainCentralised, plainTuning, tuningSettings } from '../centralised.ts';
+import { trainCentralised, localTuning, tuningSettings } from '../centralised.ts';
 import type { PreparedRun } from '../prepare-run.ts';
 import type { RunContext } from '../run-context.ts';
 import { fewCasesWarnings } from '../plan/run-warnings.ts';
@@ -20,6 +20,7 @@ import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import { keptFacts, type FineTuning } from '../../../common/schemas/results/kept-model.ts';
 import { linearComparison } from './linear-comparison.ts';
 import { leakageMetrics } from './leakage-result.ts';
+import { initialSafeguards } from '../../../ml/training/safeguards.ts';
 
 const logOdds = (share: number): number => Math.log(Math.max(share, 1e-12) / Math.max(1 - share, 1e-12));
 
@@ -92,7 +93,13 @@ export async function* crossValidate(
       fold: { done: fold, of: folds.length },
     };
     const toEvent = (): null => (onHeartbeat?.(), null);
-    const tune = plainTuning(context, { name: `fold ${fold}`, stream: 0, numbers: () => options, toEvent });
+    const tune = localTuning(context, {
+      name: `fold ${fold}`,
+      title: `Fold ${fold + 1}`,
+      stream: 0,
+      numbers: () => options,
+      toEvent,
+    });
     const learned = yield* trainCentralised(context, { train, validation: [], tune, settings });
     const baseline = learned.baseline ?? (await fitOwnBaseline({ train, evaluator }, { signal, onHeartbeat }));
     const linear = learned.linear ?? (learned.isTuned ? undefined : learned);
@@ -102,6 +109,8 @@ export async function* crossValidate(
       words: comparable(prepared, baselineLogits(baseline, test), test, baseline.decision),
     });
     state.progress = null;
+    // The run's main model must not inherit a fold's restarts or checkpoint.
+    Object.assign(state, initialSafeguards());
     await context.journal();
     await context.pausePoint();
   }

@@ -9,11 +9,10 @@ import {
   type CoordinatorSnapshot,
 } from '../../../federation/coordinators/coordinator-snapshot.ts';
 import { decisionSchema, type Decision } from '../../../common/schemas/results/decision.ts';
-import { epochScoreSchema, metricsSchema } from '../../../common/schemas/results/metrics.ts';
+import { metricsSchema } from '../../../common/schemas/results/metrics.ts';
 import { decodeTensorFrame, encodeTensorFrame, largestResultBytes } from '../../../common/wire/tensor-frame.ts';
-import { initialSelection, type SelectionState } from '../../../ml/training/checkpoint-selection.ts';
-import { initialWatch, type WatchState } from '../../../ml/training/collapse-detection.ts';
 import type { TrainerSnapshot } from '../../../ml/training/trainer.ts';
+import { initialSafeguards, safeguardFields, type SafeguardState } from '../../../ml/training/safeguards.ts';
 
 /** A training in progress. `party` identifies it, for example `federated 2 hospital-3`. */
 export type Progress = { readonly party: string; readonly snapshot: TrainerSnapshot };
@@ -25,7 +24,8 @@ const resultsSchema = z.object({
 });
 type RunResults = z.infer<typeof resultsSchema>;
 
-export type RunState = {
+/** The safeguards' state belongs to the latest training. */
+export type RunState = SafeguardState & {
   eventsBytes: number;
   /** The fingerprint of the training inputs, as in PreparedRun. It prevents a run from resuming with a different split. */
   readonly inputsSha256: string;
@@ -43,11 +43,6 @@ export type RunState = {
   /** The round that has been aggregated but whose shared adapter has not been evaluated yet. Null if there is none. */
   unfollowedRound: number | null;
   progress: Progress | null;
-  /** The validation results across the epochs of `train`. `best` holds the best parameters so far, or null before the first validation. */
-  earlyStopping: SelectionState;
-  best: Float32Array | null;
-  /** The state of the collapse check in `train`: the number of restarts, and the sum of losses at the last check. */
-  watch: WatchState;
   /** For each completed cross-validation fold, the logits [rows, classes] of the model, the word-count baseline and the linear stage. */
   folds: { readonly model: Float32Array; readonly words: Float32Array; readonly linear?: Float32Array | undefined }[];
   /** True once the result has been written and nothing is left to do. */
@@ -67,9 +62,7 @@ export function initialRunState(inputsSha256: string): RunState {
     coordinator: null,
     unfollowedRound: null,
     progress: null,
-    earlyStopping: initialSelection,
-    best: null,
-    watch: initialWatch,
+    ...initialSafeguards(),
     folds: [],
     isFinished: false,
   };
@@ -82,19 +75,7 @@ const headerSchema = z.object({
   peakMemoryBytes: z.number().default(0),
   roundSince: z.number().nullable().default(null),
   isFinished: z.boolean(),
-  watch: z
-    .object({
-      restarts: z.int().nonnegative(),
-      lossSum: z.number(),
-      firstNorm: z.number().default(0),
-      normSum: z.number().default(0),
-    })
-    .default(initialWatch),
-  earlyStopping: z.object({
-    kept: epochScoreSchema.nullable().default(null),
-    evaluationsSinceBest: z.int(),
-    shouldStop: z.boolean(),
-  }),
+  ...safeguardFields,
   results: resultsSchema,
   decision: decisionSchema.nullable().default(null),
   /** Absent in journals of earlier releases, where it is derived from the coordinator's state. */

@@ -66,12 +66,15 @@ export async function openServerLayers(
         {
           saved: found && {
             snapshot: found.snapshot,
+            watch: found.safeguards.watch,
             lossSince: found.lossSince ?? 0,
             isStale: found.inputs !== inputs,
           },
           every: 20,
-          write: (snapshot, lossSince) =>
-            journal.write([writeTrainingPosition({ round, base: terms.initialAdapter, inputs, lossSince }, snapshot)]),
+          write: (snapshot, lossSince, watch) =>
+            journal.write([
+              writeTrainingPosition({ round, base: terms.initialAdapter, inputs, lossSince }, snapshot, { watch }),
+            ]),
         },
         // Without a linear stage, hospitals may run an earlier release, which rejects the additional fields.
         ({ before, ahead, roundPasses, ...step }) => [

@@ -73,7 +73,7 @@ export async function* learnAsBefore<Event>(inputs: ClassifierInputs<Event>): As
 
   const initial = hasLearned(blends.plain) ? linear.parameters : frozen.initial;
   const plan = planTuning(inputs.settings, null);
-  const tuned = yield* tune({ plan, train, start: initial, labelOffsets: priorOffsets(prior, 'plain') });
+  const tuned = yield* tune({ plan, train, validation, start: initial, labelOffsets: priorOffsets(prior, 'plain') });
   const kept = linear.words && (words?.head ?? null);
   const rows = await validationOf(tuned, kept);
   const after = await fitBlend(rows, prior);
