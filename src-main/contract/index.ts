@@ -27,6 +27,7 @@ export * from '../../src-enclave/common/schemas/datasets/labelling.ts';
 export * from '../../src-enclave/common/schemas/datasets/label-review.ts';
 export * from '../../src-enclave/common/schemas/datasets/dataset-table.ts';
 export * from '../../src-enclave/common/schemas/datasets/id-column.ts';
+export { redcapIdNote } from '../../src-enclave/common/schemas/datasets/redcap-keys.ts';
 export * from '../../src-enclave/common/schemas/datasets/plausibility.ts';
 export { LabelSpelling, type SimilarLabel } from '../../src-enclave/common/schemas/datasets/label-spelling.ts';
 export * from '../../src-enclave/common/schemas/tasks/multi-label/label-values.ts';

@@ -32,9 +32,12 @@ const signed: ImportAnswers = {
 };
 
 function withIdentifyingIds(override: NonNullable<ImportAnswers['identifiers']>['override']) {
-  const columns = signed.fields?.columns ?? {};
-  const recordId = Object.keys(columns).find((name) => columns[name] === 'person');
-  const answers = { ...signed, fields: { columns, recordId }, identifiers: decided && { ...decided, override } };
+  const { hospital_no: _use, ...columns } = signed.fields?.columns ?? {};
+  const answers = {
+    ...signed,
+    fields: { columns, recordId: 'hospital_no' },
+    identifiers: decided && { ...decided, override },
+  };
   const recordIds = { class: 'record-number', rows: reading.rows };
   return withData({ imports: [importView(answers, { reading: { ...reading, recordIds }, split })] });
 }

@@ -73,6 +73,7 @@ export function IdentifiersPage(props: PageProps): ReactElement {
   // The note on the record ID is too long to repeat beside the button.
   const first = blocking.find(({ code }) => code !== 'record-ids-identify');
   const isIncomplete = isKept && !isSigned(identifiers);
+  const undecided = open.length + (reading.recordIds && isIncomplete ? 1 : 0);
   const blockedReason =
     refused.length > 0
       ? t('importing.identifiers.refusedTitle')
@@ -95,8 +96,8 @@ export function IdentifiersPage(props: PageProps): ReactElement {
           ? t('importing.identifiers.refusedTitle')
           : found.length === 0 && !isKept
             ? t('importing.identifiers.clean')
-            : open.length > 0
-              ? t('importing.identifiers.decide', { count: open.length, kinds: format.count(open.length) })
+            : undecided > 0
+              ? t('importing.identifiers.decide', { count: undecided, kinds: format.count(undecided) })
               : t('importing.identifiers.decided')
       }
       help={t('importing.identifiers.checked', { rows: format.count(reading.rows) })}

@@ -69,8 +69,10 @@ export const labels: Texts<typeof english> = {
     redcapHelp: 'Zu prüfende Vorhersagen und die eines Testlaufs werden ausgelassen.',
     noIds: 'Dieser Datensatz wurde ohne Record-IDs importiert.',
     text: 'Geschwärzte Texte aufnehmen',
-    unsignedValues: 'Texte und Freitextwerte werden ausgelassen, bis der Datensatz unterschrieben ist.',
-    unsigned: 'Texte lassen sich erst exportieren, wenn der Datensatz unterschrieben ist.',
+    unsignedValues:
+      'Texte und Freitextwerte werden ausgelassen, bis der Datensatz unterschrieben ist und eine gültige Freigabe hat.',
+    unsigned:
+      'Texte lassen sich erst exportieren, wenn der Datensatz unterschrieben ist und eine gültige Freigabe hat.',
     patientData: 'Die exportierte Datei enthält Patientendaten und ist nicht verschlüsselt.',
     save: 'Exportieren',
   },

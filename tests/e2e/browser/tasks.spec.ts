@@ -4,6 +4,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { confirmationCode, type StudyView } from '../../../src-main/contract/index.ts';
 import { openScenario } from '../../support/app-pages.ts';
+import { scenarios } from '../../support/app-scenarios.ts';
 import { scenarioRun } from '../../support/scenario-run.ts';
 import type { AppState, Scenario } from '../../support/app-double.ts';
 import { datasetEntry, withData } from '../../support/data-samples.ts';
@@ -133,4 +134,12 @@ test('withdraw a person', async ({ page }) => {
   await on('Withdraw and issue certificate');
   await expect(page.getByText(/^Withdrawal completed at/)).toBeInViewport();
   expect(clicks()).toBe(5);
+});
+
+test('the summary that a steward signs names the record ID, and does not count it as excluded', async ({ page }) => {
+  const scenario = scenarios.find(({ name }) => name === 'import-sign-off-record-id') ?? home;
+  await using _opened = await openScenario(page, scenario, { theme: 'light', language: 'en' });
+  await expect(page.getByText('hospital_no: contains identifiers (Medical record numbers)')).toBeVisible();
+  // Of the 11 columns, three have a use and one is the record ID.
+  await expect(page.getByText('; 7 excluded')).toBeVisible();
 });

@@ -126,3 +126,24 @@ it('returns a label to the event from which the import copied it', async () => {
   );
   expect((await exported()).slice(1)).toEqual(patients.map((id) => `${id},baseline_arm_1,${id % 2}`));
 });
+
+it('exports no responses, in any format, from a signed dataset without a consent', async () => {
+  const { data } = await labelledService({
+    write: (path) =>
+      writeFileSync(
+        path,
+        ['id,letter,reply', ...patients.map((id) => `${id},${letterOf(id, 0)},Take ${id} tablets.`)].join('\n'),
+      ),
+    answers: {
+      ...clinicAnswers,
+      task: { task: 'generation', dataset, title: 'Replies', noun: 'letter', description: '', licence: '' },
+      fields: { columns: { letter: 'text', reply: 'answer' }, recordId: 'id' },
+      permission: { when: 'later' },
+    },
+  });
+  const table = new DatasetTable(data, dataset, Date.now);
+  await expect(exportTable(table, request, temporaryFolder())).rejects.toThrow('no consent record');
+  const { file, withheld } = await exportTable(table, { ...request, format: 'csv' }, temporaryFolder());
+  expect(withheld).toEqual(['value']);
+  expect(readFileSync(file, 'utf8')).not.toContain('tablets');
+});

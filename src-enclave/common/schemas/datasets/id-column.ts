@@ -4,8 +4,6 @@ import type { ColumnUse } from './dataset.ts';
 import type { SourceFacts } from './import-facts.ts';
 import { leadingColumns, placeColumns } from './redcap-keys.ts';
 
-export { redcapIdNote } from './redcap-keys.ts';
-
 export const maxRecordIdLength = 200;
 
 /** A text or a date must not bypass its redaction as an ID. The patient ID can also be the record ID. */
