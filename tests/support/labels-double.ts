@@ -9,6 +9,7 @@ import {
   type TableRow,
 } from '../../src-main/contract/index.ts';
 import { cohensKappa } from '../../src-enclave/common/schemas/results/kappa.ts';
+import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 
 const [first, second] = ['M. Okafor', 'J. Lindqvist'];
 const text = {
@@ -106,6 +107,10 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
     showSample: sample,
     answerSample: sample,
     undoSample: sample,
+    ofVersion: () => ({
+      card: expectDefined(card(), 'card'),
+      summary: { question: '', names: names(), annotators: [first], by: first },
+    }),
     earlier: () => ({ copied: 0, moved: 0, left: [] }),
     restore: () => ({ copied: 0, moved: 0, left: [] }),
     finishSample: () => undefined,

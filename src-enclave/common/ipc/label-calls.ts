@@ -2,7 +2,7 @@
 // Only `page`, `text` and the calls on the second sample return redacted text, and the audit log counts each text before it is sent.
 
 import { z } from 'zod';
-import { datasetIdSchema } from '../schemas/datasets/dataset.ts';
+import { datasetCardSchema, datasetIdSchema } from '../schemas/datasets/dataset.ts';
 import {
   agreementViewSchema,
   labelDecisionSchema,
@@ -50,6 +50,11 @@ export const labelCalls = {
   undoSample: invoke(dataset, secondSampleSchema),
   /** Makes the sample's labels final and drops its unanswered rows. */
   finishSample: invoke(dataset, z.void()),
+  /** Describes the table of an earlier import, for its export. */
+  ofVersion: invoke(
+    dataset.extend({ version: z.int().positive() }),
+    z.object({ card: datasetCardSchema, summary: reviewSummarySchema }),
+  ),
   /** Counts the labels and forms that only earlier imports have. */
   earlier: invoke(dataset, earlierValuesSchema),
   /** Copies those of them that apply to the newest import. */

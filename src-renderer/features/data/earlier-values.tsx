@@ -6,23 +6,24 @@ import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { showSavedToast } from '../../app/saved-toast.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FailureNote } from '../models/failure-text.tsx';
+import { ExportTableDialog } from '../labels/export-table-dialog.tsx';
+import type { Review } from '../labels/review.ts';
 
 type ExportProps = { readonly dataset: string; readonly version: number };
 
 export function ExportVersionButton({ dataset, version }: ExportProps): ReactElement {
-  const { t, format, language } = useTexts();
-  const save = async (): Promise<void> => {
-    const saved = await attempt(api.labels.export({ dataset, version, format: 'xlsx', language, includesText: false }));
-    if (saved) showSavedToast(saved, 'common.savedTo');
-  };
+  const { t, format } = useTexts();
+  const [opened, setOpened] = useState<Pick<Review, 'card' | 'summary'>>();
   return (
-    <Button size="sm" onPress={() => void save()}>
-      {t('data.card.exportVersion', { version: format.count(version) })}
-    </Button>
+    <>
+      <Button size="sm" onPress={() => void attempt(api.labels.ofVersion({ dataset, version })).then(setOpened)}>
+        {t('data.card.exportVersion', { version: format.count(version) })}
+      </Button>
+      {opened && <ExportTableDialog review={opened} version={version} onClose={() => setOpened(undefined)} />}
+    </>
   );
 }
 

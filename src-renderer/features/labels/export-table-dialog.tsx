@@ -21,9 +21,18 @@ import { useNoteMessages } from '../dataset-import/problem-messages.ts';
 import { FailureNote } from '../models/failure-text.tsx';
 import type { Review } from './review.ts';
 
-type ExportTableDialogProps = { readonly review: Review; readonly onClose: () => void };
+type ExportTableDialogProps = {
+  readonly review: Pick<Review, 'card' | 'summary'>;
+  /** Selects the table of an earlier import. */
+  readonly version?: number;
+  readonly onClose: () => void;
+};
 
-export function ExportTableDialog({ review: { card, summary }, onClose }: ExportTableDialogProps): ReactElement {
+export function ExportTableDialog({
+  review: { card, summary },
+  version,
+  onClose,
+}: ExportTableDialogProps): ReactElement {
   const { t, language } = useTexts();
   const [chosen, setChosen] = useState<TableExportFormat>('csv');
   const [wantsText, setWantsText] = useState(false);
@@ -36,7 +45,7 @@ export function ExportTableDialog({ review: { card, summary }, onClose }: Export
   const save = async (): Promise<void> => {
     setSaving(true);
     try {
-      const saved = await api.labels.export({ dataset: card.dataset, format: chosen, language, includesText });
+      const saved = await api.labels.export({ dataset: card.dataset, version, format: chosen, language, includesText });
       showSavedToast(saved, 'common.savedTo');
       if (saved) onClose();
     } catch (error) {

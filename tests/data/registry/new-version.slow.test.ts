@@ -130,6 +130,10 @@ it('restores hidden forms, but neither over a newer form nor for a withdrawn pat
   const offer = await labels.earlier({ dataset });
   expect(offer).toMatchObject({ copied: 4, left: [] });
   expect(await entered()).toEqual({ 'E-1': [88, true] });
+  expect(await labels.ofVersion({ dataset, version: 1 })).toMatchObject({
+    card: { version: 2 },
+    summary: { withholdsTexts: true },
+  });
   expect(await entered(1)).toEqual(forms(1, 6));
   expect(await labels.restore({ dataset })).toEqual(offer);
   expect(await labels.restore({ dataset })).toEqual(nothing);

@@ -111,6 +111,10 @@ export function createLabelService({ vault, endLabelling, onChanged, ...options 
     answerSample: ({ dataset, ...answer }) => sampleAfter(dataset, (current) => current.answerSample(answer)),
     undoSample: ({ dataset }) => sampleAfter(dataset, (current) => current.undoSample()),
     finishSample: ({ dataset }) => reviewing(dataset, (current) => current.finishSample()),
+    ofVersion: ({ dataset, version }) => {
+      const table = new DatasetTable(vault.expectOpen(), dataset, options.nowMs, version);
+      return { card: table.card, summary: table.summary() };
+    },
     earlier: ({ dataset }) => inTurn(async () => await earlierValues(vault.expectOpen(), dataset, options.nowMs())),
     restore: ({ dataset }) =>
       inTurn(async () => {
