@@ -120,9 +120,9 @@ function Compared({ together, alone, hiding }: NonNullable<StudyView['progress']
             share('together', comparison.together),
             {
               term: t('joining.difference'),
-              value: t('joining.points', {
-                difference: results.points(comparison.difference.difference),
-                between: results.pointsBetween(comparison.difference),
+              value: t(comparison.measure === 'auroc' ? 'joining.auroc' : 'joining.points', {
+                difference: results.scaleOf(comparison.measure).difference(comparison.difference.difference),
+                between: results.scaleOf(comparison.measure).between(comparison.difference),
               }),
             },
           ]}

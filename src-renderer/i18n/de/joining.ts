@@ -26,6 +26,7 @@ export const joining: Texts<typeof english> = {
   together: 'Alle Krankenhäuser',
   alone: 'Nur dieses Krankenhaus',
   difference: 'Unterschied',
+  auroc: '{{difference}} (95-%-KI {{between}})',
   points: '{{difference}} Prozentpunkte (95-%-KI {{between}})',
   measured: '{{share}}: {{right}} Zeilen richtig (95-%-KI {{interval}})',
 };

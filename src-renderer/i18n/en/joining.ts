@@ -23,6 +23,7 @@ export const joining = defineTexts({
   together: 'All hospitals',
   alone: 'This hospital only',
   difference: 'Difference',
+  auroc: '{{difference}} (95% CI {{between}})',
   points: '{{difference}} percentage points (95% CI {{between}})',
   measured: '{{share}}: {{right}} rows correct (95% CI {{interval}})',
 });

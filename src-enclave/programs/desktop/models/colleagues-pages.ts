@@ -55,7 +55,7 @@ function takenOutOf(certificates: Certificates, run: string): readonly TakenOut[
 function worseOffOf({ points, summary }: RunRecord): readonly string[] {
   return points.flatMap(({ setting, hospital, split, metrics }) => {
     if (setting !== 'localOnly' || hospital === null || split !== 'test') return [];
-    const comparison = compareWithLocalOnly(mainMetrics(summary), metrics);
+    const comparison = compareWithLocalOnly(mainMetrics(summary), metrics, summary.localOnly);
     return comparison !== null && verdictOn(comparison) === 'worse' ? [hospitalName(hospital, String)] : [];
   });
 }
