@@ -1,5 +1,6 @@
 // `npm run study` compares the paper's two methods with local-only, centralised and plain federated training (docs/reference/study/README.md).
 // Usage: npm run study -- DATA_FOLDER [--out docs/reference/study] [--writer MODEL] [--tasks cancer,ade] [--columns plain,split] [--seeds 1] [--threads 1]
+// With --even, it compares only the linear stage with local-only training on evenly divided rows, and records that in OUT/even.jsonl.
 // It skips the runs that OUT/runs.jsonl already has, resumes an interrupted one, and rewrites OUT/table.md after every run.
 
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -23,6 +24,7 @@ const commands: Readonly<Record<Exclude<Column, 'local'>, string>> = {
   split: 'simulate --no-local --method split',
   'split-spf': 'simulate --no-local --method split --spf 0.5',
 };
+const evenCommand = 'simulate --partition iid --adapter head --arithmetic float32';
 const retiredFlags = ['ways', 'partitions', 'methods', 'rounds', 'longest'];
 
 const { positionals, values } = parseArgs({
@@ -33,14 +35,17 @@ const { positionals, values } = parseArgs({
     tasks: { type: 'string', default: 'cancer,abstracts,ade,rqe,symptoms,answers' },
     columns: { type: 'string', default: columns.join() },
     threads: { type: 'string', default: '1' },
+    even: { type: 'boolean', default: false },
     writer: { type: 'string' },
     ...Object.fromEntries(retiredFlags.map((name) => [name, { type: 'string' }] as const)),
   },
 });
-const resultsFile = join(values.out, 'runs.jsonl');
+const resultsFile = join(values.out, values.even ? 'even.jsonl' : 'runs.jsonl');
 const work = join(values.out, 'unfinished');
 const say = (line: string): boolean => process.stderr.write(`${line}\n`);
-const writeTable = (): void => writeFileSync(join(values.out, 'table.md'), comparisonPage(readResults(resultsFile)));
+const page = (): string =>
+  comparisonPage(readResults(join(values.out, 'runs.jsonl')), readResults(join(values.out, 'even.jsonl')));
+const writeTable = (): void => writeFileSync(join(values.out, 'table.md'), page());
 
 function chosenNames<Name extends string>(flag: 'tasks' | 'columns', known: readonly Name[]): readonly Name[] {
   const asked = values[flag].split(',').filter((name) => name !== '');
@@ -115,8 +120,9 @@ async function measure(
     result.dataset === dataset && result.column === column && result.seed === seed;
   if (readResults(resultsFile).some(isSame)) return;
   say(`Running ${dataset}, ${column}, seed ${seed}.`);
-  const folder = join(work, `${dataset}-${column}-${seed}`);
-  const run = await measuredRun([...commands[column].split(' '), ...flags, '--seed', String(seed)], folder);
+  const folder = join(work, `${dataset}-${values.even ? 'even' : column}-${seed}`);
+  const command = values.even ? evenCommand : commands[column];
+  const run = await measuredRun([...command.split(' '), ...flags, '--seed', String(seed)], folder);
   const results = resultsOf({ dataset, column, seed, rows }, run);
   appendFileSync(resultsFile, results.map((result) => `${JSON.stringify(result)}\n`).join(''));
   writeTable();
@@ -129,7 +135,8 @@ async function compare(dataFolder: string | undefined): Promise<void> {
   for (const name of retiredFlags)
     if (name in values) say(`--${name} has no effect any more. Choose runs with --tasks and --columns.`);
   const asked = chosenNames('tasks', Object.keys(datasets));
-  const wanted = chosenNames('columns', columns).map((column) => (column === 'local' ? 'plain' : column));
+  const chosen: readonly Column[] = values.even ? ['plain'] : chosenNames('columns', columns);
+  const wanted = chosen.map((column) => (column === 'local' ? 'plain' : column));
   const tasks = asked.filter((name) => datasets[name]?.task !== 'generation' || values.writer !== undefined);
   if (tasks.length < asked.length) say('The generative row is skipped, because --writer does not name a model.');
   mkdirSync(work, { recursive: true });
@@ -138,7 +145,7 @@ async function compare(dataFolder: string | undefined): Promise<void> {
   for (const seed of values.seeds.split(',').map(Number))
     for (const dataset of prepared) for (const column of wanted) await measure(dataset, column, seed);
   writeTable();
-  process.stdout.write(comparisonPage(readResults(resultsFile)));
+  process.stdout.write(page());
 }
 
 try {

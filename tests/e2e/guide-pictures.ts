@@ -1,5 +1,5 @@
 // The pictures in the guides, which `npm run pictures:guides` writes to docs/pictures. Each shows a scenario of the contract's double,
-// so all data, results and responses are made up.
+// so all data and results are made up.
 
 import type { Locator, Page } from '@playwright/test';
 import { scenarios, type Scenario } from '../support/app-scenarios.ts';
@@ -23,19 +23,6 @@ function picture(name: string, scenarioName: string, changes: Partial<Picture> =
 const card = (title: string) => (page: Page) =>
   page.locator('section.card', { has: page.getByRole('heading', { name: title, exact: true }) });
 
-async function chat(page: Page): Promise<void> {
-  // The double gives both models the same one-word response.
-  await page.route('**/call/models.chat', async (route) => {
-    const isBase = route.request().postData()?.includes('"side":"base"') === true;
-    const response = isBase ? 'Metformin is a medicine for diabetes.' : '{"drug":"metformin","dose":"500 mg"}';
-    const value = { response, isCut: false, read: 'We started [name] on metformin, 500 mg.' };
-    await route.fulfill({ json: { ok: true, value } });
-  });
-  await page.getByRole('textbox', { name: 'Message' }).fill('We started Jane Example on metformin, 500 mg.');
-  await page.getByRole('button', { name: 'Send', exact: true }).click();
-  await page.getByRole('log').and(page.locator('[aria-busy="false"]')).waitFor();
-}
-
 async function describeStudy(page: Page): Promise<void> {
   const texts = {
     Title: 'Discharge-note triage',
@@ -47,15 +34,12 @@ async function describeStudy(page: Page): Promise<void> {
   for (const [name, text] of Object.entries(texts)) await page.getByRole('textbox', { name, exact: true }).fill(text);
 }
 
-const chatRun = picture('chat', 'run-writes');
-
 export const guidePictures: readonly Picture[] = [
   picture('importing', 'import-fields'),
   picture('labelling', 'labelling'),
   picture('dataset-table', 'labels', { height: 625 }),
   picture('reviewing-labels', 'labels-mistakes'),
   picture('reviewing-forms', 'forms-review', { height: 960 }),
-  { ...chatRun, place: chatRun.place.replace('runs', 'try'), prepare: chat, part: card('Chat') },
   picture('predictions', 'try-file-done', { height: 780 }),
   picture('export', 'run-export', { part: (page) => page.getByRole('dialog') }),
   picture('journal-report', 'paper-office'),

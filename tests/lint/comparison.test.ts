@@ -5,20 +5,29 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { chooseRows, type Dataset } from '../bench/comparison/datasets.ts';
 import { readResults, type Column, type Result } from '../bench/comparison/results.ts';
-import { comparisonPage, scoreTable } from '../bench/comparison/table.ts';
+import { comparisonPage, scoreTable, summaryTable } from '../bench/comparison/table.ts';
 
 const root = join(import.meta.dirname, '../..');
 const committed = readResults(join(root, 'docs/reference/study/runs.jsonl'));
+const even = readResults(join(root, 'docs/reference/study/even.jsonl'));
 const unpadded = (markdown: string): string => markdown.replaceAll(/([ -])\1+/g, '$1');
 
 it('docs/reference/study/table.md shows the committed results', () => {
-  expect(readFileSync(join(root, 'docs/reference/study/table.md'), 'utf8')).toBe(comparisonPage(committed));
+  expect(readFileSync(join(root, 'docs/reference/study/table.md'), 'utf8')).toBe(comparisonPage(committed, even));
 });
 
 it('the README shows their accuracy', () => {
-  expect(unpadded(readFileSync(join(root, 'README.md'), 'utf8'))).toContain(
-    unpadded(scoreTable(committed, 'accuracy')),
-  );
+  expect(unpadded(readFileSync(join(root, 'README.md'), 'utf8'))).toContain(unpadded(summaryTable(committed)));
+});
+
+it('the README names the partition, and takes the gain over local-only training from evenly divided rows', () => {
+  const readme = readFileSync(join(root, 'README.md'), 'utf8').replaceAll(/\s+/g, ' ');
+  const auroc = (column: Column) =>
+    even.find((run) => run.dataset === 'ade' && run.column === column)?.test.auroc?.toFixed(2);
+  expect(readme).toContain('Dirichlet');
+  expect(readme).not.toContain('| local-only');
+  expect(readme).toContain(`${auroc('local')} local-only and ${auroc('plain')} federated`);
+  expect(summaryTable(committed)).toContain('| CodiEsp cancer | 82.8 | 88.8 | 90.0 | 90.0 | 89.6 |');
 });
 
 function result(dataset: string, column: Column, accuracy: number, fineTuning = 'kept'): Result {

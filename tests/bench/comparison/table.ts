@@ -53,17 +53,31 @@ export function scoreTable(results: readonly Result[], name: keyof Scores): stri
   return markdown(head, [...figureRows(results, score(name), 1, true), ['**mean**', ...means]]);
 }
 
+const ofStage =
+  (stage: 'baseline' | 'linearStage' | 'test'): Figure =>
+  (run) =>
+    percent(run[stage]?.accuracy);
+
+/** Returns the README's table. It has no local-only column, because that mostly measures how skewed the hospitals' labels are. */
+export function summaryTable(results: readonly Result[]): string {
+  const shown: readonly { title: string; column: Column; figure: Figure }[] = [
+    { title: 'TF-IDF, untuned', column: 'plain', figure: ofStage('baseline') },
+    { title: 'linear stage', column: 'plain', figure: ofStage('linearStage') },
+    ...columns
+      .filter((column) => column !== 'local')
+      .map((column) => ({ title: columnTitles[column], column, figure: ofStage('test') })),
+  ];
+  const rows = measured(results, score('accuracy')).map(({ title, of }) =>
+    [title].concat(shown.map(({ column, figure }) => cell(meanFigure(of(column), figure), 1))),
+  );
+  const means = shown.map(({ column, figure }) => cell(columnMean(results, figure, column), 1));
+  return markdown(['dataset', ...shown.map(({ title }) => title)], [...rows, ['**mean**', ...means]]);
+}
+
 function stageTable(results: readonly Result[]): string {
   const stages = ['baseline', 'linearStage', 'test'] as const;
   const rows = measured(results, score('accuracy')).map(({ title, of }) =>
-    [title].concat(
-      stages.map((stage) =>
-        cell(
-          meanFigure(of('plain'), (run) => percent(run[stage]?.accuracy)),
-          1,
-        ),
-      ),
-    ),
+    [title].concat(stages.map((stage) => cell(meanFigure(of('plain'), ofStage(stage)), 1))),
   );
   return markdown(['dataset', 'TF-IDF baseline', 'linear stage', 'kept model'], rows);
 }
@@ -79,13 +93,26 @@ function dataTable(results: readonly Result[]): string {
   return markdown(['dataset', 'training / validation / test rows', 'hash of the rows', 'model', 'seeds'], rows);
 }
 
-export function comparisonPage(results: readonly Result[]): string {
+function evenTable(results: readonly Result[]): string {
+  const rows = measured(results, score('accuracy')).map(({ title, of, runs }) => {
+    const both = (name: keyof Scores): string[] =>
+      [of('local'), of('plain')].map((own) => cell(meanFigure(own, score(name)), 1));
+    const facts = (['rows', 'seed', 'machine'] as const).map((name) => listed(runs.map((run) => run[name])));
+    return [title].concat(both('accuracy'), both('auroc'), facts);
+  });
+  const scores = ['local-only accuracy', 'federated accuracy', 'local-only AUROC', 'federated AUROC'];
+  return markdown(['dataset', ...scores, 'hash of the rows', 'seeds', 'processor'], rows);
+}
+
+/** @param even The results of `--even`. */
+export function comparisonPage(results: readonly Result[], even: readonly Result[]): string {
   const table = (figure: Figure, digits: number): string => markdown(head, figureRows(results, figure, digits));
   const [machines, dates] = (['machine', 'date'] as const).map((name) => listed(results.map((result) => result[name])));
   const blocks = [
     '# Results of the comparison',
     `\`npm run study\` wrote this page (${machines}; ${dates}). [Comparing the paper's methods](README.md) explains it.`,
     'Scores are from the test sets. A † means that the kept model is the linear stage, without fine-tuning. An empty cell was not measured.',
+    "**The local-only columns do not show what a hospital gains by joining.** The hospitals' labels are deliberately skewed, some hospitals have no positive case, and each is tested on the label mix of all. See [evenly divided rows](#evenly-divided-rows) instead.",
     '## Accuracy (%)',
     scoreTable(results, 'accuracy'),
     '## Macro-F1 (%)',
@@ -102,6 +129,9 @@ export function comparisonPage(results: readonly Result[]): string {
     table(({ bytes }) => bytes / 1e6, 0),
     '## Accuracy of each stage in plain federated training (%)',
     stageTable(results),
+    '## Evenly divided rows',
+    'Each hospital has a random quarter of the training rows, and only the linear stage is trained. Scores are in %. Compare them with the tables above only if the hash of the rows is the same.',
+    evenTable(even),
     '## Data',
     dataTable(results),
   ];
