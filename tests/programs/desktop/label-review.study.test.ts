@@ -107,7 +107,7 @@ const withGaps = (path: string): void => {
 it('exports the row numbers of the file, safely for spreadsheets and without withdrawn patients', async () => {
   const opened = await labelledService({
     write: withGaps,
-    answers: labellingAnswers('classification', { labels: ['+yes', 'no'] }),
+    answers: { ...labellingAnswers('classification', { labels: ['+yes', 'no'] }), permission: pilotPermission },
   });
   await opened.labels.decide({ dataset, row: 1, labels: [0], by: '@B', resolves: false });
   await opened.service.handlers.withdrawals.withdraw({
