@@ -127,7 +127,9 @@ it('keeps its arithmetic for inference, and chooses none for a study that began 
   const invitation = invitationOfSomeOffice();
   const keptInsteadOf = async (chosen: 'int16' | 'float32') => {
     const folder = await HospitalFolder.open(path, invitation, new Date());
-    return await folder.inferenceArithmetic(async () => chosen).finally(() => folder.close());
+    const kept = await folder.inferenceArithmetic(async () => chosen);
+    await folder.close();
+    return kept;
   };
   expect([await keptInsteadOf('int16'), await keptInsteadOf('float32')]).toEqual(['int16', 'int16']);
   rmSync(join(path, 'inference-arithmetic.json'));
