@@ -12,7 +12,14 @@ const shared = {
   isolate: false,
   unstubEnvs: true,
   unstubGlobals: true,
-  setupFiles: ['tests/support/fixed-seeds.ts'],
+  setupFiles: ['tests/support/setup.ts'],
+};
+
+/** Node loads the sources as it does for users. Vite's module runner would turn every use of an import into a call of a getter. */
+const native = {
+  ...shared,
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  setupFiles: ['bin/strip-types.js', ...shared.setupFiles],
 };
 
 const patient = {
@@ -57,13 +64,14 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['tests/**/*.test.ts'],
-          exclude: ['tests/golden/**', 'tests/e2e/**', ...filesOf('slow', 'study', 'release', 'soak')],
+          exclude: ['tests/golden/**', 'tests/e2e/**', ...filesOf('vite', 'slow', 'study', 'release', 'soak')],
           ...patient,
-          ...shared,
+          ...native,
         },
       },
-      { test: { name: 'slow', include: filesOf('slow'), ...patient, ...shared } },
-      { test: { name: 'studies', include: selectedStudies(), ...patient, ...shared } },
+      { test: { name: 'unit-vite', include: filesOf('vite'), ...patient, ...shared } },
+      { test: { name: 'slow', include: filesOf('slow'), ...patient, ...native } },
+      { test: { name: 'studies', include: selectedStudies(), ...patient, ...native } },
       {
         test: {
           name: 'soak',
@@ -95,7 +103,7 @@ export default defineConfig({
           setupFiles: shared.setupFiles,
         },
       },
-      { test: { name: 'golden', include: ['tests/golden/**/*.test.ts'], env, testTimeout: 300_000, ...shared } },
+      { test: { name: 'golden', include: ['tests/golden/**/*.test.ts'], env, testTimeout: 300_000, ...native } },
     ],
     coverage: { provider: 'v8', include: ['src-*/**/*.ts'] },
   },
