@@ -1,6 +1,7 @@
 // A request-and-reply handle for the worker thread in which an executor computes. The thread keeps the process alive only while requests
 // are pending.
 
+import type { Worker } from 'node:worker_threads';
 import { expectDefined } from '../../common/base/expect.ts';
 import { asError, Failure, throwIfCancelled } from '../../common/base/failure.ts';
 import { startRuntimeThread, type RuntimeThread } from './runtime-thread.ts';
@@ -12,7 +13,8 @@ export type Reply<Answer> = { readonly id: number } & ({ readonly answer: Answer
 type Pending<Answer> = { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void };
 
 export class EngineThread<Request, Answer> {
-  readonly #thread: RuntimeThread;
+  readonly #start: () => RuntimeThread;
+  #thread: RuntimeThread | null = null;
   readonly #pending = new Map<number, Pending<Answer>>();
   readonly #inFlight = new Set<Promise<Answer>>();
   #nextId = 0;
@@ -20,7 +22,13 @@ export class EngineThread<Request, Answer> {
 
   /** @param options Passed to the thread as its `workerData`. */
   constructor(file: URL, name: string, options: object) {
-    this.#thread = startRuntimeThread(file, name, options);
+    this.#start = () => startRuntimeThread(file, name, options);
+  }
+
+  /** Starts the thread at its first use. A model is often opened only for its shapes or its tokenizer. */
+  #worker(): Worker {
+    if (this.#thread) return this.#thread.worker;
+    this.#thread = this.#start();
     const { worker } = this.#thread;
     worker.on('message', (reply: Reply<Answer>) => {
       const pending = expectDefined(this.#pending.get(reply.id), 'request');
@@ -36,7 +44,7 @@ export class EngineThread<Request, Answer> {
         new Failure('engine-failed', 'The engine stopped unexpectedly. Run the same command again with --resume.'),
       ),
     );
-    worker.unref();
+    return worker;
   }
 
   #fail(error: unknown): void {
@@ -54,10 +62,11 @@ export class EngineThread<Request, Answer> {
     if (this.#fault) throw this.#fault;
     const id = this.#nextId++;
     throwIfCancelled(signal);
+    const worker = this.#worker();
     const answer = new Promise<Answer>((resolve, reject) => {
       this.#pending.set(id, { resolve, reject });
-      this.#thread.worker.ref();
-      this.#thread.worker.postMessage({ id, request } satisfies ThreadRequest<Request>, handedOver);
+      worker.ref();
+      worker.postMessage({ id, request } satisfies ThreadRequest<Request>, handedOver);
     });
     this.#inFlight.add(answer);
     const settled = (): boolean => this.#inFlight.delete(answer);
@@ -69,6 +78,6 @@ export class EngineThread<Request, Answer> {
   async end(): Promise<void> {
     this.#fault ??= new Failure('cancelled', 'The engine was closed.');
     await Promise.allSettled(this.#inFlight);
-    await this.#thread.end();
+    await this.#thread?.end();
   }
 }

@@ -12,8 +12,10 @@ export function noiseFor(wanted: number, epsilonOf: (noiseMultiplier: number) =>
   if (!(wanted > 0)) throw new RangeError(`the target epsilon must be positive, got ${wanted}`);
   /** The log ratio of the achieved ε to the target, which is positive if there is too little noise. */
   const excess = (logNoise: number): number => Math.log(Math.max(1e-12, epsilonOf(Math.exp(logNoise))) / wanted);
-  let [low, high] = [0, 0];
-  let [above, below] = [excess(0), excess(0)];
+  let low = 0;
+  let high = 0;
+  let above = excess(0);
+  let below = above;
   while (above <= 0) {
     if (Math.exp(low) < minNoise) return Math.exp(low);
     [high, below] = [low, above];

@@ -1,8 +1,9 @@
 // Loads a tokenizer from a model folder or a GGUF file, validates it and checks that it belongs to the model. Tokenisation itself is done
 // by @huggingface/tokenizers (library-adapter.ts), with the fixes in library-corrections.ts.
 
+import { hash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { z } from 'zod';
 
 import { Failure } from '../../../common/base/failure.ts';
@@ -18,12 +19,30 @@ import { tokenizerJsonOfVocabulary } from './vocabulary-files.ts';
 const MAX_FILE_BYTES = 256_000_000;
 
 /**
+ * A run opens its model several times, and building the tokenizer is the slowest part of that. The references are weak, because a
+ * tokenizer is large and can remember words that it has read.
+ */
+const loaded = new Map<string, WeakRef<TextTokenizer>>();
+
+/**
  * Loads a model folder's tokenizer from tokenizer.json or, failing that, from the older vocabulary files.
  * @param modelVocabSize The number of embeddings in the model.
  * @throws Failure tokenizer-invalid if the tokenizer is missing, is damaged, is of an unknown kind or belongs to another model.
  */
 export function loadFolderTokenizer(folder: string, modelVocabSize: number): TextTokenizer {
-  return loadFrom(() => readFolderSource(folder, modelVocabSize));
+  const load = (): TextTokenizer => loadFrom(() => readFolderSource(folder, modelVocabSize));
+  const path = resolve(folder, 'tokenizer.json');
+  if (!existsSync(path) || statSync(path).size > MAX_FILE_BYTES) return load();
+  const key = JSON.stringify([
+    folder,
+    path,
+    hash('sha256', readFileSync(path)),
+    modelVocabSize,
+    readChatSource(folder),
+  ]);
+  const tokenizer = loaded.get(key)?.deref() ?? load();
+  loaded.set(key, new WeakRef(tokenizer));
+  return tokenizer;
 }
 
 type TokenizerSource = Parameters<typeof tokenizerFromJson>;

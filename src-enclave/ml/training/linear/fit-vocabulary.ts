@@ -81,7 +81,8 @@ function* findTerms(kinds: TermKind[], { minPeople, outputs }: VocabularyOptions
   const next = reader((yield* sum({ kind: 'buckets', kinds }, [], { narrow: kinds.length * bucketCount })).narrow);
   const searches = kinds.map((kind) => {
     const counts = next(bucketCount);
-    const buckets = [...counts.keys()].filter((bucket) => (counts[bucket] ?? 0) >= minPeople);
+    const buckets: number[] = [];
+    for (let bucket = 0; bucket < bucketCount; bucket++) if ((counts[bucket] ?? 0) >= minPeople) buckets.push(bucket);
     buckets.sort((a, b) => (counts[b] ?? 0) - (counts[a] ?? 0));
     return { kind, max: maxTerms(kind, outputs), min: minPeople, buckets, terms: new Array<FoundTerm>(), counts };
   });
