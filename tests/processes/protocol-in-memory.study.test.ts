@@ -39,7 +39,7 @@ async function openApp() {
         expect(record.summary.failure).toBeNull();
         return holds(record) === true && record;
       },
-      { timeout: 100_000, interval: 20 },
+      { timeout: 100_000, interval: 50 },
     );
   return {
     runs,
@@ -77,8 +77,6 @@ it('refuses each kind of false evidence, and ends with the same adapter after th
     await runs().tamper({ id, tampering: null });
     await runs().tamper({ id, tampering });
     await until(id, ({ links }) => links?.hospitals.every(({ refusal }) => refusal === code));
-    // This lets the hospitals end, so that restoring the evidence starts them again.
-    await pause(1000);
   }
   const refused = await runs().get({ id });
   await pause(1200);

@@ -20,6 +20,7 @@ export class MemoryPlacement implements Placement {
   readonly #changes = new EventEmitter().setMaxListeners(0);
   #server: MemoryServer | null = null;
   #tampering: Tampering | null = null;
+  #restorations = 0;
   /** How often the server has presented false evidence. */
   #forgeries = 0;
   #isHeld = false;
@@ -40,7 +41,8 @@ export class MemoryPlacement implements Placement {
   /** Falsifies the server's evidence and drops its connections, so that each hospital shakes hands again. Null restores the evidence. */
   tamper(tampering: Tampering | null): void {
     this.#tampering = tampering;
-    if (tampering !== null) this.#server?.disconnect();
+    if (tampering === null) this.#restorations++;
+    else this.#server?.disconnect();
     this.#changes.emit('change');
   }
 
@@ -107,7 +109,9 @@ export class MemoryPlacement implements Placement {
 
   /** Runs a hospital. One that refuses falsified evidence ends, as in a real study, and is started again when the evidence is restored. */
   async #takePart(name: string, hospital: VirtualHospital, signal: AbortSignal): Promise<void> {
+    let restorationsAtRefusal = 0;
     const onNews = (event: HospitalEvent): void => {
+      if (event.kind === 'refused') restorationsAtRefusal = this.#restorations;
       this.#watch.hear(name, event);
       if (event.kind === 'working' || event.kind === 'states') this.#context.onHeartbeat?.();
     };
@@ -118,7 +122,9 @@ export class MemoryPlacement implements Placement {
       } catch (error) {
         if (!hasCode(error, 'attestation-refused') || forgeries === this.#forgeries) throw error;
       }
-      while (this.#tampering !== null) await once(this.#changes, 'change', { signal });
+      // The evidence may have been restored and falsified again while the hospital was ending.
+      while (this.#tampering !== null && this.#restorations === restorationsAtRefusal)
+        await once(this.#changes, 'change', { signal });
     }
   }
 }
