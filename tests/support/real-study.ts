@@ -4,6 +4,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { createSerialQueue } from '../../src-enclave/common/base/serial-queue.ts';
 import { officeViewSchema } from '../../src-enclave/common/schemas/study/office.ts';
@@ -44,6 +45,8 @@ export function killInTraining(victim: string) {
 /** Returns the office's view at the end, and the folders of the rounds that it saved. */
 export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurns, padSize }: RealStudy) {
   const stop = new AbortController();
+  // A test that times out never reaches the `finally` below. Benchmarks call this function outside a test.
+  if (process.env['VITEST'] !== undefined) onTestFinished(() => stop.abort());
   const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: join(folder, 'store') }, signal: stop.signal };
   const inTurn = createSerialQueue();
   async function start(args: readonly string[], hasTurn: boolean, onStart?: (child: ChildProcess) => void) {
@@ -88,6 +91,7 @@ export async function runRealStudy({ folder, study, hospitals, onJoin, takesTurn
     policyFile,
     state: join(folder, 'state'),
     more: withPads('--pads', pads),
+    signal: stop.signal,
   });
   try {
     const turns = takesTurns === 'cut' ? connectionTurns(server.port, stop.signal) : null;

@@ -29,6 +29,8 @@ export type ServerOptions = {
   readonly more?: readonly string[];
   /** Another installation, with its sources. */
   readonly installation?: string;
+  /** Kills the server, also while it is starting. */
+  readonly signal?: AbortSignal;
 };
 
 export async function startServer({
@@ -38,6 +40,7 @@ export async function startServer({
   port = 0,
   more = [],
   installation,
+  signal: stop,
 }: ServerOptions): Promise<ServerProcess> {
   const named = ['--study', study, '--policy', policyFile, '--state', state, '--json'].concat([
     '--listen',
@@ -48,6 +51,7 @@ export async function startServer({
   const program =
     installation === undefined ? builtProgram('cloister') : join(installation, 'src-enclave/programs/cli/main.ts');
   const child = spawn(process.execPath, [program, 'serve', ...named, ...more], { stdio: ['ignore', 'pipe', 'pipe'] });
+  stop?.addEventListener('abort', () => child.kill('SIGKILL'));
   const log: LogLine[] = [];
   const listeners: ((line: LogLine) => void)[] = [];
   const ended = new Promise<number | null>((resolve) => {
