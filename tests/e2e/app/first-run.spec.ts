@@ -3,54 +3,75 @@
 
 import { access } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, openDialog, test, withApp } from './app-fixture.ts';
+import { sampleSimulation } from '../../../src-enclave/common/ipc/run-calls.ts';
+import { expect, isElectron, openDialog, test, withApp, type RunningApp } from './app-fixture.ts';
+import { addTinyModel, tinyModel } from './tiny-runs.ts';
 
-test('from launch to a result in two clicks, and to the page for colleagues in two more', async () => {
-  // What it takes is printed, never asserted: other work on the computer makes it longer.
-  test.setTimeout(900_000);
-  const launchedMs = performance.now();
-  await withApp(async (app) => {
-    const { page } = app;
-    const start = page.getByRole('button', { name: 'Start simulation' });
-    await expect(start).toBeFocused();
-    await expect(page.getByText('synthetic letters').first()).toBeVisible();
-    await start.click();
-    await expect(page.getByText('Simulation.', { exact: false }).first()).toBeVisible();
-    await expect(page).toHaveTitle(/SIMULATED/);
-    await expect(page.getByText('Simulation, no network')).toBeVisible();
-    const diagram = page.getByRole('region', { name: 'Hospitals and server' });
-    await expect(diagram.getByText('Simulated attestation')).toHaveCount(4, { timeout: 240_000 });
-    await expect(diagram.getByText('Simulated consent')).toHaveCount(4);
-    await expect(diagram.getByRole('meter', { name: 'Pad left' })).toHaveCount(4);
-    await expect(page.getByRole('heading', { name: /^F1/ })).toBeVisible();
-    await diagram.getByRole('button', { name: 'Tamper with the evidence…' }).click();
-    await page.getByRole('menuitem', { name: 'Alter the signature' }).click();
-    await expect(diagram.getByText('Evidence refused')).toHaveCount(4, { timeout: 60_000 });
-    await expect(page.getByText('Its signature is invalid.')).toBeVisible();
-    await page.getByRole('button', { name: 'Restore the evidence' }).click();
-    const seeResult = page.getByRole('button', { name: 'View result' });
-    await expect(seeResult).toBeVisible({ timeout: 720_000 });
-    const seconds = (performance.now() - launchedMs) / 1000;
-    test.info().annotations.push({ type: 'seconds from launch to the finished run', description: seconds.toFixed(1) });
-    process.stdout.write(`    launch to finished run: ${seconds.toFixed(1)} s\n`);
-    await expect(diagram).toContainText('the server sees only the total');
-    await seeResult.click();
-    await expect(page.getByText('0 bytes').first()).toBeVisible();
-    await page.getByRole('button', { name: 'Report', exact: true }).click();
-    await page.getByRole('button', { name: 'Other reports' }).click();
-    const save = async (): Promise<void> =>
-      await page.getByRole('menuitem', { name: 'One-page summary (HTML)' }).click();
-    await app.saveTo(app.home, save);
-    await expect(page.getByText(/SIMULATED-page-.*\.html/).first()).toBeVisible();
-    const [summary] = await app.api.runs.list();
-    expect(summary).toMatchObject({ state: 'finished', roundsDone: 3 });
-    expect(summary?.dataset).toBe('sample-discharge-letters.csv');
-    const record = await app.api.runs.get({ id: summary?.id ?? '' });
-    expect(record.plan?.model.name).toBe('minilm-clinical');
-    const { federated, localOnly } = summary ?? {};
-    expect(federated?.finding?.f1).toBeGreaterThan(localOnly?.finding?.f1 ?? 1);
-    await access(join(app.home, 'runs', summary?.id ?? '', 'adapter', 'adapter_model.safetensors'));
-  });
+/** Follows the demo from the welcome screen to its saved summary page, and returns the run's summary. */
+async function followDemo(app: RunningApp) {
+  const { page } = app;
+  const start = page.getByRole('button', { name: 'Start simulation' });
+  await expect(start).toBeFocused();
+  await expect(page.getByText('synthetic letters').first()).toBeVisible();
+  await start.click();
+  await expect(page.getByText('Simulation.', { exact: false }).first()).toBeVisible();
+  await expect(page).toHaveTitle(/SIMULATED/);
+  await expect(page.getByText('Simulation, no network')).toBeVisible();
+  const diagram = page.getByRole('region', { name: 'Hospitals and server' });
+  await expect(diagram.getByText('Simulated attestation')).toHaveCount(4, { timeout: 240_000 });
+  await expect(diagram.getByText('Simulated consent')).toHaveCount(4);
+  await expect(diagram.getByRole('meter', { name: 'Pad left' })).toHaveCount(4);
+  await expect(page.getByRole('heading', { name: /^F1/ })).toBeVisible();
+  await diagram.getByRole('button', { name: 'Tamper with the evidence…' }).click();
+  await page.getByRole('menuitem', { name: 'Alter the signature' }).click();
+  await expect(diagram.getByText('Evidence refused')).toHaveCount(4, { timeout: 60_000 });
+  await expect(page.getByText('Its signature is invalid.')).toBeVisible();
+  await page.getByRole('button', { name: 'Restore the evidence' }).click();
+  const seeResult = page.getByRole('button', { name: 'View result' });
+  await expect(seeResult).toBeVisible({ timeout: 720_000 });
+  await expect(diagram).toContainText('the server sees only the total');
+  await seeResult.click();
+  await expect(page.getByText('0 bytes').first()).toBeVisible();
+  await page.getByRole('button', { name: 'Report', exact: true }).click();
+  await page.getByRole('button', { name: 'Other reports' }).click();
+  const save = async (): Promise<void> => await page.getByRole('menuitem', { name: 'One-page summary (HTML)' }).click();
+  await app.saveTo(app.home, save);
+  await expect(page.getByText(/SIMULATED-page-.*\.html/).first()).toBeVisible();
+  const [summary] = await app.api.runs.list();
+  expect(summary).toMatchObject({ state: 'finished', roundsDone: 3 });
+  expect(summary?.dataset).toBe('sample-discharge-letters.csv');
+  await access(join(app.home, 'runs', summary?.id ?? '', 'adapter', 'adapter_model.safetensors'));
+  return summary;
+}
+
+test(
+  'from launch to a result in two clicks, and to the page for colleagues in two more',
+  { tag: '@release' },
+  async () => {
+    test.setTimeout(900_000);
+    await withApp(async (app) => {
+      const summary = await followDemo(app);
+      const record = await app.api.runs.get({ id: summary?.id ?? '' });
+      expect(record.plan?.model.name).toBe('minilm-clinical');
+      const { federated, localOnly } = summary ?? {};
+      expect(federated?.finding?.f1).toBeGreaterThan(localOnly?.finding?.f1 ?? 1);
+    });
+  },
+);
+
+test('the same clicks lead through the demo on a tiny model', async () => {
+  test.skip(isElectron, 'Only the calls of the browser shell can be redirected.');
+  const postData = { ...sampleSimulation, model: tinyModel, maxTokens: 16 };
+  await withApp(
+    async (app) => {
+      await app.page.route('**/call/runs.startSample', (route) =>
+        route.continue({ url: route.request().url().replace('startSample', 'start'), postData }),
+      );
+      const summary = await followDemo(app);
+      expect((await app.api.runs.get({ id: summary?.id ?? '' })).plan?.model.name).toBe(tinyModel);
+    },
+    { prepare: addTinyModel },
+  );
 });
 
 test('by keyboard alone', { tag: '@release' }, async () => {
