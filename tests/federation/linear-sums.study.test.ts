@@ -16,6 +16,9 @@ import { LinearSite } from '../../src-enclave/ml/training/linear/text-site.ts';
 import { initialAdapter, linearTask, toyEncoder } from '../support/linear-rows.ts';
 import { LinearFederation, shape, startMs, stepDeadlineMs, type LinearHospital } from './linear-federation.ts';
 import { planHash } from './toy-federation.ts';
+import { cacheAssertions } from '../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const wordsIn = (frame: Uint8Array | null) =>
   fixedPointOf(decodeFrame(expectDefined(frame, 'answer')).tensors?.get(sumTensor));

@@ -7,7 +7,7 @@ import { mainMetrics } from '../../src-enclave/common/schemas/results/run-findin
 import { cliHere, runHere } from '../support/cli-here.ts';
 import { resultOf } from '../support/cli-process.ts';
 import { longLetters, writeLongLetters } from '../support/long-letters.ts';
-import { runRealStudy } from '../support/real-study.ts';
+import { runStudyHere } from '../support/federation/study-here.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeChats } from '../support/tiny-chats.ts';
 
@@ -38,7 +38,7 @@ it('has the linear stage in a study with secure aggregation', async () => {
   const { folder, data } = await place();
   await cliHere(['model', 'add', join(folder, 'tiny')], folder, join(folder, 'store'));
   const own = data.toSpliced(data.indexOf('--task'), 2);
-  const { view } = await runRealStudy({
+  const { view } = await runStudyHere({
     folder,
     study:
       '--task classification --model tiny --labels no,yes --together steps --rounds 2 --licence MIT --secure-aggregation --results pooled'.split(

@@ -14,7 +14,7 @@ import { predictTexts } from '../../src-enclave/workflows/runs/predict/predict-t
 import { openPredictor } from '../../src-enclave/workflows/runs/predict/predictor.ts';
 import { cliHere } from '../support/cli-here.ts';
 import { asJsonLines, filledLetters, surgeryDictionary } from '../support/filled-forms.ts';
-import { runRealStudy } from '../support/real-study.ts';
+import { runStudyHere } from '../support/federation/study-here.ts';
 import {
   importFile,
   maskAll,
@@ -24,6 +24,9 @@ import {
   questionAnswers,
 } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { cacheAssertions } from '../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const range = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, at) => from + at);
 
@@ -160,7 +163,6 @@ it('imports forms only with their dates kept, and stores no text value that reda
   }
 });
 
-// This test runs a training, a simulation and two real studies, in which every hospital loads the encoder.
 it('gives a simulation and a study the extractor of one site, pools its results by field, and validates it', async () => {
   const { folder, write, here, read } = setUp();
   const trained = testOf(await here(`train ${data} --schema dictionary.csv --out trained`));
@@ -177,7 +179,7 @@ it('gives a simulation and a study the extractor of one site, pools its results 
     return [name, `${rows} --threads 1`.split(' ')] as const;
   });
   const study = '--task fields --schema dictionary.csv --secure-aggregation --results pooled'.split(' ');
-  const { view, saved } = await runRealStudy({ folder, study, hospitals: Object.fromEntries(hospitals) });
+  const { view, saved } = await runStudyHere({ folder, study, hospitals: Object.fromEntries(hospitals) });
 
   const extractorOf = (adapter: string): string =>
     readFileSync(join(folder, adapter, 'word_head.safetensors'), 'base64');
@@ -191,7 +193,7 @@ it('gives a simulation and a study the extractor of one site, pools its results 
   );
   expect(kinds).toEqual(['row-count', 'presence', 'linear-sums', 'word-sums', 'test-counts']);
 
-  const validated = await runRealStudy({
+  const validated = await runStudyHere({
     folder: temporaryFolder(),
     study: ['--validate', join(folder, saved[0] ?? ''), '--secure-aggregation', '--results', 'pooled'],
     hospitals: Object.fromEntries(hospitals),
@@ -200,4 +202,4 @@ it('gives a simulation and a study the extractor of one site, pools its results 
     examples: 90,
     form: { right: 90, fields: { length: 5 } },
   });
-}, 900_000);
+});

@@ -12,6 +12,9 @@ import { importFile, openStewardData, questionAnswers } from '../support/steward
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeChats } from '../support/tiny-chats.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { cacheAssertions } from '../support/cached-assertions.ts';
+
+cacheAssertions();
 
 async function runIn(folder: string, line: string) {
   const end = await runHere(`${line} --model ./tiny --threads 1 --engine onnx`.split(' '), folder);

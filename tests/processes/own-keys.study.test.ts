@@ -2,6 +2,7 @@
 // joins late.
 
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { systemClock } from '../../src-enclave/common/base/clock.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { describeHospitalEvent } from '../../src-enclave/programs/cli/join-command.ts';
 import { membersCode } from '../../src-enclave/common/schemas/study/key-code.ts';
@@ -20,8 +21,8 @@ const studyOf = (flags: string) => ({
 });
 
 /** Opens a study in which birch and cedar have started. `ash` holds changes to that hospital's job. */
-async function withOthers(flags: string, ash: { membersCode?: string } = {}) {
-  const study = await openRecordedStudy({ ...studyOf(flags), ash });
+async function withOthers(flags: string, ash: { membersCode?: string } = {}, clock = systemClock) {
+  const study = await openRecordedStudy({ ...studyOf(flags), ash, clock });
   const others = Promise.allSettled(['birch', 'cedar'].map(study.join));
   onTestFinished(async () => {
     study.stop.abort();
@@ -90,8 +91,13 @@ it('validators have a code of their own, and their results are added up', async 
 
 it('a study finishes without a hospital that stays away, which can still fetch the model', async () => {
   const flags = `--secure-aggregation ${rounds} --hospitals ash,birch,cedar,elm --deadline 3`;
-  const study = await withOthers(flags);
-  const [[, ash]] = await Promise.all([study.join('ash'), study.others]);
+  let nowMs = Date.now();
+  const study = await withOthers(flags, {}, { ...systemClock, now: () => nowMs });
+  const finished = Promise.all([study.join('ash'), study.others]);
+  // The deadline passes only once the three have trained, however long that takes.
+  await expect.poll(() => study.sent.filter(({ frame }) => Buffer.from(frame).includes('"trained"'))).toHaveLength(3);
+  nowMs += 3_600_000;
+  const [[, ash]] = await finished;
   const [, elm] = await study.join('elm');
   expect(ash.events.find(({ kind }) => kind === 'members')).toMatchObject({ awaited: ['elm'] });
   expect(elm.events.at(-1)).toEqual({

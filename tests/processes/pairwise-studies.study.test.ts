@@ -29,6 +29,9 @@ import { flowerBundle, openFlowerRounds } from '../support/flower-rounds.ts';
 import { HospitalAtWork } from '../support/hospital-at-work.ts';
 import { refusingPort } from '../support/refusing-port.ts';
 import { isSoak, soakSample } from '../support/soak.ts';
+import { cacheAssertions } from '../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const hospitalsOf = (line: string): string[] =>
   /secure|unattested|steps.*epsilon|flower.*steps/.test(line) ? ['ash', 'birch', 'cedar'] : ['ash'];

@@ -21,6 +21,9 @@ import {
   wordsOf,
   writeEveryTask,
 } from '../support/combinations.ts';
+import { cacheAssertions } from '../support/cached-assertions.ts';
+
+cacheAssertions();
 
 let folder = '';
 beforeAll(async () => {

@@ -1,11 +1,11 @@
-// A real study whose figures could isolate a hospital: two hospitals have an ε of their own and so no baseline, one of three allows
+// A study whose figures could isolate a hospital: two hospitals have an ε of their own and so no baseline, one of three allows
 // figures by its name, and a fourth is too small to contribute.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { writeSmallData } from '../support/cli-data.ts';
-import { runRealStudy } from '../support/real-study.ts';
+import { runStudyHere } from '../support/federation/study-here.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 
@@ -22,14 +22,11 @@ it('isolates no hospital, and warns hospitals before they train', async () => {
     const data = `--data data.csv --text chq --pair faq --label entails --threads 1 --split ${name}.json`;
     return [name, `${data} ${flags}`.trim().split(' ')] as const;
   });
-  const printed = new Map<string, string>();
   const how = '--licence MIT --max-tokens 16 --rounds 1 --adapter head --secure-aggregation --results by-hospital';
-  const { view } = await runRealStudy({
+  const { view, events } = await runStudyHere({
     folder,
     study: ['--model', model, ...how.split(' ')],
     hospitals: Object.fromEntries(hospitals),
-    onJoin: (name, child) =>
-      child.stdout?.on('data', (lines: string) => printed.set(name, (printed.get(name) ?? '') + lines)),
   });
 
   const [results] = view.counts ?? [];
@@ -39,7 +36,7 @@ it('isolates no hospital, and warns hospitals before they train', async () => {
   // Every bin has whole groups of five rows, so every tenth of the calibration has too.
   expect(new Set(results?.pooled?.model.calibration?.map(({ rows }) => rows % 5))).toEqual(new Set([0]));
   const warned = Object.keys(own).map((name) => {
-    const [beforeTraining = ''] = (printed.get(name) ?? '').split('"connecting"');
+    const [beforeTraining = ''] = JSON.stringify(events.get(name)).split('"connecting"');
     return beforeTraining.match(/hospital-too-small|counts-outside-epsilon/g);
   });
   expect(warned).toEqual([['counts-outside-epsilon'], ['counts-outside-epsilon'], null, ['hospital-too-small']]);

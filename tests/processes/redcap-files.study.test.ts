@@ -7,6 +7,9 @@ import { expect, it } from 'vitest';
 import { cliHere } from '../support/cli-here.ts';
 import { caseFile } from '../support/form-cases.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { cacheAssertions } from '../support/cached-assertions.ts';
+
+cacheAssertions();
 
 async function trained(name: string, flags: string) {
   const folder = temporaryFolder();

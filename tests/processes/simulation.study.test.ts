@@ -8,6 +8,7 @@ import { faultNames } from '../../src-enclave/common/options/fault-options.ts';
 import { simulateSchema, resolveRunOptions } from '../../src-enclave/common/options/run-options.ts';
 import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
 import { writeSmallData } from '../support/cli-data.ts';
+import { runHere } from '../support/cli-here.ts';
 import { resultOf, runCli } from '../support/cli-process.ts';
 import { adapterDigest, recordedEvents } from '../support/cli-runs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -114,13 +115,25 @@ it('hospitals learn from the rows that were dealt, read in the way that was said
   // An encoding that no bytes give away, answers in two spellings, a name in each text, and more rows than are wanted.
   const rows = Array.from({ length: 48 }, (_, row) => {
     const answer = ['fever', 'Fever', 'cough', 'COUGH'][row % 4] ?? '';
-    return `Patient M\u0081ller case ${row} has ${answer.toLowerCase()} for ${row} days,${answer}`;
+    return `Mr. M\u0081ller with Gr\u0081ntzig catheter case ${row} has ${answer.toLowerCase()} for ${row} days,${answer}`;
   });
   writeFileSync(join(folder, 'letters.csv'), ['text,answer', ...rows].join('\n'), 'latin1');
   const reading = '--encoding ibm850 --ignore-case --mask-identifiers --most-rows 32'.split(' ');
   const data = '--data letters.csv --task classification --text text --label answer --split 0.8'.split(' ');
   const training = '--hospitals 2 --partition iid --rounds 1 --together steps --max-tokens 32 --threads 1 --no-local';
-  const flags = [...data, ...reading, '--model', model, ...training.split(' '), '--out', 'run'];
-  const { federated } = resultOf(await runCli(['simulate', ...flags], { folder }));
+  const flags = [...data, ...reading, '--model', model, ...training.split(' ')];
+  const { federated } = resultOf(await runCli(['simulate', ...flags, '--out', 'run'], { folder }));
   expect(federated?.examples).toBe(3);
+
+  // Hospitals in this process get their rows directly, so they show what the hospitals' processes should have read.
+  const digestWith = async (out: string, words: readonly string[]): Promise<string> => {
+    resultOf(await runHere(['simulate', ...words, '--out', out], folder));
+    return adapterDigest(join(folder, out));
+  };
+  const trained = adapterDigest(join(folder, 'run'));
+  writeFileSync(join(folder, 'letters.csv'), ['text,answer', ...rows].join('\n').replaceAll('\u0081', 'ü'));
+  const inUtf8 = flags.toSpliced(flags.indexOf('--encoding'), 2);
+  expect(await digestWith('decoded', inUtf8)).toBe(trained);
+  const unredacted = inUtf8.filter((flag) => flag !== '--mask-identifiers');
+  expect(await digestWith('unredacted', unredacted)).not.toBe(trained);
 });

@@ -41,7 +41,7 @@ it('answers with the word features of a model that the server keeps, and logs th
   const [answers, logged] = [new Array<ServerAnswer>(), new Set<string>()];
   const invitation = readFileSync(join(folder, 'study/send/ash.cloister-study'), 'utf8');
   const link = { invitation, officeKey: null, padFolder: null, reattestEveryMs: 3_600_000 };
-  const computer = { folder: join(folder, 'ash'), storeRoot: join(folder, 'store'), threads: 1 };
+  const computer = { folder: join(folder, 'ash'), storeRoot: join(folder, 'store/models'), threads: 1 };
   const how = { pair: null, maxNewTokens: 1, temperature: 0, topP: 1, seed: 1 };
   for (const side of ['left', 'right'])
     await askServer(

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { eventsOfFolder } from '../../src-enclave/security/storage/study-events.ts';
 import { openSite, wardColumns, wardRows } from '../support/provenance-site.ts';
-import { runRealStudy } from '../support/real-study.ts';
+import { runStudyHere } from '../support/federation/study-here.ts';
 
 it('gives the office the ε of the whole lineage, and the hospital no claim and no baseline', async () => {
   const site = await openSite();
@@ -12,7 +12,7 @@ it('gives the office the ε of the whole lineage, and the hospital no claim and 
   const rows = ['--data', 'rows.csv', '--text', 'note', '--label', 'ward', '--threads', '1'];
   await site.train('first', '--data', 'rows.csv', ...wardColumns, '--epsilon', '1', '--epochs', '1');
   const study = '--task classification --labels north,south --max-tokens 16 --licence none --rounds 1 --epochs 1';
-  const { saved } = await runRealStudy({
+  const { saved } = await runStudyHere({
     folder: site.at(),
     study: `${study} --from first --epsilon 2`.split(' '),
     hospitals: { ash: rows },

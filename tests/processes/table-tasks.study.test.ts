@@ -12,6 +12,9 @@ import { predictTable } from '../../src-enclave/workflows/runs/table/predict-tab
 import { rowPredictor } from '../../src-enclave/workflows/runs/table/row-predictor.ts';
 import { hospital } from '../support/any-task-hospital.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { cacheAssertions } from '../support/cached-assertions.ts';
+
+cacheAssertions();
 
 it.each(taskNames.filter(hasTarget))(
   'predicts the test rows of the task %s, and trusts none of so few',

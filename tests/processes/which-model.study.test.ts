@@ -12,7 +12,7 @@ import { resultOf } from '../support/cli-process.ts';
 import { longLetters, writeLongLetters } from '../support/long-letters.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
-import { runRealStudy } from '../support/real-study.ts';
+import { runStudyHere } from '../support/federation/study-here.ts';
 import { reportFiles } from '../../src-enclave/common/schemas/study/office.ts';
 
 const computing = '--threads 1 --engine onnx';
@@ -66,7 +66,7 @@ it('pools the linear stage in a study, and names the kept model in its report an
   await cliHere(['model', 'add', join(folder, 'tiny')], folder, join(folder, 'store'));
   const recipe = '--task classification --model tiny --labels no,yes --no-words --together steps --rounds 2 --epochs 1';
   const own = data.toSpliced(data.indexOf('--task'), 2);
-  const { view, saved } = await runRealStudy({
+  const { view, saved } = await runStudyHere({
     folder,
     study: `${recipe} --licence MIT --secure-aggregation --results pooled`.split(' '),
     hospitals: { ash: own, birch: own, cedar: own },

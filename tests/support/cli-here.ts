@@ -44,11 +44,16 @@ export async function cliHere(
       },
     },
   };
+  const exitCode = await inFolder(folder, async () => await runProgram([...words, '--json'], context));
+  return { exitCode, lines: context.stdout.lines, stderr: context.stderr.text };
+}
+
+/** Changes the directory of this process during `work`. */
+export async function inFolder<T>(folder: string, work: () => Promise<T>): Promise<T> {
   const before = process.cwd();
   process.chdir(folder);
   try {
-    const exitCode = await runProgram([...words, '--json'], context);
-    return { exitCode, lines: context.stdout.lines, stderr: context.stderr.text };
+    return await work();
   } finally {
     process.chdir(before);
   }

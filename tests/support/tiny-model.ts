@@ -14,9 +14,7 @@ const vocabulary = 16_384;
 const positions = 512;
 const layers = 2;
 
-/** Writes the model's folder and returns its path. */
-export async function writeTinyModel(folder: string): Promise<string> {
-  await mkdir(folder, { recursive: true });
+function drawWeights(): ReadonlyMap<string, NamedTensor> {
   const tensors = new Map<string, NamedTensor>();
   const add = (name: string, shape: readonly number[], deviation: number, mean = 0): void => {
     const random = createRandom(7, name);
@@ -45,7 +43,16 @@ export async function writeTinyModel(folder: string): Promise<string> {
     linear(`${base}.output.dense`, hidden, inner);
     norm(`${base}.output.LayerNorm`);
   }
-  await writeSafetensorsFile(join(folder, 'model.safetensors'), tensors, { format: 'pt' });
+  return tensors;
+}
+
+let weights: ReadonlyMap<string, NamedTensor> | undefined;
+
+/** Writes the model's folder and returns its path. */
+export async function writeTinyModel(folder: string): Promise<string> {
+  await mkdir(folder, { recursive: true });
+  weights ??= drawWeights();
+  await writeSafetensorsFile(join(folder, 'model.safetensors'), weights, { format: 'pt' });
   const config = {
     architectures: ['BertModel'],
     attention_probs_dropout_prob: 0,

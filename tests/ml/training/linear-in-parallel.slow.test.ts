@@ -11,6 +11,9 @@ import { codedRows } from '../../support/coded-rows.ts';
 import { filledTexts, surgeryForm } from '../../support/filled-forms.ts';
 import { initialAdapter, linearRows, linearTask, shapes, toyEncoder } from '../../support/linear-rows.ts';
 import { expectSameWithWorkers } from '../../support/with-threads.ts';
+import { cacheAssertions } from '../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 it.each([
   ['few', shapes['multi-label'], linearRows(shapes['multi-label'], 120), ['ratios', 'gradient']],

@@ -27,6 +27,9 @@ import {
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
 import { fakeContext } from './support/fake-context.ts';
+import { cacheAssertions } from '../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const doubt = 'In 40 of 40 rows, the text has only numbers or punctuation.';
 const counts = 'Labels as read, with their rows: no (30), yes (10).';

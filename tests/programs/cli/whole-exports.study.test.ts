@@ -14,6 +14,9 @@ import { modelsInTest, passphrase, prepareStore, questionAnswers, writePassphras
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { fakeContext } from './support/fake-context.ts';
+import { cacheAssertions } from '../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const omop = join(import.meta.dirname, '../../fixtures/omop-in-parts');
 

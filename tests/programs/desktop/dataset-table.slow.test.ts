@@ -18,6 +18,9 @@ import { labelledService } from '../../support/label-service.ts';
 import { importFile } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { hasDelirium, labellingAnswers, writeUnlabelledLetters } from '../../support/unlabelled-letters.ts';
+import { cacheAssertions } from '../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const [dataset, by] = ['letters', 'B. Reviewer'];
 

@@ -13,6 +13,9 @@ import { asJsonLines, filledLetters, letterColumns, surgeryDictionary } from '..
 import { serviceIn } from '../../support/label-service.ts';
 import { importFile, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { cacheAssertions } from '../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const task = { task: 'fields', dataset: 'hips', title: 'Hips', noun: 'letter', description: '', licence: '' } as const;
 const columns = { patient: 'person', text: 'text' } as const;

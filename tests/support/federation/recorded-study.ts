@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, onTestFinished, vi } from 'vitest';
 import { Arrivals } from '../../../src-enclave/common/base/message-queue.ts';
-import { systemClock } from '../../../src-enclave/common/base/clock.ts';
+import { systemClock, type Clock } from '../../../src-enclave/common/base/clock.ts';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { encodeEvidence } from '../../../src-enclave/security/channel/evidence-message.ts';
 import { termsHash } from '../../../src-enclave/security/channel/invitation.ts';
@@ -49,12 +49,19 @@ export type StudyToRecord = {
   readonly isReal?: boolean;
   /** Changes to the job of `ash`. */
   readonly ash?: object;
+  /** The server's clock, which decides when deadlines pass. */
+  readonly clock?: Clock;
 };
 
 type Server = { readonly connectAs: (hospital: string) => Connect; readonly log: readonly unknown[] };
 
 /** The hospital on whose behalf the current code runs. */
 export const acting = new AsyncLocalStorage<string>();
+
+/* oxlint-disable typescript/unbound-method -- Each is called with the object that its replacement was called on. */
+const { send, note } = TransferTransport.prototype;
+const { answer } = FlowerNode.prototype;
+/* oxlint-enable typescript/unbound-method */
 
 /** Notes and Flower's replies are not frames, so they are recorded as frames of the kinds `progress` and `flower-reply`. */
 function recordFrames(): readonly { readonly hospital: string; readonly frame: Uint8Array }[] {
@@ -63,9 +70,6 @@ function recordFrames(): readonly { readonly hospital: string; readonly frame: U
     const hospital = acting.getStore();
     if (hospital !== undefined) sent.push({ hospital, frame: frame.slice() });
   };
-  /* oxlint-disable typescript/unbound-method -- Each is called with the object that its replacement was called on. */
-  const [{ send, note }, { answer }] = [TransferTransport.prototype, FlowerNode.prototype];
-  /* oxlint-enable typescript/unbound-method */
   const spies = [
     vi.spyOn(TransferTransport.prototype, 'send').mockImplementation(function (this: TransferTransport, frame, use) {
       record(frame);
@@ -89,9 +93,9 @@ function recordFrames(): readonly { readonly hospital: string; readonly frame: U
   return sent;
 }
 
-async function openOwnServer(folder: string, files: StudyFiles): Promise<Server> {
+async function openOwnServer(folder: string, files: StudyFiles, clock: Clock): Promise<Server> {
   const [state, provider, log] = [join(folder, 'server'), simulatedProvider(), new Array<unknown>()];
-  const computer = { storeRoot: join(folder, 'store'), threads: 1, folder: state };
+  const computer = { storeRoot: join(folder, 'store/models'), threads: 1, folder: state };
   const serverLayers = files.terms.recipe.split ? await openServerLayers(files.terms, computer) : null;
   const server = StudyServer.open({
     ...files,
@@ -101,7 +105,7 @@ async function openOwnServer(folder: string, files: StudyFiles): Promise<Server>
     makeEvidence: files.terms.unattested
       ? serverSigner(files.studySecret)
       : async (reportData) => encodeEvidence(await provider.make(reportData)),
-    clock: systemClock,
+    clock,
     log: (...entry) => void log.push(entry),
     serverLayers,
   });
@@ -132,7 +136,7 @@ const tunnelTo =
     return { pipe: { ...relay, receive: async (signal) => await arrivals.next(signal) }, clockSkewMs: null };
   };
 
-async function openFlower(folder: string, { terms, initialAdapter }: StudyFiles): Promise<Server> {
+async function openFlower(folder: string, { terms, initialAdapter }: StudyFiles, clock: Clock): Promise<Server> {
   if (terms.steps === undefined) {
     const flower = await openFlowerRounds();
     flower.run(termsHash(terms), initialAdapter, terms.rounds);
@@ -146,15 +150,15 @@ async function openFlower(folder: string, { terms, initialAdapter }: StudyFiles)
   );
   const nodeOf = (node: string) => expectDefined(nodes.get(node), 'node');
   const database = StudyDatabase.open(join(folder, 'server/study.sqlite'));
-  const steps = new FlowerSteps({ terms, initialAdapter, folder, database, clock: systemClock });
+  const steps = new FlowerSteps({ terms, initialAdapter, folder, database, clock });
   const stop = new AbortController();
   const asked = new Map<string, string>();
   const carryFrames = async (): Promise<void> => {
     while (await pause(10, true, { signal: stop.signal }).catch(() => false)) {
       const answers = [...asked].flatMap(([node, id]) => {
-        const answer = nodeOf(node).link.answerTo(id);
-        return answer && asked.delete(node)
-          ? [{ node, frames: framesOf(readRequestContent(answer.contents, answer.id).arrays) ?? [] }]
+        const reply = nodeOf(node).link.answerTo(id);
+        return reply && asked.delete(node)
+          ? [{ node, frames: framesOf(readRequestContent(reply.contents, reply.id).arrays) ?? [] }]
           : [];
       });
       const online = [...nodes.keys()].filter((node) => nodeOf(node).link.nodeId !== '');
@@ -179,7 +183,7 @@ async function followAsOffice(folder: string, connect: Connect, signal: AbortSig
     const counts = told.kind === 'view' ? (told.view.counts ?? []) : [];
     if (counts.some(({ state, training }) => state === 'done' && training === 'held')) orders.push({ kind: 'resume' });
   };
-  const place = { folder: join(folder, 'study'), storeRoot: join(folder, 'store'), threads: 1 };
+  const place = { folder: join(folder, 'study'), storeRoot: join(folder, 'store/models'), threads: 1 };
   const job = { isOffice: true, ...place, follows: true, savesResults: true, results: null, order: null } as const;
   await runOffice(job, { connect, orders, tell, signal });
   return news;
@@ -200,7 +204,7 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
     join(folder, 'office'),
   );
   expect(made, made.lines.at(-1)).toMatchObject({ exitCode: 0 });
-  return await serveRecordedStudy(folder, (hospital) => {
+  const jobOf = (hospital: string) => {
     const data = join(folder, `${hospital}.csv`);
     writeFileSync(data, rowsOf(hospital));
     const columns = { text: 'note', label: 'ward', person: 'patient', pair: null, answer: null };
@@ -208,20 +212,21 @@ export async function openRecordedStudy({ folder, flags, rowsOf, ash, ...options
       data: { data, task: 'classification', ...columns, split, rows: null, seed: 1 },
       ...(hospital === 'ash' && ash),
     };
-  });
+  };
+  return await serveRecordedStudy(folder, jobOf, options.clock);
 }
 
 /**
  * Starts the server of the study in the subfolder `study`.
  * @param jobOf Returns a hospital's `data`, and any other changes to its job.
  */
-export async function serveRecordedStudy(folder: string, jobOf: (hospital: string) => object) {
+export async function serveRecordedStudy(folder: string, jobOf: (hospital: string) => object, clock = systemClock) {
   const files = readStudyFiles(join(folder, 'study'));
   const { terms } = files;
   const isReal = !terms.isSimulated;
   const sent = recordFrames();
   mkdirSync(join(folder, 'server'));
-  const { connectAs, log: serverLog } = await (terms.flower ? openFlower : openOwnServer)(folder, files);
+  const { connectAs, log: serverLog } = await (terms.flower ? openFlower : openOwnServer)(folder, files, clock);
   const stop = new AbortController();
   onTestFinished(() => stop.abort());
   const takePart = async (hospital: string) => {
@@ -230,7 +235,7 @@ export async function serveRecordedStudy(folder: string, jobOf: (hospital: strin
       invitation: readFileSync(join(folder, `study/send/${hospital}.cloister-study`), 'utf8'),
       approved: termsHash(terms),
       folder: join(folder, hospital),
-      storeRoot: join(folder, 'store'),
+      storeRoot: join(folder, 'store/models'),
       threads: 1,
       arithmetic: 'float32',
       weights: 'stored',

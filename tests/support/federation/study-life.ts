@@ -28,7 +28,11 @@ import { acting, openRecordedStudy } from './recorded-study.ts';
 
 /** After `off`, elm returns at once, after `changes` with fewer patients, and after `away` only when training has ended. */
 type LifeEvent =
-  'nothing' | 'swapped' | 'slow' | `${'off' | 'leaves' | 'changes'}-linear` | `${'off' | 'away' | 'leaves'}-steps`;
+  | 'nothing'
+  | 'swapped'
+  | 'slow'
+  | `${'off' | 'leaves' | 'changes'}-linear`
+  | `${'off' | 'away' | 'leaves'}-steps`;
 
 const deadlineSeconds = 60;
 

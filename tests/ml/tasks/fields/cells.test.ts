@@ -3,6 +3,9 @@
 import { expect, it } from 'vitest';
 import { caseFile, trainOnCase } from '../../../support/form-cases.ts';
 import { dictionaryOf, fileOf, readTable } from '../../../support/form-tables.ts';
+import { cacheAssertions } from '../../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 it('learns signs, codes, and numbers with a thousands separator or a code for missing data', async () => {
   const label = 'er,icd9,weight_kg,birth_weight_g';

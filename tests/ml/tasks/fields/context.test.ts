@@ -10,6 +10,9 @@ import { fitExtractor } from '../../../../src-enclave/ml/training/fields/fit-ext
 import { LinearSite } from '../../../../src-enclave/ml/training/linear/text-site.ts';
 import { assertedSentences, withMention } from '../../../support/asserted-sentences.ts';
 import { newLetters, trainOnCase } from '../../../support/form-cases.ts';
+import { cacheAssertions } from '../../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 type Wordings = Readonly<Record<string, FieldValue>>;
 const diabetes: Field = { name: 'diabetes', type: 'boolean' };

@@ -11,6 +11,9 @@ import { fakeContext } from '../../../programs/cli/support/fake-context.ts';
 import { caseFile } from '../../../support/form-cases.ts';
 import { dictionaryOf, fileOf, readTable } from '../../../support/form-tables.ts';
 import { workbook } from '../../../support/zip-file.ts';
+import { cacheAssertions } from '../../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const file = (name: string): string => caseFile('redcap-files-refused', name);
 const project = (name: string): string => caseFile('redcap-project', name);

@@ -12,6 +12,9 @@ import { filledTexts, surgeryForm } from '../../../support/filled-forms.ts';
 import { fitExtractor } from '../../../../src-enclave/ml/training/fields/fit-extractor.ts';
 import { LinearSite } from '../../../../src-enclave/ml/training/linear/text-site.ts';
 import { herNote, noteOf } from '../../../support/model-reader.ts';
+import { cacheAssertions } from '../../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 it('fills a form with every type of field, and marks what is not an exact value', async () => {
   const texts = filledTexts(70);

@@ -5,6 +5,9 @@ import { z } from 'zod';
 import { readForm } from '../../../../src-enclave/data/forms/read-form.ts';
 import { caseFile } from '../../../support/form-cases.ts';
 import { fileOf, readTable } from '../../../support/form-tables.ts';
+import { cacheAssertions } from '../../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const schemaOf = (json: object) => ({ name: 'form.json', text: JSON.stringify(json) });
 const fieldsOf = async (json: object) => (await readForm({ schema: schemaOf(json) }, null)).form.fields;

@@ -2,6 +2,9 @@
 
 import { expect, it } from 'vitest';
 import { newLetters, trainOnCase } from '../../../support/form-cases.ts';
+import { cacheAssertions } from '../../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 it.each([
   ['quantity-read-in-part', { label: 'height_cm,tumour_mm,viral_load' }, ['cm', 'mm', 'copies/mL']],

@@ -12,6 +12,9 @@ import { mergeWindows } from '../../../../src-enclave/ml/training/fields/generat
 import { Letter } from '../../../../src-enclave/ml/training/fields/letter.ts';
 import { LinearSite } from '../../../../src-enclave/ml/training/linear/text-site.ts';
 import { trainOnCase } from '../../../support/form-cases.ts';
+import { cacheAssertions } from '../../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const anyReason: unknown = expect.any(String);
 
