@@ -5,7 +5,7 @@
 // In Chromium, `.ci/release` runs the tests tagged `@release` and `.ci/run` runs all others. In Electron, `.ci/run` runs the
 // tests tagged `@electron-smoke` and `.ci/release` runs the full suite.
 
-import { defineConfig } from '@playwright/test';
+import { defineConfig, type ReporterDescription } from '@playwright/test';
 import { chromiumLaunch } from './tests/e2e/chromium.ts';
 
 const isElectron = process.env['CLOISTER_E2E'] === 'electron';
@@ -30,6 +30,12 @@ const browser = [
   },
 ];
 
+const reporter: ReporterDescription[] = [['list']];
+// Electron's tests run as a user who cannot write to the checkout.
+if (!isElectron) reporter.push(['./tests/runner/playwright-reporter.ts']);
+const jsonReport = process.env['CLOISTER_TEST_REPORT'];
+if (jsonReport !== undefined) reporter.push(['json', { outputFile: jsonReport }]);
+
 export default defineConfig({
   testDir: 'tests/e2e',
   projects: isElectron ? electron : browser,
@@ -39,6 +45,12 @@ export default defineConfig({
   timeout: 240_000,
   expect: { timeout: 30_000 },
   forbidOnly: process.env['CI'] !== undefined,
-  reporter: [['list']],
-  use: { launchOptions: chromiumLaunch, viewport: { width: 1280, height: 832 } },
+  reporter,
+  use: {
+    launchOptions: chromiumLaunch,
+    viewport: { width: 1280, height: 832 },
+    // A trace of the calls and one last picture explain a failure, without the cost of filming every test.
+    trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
+    screenshot: 'only-on-failure',
+  },
 });

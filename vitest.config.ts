@@ -1,7 +1,7 @@
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { failureReporter } from './tests/runner/vitest-reporter.ts';
 
 /** The programs that tests start compile our code once, not each time. */
 const env = { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compile') };
@@ -10,6 +10,8 @@ const env = { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache
 const shared = {
   pool: 'forks',
   isolate: false,
+  // A larger heap is collected less often.
+  execArgv: ['--min-semi-space-size=32', '--initial-old-space-size=512'],
   unstubEnvs: true,
   unstubGlobals: true,
   setupFiles: ['tests/support/setup.ts'],
@@ -19,7 +21,7 @@ const shared = {
 const native = {
   ...shared,
   experimental: { viteModuleRunner: false, nodeLoader: false },
-  setupFiles: ['bin/strip-types.js', ...shared.setupFiles],
+  setupFiles: ['tests/support/source-loader.ts', ...shared.setupFiles],
 };
 
 const patient = {
@@ -43,22 +45,26 @@ function selectedStudies(): string[] {
   throw new Error(`CLOISTER_STUDIES must be "core" or "release", not "${selection}".`);
 }
 
-/** What starts processes takes longest: begun last, it would keep the other cores waiting. */
-const slowFolders = /\/tests\/(golden|processes|main\/services|programs|workflows\/simulation)\//;
-
-class SlowFirst extends BaseSequencer {
+/** Runs the longest tests first, so that no core waits at the end. Projects stay together, because each needs new workers. */
+class StudiesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = await super.sort(files);
-    const isSlow = ({ moduleId }: TestSpecification): boolean => slowFolders.test(moduleId);
-    return [...sorted.filter(isSlow), ...sorted.filter((file) => !isSlow(file))];
+    const rank = ({ project, moduleId }: TestSpecification): number => {
+      if (project.name !== 'studies') return 2;
+      return moduleId.includes('/tests/processes/') ? 0 : 1;
+    };
+    return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
   }
 }
 
+/** The scripts in `.ci` name the file from which they count the results. */
+const jsonReport = process.env['CLOISTER_TEST_REPORT'];
+
 export default defineConfig({
   test: {
-    // Tests of processes wait for each other more than they compute.
-    maxWorkers: availableParallelism() + 2,
-    sequence: { sequencer: SlowFirst },
+    maxWorkers: '100%',
+    reporters: ['default', failureReporter, ...(jsonReport === undefined ? [] : ['json'])],
+    ...(jsonReport !== undefined && { outputFile: jsonReport }),
+    sequence: { sequencer: StudiesFirst },
     projects: [
       {
         test: {

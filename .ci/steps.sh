@@ -20,27 +20,33 @@ clock() { printf '%d:%02d' $(($1 / 60)) $(($1 % 60)); }
 # skip NAME REASON: records a step that did not run.
 skip() { skipped+=("$1: $2"); }
 
-# record NAME EXIT_STATUS SECONDS LOG: records the outcome of a step for the summary.
+# timed LOG COMMAND...: runs a command in a subshell, and writes its elapsed, user and system seconds to LOG.seconds.
+timed() {
+  local TIMEFORMAT='%0R %0U %0S'
+  { time ("${@:2}" 2>&1); } 2>"$1.seconds"
+}
+
+# record NAME EXIT_STATUS LOG: records the outcome of a step for the summary.
 record() {
-  local line
+  local line elapsed user system
   # A step reports what it left out with a line that starts with "Skipped: ".
-  while IFS= read -r line; do skip "$1" "$line"; done < <(sed -n 's/^Skipped: //p' "$4")
+  while IFS= read -r line; do skip "$1" "$line"; done < <(sed -n 's/^Skipped: //p' "$3")
+  read -r elapsed user system < <(tail -n 1 "$3.seconds")
+  line=$(printf '%6s %6s  %s' "$(clock $((elapsed)))" "$(clock $((user + system)))" "$1")
   if [ "$2" -eq 0 ]; then
-    durations+=("$(clock "$3") $1")
+    durations+=("$line")
   else
     echo "FAILED: $1" >&2
-    durations+=("$(clock "$3") $1: FAILED")
+    durations+=("$line: FAILED")
     status=1
   fi
 }
 
 # step NAME COMMAND...: runs a step in a subshell. A failure sets the exit status, but later steps still run.
 step() {
-  local name=$1 start=$SECONDS
-  shift
-  printf '\n== %s (at %s)\n' "$name" "$(clock "$SECONDS")"
-  "$@" 2>&1 | tee "$results/step.log"
-  record "$name" "${PIPESTATUS[0]}" $((SECONDS - start)) "$results/step.log"
+  printf '\n== %s (at %s)\n' "$1" "$(clock "$SECONDS")"
+  timed "$results/step.log" "${@:2}" | tee "$results/step.log"
+  record "$1" "${PIPESTATUS[0]}" "$results/step.log"
 }
 
 # background NAME COMMAND...: starts a step that runs in parallel with the following ones, until `wait_for_background`.
@@ -48,14 +54,7 @@ background() {
   local log=$results/background-${#background_jobs[@]}.log
   printf '\n== %s (started in the background)\n' "$1"
   background_names+=("$1")
-  shift
-  (
-    start=$SECONDS
-    ("$@") >"$log" 2>&1
-    outcome=$?
-    echo $((SECONDS - start)) >"$log.seconds"
-    exit "$outcome"
-  ) &
+  timed "$log" "${@:2}" >"$log" &
   background_jobs+=($!)
 }
 
@@ -68,7 +67,7 @@ wait_for_background() {
     outcome=$?
     printf '\n== %s (output of the background step)\n' "${background_names[$index]}"
     cat "$log"
-    record "${background_names[$index]}" "$outcome" "$(cat "$log.seconds" || echo 0)" "$log"
+    record "${background_names[$index]}" "$outcome" "$log"
   done
   background_names=()
   background_jobs=()
@@ -101,6 +100,9 @@ electron_runtime=$PWD/.cache/electron-rt
 
 install_electron() { .ci/tools/electron-runtime --apt && .ci/tools/electron-runtime; }
 
+# Bundles the programs that tests start. Otherwise every worker that needs them at the same time builds its own copy.
+build_test_programs() { npx --no-install node --eval "require('./tests/support/built-programs.ts').builtProgram('cloister')"; }
+
 # Downloads SmolLM2 and sets CLOISTER_SMOLLM2, which enables the tests that need a real language model.
 provide_smollm2() {
   step 'Download SmolLM2' .ci/tools/smollm2
@@ -109,17 +111,17 @@ provide_smollm2() {
   if [ -f "$path" ]; then export CLOISTER_SMOLLM2=$path; fi
 }
 
-# vitest_step NAME REPORT COMMAND...: runs a command that ends in vitest, and counts its tests in the total.
+# vitest_step NAME REPORT COMMAND...: runs a command that starts Vitest, and counts its tests in the total.
 vitest_step() {
   reports+=("$results/$2.json")
-  step "$1" "${@:3}" --reporter=default --reporter=json --outputFile.json="$results/$2.json"
+  step "$1" env CLOISTER_TEST_REPORT="$results/$2.json" "${@:3}"
 }
 
-# chromium_step NAME [PLAYWRIGHT_OPTION...]: runs end-to-end tests in Chromium, and counts them in the total.
+# chromium_step step|background NAME [PLAYWRIGHT_OPTION...]: runs end-to-end tests in Chromium, and counts them in the total.
 chromium_step() {
   reports+=("$results/chromium.json")
-  step "$1" env CHROMIUM_PATH="${CHROMIUM_PATH:-$(command -v chromium || echo /usr/bin/chromium)}" \
-    PLAYWRIGHT_JSON_OUTPUT_NAME="$results/chromium.json" npm run test:e2e -- --reporter=list,json "${@:2}"
+  "$1" "$2" env CHROMIUM_PATH="${CHROMIUM_PATH:-$(command -v chromium || echo /usr/bin/chromium)}" \
+    CLOISTER_TEST_REPORT="$results/chromium.json" npm run test:e2e -- "${@:3}"
 }
 
 # Runs Playwright in Electron as an unprivileged user without a network. It works in the temporary folder given first.
@@ -130,7 +132,7 @@ test_in_electron() {
   mkdir -m 777 "$folder/out"
   export ELECTRON_OVERRIDE_DIST_PATH=$electron_runtime
   # That user cannot write to the checkout, so the programs that the tests start are built first.
-  npx --no-install node --eval "require('./tests/support/built-programs.ts').builtProgram('cloister')" || return
+  build_test_programs || return
   # If that user cannot read the checkout, the tests run in a copy.
   if ! setpriv --reuid=65534 --regid=65534 --clear-groups test -r "$PWD/package.json"; then
     cp -a --reflink=auto . "$folder/checkout" && chmod 755 "$folder/checkout" || return
@@ -140,8 +142,8 @@ test_in_electron() {
     cd "$folder/checkout" || return
     export ELECTRON_OVERRIDE_DIST_PATH=$PWD/.cache/electron-rt
   fi
-  E2E_OUT=$folder/out/run PLAYWRIGHT_JSON_OUTPUT_NAME=$folder/out/electron.json CLOISTER_E2E=electron \
-    .ci/tools/isolate xvfb-run -a npx --no-install playwright test --reporter=list,json "$@"
+  E2E_OUT=$folder/out/run CLOISTER_TEST_REPORT=$folder/out/electron.json CLOISTER_E2E=electron \
+    .ci/tools/isolate xvfb-run -a npx --no-install playwright test "$@"
   outcome=$?
   cp "$folder/out/electron.json" "$results/electron.json"
   # Playwright's output for failed tests is kept.
@@ -162,7 +164,7 @@ electron_step() {
 finish() {
   wait_for_background
   [ -d ../shared ] || skip 'Tests that read reference data' '../shared is missing.'
-  printf '\n== Summary (after %s)\n\nSteps:\n' "$(clock "$SECONDS")"
+  printf '\n== Summary (after %s)\n\nSteps, with their elapsed time and CPU time:\n' "$(clock "$SECONDS")"
   printf '  %s\n' "${durations[@]:-None.}"
   printf '\nSkipped steps:\n'
   printf '  %s\n' "${skipped[@]:-None.}"

@@ -1,4 +1,4 @@
-// Sums the JSON results of vitest and Playwright and lists the skipped tests by file.
+// Sums the JSON results of vitest and Playwright and lists the slowest files and the skipped tests.
 // The last line is the total: "N passed, N failed, N skipped".
 // Usage: node .ci/sum-results.mjs JSON... Exits with 1 when a test failed or a result is missing.
 
@@ -16,22 +16,31 @@ function noteSkipped(file, description) {
 }
 
 /** Vitest reports no reason for a skip, so the test's name is shown instead. */
-function noteSkippedInVitest({ testResults }) {
-  for (const { name, assertionResults } of testResults) {
+function noteVitestFiles({ testResults }) {
+  for (const { name, assertionResults, startTime, endTime } of testResults) {
+    noteDuration(relative('.', name), endTime - startTime);
     for (const test of assertionResults) {
       if (test.status !== 'passed' && test.status !== 'failed') noteSkipped(relative('.', name), `"${test.fullName}"`);
     }
   }
 }
 
-function noteSkippedInPlaywright({ specs = [], suites = [] }) {
+function notePlaywrightFiles({ specs = [], suites = [] }) {
   for (const { file, title, tests } of specs) {
+    for (const { duration } of tests.flatMap(({ results }) => results)) noteDuration(`tests/e2e/${file}`, duration);
     for (const { annotations } of tests.filter(({ status }) => status === 'skipped')) {
       const reason = annotations.find(({ type }) => type === 'skip')?.description;
       noteSkipped(`tests/e2e/${file}`, reason ?? `"${title}"`);
     }
   }
-  for (const suite of suites) noteSkippedInPlaywright(suite);
+  for (const suite of suites) notePlaywrightFiles(suite);
+}
+
+/** For each test file, the elapsed time of its tests. */
+const millisecondsByFile = new Map();
+
+function noteDuration(file, milliseconds) {
+  millisecondsByFile.set(file, (millisecondsByFile.get(file) ?? 0) + milliseconds);
 }
 
 function read(file) {
@@ -51,18 +60,25 @@ for (const file of process.argv.slice(2)) {
     sum.passed += result.numPassedTests;
     sum.failed += result.numFailedTests;
     sum.skipped += result.numPendingTests + result.numTodoTests;
-    noteSkippedInVitest(result);
+    noteVitestFiles(result);
     // A file that could not be loaded has no tests that failed, but is no success.
     if (!result.success) isComplete = false;
   } else {
     sum.passed += result.stats.expected;
     sum.failed += result.stats.unexpected + result.stats.flaky;
     sum.skipped += result.stats.skipped;
-    noteSkippedInPlaywright(result);
+    notePlaywrightFiles(result);
     if (result.errors.length > 0) isComplete = false;
   }
 }
 
+if (millisecondsByFile.size > 0) {
+  process.stdout.write('The slowest files, in elapsed seconds:\n');
+  for (const [file, milliseconds] of [...millisecondsByFile].sort(([, a], [, b]) => b - a).slice(0, 20)) {
+    process.stdout.write(`${(milliseconds / 1000).toFixed(0).padStart(6)}  ${file}\n`);
+  }
+  process.stdout.write('\n');
+}
 if (skippedByFile.size > 0) {
   process.stdout.write('Skipped tests by file, with the reason or the name of the first one:\n');
   for (const [file, descriptions] of [...skippedByFile].sort(([a], [b]) => a.localeCompare(b))) {

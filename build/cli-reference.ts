@@ -3,7 +3,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { format, resolveConfig } from 'prettier';
+import { formatPage } from './format-page.ts';
 import { examplesFor, examplesSection, type Examples } from '../src-enclave/programs/cli/command-help.ts';
 import { withAlias } from '../src-enclave/programs/cli/flag-aliases.ts';
 import { jsonFlag, type Flag } from '../src-enclave/programs/cli/flags.ts';
@@ -100,7 +100,7 @@ export async function cliReference(): Promise<string> {
       ...flatten(commands).flatMap(commandBlocks),
     ]),
   ];
-  return await format(blocks.join('\n\n'), { ...(await resolveConfig(referencePath)), filepath: referencePath });
+  return await formatPage(blocks.join('\n\n'));
 }
 
 if (import.meta.main) writeFileSync(referencePath, await cliReference());

@@ -3,7 +3,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { format, resolveConfig } from 'prettier';
+import { formatPage } from './format-page.ts';
 import { reasonText } from '../src-enclave/common/options/combinations/refusals.ts';
 import { definitionOf } from '../src-enclave/common/options/combinations/settings.ts';
 import { rules, type Rule } from '../src-enclave/common/options/combinations/table.ts';
@@ -64,7 +64,7 @@ ${table(false)}
 | \`tests/processes/pairwise.study.test.ts\` | Trains every allowed pair of mode, task, adapter, frozen layers, shielding, secure aggregation and differential privacy. |
 | \`tests/processes/pairwise-studies.study.test.ts\` | Creates a study for each of those settings with pads, Flower and an unattested server. Trains those with an unattested server or synchronous Flower. \`npm run soak\` also trains those with pads and with rounds on Flower. |
 `;
-  return await format(page, { ...(await resolveConfig(pagePath)), filepath: pagePath });
+  return await formatPage(page);
 }
 
 if (import.meta.main) writeFileSync(pagePath, await combinationsPage());

@@ -5,7 +5,8 @@ import type { IncomingMessage } from 'node:http';
 export const maxCallBytes = 1024 * 1024;
 
 type ReadJson =
-  { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly status: 400 | 413 | 415 };
+  | { readonly ok: true; readonly value: unknown }
+  | { readonly ok: false; readonly status: 400 | 413 | 415 };
 
 /** Accepts only `application/json`. Allowing a content type that an HTML form can send would let other sites post requests (CSRF). */
 function isJsonType(type: string | undefined): boolean {

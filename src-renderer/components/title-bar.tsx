@@ -14,7 +14,8 @@ type TitleBarProps = {
   readonly menuBar?: ReactNode;
   /** The handlers of the window buttons. Set them only if the system does not draw its own buttons. */
   readonly windowControls?:
-    { readonly onMinimise: () => void; readonly onMaximise: () => void; readonly onClose: () => void } | undefined;
+    | { readonly onMinimise: () => void; readonly onMaximise: () => void; readonly onClose: () => void }
+    | undefined;
 };
 
 export function TitleBar({

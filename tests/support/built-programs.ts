@@ -33,6 +33,12 @@ function folder(): string {
 }
 
 type Program =
-  'cloister' | 'enclave' | 'hospital' | 'accelerator' | 'small-enclave' | 'short-enclave' | 'confined-program';
+  | 'cloister'
+  | 'enclave'
+  | 'hospital'
+  | 'accelerator'
+  | 'small-enclave'
+  | 'short-enclave'
+  | 'confined-program';
 
 export const builtProgram = (name: Program): string => join(folder(), `${name}.js`);

@@ -87,7 +87,13 @@ export type Phrase<Code = string> = {
 };
 /** An argument of a message. A list is joined with commas unless a format says otherwise, and false or null items are left out. */
 export type Wording<Code = string> =
-  string | number | false | null | undefined | Phrase<Code> | readonly Wording<Code>[];
+  | string
+  | number
+  | false
+  | null
+  | undefined
+  | Phrase<Code>
+  | readonly Wording<Code>[];
 
 export type FailureOptions = ErrorOptions & { readonly withdrawal?: string; readonly sentence?: Phrase | undefined };
 

@@ -49,7 +49,8 @@ export type DataSplit =
  * assigns each sample letter to the hospital that its row names.
  */
 export type PartitionChoice =
-  { readonly kind: 'iid' | 'hospital' } | { readonly kind: 'dirichlet'; readonly alpha: number };
+  | { readonly kind: 'iid' | 'hospital' }
+  | { readonly kind: 'dirichlet'; readonly alpha: number };
 
 /** The run to resume: none, the newest one under ./runs, or the one in a given folder. */
 type ResumeChoice =

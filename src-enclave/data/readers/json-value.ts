@@ -3,7 +3,9 @@
 import { maximumJsonDepth } from './limits.ts';
 
 type ParsedJson =
-  { readonly kind: 'value'; readonly value: unknown } | { readonly kind: 'not-json' } | { readonly kind: 'too-deep' };
+  | { readonly kind: 'value'; readonly value: unknown }
+  | { readonly kind: 'not-json' }
+  | { readonly kind: 'too-deep' };
 
 /** Quotes integers of 16 or more digits, such as 64-bit IDs, which a float64 might round. */
 const withDigitsKept = (text: string): string =>

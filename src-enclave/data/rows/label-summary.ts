@@ -8,7 +8,8 @@ import type { Example } from './task-data.ts';
 
 /** What a run reports about its data before its first event: the progress, and then the labels. Unlike events, this is never stored. */
 export type ReadingReport =
-  [what: 'reading' | 'encoding', doneBytes: number, totalBytes: number] | [what: 'understood', summary: LabelSummary];
+  | [what: 'reading' | 'encoding', doneBytes: number, totalBytes: number]
+  | [what: 'understood', summary: LabelSummary];
 
 type LabelledRow = Pick<Example, 'row' | 'label' | 'annotations'>;
 

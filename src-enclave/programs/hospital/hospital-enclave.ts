@@ -55,7 +55,9 @@ export type HospitalSurroundings = ParentServices &
   };
 
 type LocalEvent =
-  Extract<HospitalEvent, { kind: 'step' | 'evaluation' | 'status' | 'warning' }> | SplitEvent | CountEvent;
+  | Extract<HospitalEvent, { kind: 'step' | 'evaluation' | 'status' | 'warning' }>
+  | SplitEvent
+  | CountEvent;
 
 /** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
 export async function runHospital(job: HospitalJob, surroundings: HospitalSurroundings): Promise<void> {

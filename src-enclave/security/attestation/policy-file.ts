@@ -96,7 +96,11 @@ const fileSchema = z.strictObject({
 });
 
 type PolicyFileCode =
-  'policy-malformed' | 'policy-not-signed' | 'policy-not-yet-valid' | 'policy-expired' | 'policy-older';
+  | 'policy-malformed'
+  | 'policy-not-signed'
+  | 'policy-not-yet-valid'
+  | 'policy-expired'
+  | 'policy-older';
 
 const errorMessages: Readonly<Record<PolicyFileCode, string>> = {
   'policy-malformed':

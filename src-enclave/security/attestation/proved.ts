@@ -25,7 +25,14 @@ export type Check = {
 };
 
 export type EvidenceKind =
-  'intel-dcap' | 'amd-snp' | 'aws-nitro' | 'azure-vtpm' | 'google-confidential-space' | 'tpm2' | 'rekor' | 'simulated';
+  | 'intel-dcap'
+  | 'amd-snp'
+  | 'aws-nitro'
+  | 'azure-vtpm'
+  | 'google-confidential-space'
+  | 'tpm2'
+  | 'rekor'
+  | 'simulated';
 
 /**
  * What backs the evidence: the chip's own signature (`hardware`), a cloud provider (`delegated`), a machine's key (`device`), a

@@ -6,7 +6,8 @@ import { shortcutText } from '../../app/shortcuts.ts';
 export type KeyRow = {
   readonly group: MenuGroup;
   readonly entry:
-    { readonly kind: 'action'; readonly action: MenuAction } | { readonly kind: 'role'; readonly role: EditRole };
+    | { readonly kind: 'action'; readonly action: MenuAction }
+    | { readonly kind: 'role'; readonly role: EditRole };
   /** The shortcut, formatted as in a menu. */
   readonly keys: string;
 };

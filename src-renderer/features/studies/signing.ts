@@ -68,7 +68,15 @@ export function knownSigning(joining: Joining, invitedAs = ''): Signing {
 }
 
 export type SigningProblem =
-  'approval' | 'newApproval' | 'ended' | 'hospital' | 'basis' | 'disease' | 'use' | 'name' | 'secondName';
+  | 'approval'
+  | 'newApproval'
+  | 'ended'
+  | 'hospital'
+  | 'basis'
+  | 'disease'
+  | 'use'
+  | 'name'
+  | 'secondName';
 
 /** Returns the governance records to add, or the first problem with the form. */
 export function signed(joining: Joining, form: Signing): readonly GovernanceRecord[] | SigningProblem {

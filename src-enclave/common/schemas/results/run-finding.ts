@@ -179,7 +179,9 @@ export function isNoSuccess({ kind }: Pick<Finding, 'kind'>): boolean {
 /** The metrics of a run, in the form that both its result event and its summary have. */
 type RunMetrics = {
   readonly [Field in 'federated' | 'localOnly' | 'test']?:
-    (Metrics & { readonly confusion?: Confusion | null }) | null | undefined;
+    | (Metrics & { readonly confusion?: Confusion | null })
+    | null
+    | undefined;
 } & {
   /** The fraction of training rows with the most common label. It is a fallback for older metrics that lack `commonest`. */
   readonly guessing?: number | null;

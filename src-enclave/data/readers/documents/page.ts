@@ -11,7 +11,13 @@ import type { SymbolFont } from './symbol-fonts.ts';
  * number of affected texts.
  */
 export type Remark =
-  'hidden-text' | 'unknown-signs' | 'parts-left-out' | 'pictures' | 'page-heads' | 'text-cut' | 'marked-up';
+  | 'hidden-text'
+  | 'unknown-signs'
+  | 'parts-left-out'
+  | 'pictures'
+  | 'page-heads'
+  | 'text-cut'
+  | 'marked-up';
 export type ExtractedText = { readonly text: string; readonly remarks: ReadonlySet<Remark> };
 
 /** The formatting that changes a text's meaning. `isHidden` also covers deleted and struck-out text. */

@@ -23,7 +23,8 @@ export type OnnxValue = {
 export type OnnxInitializer = Omit<OnnxValue, 'shape'> & {
   readonly shape: readonly number[];
   readonly data:
-    { readonly bytes: Uint8Array } | { readonly file: string; readonly offset: number; readonly byteLength: number };
+    | { readonly bytes: Uint8Array }
+    | { readonly file: string; readonly offset: number; readonly byteLength: number };
 };
 export type OnnxModel = {
   readonly nodes: readonly OnnxNode[];

@@ -45,7 +45,8 @@ export type TdReport = {
 };
 
 export type QuoteBody =
-  { readonly tee: 'sgx'; readonly report: SgxReport } | { readonly tee: 'tdx'; readonly report: TdReport };
+  | { readonly tee: 'sgx'; readonly report: SgxReport }
+  | { readonly tee: 'tdx'; readonly report: TdReport };
 
 export type Quote = {
   readonly version: number;

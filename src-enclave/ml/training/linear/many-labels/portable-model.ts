@@ -4,7 +4,8 @@ import { openHeadKernel } from './head-kernel.ts';
 import { termModel, type SiteModel } from './site-model.ts';
 
 export type PortableModel = { readonly width: number; readonly weights: Float32Array } & (
-  { readonly kind: 'head' } | { readonly kind: 'terms'; readonly starts: Float32Array; readonly places: Float32Array }
+  | { readonly kind: 'head' }
+  | { readonly kind: 'terms'; readonly starts: Float32Array; readonly places: Float32Array }
 );
 
 /** Copies one word model out of the tensors of all folds. @param starts As the columns of `termModel`. */

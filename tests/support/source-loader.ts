@@ -1,0 +1,4 @@
+// Installs the product's loader of TypeScript sources. Vitest evaluates a setup file again for each test file, but not what it imports, so
+// this indirection installs the loader only once.
+
+import '../../bin/strip-types.js';
