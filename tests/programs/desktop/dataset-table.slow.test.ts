@@ -228,6 +228,7 @@ it.each<[Task, ImportAnswer<'fields'>['columns'], string | undefined]>([
   writeFileSync(path, rows.join('\n'));
   const card = await importFile(data, path, {
     ...labellingAnswers(),
+    permission: clinicAnswers.permission,
     task: { task, dataset, title: 'Notes', noun: 'note', description: '', licence: '' },
     fields: { columns: { text: 'text', ...columns }, recordId: 'id' },
   });
