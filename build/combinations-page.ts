@@ -62,7 +62,7 @@ ${table(false)}
 | - | - |
 | \`tests/common/options/combinations.test.ts\` | Every refusal above, with a model that does not exist, and the same reasons in the app's forms. |
 | \`tests/processes/pairwise.study.test.ts\` | Trains every allowed pair of mode, task, adapter, frozen layers, shielding, secure aggregation and differential privacy. |
-| \`tests/processes/pairwise-studies.study.test.ts\` | Creates a study for each of those settings with pads, Flower and an unattested server. Trains those with an unattested server or synchronous Flower. \`npm run soak\` also trains those with pads and with rounds on Flower. |
+| \`tests/processes/pairwise-studies.release.test.ts\` | Creates a study for each of those settings with pads, Flower and an unattested server. Trains those with an unattested server or synchronous Flower. \`npm run soak\` also trains those with pads and with rounds on Flower. |
 `;
   return await formatPage(page);
 }

@@ -1,5 +1,5 @@
 // Trains every pair of settings that the table of combinations allows, with tiny models and all hospitals in this process.
-// pairwise-studies.study.test.ts adds the transports.
+// pairwise-studies.release.test.ts adds the transports.
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

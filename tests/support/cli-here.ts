@@ -35,7 +35,7 @@ export async function cliHere(
           if (interruptAt(event)) context.interrupts.emit('SIGINT');
         }
       },
-      // Its hospitals are in this process too: the same bits, as tests/processes/simulation.study.test.ts shows.
+      // Its hospitals are in this process too: the same bits, as tests/processes/simulation.release.test.ts shows.
       simulate: async function* (...[options, signal, datasets]: Parameters<CommandTable['simulate']>) {
         for await (const event of simulate(options, signal, { datasets, openEngine })) {
           yield event;
