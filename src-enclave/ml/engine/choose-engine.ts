@@ -1,4 +1,4 @@
-// Chooses the engine: ONNX Runtime on the GPU if that was found to be correct and faster, otherwise on the CPU, and TensorFlow.js if ONNX
+// Chooses the engine: ONNX Runtime on the GPU that gpu-probe-result.ts has selected, otherwise on the CPU, and TensorFlow.js if ONNX
 // Runtime fails to load or gives wrong results. The user can also name an engine or ask for any working GPU. Importing this module
 // loads the engines, so import it only where they are needed.
 
@@ -9,7 +9,7 @@ import { gpuProvidersOn } from '../../common/options/gpu-providers.ts';
 import type { Arithmetic, PreciseArithmetic } from '../../common/schemas/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
-import { fastestGpu, knownGpu, knownGpuTests, type GpuProvider } from './gpu-probe-result.ts';
+import { knownGpu, type GpuProvider } from './gpu-probe-result.ts';
 import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 import { OnnxExecutor } from './onnx/onnx-executor.ts';
 import { cpuExecutor } from './processor-executor.ts';
@@ -105,7 +105,7 @@ export async function resolveComputing(
  * @throws Failure engine-failed if no candidate passes the self-test.
  */
 export async function resolveEngine(choice: EngineKind | 'auto' | 'gpu', storeRoot: string): Promise<EngineKind> {
-  if (choice === 'gpu') return await chooseGpu(probe, fastestGpu((await knownGpuTests(storeRoot)) ?? [], Infinity));
+  if (choice === 'gpu') return await chooseGpu(probe, (await knownGpu(storeRoot)) ?? null);
   return choice === 'auto' ? await chooseEngineOnce(storeRoot) : choice;
 }
 

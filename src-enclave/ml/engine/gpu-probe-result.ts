@@ -1,14 +1,15 @@
-// Caches the result of the GPU probe in the model store until the driver or the runtime changes. The probe runs in a separate process
-// (host/probes.ts), because a driver can crash the process that uses it.
+// Chooses the GPU by rule, and caches its test in the model store until the driver or the runtime changes. The test runs in a separate
+// process (host/probes.ts), because a driver can crash the process that uses it. Its timings serve only the advice of `doctor`.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { release } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { cudaProviderBytes, cudaVariables, hasNvidiaDriver, isCudaSetUp } from '../../common/base/cuda.ts';
-import { gpuProviderSchema, type GpuProvider } from '../../common/options/gpu-providers.ts';
+import { gpuProviderSchema, gpuProvidersOn, type GpuProvider } from '../../common/options/gpu-providers.ts';
 import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 import { onnxRuntimeVersion } from './onnx/runtime-version.ts';
+import { Failure } from '../../common/base/failure.ts';
 
 export { gpuProviderSchema, type GpuProvider };
 
@@ -22,10 +23,23 @@ export type GpuOutcome = z.output<typeof gpuOutcomeSchema>;
 const testSchema = z.object({ provider: gpuProviderSchema, outcome: gpuOutcomeSchema });
 export type GpuTest = z.output<typeof testSchema>;
 
-/** The maximum ratio of GPU time to CPU time. Other work on the CPU disturbs the measurement, so a small gain does not count. */
-export const maxTimeRatio = 0.7;
+const namedGpu = (): string => process.env['CLOISTER_GPU'] ?? '';
 
-/** Earlier releases stored no `tests`. */
+/**
+ * Returns the provider that `auto` uses if it passes its test: the one that CLOISTER_GPU names, or else CUDA, which is present only if
+ * somebody has set it up. The others also reach integrated and software GPUs, which may be slower than the CPU.
+ * @throws Failure option-invalid.
+ */
+export function wantedGpu(): GpuProvider | null {
+  const named = namedGpu();
+  const providers = gpuProvidersOn(process.platform);
+  const wanted = providers.find((provider) => provider === (named || 'cuda')) ?? null;
+  if (wanted === null && named !== '' && named !== 'none')
+    throw new Failure('option-invalid', `On this system, CLOISTER_GPU must be ${providers.join(', ')} or none.`);
+  return wanted;
+}
+
+/** Earlier releases stored no `tests`. The GPU that they chose stays in use, so that their runs can resume on it. */
 const cacheSchema = z.object({ graphics: gpuProviderSchema.nullable(), tests: z.array(testSchema).optional() });
 
 export const gpuCacheFile = (folder: string): string => join(folder, '.graphics.json');
@@ -61,9 +75,9 @@ function linuxDriver(environment: NodeJS.ProcessEnv): string | null {
   return [given, ...ids, textOf('/sys/module/nvidia/version'), changedAt('/usr/share/vulkan/icd.d'), ...cuda].join(' ');
 }
 
-/** Returns a fingerprint that changes when the GPU, its driver or the runtime changes. Null if no GPU is visible. */
+/** Returns a fingerprint that changes when the GPU, its driver, the runtime or CLOISTER_GPU changes. Null if no GPU is visible. */
 function gpuFingerprint(): string | null {
-  const system = `${process.platform} ${release()}, ONNX Runtime ${onnxRuntimeVersion()}`;
+  const system = `${process.platform} ${release()}, ONNX Runtime ${onnxRuntimeVersion()} ${namedGpu()}`.trimEnd();
   if (process.platform === 'darwin') return system;
   const drivers = join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'DriverStore', 'FileRepository');
   const driver = process.platform === 'win32' ? changedAt(drivers) : linuxDriver(process.env);
@@ -80,22 +94,20 @@ async function readCache(folder: string): Promise<z.output<typeof cacheSchema> |
 export const knownGpu = async (folder: string): Promise<GpuProvider | null | undefined> =>
   (await readCache(folder))?.graphics;
 
-/** Returns the test of each provider, none if no GPU is visible, or undefined if the probe has not run yet. */
+/** Returns the cached tests, none if no GPU is visible, or undefined if the probe has not run yet. */
 export const knownGpuTests = async (folder: string): Promise<readonly GpuTest[] | undefined> =>
   (await readCache(folder))?.tests;
 
-/** Returns the fastest correct provider among those that need at most `ratio` of the CPU's time, or null. */
-export function fastestGpu(tests: readonly GpuTest[], ratio = maxTimeRatio): GpuProvider | null {
-  const timed = tests.flatMap(({ provider, outcome }) =>
-    outcome.kind === 'correct' && outcome.seconds <= ratio * outcome.cpuSeconds ? [{ provider, ...outcome }] : [],
-  );
-  return timed.toSorted((a, b) => a.seconds - b.seconds)[0]?.provider ?? null;
+/** Returns the wanted provider if it computed correctly, or else null. */
+export function chosenGpu(tests: readonly GpuTest[]): GpuProvider | null {
+  const wanted = wantedGpu();
+  return tests.some(({ provider, outcome }) => provider === wanted && outcome.kind === 'correct') ? wanted : null;
 }
 
 export async function cacheGpu(folder: string, tests: readonly GpuTest[]): Promise<void> {
   await writeProbeCache(
     gpuCacheFile(folder),
-    { graphics: fastestGpu(tests), tests },
+    { graphics: chosenGpu(tests), tests },
     { driver: gpuFingerprint() ?? '' },
   );
 }

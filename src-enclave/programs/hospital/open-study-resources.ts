@@ -58,8 +58,8 @@ async function chooseFor<Choice>(
 }
 
 /**
- * Chooses the engine and arithmetic for a study. If no engine is named, a study that starts here uses a GPU that was found to be correct
- * and faster. All engines other than `onnx` on the CPU use float32.
+ * Chooses the engine and arithmetic for a study. If no engine is named, a study that starts here uses this computer's chosen GPU,
+ * if there is one. All engines other than `onnx` on the CPU use float32.
  */
 export async function computingIn(
   folder: Pick<HospitalFolder, 'arithmetic'>,

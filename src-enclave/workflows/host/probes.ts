@@ -7,18 +7,21 @@ import { ownModule } from '../../common/base/source-program.ts';
 import {
   cacheGpu,
   gpuOutcomeSchema,
-  knownGpuTests,
+  knownGpu,
+  wantedGpu,
   type GpuOutcome,
   type GpuTest,
 } from '../../ml/engine/gpu-probe-result.ts';
 import { confinementSchema, type Confinement } from '../../common/ipc/app-records.ts';
-import { gpuProvidersOn, type GpuProvider } from '../../common/options/gpu-providers.ts';
+import type { GpuProvider } from '../../common/options/gpu-providers.ts';
 import type { Fork } from './enclave-process.ts';
 import { nodeFork } from './node-fork.ts';
 import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
 
 /** The time limit for a probe, which the user has to wait for once. A real device responds within a few seconds. */
 const probeTimeoutMs = 20_000;
+/** The limit for the test that decides where a run computes. It is generous, so that a busy computer does not fail it. */
+const decidingTimeoutMs = 180_000;
 const timedOut = { kind: 'timed-out' } as const;
 
 export type ProbeOptions = { readonly fork?: Fork; readonly modulePath?: string; readonly milliseconds?: number };
@@ -54,6 +57,7 @@ async function runProbe(
 
 /** Tests every provider in a process of its own, so that a driver that crashes or hangs does not hide the others. */
 export async function testGpus(
+  providers: readonly GpuProvider[],
   storeRoot: string,
   threads: number,
   probe: ProbeOptions = {},
@@ -69,14 +73,18 @@ export async function testGpus(
     return outcome.kind === 'failed' ? { ...outcome, error: [outcome.error, ...new Set(missing)].join('; ') } : outcome;
   };
   const tests: GpuTest[] = [];
-  for (const provider of gpuProvidersOn(process.platform)) tests.push({ provider, outcome: await outcomeOf(provider) });
+  for (const provider of providers) tests.push({ provider, outcome: await outcomeOf(provider) });
   return tests;
 }
 
-/** Tests the GPUs once for each driver (engine/gpu-probe-result.ts). Does nothing if no GPU is visible. */
+/** Tests the wanted GPU once for each driver (engine/gpu-probe-result.ts). Does nothing if no GPU is visible. */
 export async function probeGpu(storeRoot: string, threads: number, probe: ProbeOptions = {}): Promise<void> {
-  if ((await knownGpuTests(storeRoot)) === undefined)
-    await cacheGpu(storeRoot, await testGpus(storeRoot, threads, probe));
+  const wanted = wantedGpu();
+  if (wanted === null || (await knownGpu(storeRoot)) !== undefined) return;
+  await cacheGpu(
+    storeRoot,
+    await testGpus([wanted], storeRoot, threads, { milliseconds: decidingTimeoutMs, ...probe }),
+  );
 }
 
 /** Tests confinement in a separate process. Throws if the process returns no result. */

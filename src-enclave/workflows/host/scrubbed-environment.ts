@@ -43,7 +43,7 @@ export function driverSettings(
   environment: Readonly<Record<string, string | undefined>>,
 ): Readonly<Record<string, string>> {
   return Object.fromEntries(
-    ['VK_DRIVER_FILES', 'VK_ICD_FILENAMES', ...(isCudaSetUp() ? cudaVariables : [])].flatMap((name) => {
+    ['CLOISTER_GPU', 'VK_DRIVER_FILES', 'VK_ICD_FILENAMES', ...(isCudaSetUp() ? cudaVariables : [])].flatMap((name) => {
       const value = environment[name];
       return value === undefined ? [] : [[name, value]];
     }),

@@ -51,6 +51,7 @@ describe('a run', () => {
   });
 
   it('begins after the graphics processor was tried', async () => {
+    vi.stubEnv('CLOISTER_GPU', 'webgpu');
     vi.stubEnv('VK_DRIVER_FILES', '/drivers/one');
     const probeModule = join(temporaryFolder(), 'probe.mjs');
     await writeFile(

@@ -13,6 +13,7 @@ function newFolder(): Folder {
 }
 
 it('a study that begins takes the GPU that was found, and one that has begun stays as it was', async () => {
+  vi.stubEnv('CLOISTER_GPU', 'webgpu');
   vi.stubEnv('VK_DRIVER_FILES', '/drivers/one');
   onTestFinished(() => void vi.unstubAllEnvs());
   const job = { storeRoot: temporaryFolder(), weights: 'stored', threads: 1 } as const;

@@ -26,6 +26,7 @@ const process = (ofWebGpu: unknown): { fork: Fork; started: () => number } => {
 
 /** As if there were a device with this driver. */
 function withDriver(path: string): void {
+  vi.stubEnv('CLOISTER_GPU', 'webgpu');
   vi.stubEnv('VK_DRIVER_FILES', path);
   vi.stubEnv('SystemRoot', path);
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -49,7 +50,7 @@ it('asks once for each driver, and runs take what was found', async () => {
   expect(await knownGpu(folder)).toBeUndefined();
 });
 
-it.each(['ends', 'hangs', { kind: 'correct', seconds: 0.8, cpuSeconds: 1 }, { kind: 'abacus' }])(
+it.each(['ends', 'hangs', { kind: 'wrong' }, { kind: 'abacus' }])(
   'keeps “no” where the probe says %o',
   async (answer) => {
     withDriver('/drivers/one');

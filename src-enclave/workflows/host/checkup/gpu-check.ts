@@ -1,5 +1,5 @@
-// Reports which GPU training uses, and why each of the others is not used. It reports the cached tests, on which runs rely. Without them
-// it tests the GPUs itself and stores nothing. A GPU is optional, so this check never fails.
+// Reports which GPU training uses, and recommends another one if it is faster. It reports the cached tests, on which runs rely, and tests
+// the other GPUs without storing anything. A GPU is optional, so this check never fails.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
@@ -7,24 +7,27 @@ import { join } from 'node:path';
 import { assertNever } from '../../../common/base/expect.ts';
 import { mayConfigureKernel } from '../../../security/confinement/allowed-paths.ts';
 import {
-  fastestGpu,
+  chosenGpu,
+  knownGpu,
   gpuCacheFile,
   knownGpuTests,
-  maxTimeRatio,
   type GpuOutcome,
   type GpuTest,
 } from '../../../ml/engine/gpu-probe-result.ts';
-import { gpuName } from '../../../common/options/gpu-providers.ts';
+import { gpuName, gpuProvidersOn, type GpuProvider } from '../../../common/options/gpu-providers.ts';
 import { usualThreads } from '../../../common/options/threads.ts';
 import { testGpus, type ProbeOptions } from '../probes.ts';
 import { caution, fine, makeCheck, type Check, type Finding } from './check.ts';
+
+/** A GPU is recommended if it needs at most this share of the CPU's time. Other work disturbs the timing, so a small gain does not count. */
+const maxTimeRatio = 0.7;
 
 const percent = (share: number): string => `${Math.round(100 * share)}%`;
 
 const texts = {
   id: 'gpu',
   title: 'GPU',
-  why: `A GPU is optional. Training uses one if it computes a test step correctly in at most ${percent(maxTimeRatio)} of the CPU's time.`,
+  why: 'A GPU is optional. Training uses CUDA, or the GPU that CLOISTER_GPU names, if it computes a test step correctly.',
 } as const;
 
 function describe(outcome: GpuOutcome): string {
@@ -59,17 +62,30 @@ function fixesOf({ provider, outcome: { kind } }: GpuTest): readonly string[] {
   ];
 }
 
-function findingOf(tests: readonly GpuTest[], retest: readonly string[]): Finding {
+function recommendation(tests: readonly GpuTest[], used: GpuProvider | null): readonly string[] {
+  const faster = tests.flatMap(({ provider, outcome }) =>
+    outcome.kind === 'correct' && outcome.seconds <= maxTimeRatio * outcome.cpuSeconds
+      ? [{ provider, ...outcome }]
+      : [],
+  );
+  const fastest = faster.toSorted((a, b) => a.seconds - b.seconds)[0]?.provider;
+  if (fastest === undefined || fastest === used) return [];
+  return [`To train faster on ${gpuName(fastest)}, please set the environment variable CLOISTER_GPU to ${fastest}.`];
+}
+
+function findingOf(tests: readonly GpuTest[], used: GpuProvider | null, retest: readonly string[]): Finding {
   const present = tests.filter(({ outcome }) => outcome.kind !== 'absent');
   if (present.length === 0)
     return fine('Training uses the CPU, because no GPU with a driver for DirectML, Core ML, CUDA or Vulkan was found.');
-  const used = fastestGpu(present);
   const found = [
     `Training uses ${used === null ? 'the CPU' : gpuName(used)}.`,
     ...present.map(({ provider, outcome }) => `${gpuName(provider)} ${describe(outcome)}.`),
     ...retest,
   ].join(' ');
-  const fixes = new Set(present.filter(({ provider }) => used === null || provider === 'cuda').flatMap(fixesOf));
+  const fixes = new Set([
+    ...recommendation(present, used),
+    ...present.filter(({ provider }) => used === null || provider === 'cuda').flatMap(fixesOf),
+  ]);
   return fixes.size === 0 ? fine(found) : caution(found, [...fixes].join(' '));
 }
 
@@ -78,10 +94,14 @@ export type GpuCheckOptions = ProbeOptions & { readonly storeRoot: string };
 export async function checkGpu({ storeRoot, ...probe }: GpuCheckOptions): Promise<Check> {
   return await makeCheck(texts, async () => {
     const known = await knownGpuTests(storeRoot);
-    if (known !== undefined) return findingOf(known, [`To test again, delete ${gpuCacheFile(storeRoot)}.`]);
+    if (known?.length === 0) return findingOf([], null, []);
+    const untested = gpuProvidersOn(process.platform).filter((one) => !known?.some(({ provider }) => provider === one));
+    const retest = known === undefined ? [] : [`To test again, delete ${gpuCacheFile(storeRoot)}.`];
     const folder = await mkdtemp(join(tmpdir(), 'cloister-gpu-'));
     try {
-      return findingOf(await testGpus(folder, usualThreads(availableParallelism()), probe), []);
+      const fresh = await testGpus(untested, folder, usualThreads(availableParallelism()), probe);
+      const cached = await knownGpu(storeRoot);
+      return findingOf([...(known ?? []), ...fresh], cached === undefined ? chosenGpu(fresh) : cached, retest);
     } finally {
       await rm(folder, { recursive: true, force: true });
     }

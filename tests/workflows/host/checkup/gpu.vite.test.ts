@@ -44,8 +44,15 @@ function computer(platform: NodeJS.Platform, drivers: Readonly<Record<string, Gp
 
 const takes = (seconds: number): GpuOutcome => ({ kind: 'correct', seconds, cpuSeconds: 1 });
 
-it('takes the fastest adapter of a laptop, also after another one has crashed', async () => {
+it('recommends the fastest adapter of a laptop, also after another one has crashed', async () => {
   const laptop = computer('win32', { dml: takes(0.6), 'dml:1': 'crashes', 'dml:2': takes(0.1), webgpu: takes(0.3) });
+  await probeGpu(laptop.storeRoot, 1, laptop);
+  expect(readdirSync(laptop.storeRoot)).toEqual([]);
+  expect(await checkGpu(laptop)).toMatchObject({
+    found: expect.stringContaining('Training uses the CPU.'),
+    fix: expect.stringContaining('CLOISTER_GPU to dml:2.'),
+  });
+  vi.stubEnv('CLOISTER_GPU', 'dml:2');
   await probeGpu(laptop.storeRoot, 1, laptop);
   expect(await knownGpu(laptop.storeRoot)).toBe('dml:2');
   expect(executionProvidersOf('dml:2')).toEqual([{ name: 'dml', deviceId: 2 }, 'cpu']);
@@ -79,6 +86,20 @@ it('tests again when CUDA is installed or another card is chosen', async () => {
   expect(await knownGpu(server.storeRoot)).toBe('cuda');
   vi.stubEnv('CUDA_VISIBLE_DEVICES', '7');
   expect(await knownGpu(server.storeRoot)).toBeUndefined();
+});
+
+it.each([0.1, 5])('chooses by rule, even if CUDA takes %d times as long as the CPU', async (seconds) => {
+  cuda.bytes = 1000;
+  const server = computer('linux', { cuda: takes(seconds), webgpu: takes(0.2) });
+  const chosenWith = async (named: string) => {
+    vi.stubEnv('CLOISTER_GPU', named);
+    await probeGpu(server.storeRoot, 1, server);
+    return (await knownGpu(server.storeRoot)) ?? null;
+  };
+  expect(await chosenWith('')).toBe('cuda');
+  expect(await chosenWith('webgpu')).toBe('webgpu');
+  expect(await chosenWith('none')).toBeNull();
+  await expect(chosenWith('dml')).rejects.toThrow('CLOISTER_GPU must be cuda, webgpu or none');
 });
 
 it('passes on the library path and the choice of card only if CUDA is set up', () => {
