@@ -1,7 +1,9 @@
 import { totalmem } from 'node:os';
 
-/** Returns this computer's total memory in bytes, or the container's memory limit if that is lower. */
-export const memoryBytes = (): number => Math.min(totalmem(), process.constrainedMemory() || Infinity);
+let total: number | undefined;
+
+/** Returns this computer's total memory in bytes, or the container's limit if that is lower. The system files are read only once. */
+export const memoryBytes = (): number => (total ??= Math.min(totalmem(), process.constrainedMemory() || Infinity));
 
 /** Returns the memory available to buffers. In Electron, all buffers of a process together cannot exceed 15 GiB. */
 export const bufferBytes = (): number =>

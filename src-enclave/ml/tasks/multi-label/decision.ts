@@ -59,16 +59,20 @@ const rowsIn = (bins: Histogram): number => sumBy(bins, ({ rows }) => rows);
 
 /** Fits a logistic regression on two features by Newton's method, regularised towards the weights 1 and 0. */
 function logisticWeights(points: readonly Point[], [ofFirst, ofSecond]: Two, add: Add): Two {
-  let [a, b] = [1, 0];
+  let a = 1;
+  let b = 0;
   for (let step = 0, moved = Infinity; step < 100 && moved > 1e-6; step++) {
-    let [slopeA, slopeB, aa, ab, bb] = [ofFirst * (a - 1), ofSecond * b, ofFirst, 0, ofSecond];
-    for (const {
-      x: [first, second],
-      isCase,
-      rows,
-    } of points) {
+    let slopeA = ofFirst * (a - 1);
+    let slopeB = ofSecond * b;
+    let aa = ofFirst;
+    let ab = 0;
+    let bb = ofSecond;
+    for (const { x, isCase, rows } of points) {
+      const first = x[0];
+      const second = x[1];
       const probability = sigmoid(a * first + b * second);
-      const [error, curve] = [probability - Number(isCase), probability * (1 - probability)];
+      const error = probability - Number(isCase);
+      const curve = probability * (1 - probability);
       slopeA = add(slopeA, error * first, rows);
       slopeB = add(slopeB, error * second, rows);
       aa = add(aa, curve * first * first, rows);
