@@ -1,8 +1,9 @@
-// Records Playwright's failed files for `npm run test:failed`. Playwright requires a default export.
+// Records Playwright's failed files for `npm run test:failed`.
 
 import type { Reporter, TestCase } from '@playwright/test/reporter';
 import { FailedTests } from './failed-tests.ts';
 
+// oxlint-disable-next-line import/no-default-export -- Playwright loads a reporter's default export.
 export default class FailureReporter implements Reporter {
   readonly #failed = new Set<string>();
 

@@ -56,6 +56,8 @@ describe('an error that leaves the enclave', () => {
   });
 
   it('that is a bug is found again by its places in the code', () => {
-    expect(bugTrace(new TypeError('patient Smith'))).toMatch(/^TypeError\n {2}at .*sanitise-errors\.test\.ts:\d+/);
+    expect(bugTrace(new TypeError('patient Smith'))).toMatch(
+      /^TypeError\n {2}at .*sanitise-errors\.test\.ts(\?vitest=\d+)?:\d+/,
+    );
   });
 });
