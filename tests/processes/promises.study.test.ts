@@ -1,5 +1,5 @@
 // Every way of training with every protection and everything that can happen to it: each keeps every promise, or is refused in words
-// before anything is learned. Real commands on a tiny model. `npm test` walks a few that cover every value; `npm run soak` walks all.
+// before anything is learned. Real commands on a tiny model. `.ci/run` walks a few that cover every value; `npm run soak` walks all.
 
 import { cpSync, globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
