@@ -43,7 +43,7 @@ describe('ModelSession', () => {
   it('keeps a bounded number of programs, those used last, and releases all at the end', async () => {
     const checkpoint = openGolden('bert');
     const executor = new CountingExecutor(makeExecutor('onnx', checkpoint));
-    const definition = new ModelDefinition(checkpoint.config, { kind: 'head' }, meanHead());
+    const definition = new ModelDefinition({ ...checkpoint.config, layers: 1 }, { kind: 'head' }, meanHead());
     const session = new ModelSession(definition, executor);
     const parameters = someParameters(definition);
     const predict = async (batchSize: number): Promise<void> => {

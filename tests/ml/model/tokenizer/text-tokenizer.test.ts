@@ -1,3 +1,4 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -6,6 +7,7 @@ import { Failure } from '../../../../src-enclave/common/base/failure.ts';
 import { loadFolderTokenizer, tokenizerFromJson } from '../../../../src-enclave/ml/model/tokenizer/load.ts';
 import type { PairCut } from '../../../../src-enclave/ml/model/tokenizer/text-tokenizer.ts';
 import { goldenJson } from '../../../support/golden.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const embedded = join(import.meta.dirname, '../../../../assets/models/minilm-med');
 const tokenizer = loadFolderTokenizer(embedded, 16_384);
@@ -14,6 +16,17 @@ const [cls, sep] = [tokenizer.tokenId('[CLS]'), tokenizer.tokenId('[SEP]')];
 const text = fc
   .array(fc.constantFrom('fever', 'of', 'unknown', 'origin', '37.5', 'é', '中'), { maxLength: 12 })
   .map((words) => words.join(' '));
+
+it('shares a loaded tokenizer only while its file and the model are the same', () => {
+  const folder = temporaryFolder();
+  const json = readFileSync(join(embedded, 'tokenizer.json'), 'utf8');
+  writeFileSync(join(folder, 'tokenizer.json'), json);
+  const first = loadFolderTokenizer(folder, 16_384);
+  expect(loadFolderTokenizer(folder, 16_384)).toBe(first);
+  expect(() => loadFolderTokenizer(folder, 100)).toThrow('does not belong to this model');
+  writeFileSync(join(folder, 'tokenizer.json'), json.replace('"fever"', '"fevvr"'));
+  expect(loadFolderTokenizer(folder, 16_384).tokenId('fevvr')).toBe(first.tokenId('fever') ?? -1);
+});
 
 describe('encoding one text', () => {
   it('never gives more than the maximum, keeps the end token, and says when it cut', () => {
