@@ -38,6 +38,8 @@ if (jsonReport !== undefined) reporter.push(['json', { outputFile: jsonReport }]
 
 export default defineConfig({
   testDir: 'tests/e2e',
+  // Node strips the product's types much faster than Playwright's Babel transforms them.
+  build: { external: ['**/src-enclave/**', '**/src-main/**'] },
   projects: isElectron ? electron : browser,
   outputDir: process.env['E2E_OUT'] ?? 'test-results',
   fullyParallel: false,

@@ -91,9 +91,9 @@ can_run_electron() {
 
 install_chromium() {
   local sudo=()
-  if [ -n "${CHROMIUM_PATH:-}" ] || command -v chromium; then return; fi
+  if [ -n "${CHROMIUM_PATH:-}" ] || command -v chromium-headless-shell || command -v chromium; then return; fi
   [ "$(id -u)" -eq 0 ] || sudo=(sudo -n)
-  "${sudo[@]}" apt-get update -qq && DEBIAN_FRONTEND=noninteractive "${sudo[@]}" apt-get install -y -qq chromium >/dev/null
+  "${sudo[@]}" apt-get update -qq && DEBIAN_FRONTEND=noninteractive "${sudo[@]}" apt-get install -y -qq chromium-headless-shell >/dev/null
 }
 
 electron_runtime=$PWD/.cache/electron-rt
@@ -120,8 +120,7 @@ vitest_step() {
 # chromium_step step|background NAME [PLAYWRIGHT_OPTION...]: runs end-to-end tests in Chromium, and counts them in the total.
 chromium_step() {
   reports+=("$results/chromium.json")
-  "$1" "$2" env CHROMIUM_PATH="${CHROMIUM_PATH:-$(command -v chromium || echo /usr/bin/chromium)}" \
-    CLOISTER_TEST_REPORT="$results/chromium.json" npm run test:e2e -- "${@:3}"
+  "$1" "$2" env CLOISTER_TEST_REPORT="$results/chromium.json" npm run test:e2e -- "${@:3}"
 }
 
 # Runs Playwright in Electron as an unprivileged user without a network. It works in the temporary folder given first.
