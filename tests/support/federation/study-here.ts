@@ -4,29 +4,19 @@
 import { join, relative } from 'node:path';
 import { expect } from 'vitest';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
-import { createInvocation, type GivenFlags } from '../../../src-enclave/programs/cli/invocation.ts';
+import { createInvocation } from '../../../src-enclave/programs/cli/invocation.ts';
 import { agreementOfFlags } from '../../../src-enclave/programs/cli/join-agreement.ts';
 import { joinedStudy } from '../../../src-enclave/programs/cli/joined-study.ts';
 import { jobOfAgreement } from '../../../src-enclave/workflows/runs/study-job.ts';
 import { fakeContext } from '../../programs/cli/support/fake-context.ts';
 import { cliHere, inFolder } from '../cli-here.ts';
+import { flagsOf } from '../combinations.ts';
 import type { RealStudy } from '../real-study.ts';
 import { serveRecordedStudy } from './recorded-study.ts';
 
-/** Turns `--show-own --epsilon 3` into `{ showOwn: true, epsilon: '3' }`. */
-function parseFlags(words: readonly string[]): GivenFlags {
-  const entries = words.flatMap((word, at) => {
-    if (!word.startsWith('--')) return [];
-    const name = word.slice(2).replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase());
-    const next = words[at + 1];
-    return [[name, next === undefined || next.startsWith('--') ? true : next] as const];
-  });
-  return Object.fromEntries(entries);
-}
-
 /** Returns the job that `join` would give to the hospital's process. */
 async function jobOf(folder: string, hospital: string, flags: readonly string[]) {
-  const given = { ...parseFlags(flags), state: join(folder, hospital) };
+  const given = { ...flagsOf(flags.join(' ')), state: join(folder, hospital) };
   const context = fakeContext({ dataRoot: join(folder, 'store'), nowMs: Date.now() });
   const joined = await joinedStudy(join(folder, `study/send/${hospital}.cloister-study`), given, context);
   const noStore = async () => await Promise.reject(new TypeError('these hospitals have no registered datasets'));
