@@ -18,6 +18,8 @@ export const readingFields = {
   whole: z.literal(true).optional(),
   /** A text with more tokens than this is read in windows, whose logits are pooled. */
   window: z.int().min(8).max(8192).optional(),
+  /** The version of the rules by which a text is read as statements (../notes), each in a window of its own. */
+  statements: z.literal(1).optional(),
   /** The system prompt for questions, and for conversations that have none of their own. */
   system: z.string().min(1).max(20_000).optional(),
   /** True if the model writes a reasoning block before each response. Otherwise, a template's empty block is part of the prompt. */
@@ -34,7 +36,16 @@ export const linearForm = ({ form, extractor }: Pick<Reading, 'form' | 'extracto
   extractor === undefined ? form : undefined;
 
 /** Extracts only the reading settings from an object that includes them. */
-export function readingOf({ maxTokens, whole, window, system, thinking, form, extractor }: Reading): Reading {
+export function readingOf({
+  maxTokens,
+  whole,
+  window,
+  statements,
+  system,
+  thinking,
+  form,
+  extractor,
+}: Reading): Reading {
   return {
     maxTokens,
     ...(system === undefined ? {} : { system }),
@@ -43,6 +54,7 @@ export function readingOf({ maxTokens, whole, window, system, thinking, form, ex
     ...(extractor && { extractor }),
     ...(whole && { whole }),
     ...(window === undefined ? {} : { window }),
+    ...(statements && { statements }),
   };
 }
 

@@ -202,7 +202,8 @@ const countsWords = ({ federation, headFirst }: Recipe): boolean =>
 
 /** Groups the settings of a recipe by topic. A field that is not named here is compared as `other`. */
 function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
-  const { task, labels, maxTokens, whole, window, system, frozenLayers, split, privacy, dpSgd, ...rest } = recipe;
+  const { task, labels, maxTokens, whole, window, statements, system, frozenLayers, split, privacy, dpSgd, ...rest } =
+    recipe;
   const { adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse, ...more } =
     rest;
   const { batch, hasSmallerBatches, learningRate, headLearningRate, headFirst, restarts, federation, ...last } = more;
@@ -213,7 +214,7 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
   return {
     task,
     labels,
-    reading: [maxTokens, whole, window, system],
+    reading: [maxTokens, whole, window, statements, system],
     adapter: [adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse],
     frozenLayers,
     mode: [federation === null, isSynchronous(recipe), split && { ...split, linear: split.linear !== undefined }],

@@ -11,7 +11,7 @@ import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import { maskingOfEarlierRun, maskingSchema } from '../../../common/schemas/datasets/masking.ts';
 import { provenanceSchema } from '../../../common/schemas/results/provenance.ts';
-import { readingFields } from '../../../common/options/reading.ts';
+import { readingFields, type Reading } from '../../../common/options/reading.ts';
 import type { ModelConfig } from '../config.ts';
 import { headModules, sentencePoolingOf } from '../heads/classification-head.ts';
 import { isPromptMethod, ModelDefinition, classesOf, type AdapterConfig } from '../model-definition.ts';
@@ -38,10 +38,10 @@ const trainedName = (key: string): string =>
   key === prefixKey ? prefixParameter : key.endsWith(magnitudeKey) ? `${key}.weight` : key;
 const savedName = (name: string): string => (name.endsWith(`${magnitudeKey}.weight`) ? name.slice(0, -7) : name);
 
-const newerSidecarSchema = z.object({ schema: z.int().gt(2) });
+const newerSidecarSchema = z.object({ schema: z.int().gt(3) });
 
 const sidecarSchema = z.object({
-  schema: z.literal([1, 2]),
+  schema: z.literal([1, 2, 3]),
   task: taskSchema,
   adapter: z.enum(['lora', 'ia3', 'prefix', 'prompt', 'head']),
   pooling: z.enum(['mean', 'first', 'pooler', 'last', 'own', 'tokens']).nullable(),
@@ -72,15 +72,35 @@ const sidecarSchema = z.object({
 });
 export type AdapterSidecar = z.infer<typeof sidecarSchema>;
 
-const storedSidecarSchema = sidecarSchema
-  .extend({ maxTextTokens: sidecarSchema.shape.maxTokens.optional() })
-  .transform(({ maxTextTokens, ...sidecar }): AdapterSidecar => ({
-    ...sidecar,
-    maxTokens: maxTextTokens ?? sidecar.maxTokens,
-  }));
+const tokenLimit = sidecarSchema.shape.maxTokens;
+const storedSidecarSchema = z.union([
+  sidecarSchema
+    .extend({ maxTextTokens: tokenLimit.optional() })
+    .transform(({ maxTextTokens, ...sidecar }): AdapterSidecar => ({
+      ...sidecar,
+      maxTokens: maxTextTokens ?? sidecar.maxTokens,
+    })),
+  sidecarSchema
+    .omit({ maxTokens: true })
+    .extend({ maxTextTokens: tokenLimit, maxStatementTokens: readingFields.window.unwrap() })
+    .transform(({ maxTextTokens, maxStatementTokens, ...sidecar }): AdapterSidecar => ({
+      ...sidecar,
+      maxTokens: maxTextTokens,
+      window: maxStatementTokens,
+    })),
+]);
+
+/**
+ * Returns cloister.json for a model that reads statements. The released Python loaders do not check the schema, but each needs `maxTokens`
+ * or `window`, so other names make them stop instead of cutting the wrong windows.
+ */
+export function storedForStatements({ maxTokens, window, ...others }: Reading): object {
+  return { ...others, schema: 3, maxTextTokens: maxTokens, maxStatementTokens: window };
+}
 
 /** Caps the stored `maxTokens` at the model's context length, because programs that do not support windows pass it to their tokenizer. */
 function storedSidecar(sidecar: AdapterSidecar, { config, virtualTokens }: ModelDefinition): object {
+  if (sidecar.statements) return storedForStatements(sidecar);
   const { maxTokens, window, pooling } = sidecar;
   const room = config.maxPositions - virtualTokens;
   const isPooled = window !== undefined && pooling !== null && pooling !== 'tokens';
@@ -164,9 +184,9 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
     await writeWordHead(folder, definition.words);
     if (fields)
       await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(folded?.fields ?? fields, null, 2));
+    const isSchema2 = sidecar?.schema === 1 && definition.words !== null && needsSchema2(definition.words);
     const described = sidecar && {
-      ...storedSidecar(sidecar, definition),
-      ...(definition.words && needsSchema2(definition.words) && { schema: 2 }),
+      ...storedSidecar({ ...sidecar, ...(isSchema2 && { schema: 2 }) }, definition),
       baseModel: adapterConfig.kind === 'head' ? save.baseModel : undefined,
       ...folded?.sidecar,
     };
