@@ -83,6 +83,7 @@ export default defineConfig({
           name: 'soak',
           include: [
             ...filesOf('soak'),
+            'tests/common/notes/statements.test.ts',
             'tests/security/attestation/robustness.slow.test.ts',
             'tests/security/channel/{pad-marks,transfers}.test.ts',
             'tests/programs/cli/end-to-end-resume.study.test.ts',

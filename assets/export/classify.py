@@ -6,7 +6,7 @@ In Python, call `Classifier(folder)(text)`. Requires onnxruntime, safetensors an
 This script does not redact identifiers, and does not convert HTML or RTF to plain text.
 """
 
-import collections, json, math, os, pathlib, re, sys, unicodedata, zlib
+import collections, importlib, json, math, os, pathlib, re, sys, unicodedata, zlib
 from collections.abc import Callable, Iterator
 
 # ONNX Runtime sends telemetry to Microsoft unless this is set before it is first imported.
@@ -164,6 +164,7 @@ class Classifier:
         folder = pathlib.Path(folder)
         read = lambda name: json.loads((folder / name).read_text("utf-8")) if (folder / name).exists() else {}
         self.card, self.decision = read("cloister.json"), read("decision.json")
+        self.reader = importlib.import_module("note_statements") if "statements" in self.card else None
         self.tokenizer = tokenizers.Tokenizer.from_file(str(folder / "tokenizer.json"))
         self.session = onnxruntime.InferenceSession(str(folder / "model.onnx"))
         words = safetensors.numpy.load_file(folder / "word_head.safetensors") if self.card.get("words") else {}
@@ -172,7 +173,7 @@ class Classifier:
     def windows(self, texts):
         """Returns the token ids and token types of each window."""
         card, tokenizer = self.card, self.tokenizer
-        if "window" not in card:
+        if "window" not in card and "statements" not in card:
             tokenizer.enable_truncation(card["maxTokens"], strategy="only_second" if card.get("task") == "context" else "longest_first")
             encoded = tokenizer.encode(*texts)
             return [(encoded.ids, encoded.type_ids)]
@@ -180,14 +181,20 @@ class Classifier:
         slots = [(slot, own, kind) for at, (slot, own, kind) in enumerate(zip(shape.sequence_ids, shape.ids, shape.type_ids))
                  if slot is None or slot not in shape.sequence_ids[:at]]
         tokenize = lambda text: tokenizer.encode(text, add_special_tokens=False).ids
+        specials = shape.sequence_ids.count(None)
+        if self.reader:
+            found = self.reader.statement_windows(*texts, tokenize, passages, card["maxStatementTokens"] - specials)
+            windows, limit = [[ids] for ids in found], card["maxTextTokens"]
+        else:
+            windows, limit = cut(list(texts), tokenize, card["window"], specials), card["maxTokens"]
         rows, tokens = [], 0
-        for parts in cut(list(texts), tokenize, card["window"], shape.sequence_ids.count(None)):
+        for parts in windows:
             pairs = [(token, kind) for slot, own, kind in slots for token in ([own] if slot is None else parts[slot])]
             tokens += len(pairs)
-            if not rows or tokens <= card["maxTokens"]:
+            if not rows or tokens <= limit:
                 rows.append(tuple(zip(*pairs)))
             elif card.get("whole"):
-                raise ValueError(f"The text has more than {card['maxTokens']} tokens.")
+                raise ValueError(f"The text has more than {limit} tokens.")
         return rows
 
     def logits(self, ids, types):
@@ -226,7 +233,7 @@ class Classifier:
         rows = numpy.array([self.logits(*window) for window in self.windows(texts)], numpy.float64)
         logits = (numpy.logaddexp.reduce(4 * rows) - math.log(len(rows))) / 4
         if self.words:
-            logits += word_logits(self.words, *texts)
+            logits += word_logits(self.words, *(map(self.reader.as_sentences, texts) if self.reader else texts))
         if self.card.get("problem_type") == "multi_label_classification":
             found, shares = decide_each(logits.tolist(), self.decision)
             given = [self.card["labels"][label] for label in found]

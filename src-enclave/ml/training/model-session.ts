@@ -15,7 +15,7 @@ import {
 import { fittingTexts, inParts, type StepResult } from './batching/step-memory.ts';
 import { batchInputs, weightsByPerson, type BatchInputs, type BatchShape } from './batching/collate.ts';
 import { StateBatches, vectorCountInput, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
-import type { EncodedText } from './batching/encode.ts';
+import { wordSourcesOf, type EncodedText } from './batching/encode.ts';
 import { windowsOf } from './batching/windows.ts';
 import { leadProgram } from '../model/lead-program.ts';
 import { textLoss } from '../model/objectives/index.ts';
@@ -304,11 +304,7 @@ export class ModelSession {
     }
     const windowLogits = await this.#ofWindows(texts, 'logits', parameters, signal);
     const logits = texts.map((text, place) =>
-      plusWords(
-        poolWindows(expectDefined(windowLogits[place], 'logits'), classes).logits,
-        words,
-        text.source ?? text.bags,
-      ),
+      plusWords(poolWindows(expectDefined(windowLogits[place], 'logits'), classes).logits, words, wordSourcesOf(text)),
     );
     return {
       logits: joined(logits.map((row) => Float32Array.from(row))),

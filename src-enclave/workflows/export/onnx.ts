@@ -183,12 +183,13 @@ export function encoderOnnx({ trained }: ExportJob): Exported {
   const { config, head } = definition;
   if (!isEncoder(config)) throw cannotHold('onnx', 'a decoder', head.kind === 'languageModel' ? 'gguf' : 'safetensors');
   const { model, data } = network(trained);
+  const scripts = ['classify.py', ...(trained.sidecar?.statements ? ['note_statements.py'] : [])];
   return {
     files: [
       data,
       fileOf('model.onnx', writeOnnxModel(withProbabilities(model, trained))),
       fileOf('tokenizer.json', JSON.stringify(tokenizerJson(checkpoint))),
-      fileOf('classify.py', readFileSync(assetPath('export', 'classify.py'))),
+      ...scripts.map((name) => fileOf(name, readFileSync(assetPath('export', name)))),
       ...classifierFiles(trained),
       ...wordFiles(trained),
       ...licenceFiles(checkpoint),

@@ -114,7 +114,7 @@ it('names minilm-clinical as the base model of DoRA', async () => {
   await expect(opened(folder, 'minilm-med')).rejects.toMatchObject({ code: 'adapter-mismatch' });
 });
 
-it('reads schema 2 and asks for a newer Cloister for schema 3', async () => {
+it('reads schema 2 and asks for a newer Cloister for schema 4', async () => {
   const { folder } = await saved();
   changeSidecar(folder, { schema: 2 });
   expect(readSidecar(folder)?.schema).toBe(2);

@@ -233,6 +233,11 @@ for case in given:
   it.each<[string, Training, string[][]]>([
     ['letters in windows', { base: builtIn, sidecar: inWindows }, [['No fever.'], [one]]],
     [
+      'statements',
+      { base: builtIn, sidecar: { ...inWindows, statements: 1 } },
+      [['--'], [one], [`Fall [ ] Yes [x] No\nRisks:\n- ${'pain, '.repeat(90)}`]],
+    ],
+    [
       'pairs in windows',
       { base: builtIn, sidecar: { ...inWindows, task: 'pair' } },
       [

@@ -3,6 +3,8 @@
 // (Harkema et al. 2009): a cue governs the neighbouring words of its clause. It knows English cues and the commonest German and Spanish
 // ones. These patterns are part of the adapter format, and docs/reference/adapter-format.md has them in Python.
 
+import { statementsOf, withHeading } from '../../../common/notes/statements.ts';
+
 /** Chinese has no spaces, so each character counts as a word. */
 const wordPattern = /[\u3400-\u9FFF]|(?:(?![\u3400-\u9FFF])[\p{L}\p{N}])+/gu;
 
@@ -40,13 +42,33 @@ export function wordsByScope(text: string): readonly (readonly string[])[] {
 /** The words of a text without their order: for each list of `wordsByScope`, its words sorted and joined by spaces. */
 export type WordBag = readonly string[];
 
-/** What the word models read. A text and its bag of words have the same terms. */
-export type WordSource = string | WordBag;
+/** What the word models read: a text, a note that is read as statements, or a bag. A text and its bag of words have the same terms. */
+export type WordSource = string | { readonly note: string } | WordBag;
 
-export const wordBagOf = (text: string): WordBag => wordsByScope(text).map((words) => words.toSorted().join(' '));
+export const isWordBag = (source: WordSource): source is WordBag => Array.isArray(source);
 
-/** Returns the words of a text or a bag: one list for each scope, or a single list. */
+/** Writes each statement as one sentence after its heading. The answer "no" moves to the front, where it governs the words of its item. */
+function asSentences(note: string): string {
+  return statementsOf(note)
+    .map(({ heading, text }) =>
+      withHeading({ heading, text: text.endsWith(': no') ? `no ${text.slice(0, -4)}` : text }),
+    )
+    .map((sentence) => sentence.replaceAll('.', ' '))
+    .join('. ');
+}
+
+/** Returns the words of a source: one list for each scope, or a single list. */
 export function wordLists(source: WordSource, isScoped: boolean): readonly (readonly string[])[] {
-  if (typeof source === 'string') return isScoped ? wordsByScope(source) : [splitWords(source)];
-  return isScoped ? source.map(splitWords) : [source.flatMap(splitWords)];
+  if (isWordBag(source)) return isScoped ? source.map(splitWords) : [source.flatMap(splitWords)];
+  const text = typeof source === 'string' ? source : asSentences(source.note);
+  return isScoped ? wordsByScope(text) : [splitWords(text)];
+}
+
+export const wordBagOf = (source: WordSource): WordBag =>
+  wordLists(source, true).map((words) => words.toSorted().join(' '));
+
+/** Identifiers are removed from the text as it was written, whose layout helps to find them. A bag was redacted by its hospital. */
+export function redactedSource(source: WordSource, redact: (text: string) => string): WordSource {
+  if (isWordBag(source)) return source;
+  return typeof source === 'string' ? redact(source) : { note: redact(source.note) };
 }

@@ -7,11 +7,11 @@ import type { Executor } from '../../engine/executor.ts';
 import type { CutText, SplitQuestion } from '../../../common/wire/split-messages.ts';
 import { labelledCount } from '../batching/collate.ts';
 import { withoutWords, type CutOptions, type PartAbout } from './cut-parts.ts';
-import type { EncodedText } from '../batching/encode.ts';
+import { wordSourcesOf, type EncodedText } from '../batching/encode.ts';
 import { TextGenerator, type ChooseNext } from '../generation/generation.ts';
 import type { AnsweringModel, ModelSession } from '../model-session.ts';
 import { joined } from '../batching/window-steps.ts';
-import { wordBagOf } from '../../model/heads/word-scopes.ts';
+import { redactedSource, wordBagOf } from '../../model/heads/word-scopes.ts';
 import { foldOf } from '../linear/site.ts';
 import { named, type SplitAnswer } from './split-answers.ts';
 import { addNoise, encodeStates } from './state-bytes.ts';
@@ -25,7 +25,9 @@ async function textDescriber(sendsWords: boolean): Promise<(text: EncodedText) =
   const { withoutIdentifiers } = await import('../../../data/identifiers/default-redaction.ts');
   return (text) => ({
     ...withoutWords(text),
-    words: expectDefined(text.source, 'source text').map((one) => wordBagOf(withoutIdentifiers(one))),
+    words: expectDefined(wordSourcesOf(text), 'source text').map((one) =>
+      wordBagOf(redactedSource(one, withoutIdentifiers)),
+    ),
   });
 }
 

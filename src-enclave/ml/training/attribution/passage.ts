@@ -28,10 +28,10 @@ export function decidingPassage(
 ): DecidingPassage {
   const { windows } = cutIntoWindows(texts, tokenizer, config, reading);
   const classes = windowLogits.length / windows.length;
-  const leads = windows.map(({ source }, place) => {
+  const leads = windows.map(({ source, wording }, place) => {
     // A passage's own TF-IDF vector has norm 1, but its part of the whole text's vector has a norm of about 1 / √windows. Its word-count
     // logits are scaled down by that factor.
-    const ofWords = words && wordLogits(words, [source]);
+    const ofWords = words && wordLogits(words, [wording === undefined ? source : { note: wording }]);
     const logits = Array.from(
       windowLogits.subarray(place * classes, (place + 1) * classes),
       (logit, own) => logit + (ofWords?.[own] ?? 0) / Math.sqrt(windows.length),

@@ -1,5 +1,5 @@
-// Splits a text for classification into windows, each with the model's special tokens. A text that fits stays one sequence. For a pair,
-// each window holds the shorter text together with one passage of the longer one.
+// Splits a text for classification into windows, each with the model's special tokens. A text that fits stays one sequence, unless it is
+// read as statements. For a pair, each window holds the shorter text together with one passage of the longer one.
 
 import { sumOf } from '../../../common/base/sums.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
@@ -9,24 +9,36 @@ import type { EncodedPair, TextTokenizer } from '../../model/tokenizer/text-toke
 import { specOf, type Task } from '../../../common/schemas/tasks/index.ts';
 import type { Reading } from '../../../common/options/reading.ts';
 import { passagesOf, type Passage } from './passages.ts';
+import { statementPassages } from './statement-passages.ts';
 
 type Texts = Pick<Example, 'first' | 'second'>;
 
-/** `source` is the part of the original text that the window covers. For a pair, it comes from the text that is split into passages. */
-export type Window = Pick<EncodedPair, 'ids' | 'typeIds'> & { readonly source: string };
+export type Window = Pick<EncodedPair, 'ids' | 'typeIds'> & {
+  /** The part of the original text that the window covers. For a pair, it comes from the text that is split into passages. */
+  readonly source: string;
+  /** What the model reads, if the window is a statement. */
+  readonly wording?: string;
+};
 
 /** Returns the windows of an example in order, and the number of tokens that `maxTokens` cuts off. */
 export function cutIntoWindows(
   texts: Texts,
   tokenizer: TextTokenizer,
   config: ModelConfig,
-  { task, maxTokens, window = maxTokens, whole }: Reading & { readonly task: Task },
+  { task, maxTokens, window = maxTokens, whole, statements }: Reading & { readonly task: Task },
 ): { readonly windows: readonly Window[]; readonly unread: number } {
   const isJoined = texts.second !== null && !isEncoder(config);
   const { first, second } = isJoined ? { first: `${texts.first}\n${texts.second}`, second: null } : texts;
   const tokenize = (text: string): readonly number[] => tokenizer.encode(text, { addSpecialTokens: false }).ids;
   const cut = specOf(task).input === 'context' ? 'second-only' : 'longest-first';
   const specials = tokenizer.join([], second === null ? null : [], { maxTokens, cut }).ids.length;
+  if (statements && second === null) {
+    const windows = statementPassages(first, tokenize, window - specials).map(({ start, end, wording, ...own }) => {
+      const { ids, typeIds } = tokenizer.join(own.ids, null, { maxTokens: window, cut });
+      return { ids, typeIds, wording, source: first.slice(start, end) };
+    });
+    return upTo(maxTokens, windows, specials);
+  }
   const [firstIds, secondIds] = [tokenize(first), second === null ? null : tokenize(second)];
   const length = specials + firstIds.length + (secondIds?.length ?? 0);
   if (length <= window || (window >= maxTokens && whole === undefined)) {

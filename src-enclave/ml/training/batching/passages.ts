@@ -4,7 +4,7 @@
 /** `start` and `end` are offsets into the text in UTF-16 code units. */
 export type Passage = { readonly start: number; readonly end: number; readonly ids: readonly number[] };
 
-type Tokenize = (text: string) => readonly number[];
+export type Tokenize = (text: string) => readonly number[];
 
 /**
  * The boundaries, in order of preference. Each lies before any following space, because byte-level tokenizers attach that to the next word.

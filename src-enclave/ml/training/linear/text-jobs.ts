@@ -1,7 +1,7 @@
 // The jobs of the linear stage that read texts or letters. A server never has any, so these are kept apart from site-jobs.ts.
 
 import type { Job } from '../../../common/base/parallel/job.ts';
-import type { WordSource } from '../../model/heads/word-scopes.ts';
+import { redactedSource, type WordSource } from '../../model/heads/word-scopes.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import type { FilledForm } from '../batching/encode.ts';
 import { featuresIn, trainingFields } from '../fields/field-sums.ts';
@@ -13,9 +13,7 @@ export const termsJob: TermsJob = {
     const { keepsIdentifiers, form, countsProfile } = counted;
     // The redaction module is slow to load, so it is imported only when it is needed.
     const redaction = keepsIdentifiers ? null : await import('../../../data/identifiers/default-redaction.ts');
-    // A bag of words was redacted by the hospital that sent it.
-    const redacted = (text: WordSource) =>
-      redaction && typeof text === 'string' ? redaction.withoutIdentifiers(text) : text;
+    const redacted = (text: WordSource) => (redaction ? redactedSource(text, redaction.withoutIdentifiers) : text);
     return {
       each: (own) => {
         if (form !== undefined) {

@@ -10,6 +10,7 @@ import { predictTexts, type Prediction } from '../../../workflows/runs/predict/p
 import { expectTexts, type Predictor } from '../../../workflows/runs/predict/predictor.ts';
 import { contrastOf, tokenAttributions } from '../../../ml/training/attribution/attribution.ts';
 import { wordsIn } from '../../../ml/training/attribution/text-words.ts';
+import { cutIntoWindows } from '../../../ml/training/batching/cut-windows.ts';
 import { windowsOf } from '../../../ml/training/batching/windows.ts';
 import type { Case } from '../../../ml/tasks/task-kind.ts';
 import { thresholdOf } from '../../../ml/tasks/multi-label/decision.ts';
@@ -85,7 +86,15 @@ export async function wordsOfCase(model: OpenedModel, given: Case): Promise<Deci
   const contrast = contrastOf(Float32Array.from(probabilities, (share, index) => (index === label ? 2 : share)));
   const shares = await tokenAttributions(session, tokenizer, window, contrast, parameters);
   if (shares === null) return null;
-  const found = wordsIn(textsOfPassage(prediction), Array.from(window.ids), tokenizer);
+  const { wording } =
+    cutIntoWindows({ first: read.text, second: read.pair }, tokenizer, checkpoint.config, model).windows[
+      passage.window
+    ] ?? {};
+  const found = wordsIn(
+    wording === undefined ? textsOfPassage(prediction) : [wording],
+    Array.from(window.ids),
+    tokenizer,
+  );
   const head = session.definition.words;
   /** Returns the word head's margin for the passage with one word left out (none if null), weighted as in `decidingPassage`. */
   const countedLead = (without: object | null): number => {

@@ -5,6 +5,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { throwIfCancelled } from '../../../common/base/failure.ts';
 import { dot, sumBy } from '../../../common/base/sums.ts';
+import { statementsOf } from '../../../common/notes/statements.ts';
 import type { Highlight } from '../../../common/schemas/datasets/labelling.ts';
 import type { ReadText } from './text-reader.ts';
 
@@ -23,8 +24,15 @@ const textsBetweenPauses = 256;
 const letter = String.raw`[\p{L}\p{N}]`;
 /** Words are compared by their first six letters, so that "effusions" matches "effusion". */
 const stemLength = 6;
-/** A sentence or line, or the next 300 characters of a longer one. */
-const sentencePattern = /\S.{0,300}?(?:[.!?。](?=\s)|$)|\S.{0,300}(?=\s)|\S.{0,300}/gmu;
+/** A statement of more than 300 characters is highlighted in parts. */
+const partPattern = /\S.{0,300}(?<=\S)(?!\S)|\S{1,300}/gsu;
+
+function* sentencesIn(text: string): Generator<{ readonly sentence: string; readonly start: number }> {
+  // The items of a check list on one line have the same range.
+  for (const [start, end] of new Map(statementsOf(text).map((one) => [one.start, one.end])))
+    for (const { 0: sentence, index } of text.slice(start, end).matchAll(partPattern))
+      yield { sentence, start: start + index };
+}
 
 /** Weights the description's words by their inverse document frequency in `sources`. @throws Failure cancelled. */
 export async function weighKeywords(
@@ -71,7 +79,7 @@ export class Description {
     const [cosines, offsets] = [this.#cosines(text), text.spans?.offsets ?? []];
     let best: { readonly highlight: Highlight; readonly score: number } | null = null;
     for (const [index, whole] of text.source.entries())
-      for (const { 0: sentence, index: start } of whole.matchAll(sentencePattern)) {
+      for (const { sentence, start } of sentencesIn(whole)) {
         const end = start + sentence.length;
         const inside = cosines.filter((_, span) => (offsets[span] ?? -1) >= start && (offsets[span] ?? -1) < end);
         const share = this.keywordShare([sentence]);
