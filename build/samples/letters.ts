@@ -2,7 +2,6 @@
 // diagnosed in this stay. The label decides one sentence of a letter, which either affirms a clot or mentions one without affirming it.
 // Everything else must be drawn without regard to the label, so that a model finds no shortcut.
 
-import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import type { Random } from '../../src-enclave/common/base/random.ts';
 import { Draft, oneOf, readPhrases, type Phrases } from './phrases.ts';
 import type { Part, Row } from './rows.ts';
@@ -32,41 +31,40 @@ function phrasesOf(hospital: string, index: number): Phrases {
 
 const withoutArticle = (finding: string): string => finding.replace(/^an? /, '');
 
+/** Sets the fields that a sentence frame needs to mention a finding. */
+export function setFinding(draft: Draft, it: string): Draft {
+  const verbs = /\b(emboli|clots)\b/.test(it) ? { was: 'were', is: 'are' } : { was: 'was', is: 'is' };
+  const remedy = draft.draw(
+    /thrombo(sis|emb)|thrombus|embol|clot|DVT|PE|VTE/.test(it) ? 'clot_remedy' : 'other_remedy',
+  );
+  return draft.take('kin').set({ remedy, it, bare: withoutArticle(it), ...verbs });
+}
+
 function letter(phrases: Phrases, isPositive: boolean, random: Random): string {
   const draft = new Draft(phrases, random).take(oneOf(['woman', 'man'], random));
   draft.take('admission').take('illness').take('anticoagulation');
   const chance = (probability: number): boolean => random.uniform() < probability;
 
-  // A letter repeats no entry of a list until it has used them all, so it never affirms and denies the same other finding.
-  const unused = new Map<string, string[]>();
-  const draw = (name: string): string => {
-    if (!unused.get(name)?.length)
-      unused.set(name, random.shuffle([...expectDefined(phrases.get(name), name).entries]));
-    return draft.write(expectDefined(unused.get(name)?.pop(), name));
-  };
   const sentences: { readonly kind: Kind; readonly text: string }[] = [];
   const mention = (kind: Kind, it: string): void => {
-    const verbs = /\b(emboli|clots)\b/.test(it) ? { was: 'were', is: 'are' } : { was: 'was', is: 'is' };
-    const remedy = draw(/thrombo(sis|emb)|thrombus|embol|clot|DVT|PE|VTE/.test(it) ? 'clot_remedy' : 'other_remedy');
-    draft.take('kin').set({ remedy, it, bare: withoutArticle(it), ...verbs });
-    sentences.push({ kind, text: draw(kind) });
+    sentences.push({ kind, text: setFinding(draft, it).draw(kind) });
   };
   const clot = (kind: Kind, place: string): string =>
-    draw(['affirmed', 'denied'].includes(kind) && chance(0.3) ? `${place}_detail` : `${place}_clot`);
+    draft.draw(['affirmed', 'denied'].includes(kind) && chance(0.3) ? `${place}_detail` : `${place}_clot`);
 
   const [site, otherSite] = chance(0.5) ? ['leg', 'lung'] : ['lung', 'leg'];
   draft.set({ test: `<${site}_test>` });
   if (chance(0.2)) {
-    const [thrombosis, other] = [clot('affirmed', site), draw(`${site}_other`)];
+    const [thrombosis, other] = [clot('affirmed', site), draft.draw(`${site}_other`)];
     draft.set({ absent: withoutArticle(isPositive ? other : thrombosis) });
     mention('contrast', isPositive ? thrombosis : other);
   } else {
     const unaffirmed = chance(0.65) ? 'denied' : oneOf(['family', 'prevented', 'hypothetical'] as const, random);
     const kind = isPositive ? 'affirmed' : unaffirmed;
-    mention(kind, chance(0.12) ? draw('any_clot') : clot(kind, site));
-    mention(chance(0.65) ? 'affirmed' : 'denied', draw(`${site}_other`));
+    mention(kind, chance(0.12) ? draft.draw('any_clot') : clot(kind, site));
+    mention(chance(0.65) ? 'affirmed' : 'denied', draft.draw(`${site}_other`));
   }
-  if (chance(0.3)) mention('denied', draw(`${site}_other`));
+  if (chance(0.3)) mention('denied', draft.draw(`${site}_other`));
 
   // Further denials and warnings concern the other site, so that they cannot contradict an affirmed clot.
   draft.set({ test: `<${otherSite}_test>` });
@@ -76,30 +74,41 @@ function letter(phrases: Phrases, isPositive: boolean, random: Random): string {
     mention(kind, clot(kind, isAnywhere ? oneOf(['leg', 'leg', 'lung', 'any'], random) : otherSite));
   }
   if (chance(0.08)) mention('earlier', clot('earlier', oneOf([site, otherSite], random)));
-  if (chance(0.15)) mention('family', draw('inherited'));
+  if (chance(0.15)) mention('family', draft.draw('inherited'));
   if (chance(0.7)) mention(chance(0.6) ? 'affirmed' : 'denied', draft.take('ward_other').write('<other>'));
 
   const textsOf = (...wanted: readonly Kind[]): string[] =>
     random.shuffle(sentences.filter(({ kind }) => wanted.includes(kind)).map(({ text }) => text));
   const sections = {
     background: textsOf('family', 'earlier'),
-    course: [...textsOf('prevented'), draw(`${site}_symptom`), ...textsOf('affirmed', 'denied', 'contrast')],
+    course: [...textsOf('prevented'), draft.draw(`${site}_symptom`), ...textsOf('affirmed', 'denied', 'contrast')],
     caution: textsOf('hypothetical'),
   };
   for (const [name, texts] of Object.entries(sections)) if (texts.length > 0) draft.set({ [name]: texts.join(' ') });
   return draft.write('<letter>');
 }
 
-export function letters(random: Random): Row[] {
+/** Returns the shuffled rows of all hospitals. `writerOf` returns the function that writes one hospital's texts. */
+export function hospitalRows(
+  idPrefix: string,
+  random: Random,
+  writerOf: (phrases: Phrases, hospital: string) => (isPositive: boolean) => string,
+): Row[] {
   const rows = Object.entries(hospitals).flatMap(([hospital, parts], index) => {
-    const phrases = phrasesOf(hospital, index);
+    const write = writerOf(phrasesOf(hospital, index), hospital);
     return (['train', 'val', 'test'] as const).flatMap((part) => {
       const [length, cases] = parts[part];
       return Array.from({ length }, (_, at) => ({
         part,
-        cells: { hospital, letter: letter(phrases, at < cases, random), thrombosis: at < cases ? 'yes' : 'no' },
+        cells: { hospital, letter: write(at < cases), thrombosis: at < cases ? 'yes' : 'no' },
       }));
     });
   });
-  return random.shuffle(rows).map(({ part, cells }, at) => ({ part, cells: { id: `L${1001 + at}`, ...cells } }));
+  return random
+    .shuffle(rows)
+    .map(({ part, cells }, at) => ({ part, cells: { id: `${idPrefix}${1001 + at}`, ...cells } }));
+}
+
+export function letters(random: Random): Row[] {
+  return hospitalRows('L', random, (phrases) => (isPositive) => letter(phrases, isPositive, random));
 }

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { heartLetters } from './heart-letters.ts';
 import { letters } from './letters.ts';
+import { notes } from './notes.ts';
 import { answers, pairs } from './questions.ts';
 import { asCsv, asJsonLines, asSplit } from './rows.ts';
 
@@ -15,6 +16,7 @@ const folder = process.argv[2] ?? join(import.meta.dirname, '../../assets/sample
 
 for (const [name, compose, ending] of [
   ['discharge-letters', letters, 'csv'],
+  ['notes', notes, 'csv'],
   ['pairs', pairs, 'csv'],
   ['answers', answers, 'jsonl'],
 ] as const) {

@@ -32,6 +32,7 @@ export class Draft {
   readonly #phrases: Phrases;
   readonly #random: Random;
   readonly #fields = new Map<string, string>();
+  readonly #unused = new Map<string, string[]>();
 
   constructor(phrases: Phrases, random: Random) {
     this.#phrases = phrases;
@@ -45,6 +46,18 @@ export class Draft {
     for (const [at, value] of entry.split(';;').entries())
       if (value.trim() !== '') this.#fields.set(fields[at] ?? name, value.trim());
     return this;
+  }
+
+  /** Returns the number of entries in a list. */
+  count(name: string): number {
+    return expectDefined(this.#phrases.get(name), name).entries.length;
+  }
+
+  /** Writes an entry of a list. No entry is repeated until all are used, so a text never affirms and denies the same other finding. */
+  draw(name: string): string {
+    if (!this.#unused.get(name)?.length)
+      this.#unused.set(name, this.#random.shuffle([...expectDefined(this.#phrases.get(name), name).entries]));
+    return this.write(expectDefined(this.#unused.get(name)?.pop(), name));
   }
 
   set(fields: Readonly<Record<string, string>>): this {

@@ -73,13 +73,18 @@ describe('the samples', () => {
   it('have no word or pair of words that predicts the label outside the sentences about clots', () => {
     // Among thousands of terms in 640 letters, chance alone gives a correlation of about 0.15.
     expect(strongestShortcut(samples.letters.file)).toBeLessThan(0.18);
+    expect(strongestShortcut('sample-notes.csv')).toBeLessThan(0.18);
     expect(strongestShortcut(formerLettersFile)).toBeGreaterThan(0.3);
+  });
+
+  it('leave the findings of the held-out notes out of the sample notes', () => {
+    expect(readFileSync(assetPath('samples', 'sample-notes.csv'), 'utf8')).not.toMatch(/pneumothora|pancreatitis/i);
   });
 
   it('are what their script composes', () => {
     const folder = temporaryFolder();
     execFileSync(process.execPath, [join(import.meta.dirname, '../../build/samples/make-samples.ts'), folder]);
-    expect(readdirSync(folder)).toHaveLength(7);
+    expect(readdirSync(folder)).toHaveLength(9);
     for (const file of readdirSync(folder))
       expect(readFileSync(join(folder, file)).equals(readFileSync(assetPath('samples', file))), file).toBe(true);
   });
