@@ -47,6 +47,7 @@ export * from '../../src-enclave/common/schemas/results/test-run.ts';
 export * from '../../src-enclave/common/ipc/generation-calls.ts';
 export * from '../../src-enclave/common/schemas/results/unfit-model.ts';
 export {
+  classifiesOneText,
   hasFields,
   hasLabelSets,
   hasOffsets,

@@ -158,6 +158,13 @@ describe('the report of a run or a hospital', () => {
     expect(counts).toEqual([used + 60, 18, used + 42, 40, used + 2, 2, train, validation, test]);
   });
 
+  it('does not report the joined notes of a patient as withdrawn', () => {
+    const facts = factsOfRun(run, dataset);
+    const page = pageOf({ ...facts, reading: { ...facts.reading, patientLevel: true } });
+    expect(page).toContain('all measures refer to patients');
+    expect(page.replaceAll(/(?:<[^>]*>|\s)+/g, ' ')).toContain('or joined by patient: 2');
+  });
+
   it('says if the threshold was moved after training', () => {
     const facts = factsOfRun(run, dataset);
     const moved = facts.evaluations.map(({ model, ...rest }) => ({

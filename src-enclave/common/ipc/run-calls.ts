@@ -67,6 +67,8 @@ export const simulationChoiceSchema = z.strictObject({
   sample: z.enum(sampleNames).optional(),
   /** With `epsilon`: the descriptions of the labels, written as for `--meanings`. */
   meanings: z.string().min(1).optional(),
+  /** True to join the notes of each patient into one example. */
+  patientLevel: z.boolean().optional(),
   maxTokens: lengthLimitSchema,
   budgetSeconds: z.number().positive().nullable().default(null),
   /** The ε for differential privacy, or null to train without it. */

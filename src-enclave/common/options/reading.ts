@@ -20,6 +20,8 @@ export const readingFields = {
   window: z.int().min(8).max(8192).optional(),
   /** The version of the rules by which a text is read as statements (../notes), each in a window of its own. */
   statements: z.literal(1).optional(),
+  /** True if all notes of a patient are joined into one text, which has one label. */
+  patientLevel: z.boolean().optional(),
   /** The system prompt for questions, and for conversations that have none of their own. */
   system: z.string().min(1).max(20_000).optional(),
   /** True if the model writes a reasoning block before each response. Otherwise, a template's empty block is part of the prompt. */
@@ -41,6 +43,7 @@ export function readingOf({
   whole,
   window,
   statements,
+  patientLevel,
   system,
   thinking,
   form,
@@ -55,6 +58,7 @@ export function readingOf({
     ...(whole && { whole }),
     ...(window === undefined ? {} : { window }),
     ...(statements && { statements }),
+    ...(patientLevel === true && { patientLevel }),
   };
 }
 

@@ -160,6 +160,10 @@ export const trainingOptions = {
   maxTokens: whole(8, 65_536, 'truncate texts to this many tokens; the result reports the truncation', {
     otherwise: 'no truncation',
   }),
+  patientLevel: toggle(
+    'join all notes of each patient (--person) into one example with one label (docs/guides/patient-labels.md)',
+    { recorded: 'if-chosen' },
+  ),
   system: text('<prompt>', 'system prompt for questions, and for conversations that do not have one', {
     recorded: 'apart',
   }),

@@ -34,6 +34,7 @@ import type { LabelValues } from '../../common/schemas/tasks/multi-label/label-v
 import { matchLabels } from './match-labels.ts';
 import { restrictToLabels, rareLabels, zerosNotes } from './label-counts.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
+import { joinPatientRows, readPatientRows } from './patient-rows.ts';
 
 export type Example = RowTarget & {
   /** The row's number in the file, counted from 0. */
@@ -59,6 +60,8 @@ export type DatasetOptions = RowOptions & {
   readonly answer?: string | undefined;
   /** The column that identifies each row's person. Absent if there is none. */
   readonly person?: string | undefined;
+  /** True to join all rows of a person into one example. */
+  readonly patientLevel?: boolean | undefined;
   /** Whether a split by ratio keeps all rows of a person in one set. Defaults to true. */
   readonly keepsPeople?: boolean;
   /** Whether to split by a hash of the person, as DP-SGD requires (see by-hash.ts). */
@@ -83,8 +86,14 @@ export type DatasetOptions = RowOptions & {
 
 export type { RowTexts } from './task-rows.ts';
 
-/** Takes a proposed split and returns the final assignment of rows to the training, validation and test sets. */
-export type RowDivider = <Row extends RowTexts>(drawn: Parts<readonly Row[]>) => Parts<readonly Row[]>;
+/**
+ * Takes a proposed split and returns the final assignment of rows to the training, validation and test sets.
+ * @param keyOf Identifies a row, if its texts do not.
+ */
+export type RowDivider = <Row extends RowTexts>(
+  drawn: Parts<readonly Row[]>,
+  keyOf?: (row: Row) => string | undefined,
+) => Parts<readonly Row[]>;
 
 /** The settings that apply in a study, where other hospitals hold the rest of the data. */
 type StudyRows = {
@@ -130,17 +139,24 @@ export type TaskDataset = {
 export async function loadDataset(options: DatasetOptions, controls: Watching = {}): Promise<TaskDataset> {
   const columns = chooseColumns(options);
   const split = await readSplit(options.split);
-  const { keepsPeople = true } = options;
+  const { keepsPeople = true, patientLevel = false } = options;
   const { target } = specOf(options.task);
   const given = isGenerative(options.task) ? [] : (options.labels ?? (split.kind === 'fixed' ? split.labels : null));
   const labelOf = options.isSimulated === true ? undefined : options.study?.labelOf;
   // The order of a study's labels says nothing about the positions in one hospital's vectors.
   const names = labelOf === undefined ? (given ?? undefined) : undefined;
   const labelHints = { values: options.labelValues, names, known: [...(given ?? []), ...(labelOf?.keys() ?? [])] };
-  const written = await readRows({ ...options, labelHints }, columns, split.kind === 'fixed' ? split : null, controls);
+  const fixed = split.kind === 'fixed' ? split : null;
+  const written = await (patientLevel ? readPatientRows : readRows)(
+    { ...options, labelHints },
+    columns,
+    fixed,
+    controls,
+  );
   const read = given === null ? written : withExpectedNames(written, options, given, labelOf);
   const spelt = unifyLabelSpelling(read, target, given, options.ignoresCase ?? false);
-  const { raws, notes } = hasLabelSets(options.task) && given !== null ? restrictToLabels(spelt, given) : spelt;
+  const named = hasLabelSets(options.task) && given !== null ? restrictToLabels(spelt, given) : spelt;
+  const { raws, notes } = patientLevel ? joinPatientRows(named, options, fixed) : named;
   const drawn =
     split.kind === 'fixed'
       ? partsByRow(raws, split)
@@ -159,7 +175,8 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
   const isMeasured = keepsPeople && split.kind === 'ratio' && split.train < 1;
   if (isOfOne && isMeasured && options.study === undefined && options.isForEvaluation !== true)
     throw failureFor('option-invalid', 'onePerson', { name: options.path });
-  const parts = options.study?.divide(drawn) ?? drawn;
+  // A patient must stay in the same set when a new note changes the joined text.
+  const parts = options.study?.divide(drawn, patientLevel ? ({ person }) => person : undefined) ?? drawn;
   if (parts.train.length === 0) throw failureFor('data-empty', 'noTrainingRows', { name: options.path });
   const labels =
     given ?? distinctLabels(options.splitsByHash === true || target.kind !== 'class' ? raws : parts.train, target);
@@ -300,6 +317,6 @@ function strataOf(raws: readonly Raw[], target: TargetSpec): (number | null)[] {
   return raws.map(({ outcome }) => target.numbered(outcome, (label) => numbers.get(label) ?? 0).label);
 }
 
-function mapParts<T, U>(parts: Parts<T>, change: (part: T) => U): Parts<U> {
+export function mapParts<T, U>(parts: Parts<T>, change: (part: T) => U): Parts<U> {
   return { train: change(parts.train), validation: change(parts.validation), test: change(parts.test) };
 }

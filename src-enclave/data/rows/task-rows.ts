@@ -62,6 +62,8 @@ export type RowOptions = {
    * default.
    */
   readonly maxCharacters?: number;
+  /** True to keep rows without a text or a label, which another row of the patient may supply. */
+  readonly keepsIncomplete?: boolean;
   /** If set, only this many rows are read from the start of the source. */
   readonly firstRows?: number;
   /** The labels that the user or a study named. */
@@ -126,6 +128,7 @@ export async function readRows(
     last = row;
     if (first.trim() !== '' && outcome.trim() !== '' && wanted?.has(row) !== false) check.add(raw);
     if (wanted !== null && !wanted.has(row)) dropped.outsideSplit++;
+    else if (options.keepsIncomplete) draw.add(store.keep(raw));
     else if (first.trim() === '' || (hasAnswers && outcome.trim() === '')) dropped.withoutText++;
     else if (outcome.trim() === '') dropped.withoutLabel++;
     else if (!isHeld) draw.add(bare(raw));

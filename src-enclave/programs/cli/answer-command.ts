@@ -13,22 +13,33 @@ import type { Case } from '../../ml/tasks/task-kind.ts';
 import type { Invocation } from './invocation.ts';
 import { parseOnMachine } from './parse-options.ts';
 import { filledValues } from '../../workflows/runs/fields/form-lines.ts';
+import {
+  joinNotes,
+  notesOfParts,
+  notesOfPassage,
+  withVisibleBoundaries,
+} from '../../common/schemas/datasets/patient-notes.ts';
 
 const casesSchema = z.array(
   z.union([
     z.string().transform((text) => ({ text, pair: null })),
     z.strictObject({ text: z.string(), pair: z.string().nullable().default(null) }),
+    z
+      .strictObject({ notes: z.array(z.string()) })
+      .transform(({ notes }) => ({ text: joinNotes(notes), pair: null, notes })),
   ]),
 );
 
-function casesIn(line: string): readonly Case[] {
+type GivenCase = Case & { readonly notes?: readonly string[] };
+
+function casesIn(line: string): readonly GivenCase[] {
   try {
     return casesSchema.parse(JSON.parse(line));
   } catch {
     // The parser's error is not attached as the cause, because its message quotes the input text.
     throw new Failure(
       'data-invalid',
-      'Each input line must be a JSON array of texts, such as ["Fever since Monday."], or of {"text", "pair"} objects.',
+      'Each input line must be a JSON array of texts, such as ["Fever since Monday."], or of {"text", "pair"} or {"notes"} objects.',
     );
   }
 }
@@ -70,11 +81,29 @@ export function plainPrediction(prediction: Prediction, labels: readonly string[
   }
 }
 
+/** Returns the passage of a patient's notes in printable form, with the indices of the notes that it comes from. */
+function evidenceIn(notes: GivenCase['notes'], prediction: Prediction): object {
+  if (notes === undefined || prediction.kind !== 'label') return {};
+  const { read, passage } = prediction;
+  return {
+    passage: withVisibleBoundaries(passage.text),
+    passageNotes: notesOfPassage(read.text, passage, notesOfParts(notes)),
+  };
+}
+
 async function replyTo(line: string, model: Predictor): Promise<object> {
   try {
     const cases = casesIn(line);
     for (const { pair } of cases) expectTexts(model, pair !== null, '"pair"');
-    const predictions = (await predictTexts(model, cases)).map((one) => plainPrediction(one, model.labels));
+    if (!model.patientLevel && cases.some(({ notes }) => notes !== undefined))
+      throw new Failure(
+        'option-invalid',
+        '"notes" needs an adapter that was trained with --patient-level. Pass single texts.',
+      );
+    const predictions = (await predictTexts(model, cases)).map((one, at) => ({
+      ...plainPrediction(one, model.labels),
+      ...evidenceIn(cases[at]?.notes, one),
+    }));
     return { kind: 'predictions', predictions };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;

@@ -41,6 +41,7 @@ import { inForm } from '../../data/forms/in-form.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { expectLabelMemory } from '../../workflows/runs/plan/label-memory.ts';
 import { leakageOf, noLeakedRows, type LeakedRows } from '../../data/rows/leakage/dataset-leakage.ts';
+import { joinPatientExamples } from '../../data/rows/patient-examples.ts';
 
 export type HospitalModel = {
   readonly definition: ModelDefinition;
@@ -76,12 +77,12 @@ export type HospitalModel = {
 async function rowsOf(
   { data: own }: HospitalJob,
   kept: KeptRows | null,
-  { task, labels, form }: StudyTerms['recipe'],
+  { task, labels, form, patientLevel }: StudyTerms['recipe'],
   { openData }: Pick<DataQuestions, 'openData'>,
 ): Promise<TaskDataset> {
   const labelOf = new Map(Object.entries(own.labelMap ?? {}));
   if (own.dataset === null) {
-    const choices = { ...own, task, form, labels: labels.length > 0 ? labels : null };
+    const choices = { ...own, task, form, patientLevel, labels: labels.length > 0 ? labels : null };
     const rows = await loadChosenData(choices, kept === null ? {} : { study: { labelOf, divide: kept.divide } });
     // A virtual hospital's rows have been checked by its simulation.
     expectPlausible(rows, own.confirmReading === true || own.rows !== null);
@@ -93,7 +94,8 @@ async function rowsOf(
       'option-invalid',
       `The dataset ${dataset.name} is for the task ${dataset.task}, but the study’s task is ${task}.`,
     );
-  return withLabels(inForm(dataset, form), labels.length > 0 ? labels : undefined, labelOf);
+  const labelled = withLabels(inForm(dataset, form), labels.length > 0 ? labels : undefined, labelOf);
+  return patientLevel ? joinPatientExamples(labelled) : labelled;
 }
 
 /** Where models are stored on this computer, and which engine runs them. */

@@ -1,5 +1,6 @@
 // Remembers for the whole study which rows of a hospital's file are in the training, validation and test sets. The file may change between
-// rounds, and a row that was trained on must never move to the test set. Rows are identified by a keyed hash of their text.
+// rounds, and a row that was trained on must never move to the test set. Rows are identified by a keyed hash of their text, or with
+// patient-level labels, of the patient's ID.
 
 import { createHmac, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -57,11 +58,14 @@ export class KeptRows {
     return this.#change;
   }
 
-  readonly divide: RowDivider = <Row extends RowTexts>(drawn: Parts<readonly Row[]>): Parts<readonly Row[]> => {
+  readonly divide: RowDivider = <Row extends RowTexts>(
+    drawn: Parts<readonly Row[]>,
+    keyOf?: (row: Row) => string | undefined,
+  ): Parts<readonly Row[]> => {
     const key = this.#kept?.key ?? randomBytes(32).toString('hex');
-    const nameOf = ({ first, second }: Row): string =>
+    const nameOf = (row: Row): string =>
       createHmac('sha256', key)
-        .update(`${first}\u0000${second ?? ''}`)
+        .update(keyOf?.(row) ?? `${row.first}\u0000${row.second ?? ''}`)
         .digest()
         .subarray(0, 16)
         .toString('base64url');

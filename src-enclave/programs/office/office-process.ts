@@ -64,7 +64,7 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
     return { problem: { field: 'server', code: 'portTaken', what: '' } };
   const labels = labelsOfForm(form);
   // A field that the form leaves empty must not be inherited from the simulation on which the study is based.
-  const shown = ['maxTokens', 'epsilon', 'secureAggregation', 'meanings', 'channel', 'cut', 'spf'];
+  const shown = ['maxTokens', 'patientLevel', 'epsilon', 'secureAggregation', 'meanings', 'channel', 'cut', 'spf'];
   const isSplit = form.method.kind === 'split';
   const cleared = Object.fromEntries(
     [...shown, ...(isSplit ? [] : ['states', 'noise'])].map((name) => [name, undefined]),

@@ -16,13 +16,22 @@ function positivesOf(evaluations: readonly Evaluation[], { say }: Wording): stri
   return [say.flow.positives({ label, count: cases })];
 }
 
-function stagesOf({ dataset, train, validation, test }: LocalRows, { say: { flow }, count }: Wording): Flow['stages'] {
+function stagesOf(
+  { dataset, train, validation, test }: LocalRows,
+  { reading }: PaperFacts,
+  { say: { flow }, count }: Wording,
+): Flow['stages'] {
   const documents = (rows: number): string => flow.documents({ count: rows });
   if (train === null) return [{ box: [flow.analysed, flow.documents({ count: flow.withheld })], excluded: null }];
   const used = train + (validation ?? 0) + test;
   const analysed = validation === null && train > 0 ? flow.withoutValidation : flow.analysed;
   if (dataset === null)
-    return [{ box: [analysed, documents(used), flow.patients({ count: flow.unknown })], excluded: null }];
+    return [
+      {
+        box: [analysed, documents(used), flow.patients({ count: reading.patientLevel ? used : flow.unknown })],
+        excluded: null,
+      },
+    ];
   const { card, imported } = dataset;
   const patients = ({ statistics, split }: DatasetCard): string =>
     flow.patients({ count: statistics.people ?? (hasPatientIds(split) ? flow.suppressed : flow.noPatientId) });
@@ -39,7 +48,10 @@ function stagesOf({ dataset, train, validation, test }: LocalRows, { say: { flow
   // A version with reviewed forms lacks only the rows of withdrawn people, so its flow is that of the imported version.
   const kept = card.reviewed === undefined ? card : imported;
   // A hospital's agreement records no validation set, so its rows cannot be told from those of people who withdrew.
-  const unused = removed([[validation === null ? flow.reasons.heldOut : flow.reasons.withdrawn, rowsOf(kept) - used]]);
+  const cause = validation === null ? flow.reasons.heldOut : flow.reasons.withdrawn;
+  const unused = removed([
+    [reading.patientLevel ? flow.reasons.joined({ reason: cause }) : cause, rowsOf(kept) - used],
+  ]);
   const last = (heading: string) => ({ box: [heading, documents(rowsOf(kept)), patients(kept)], excluded: unused });
   return [
     {
@@ -62,10 +74,10 @@ function stagesOf({ dataset, train, validation, test }: LocalRows, { say: { flow
 }
 
 /** Returns the flow of the documents on this computer. */
-export function localFlow(local: LocalRows, { evaluations }: PaperFacts, wording: Wording): Flow {
+export function localFlow(local: LocalRows, facts: PaperFacts, wording: Wording): Flow {
   const { flow } = wording.say;
   const { train, validation, test } = local;
-  const own = evaluations.filter(({ kind }) => kind === 'test' || kind === 'own');
+  const own = facts.evaluations.filter(({ kind }) => kind === 'test' || kind === 'own');
   const set = (heading: string, rows: number | null): string[] => [
     heading,
     flow.documents({ count: rows ?? flow.withheld }),
@@ -73,7 +85,7 @@ export function localFlow(local: LocalRows, { evaluations }: PaperFacts, wording
   const { folds, examples = test } = own[0]?.model ?? {};
   const positives = positivesOf(own, wording);
   return {
-    stages: stagesOf(local, wording),
+    stages: stagesOf(local, facts, wording),
     sets:
       folds === undefined
         ? [

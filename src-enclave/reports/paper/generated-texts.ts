@@ -148,6 +148,7 @@ function model(facts: PaperFacts, wording: Wording): string {
   const { folds, finding } = evaluations.at(-1)?.model ?? {};
   return paragraphOf(
     methods.baseModel({ name: baseModel.name, hash: baseModel.sha256.slice(0, 12) }),
+    reading.patientLevel && methods.patientLevel,
     reading.form
       ? `${words.generative({ fields: reading.form.fields.map(fieldSentence) })} ${words.tolerance}`
       : isReadWhole(reading)

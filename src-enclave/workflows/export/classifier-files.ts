@@ -3,6 +3,7 @@
 import { classesOf, isTokenHead } from '../../ml/model/model-definition.ts';
 import { readingForInference } from '../runs/plan/choose-reading.ts';
 import { jsonFile, type ExportFile, type Trained } from './export-parts.ts';
+import { noteSeparator } from '../../common/schemas/datasets/patient-notes.ts';
 
 /** Returns the label names. If there are none, they are named `LABEL_0`, `LABEL_1` and so on, as in transformers. */
 export function labelsOf({ sidecar, published, definition }: Trained): readonly string[] {
@@ -27,8 +28,11 @@ export function classifierFiles(trained: Trained): readonly ExportFile[] {
 
 export function stepsOutsideNetwork(trained: Trained): readonly string[] {
   const { definition, decision } = trained;
-  const { window, maxTokens } = readingForInference(trained);
+  const { window, maxTokens, patientLevel } = readingForInference(trained);
   return [
+    ...(patientLevel
+      ? [`the caller joins a patient’s notes into one text with \`${JSON.stringify(noteSeparator)}\``]
+      : []),
     window === undefined
       ? `texts are truncated to ${maxTokens} tokens`
       : `texts longer than ${window} tokens are split into windows`,

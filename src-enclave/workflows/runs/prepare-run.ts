@@ -58,6 +58,7 @@ import { formNotes } from './fields/form-notes.ts';
 import { expectLabelMemory } from './plan/label-memory.ts';
 import { DatasetLeakage } from '../../data/rows/leakage/dataset-leakage.ts';
 import { splitSha256 } from '../../data/rows/split.ts';
+import { patientLevelSuggestion } from '../../data/rows/patient-examples.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
@@ -384,6 +385,7 @@ async function prepareWith(
       note,
       poolingNote(checkpoint),
       ofLabels,
+      patientLevelSuggestion(dataset),
       ...space.notes,
       ...promptNotes(train.texts, reading),
       ...formNotes(train.texts, reading),

@@ -26,6 +26,7 @@ import { noteOf } from '../../common/i18n/note-messages.ts';
 import { loadForms } from '../../data/forms/load-forms.ts';
 import { inForm } from '../../data/forms/in-form.ts';
 import { expectFilesAllowed } from '../../data/registry/registration-rule.ts';
+import { joinPatientExamples } from '../../data/rows/patient-examples.ts';
 
 /** Returns the path of the split file that belongs to a sample file. */
 export function splitBeside(path: string): string {
@@ -74,6 +75,7 @@ type FileChoices = Pick<
       | 'maskIdentifiers'
       | 'mostRows'
       | 'person'
+      | 'patientLevel'
       | 'keepsPeople'
       | 'splitsByHash'
       | 'isOfFormerLetters'
@@ -128,7 +130,8 @@ export async function openChosenData(
   const stored = await registered.read();
   // Differential privacy does not cover a form, so its decimal places must not come from the rows.
   const form = choices.form ?? (choices.splitsByHash && stored.declaredForm);
-  return { dataset: withLabels(inForm(stored, form), labels, reading.study?.labelOf), registered };
+  const dataset = withLabels(inForm(stored, form), labels, reading.study?.labelOf);
+  return { dataset: choices.patientLevel ? joinPatientExamples(dataset) : dataset, registered };
 }
 
 /**
@@ -197,6 +200,7 @@ export async function loadChosenData(
 ): Promise<TaskDataset> {
   const { data, seed } = choices;
   if (data === null) {
+    if (choices.patientLevel) throw failureFor('option-invalid', 'patientIdsNeeded');
     if (choices.isOfFormerSample === true)
       throw new Failure(
         'sample-gone',
@@ -228,6 +232,7 @@ export async function loadChosenData(
     label: choices.label ?? undefined,
     answer: choices.answer ?? undefined,
     person: choices.person ?? undefined,
+    patientLevel: choices.patientLevel,
     keepsPeople: choices.keepsPeople ?? true,
     splitsByHash: choices.splitsByHash,
     split: splitText(choices.split),

@@ -68,6 +68,7 @@ function modelFlags({ plan, options }: EarlierRun): Flags {
     maxTokens: maxTokens ?? (plan.data.whole ? null : plan.data.maxTokens),
     system,
     thinking: plan.data.thinking,
+    patientLevel: plan.data.patientLevel,
     seed,
     warmup,
     weightDecay,

@@ -6,6 +6,7 @@ import { zodResolver } from '@hookform/resolvers/zod';
 import { useForm } from 'react-hook-form';
 import {
   choicesOfRun,
+  classifiesOneText,
   isActivelySampled,
   isLinearExtractor,
   reasonText,
@@ -49,6 +50,7 @@ import { DifferentialPrivacyCard } from './people-card.tsx';
 import { TimeAhead } from './duration-estimate.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
 import { useLabelDescriptions } from '../privacy/label-descriptions.tsx';
+import { PatientLevelChoice } from './patient-level-choice.tsx';
 import './new-simulation.css';
 
 /** The settings that are hidden for structured extraction. */
@@ -75,6 +77,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     method = initial.method,
     model = initial.model,
   } = fields;
+  const [patientLevel, setPatientLevel] = useState(false);
   const [ownKind, setOwnKind] = useState<RunKind>('train');
   // The sample dataset is always used for a simulation, because its purpose is to demonstrate training across hospitals.
   const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
@@ -82,7 +85,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const runOf = (typed: SimulationChoice): ChosenRun => {
     const asked = isForm
       ? { ...typed, ...ofForms, ...(isLinear && withoutTuning) }
-      : { ...typed, ...descriptions.choice };
+      : { ...typed, ...descriptions.choice, ...(canJoinNotes && patientLevel && { patientLevel }) };
     return isSimulation
       ? { ...asked, usesProtocol: usesProtocol && !isForm }
       : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train', crossValidates: folds.crossValidates });
@@ -117,6 +120,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     epsilon: fields.epsilon ?? null,
   });
   const isForm = own?.form !== undefined;
+  const canJoinNotes = own?.split.isByPerson === true && classifiesOneText(task);
   const isLinear = isLinearExtractor({ task, model });
   const needsSchema = isForm && !isLinear && (fields.epsilon ?? null) !== null && own.declaredForm === undefined;
   const testRows = own?.rows.test ?? 0;
@@ -193,6 +197,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
         }}
       />
       {data.dataset === null ? null : <KindChoice value={ownKind} onChange={setOwnKind} />}
+      {canJoinNotes && <PatientLevelChoice value={patientLevel} onChange={setPatientLevel} />}
       <FoldsChoice {...folds} />
       {data.dataset !== null && basics}
       {isLinear ? (

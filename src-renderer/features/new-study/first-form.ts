@@ -64,6 +64,7 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
     office: study?.sponsor ?? offices.at(-1)?.study?.office ?? hospital ?? '',
     purpose: study?.purpose ?? finding?.purpose ?? '',
     task,
+    ...(plan?.data.patientLevel && { patientLevel: true }),
     labels: (labels.length === 0 ? ['', ''] : labels).map((name) => ({
       name,
       meaning: described.get(name) ?? (/^(?:yes|ja)$/i.test(name) ? sought : ''),

@@ -6,6 +6,7 @@ import {
   choicesOfForm,
   chooseEpsilon,
   chooseServing,
+  classifiesOneText,
   hasFields,
   isLinearExtractor,
   labelsOfForm,
@@ -39,6 +40,7 @@ import { fittingModel } from '../new-simulation/model-fit.ts';
 import { ModelSelect } from '../new-simulation/model-select.tsx';
 import { addressHere, licenceOf } from './first-form.ts';
 import { Labels } from './label-list.tsx';
+import { PatientLevelChoice } from '../new-simulation/patient-level-choice.tsx';
 
 type FieldsProps = {
   readonly form: StudyForm;
@@ -112,6 +114,9 @@ export function LearnedCard(props: FieldsProps): ReactElement {
           />
         ) : isGenerative(form.task) ? null : (
           <Labels labels={form.labels} error={props.errorOf('labels')} onChange={onChange} />
+        )}
+        {classifiesOneText(form.task) && (
+          <PatientLevelChoice value={form.patientLevel} onChange={(patientLevel) => onChange({ patientLevel })} />
         )}
         <div className="study-fields">
           <ModelSelect

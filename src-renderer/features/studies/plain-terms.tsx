@@ -74,6 +74,7 @@ export function PlainTerms({
     ...(parties.length > 0 ? [parties.join(' ')] : []),
     ...(study.validates ? [] : trained),
     ...(recipe.form?.fields.some(({ type }) => type === 'date') ? [t('forms.datesRead')] : []),
+    ...(recipe.patientLevel ? [t('studies.plain.patientLevel')] : []),
     ...counted,
     // A simulated study's banner and the note above these sentences already say that the server is not attested.
     ...(isSimulated || isUnattested(terms) ? [] : [t('studies.plain.proves')]),

@@ -238,6 +238,8 @@ export const runs: Texts<typeof english> = {
     about: 'Das Training dauert auf diesem Computer etwa {{time}}.',
     between: 'Das Training dauert hier etwa {{least}} bis {{most}}.',
   },
+  patientLevelHelp:
+    'Das Modell liest alle Texte eines Patienten gemeinsam, etwa für eine Registerdiagnose. Jeder Text braucht die Kennung und das Label des Patienten.',
   folds: {
     label: 'Mit allen Zeilen testen (Kreuzvalidierung)',
     help: 'Trainiert fünf weitere Modelle und testet jedes an einem anderen zurückgehaltenen Fünftel.',

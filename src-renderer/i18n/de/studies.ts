@@ -66,6 +66,8 @@ export const studies: Texts<typeof english> = {
     invitedAs: 'Diese Einladung gilt für {{hospital}}.',
     trainedAt: 'Das Modell wird hier trainiert: {{names}}.',
     asksValidator: '{{office}} bittet Sie, ein Modell zu testen',
+    patientLevel:
+      'Die Labels gelten für Patienten. Alle Texte eines Patienten werden gemeinsam gelesen, daher brauchen Sie einen Datensatz mit Patientenkennungen.',
     learnsSplit: 'Der Server trainiert das Modell mit den Daten, die jedes Krankenhaus sendet.',
     learns_one:
       'Das Modell lernt auf diesem Computer aus Ihren Zeilen, gemeinsam mit {{others}} weiteren Krankenhaus. Es werden keine Zeilen gesendet.',

@@ -238,6 +238,8 @@ export const runs = defineTexts({
     about: 'Training takes about {{time}} on this computer.',
     between: 'Training takes about {{least}} to {{most}} here.',
   },
+  patientLevelHelp:
+    'The model reads all notes of a patient together, as for a registry’s diagnosis. Every note needs the patient’s ID and label.',
   folds: {
     label: 'Test on all rows (cross-validation)',
     help: 'Trains five more models, each tested on a different held-out fifth.',

@@ -58,6 +58,8 @@ export const studies = defineTexts({
     invitedAs: 'This invitation is for {{hospital}}.',
     trainedAt: 'The model is trained at {{names}}.',
     asksValidator: '{{office}} asks you to test a model',
+    patientLevel:
+      'The labels apply to patients. All notes of a patient are read together, so you need a dataset with patient IDs.',
     learnsSplit: 'The server trains the model on the data that each hospital sends.',
     learns_one:
       'The model learns from your rows on this computer, together with {{others}} other hospital. No rows are sent.',

@@ -25,6 +25,7 @@ import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 const beside: Readonly<Record<string, GivenFlags>> = {
   virtualTokens: { adapter: 'prefix' },
   projection: { adapter: 'prefix' },
+  patientLevel: { task: 'classification', labels: '0,1' },
   spfRanking: { spf: '0.5' },
 };
 
@@ -43,7 +44,7 @@ beforeAll(async () => {
   root = mkdtempSync(join(tmpdir(), 'cloister-options-'));
   writeFileSync(
     join(root, 'rows.csv'),
-    ['text,label', ...Array.from({ length: 20 }, (_, row) => `case ${row},${row % 2}`)].join('\n'),
+    ['id,text,label', ...Array.from({ length: 20 }, (_, row) => `${row},case ${row},${row % 2}`)].join('\n'),
   );
   model = await writeTinyModel(join(root, 'tiny'));
 });
@@ -51,7 +52,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 
 async function recordsOf(flags: GivenFlags) {
   const context = { ...fakeContext(), storeRoot: root };
-  const rows = { data: join(root, 'rows.csv'), task: 'classification', text: 'text', label: 'label' };
+  const rows = { data: join(root, 'rows.csv'), task: 'classification', text: 'text', label: 'label', person: 'id' };
   const computed = { model, engine: 'onnx', arithmetic: 'float32' };
   const prepared = await prepareRun(parseTrainOptions({ ...rows, ...computed, ...flags }, context), null);
   await prepared.dispose();

@@ -43,6 +43,7 @@ describe('defaults', () => {
       system: null,
       warmup: null,
       weightDecay: 0,
+      patientLevel: false,
       method: 'federated',
       together: null,
       aggregate: { rule: 'mean', clip: 2 },

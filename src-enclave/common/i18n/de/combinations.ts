@@ -13,6 +13,7 @@ export const combinations = {
     'Eine Studie kann das Formular eines Laufs nicht übernehmen. Geben Sie stattdessen das Schema des Formulars an.',
   noHead: 'Ein generatives Modell hat keinen Klassifikationskopf, der trainiert werden könnte.',
   foldsNeedHead: 'Kreuzvalidierung ist nur für Aufgaben implementiert, die ganze Texte klassifizieren.',
+  patientTask: 'Labels auf Patientenebene sind nur für Klassifikation und Multi-Label-Klassifikation implementiert.',
   adjustedNeedsLabel:
     'Der Verlust lässt sich nur an die Label-Verteilung anpassen, wenn jede Zeile genau ein Label hat.',
   unattestedIsReal: 'Eine nicht attestierte Studie ist eine echte Studie auf Cloisters eigenem Server.',

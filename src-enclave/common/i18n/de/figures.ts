@@ -142,6 +142,7 @@ export const table = {
   label: 'Antwort',
   answer: 'Antwort',
   passage: 'Textstelle',
+  passageRows: 'Zeilen der Textstelle',
   truth: 'wahre Antwort',
   note: 'Hinweis',
   span: { start: 'Anfang', end: 'Ende', label: 'Label', text: 'Text', probability: 'Wahrscheinlichkeit' },

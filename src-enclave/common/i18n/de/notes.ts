@@ -248,6 +248,10 @@ export const notes = {
   'rows-on-disk':
     'Um Arbeitsspeicher zu sparen, belegt die lineare Stufe etwa {{gigabytes}} GB in verschlüsselten temporären Dateien.',
   'rows-drawn': '{{drawn}} von {{rows}} Zeilen wurden zufällig gezogen.',
+  'notes-joined':
+    'Die Texte jedes Patienten wurden zu einem Text zusammengefügt (Zeilen: {{rows}}, Patienten: {{patients}}). In den Ergebnissen ist eine Zeile ein Patient.',
+  'labels-of-patients':
+    'Alle Zeilen eines Patienten haben jeweils dasselbe Label. Wenn das Label den Patienten beschreibt und nicht aus jedem Text hervorgeht, trainieren Sie mit Labels auf Patientenebene.',
   'answers-alike':
     '{{others}} von {{answers}} Labels unterscheiden sich von einem anderen nur durch Groß- und Kleinschreibung und gelten als eigene Labels.',
   'one-answer':

@@ -4,6 +4,7 @@ export const options = {
   from: 'Ausgangsadapter',
   system: 'Systemanweisung',
   thinking: 'Reasoning wird trainiert',
+  patientLevel: 'Labels auf Patientenebene',
   alpha: 'Alpha',
   dropout: 'Dropout',
   targets: 'Zielschichten',

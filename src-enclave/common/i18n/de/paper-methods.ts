@@ -35,6 +35,8 @@ export const methods = {
   kappa: 'Bei {{rows}} Dokumenten, die zwei Personen unabhängig annotierten, betrug Cohens κ {{kappa}}.',
   baseModel:
     'Der Text eines Dokuments war der einzige Prädiktor. Das Basismodell war das vortrainierte Sprachmodell {{name}} (SHA-256 {{hash}}…).',
+  patientLevel:
+    'Die Labels galten für Patienten. Alle Texte eines Patienten wurden zu einem Dokument zusammengefügt, daher beziehen sich die Zahlen ausgewerteter Dokumente und alle Kennzahlen auf Patienten.',
   whole: 'Jeder Text wurde vollständig gelesen, in Fenstern von höchstens {{window}} Token.',
   truncated: 'Die Texte waren auf {{tokens}} Token begrenzt.',
   sites_one: '{{count}} Krankenhaus',

@@ -325,6 +325,7 @@ export const paper = {
       duplicates: 'Duplikate',
       unlabelled: 'Nicht annotiert oder widerrufen',
       skipped: 'Bei der Annotation übersprungen',
+      joined: '{{reason}} oder je Patient zusammengefügt',
       withdrawn: 'Widerrufen oder nicht verwendet',
       heldOut: 'Im Validierungsdatensatz oder widerrufen',
     },

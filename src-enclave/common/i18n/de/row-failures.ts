@@ -101,6 +101,12 @@ export const rowFailures = {
     'hat unter „{{name}}“ ein Krankenhaus ohne Zeilen. Ordnen Sie ihm Zeilen zu, oder entfernen Sie es.',
   onePerson:
     'Laut der Patientenspalte gehören alle Zeilen von {{name}} zu einer Person, daher bleiben keine Zeilen für den Testdatensatz. Wählen Sie die Spalte, die jede Person kennzeichnet, oder keine.',
+  patientIdsNeeded:
+    'Labels auf Patientenebene brauchen zu jedem Text die Patientenkennung. Verwenden Sie einen Datensatz, der mit einer Patientenspalte importiert wurde.',
+  patientLabelsDiffer:
+    'Die Zeilen {{row}} und {{other}} von {{name}} gehören zum selben Patienten, haben aber verschiedene Labels. Bei Labels auf Patientenebene müssen alle Zeilen eines Patienten übereinstimmen. Korrigieren Sie die Labels, oder verwenden Sie ein Modell, das jeden Text einzeln klassifiziert.',
+  patientSetsDiffer:
+    'Die Zeilen {{row}} und {{other}} von {{name}} gehören zum selben Patienten, liegen aber in verschiedenen Teilen der Aufteilung. Ordnen Sie alle Zeilen eines Patienten demselben Teil zu, oder teilen Sie nach Anteilen auf.',
   noTrainingRows: '{{name}} hat keine nutzbaren Trainingszeilen. Prüfen Sie die Datei, die Spalten und die Aufteilung.',
   columnNeeded: 'Die Aufgabe {{task}} braucht die Angabe „{{option}}“. Wählen Sie für „{{option}}“ eine Spalte.',
   pairNotUsed:

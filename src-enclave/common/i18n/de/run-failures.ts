@@ -120,6 +120,10 @@ export const runFailures = {
   formWithoutTruth: 'Ein Formular hat keine einzelne Spalte mit wahren Labels. Wählen Sie keine Spalte.',
   rowWithoutId:
     'Zeile {{row}} von {{name}} hat keine Kennung und lässt sich daher keinem Patienten zuordnen. Ergänzen Sie die Kennung, oder entfernen Sie die Zeile.',
+  patientColumnNeeded:
+    'Dieses Modell wertet alle Texte eines Patienten gemeinsam aus. Wählen Sie die Spalte mit der Patientenkennung als Kennung.',
+  patientModelInTable:
+    'Dieses Modell sagt ein Label je Patient vorher, aber die Tabelle eines Datensatzes enthält eines je Text. Wenden Sie es stattdessen auf eine Datei mit den Texten und ihren Patientenkennungen an.',
   predictAgain: '{{name}} hat sich während des Lesens geändert. Starten Sie die Vorhersage erneut.',
   foldsRefused:
     'Die Kreuzvalidierung braucht Daten mit Labels, einen neuen Klassifikationskopf und die voreingestellte Lernrate. Schalten Sie sie aus, oder ändern Sie diese Einstellungen.',

@@ -143,6 +143,7 @@ export const table = {
   label: 'label',
   answer: 'answer',
   passage: 'passage',
+  passageRows: 'passage rows',
   truth: 'true label',
   note: 'note',
   span: { start: 'start', end: 'end', label: 'label', text: 'text', probability: 'probability' },

@@ -222,6 +222,10 @@ export const notes = {
     '{{left}} of {{rows}} rows are left out: {{withoutText}} without text, {{withoutAnswer}} without a label or response.',
   'rows-on-disk': 'To save memory, the linear stage uses about {{gigabytes}} GB of encrypted temporary files.',
   'rows-drawn': '{{drawn}} of {{rows}} rows were sampled at random.',
+  'notes-joined':
+    'The notes of each patient were joined into one text (rows: {{rows}}, patients: {{patients}}). In the results, a row is a patient.',
+  'labels-of-patients':
+    'All rows of each patient have the same label. If the label describes the patient and not every note states it, train with patient-level labels.',
   'answers-alike':
     '{{others}} of {{answers}} labels differ from another label only in capitalisation, and are treated as separate labels.',
   'one-answer':

@@ -4,6 +4,7 @@ export const options = {
   from: 'Initial adapter',
   system: 'System prompt',
   thinking: 'Reasoning is trained',
+  patientLevel: 'Patient-level labels',
   alpha: 'Alpha',
   dropout: 'Dropout',
   targets: 'Target layers',

@@ -33,6 +33,8 @@ export const methods = {
   kappa: 'On {{rows}} documents that two annotators labelled independently, Cohen’s κ was {{kappa}}.',
   baseModel:
     'The text of a document was the only predictor. The base model was the pretrained language model {{name}} (SHA-256 {{hash}}…).',
+  patientLevel:
+    'Labels applied to patients. All notes of a patient were joined into one document, so the counts of analysed documents and all measures refer to patients.',
   whole: 'Each text was read in full, in windows of at most {{window}} tokens.',
   truncated: 'Texts were limited to {{tokens}} tokens.',
   sites_one: '{{count}} hospital',

@@ -324,6 +324,7 @@ export const paper = {
       duplicates: 'Duplicates',
       unlabelled: 'Not labelled, or withdrawn',
       skipped: 'Skipped by the annotator',
+      joined: '{{reason}}, or joined by patient',
       withdrawn: 'Withdrawn or not used',
       heldOut: 'In the validation set, or withdrawn',
     },

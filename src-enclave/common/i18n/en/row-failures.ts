@@ -91,6 +91,12 @@ export const rowFailures = {
   splitEmptyHospital: 'has a hospital without rows under "{{name}}". Assign rows to that hospital, or remove it.',
   onePerson:
     'According to the --person column, all rows of {{name}} belong to one person, so no rows are left for the test set. Choose the column that identifies each person, or omit --person.',
+  patientIdsNeeded:
+    'Patient-level labels need the patient ID of every note. Use a dataset that was imported with a patient column, or on the command line, a file with --person COLUMN.',
+  patientLabelsDiffer:
+    'Rows {{row}} and {{other}} of {{name}} belong to the same patient but have different labels. With patient-level labels, all rows of a patient must agree. Correct the labels, or use a model that labels each note.',
+  patientSetsDiffer:
+    'Rows {{row}} and {{other}} of {{name}} belong to the same patient, but the split puts them into different sets. Keep all rows of a patient in one set, or split by ratio.',
   noTrainingRows: '{{name}} has no usable training rows. Check the file, the columns and the split.',
   columnNeeded: 'The task {{task}} needs a column for --{{option}}. Add --{{option}} COLUMN.',
   pairNotUsed: 'The task {{task}} does not use a second text. Omit --pair, or choose --task pair.',

@@ -108,6 +108,10 @@ export const runFailures = {
     'A form has no single column of true labels. Choose none, or measure the model with cloister evaluate.',
   rowWithoutId:
     'Row {{row}} of {{name}} has no ID, so it cannot be assigned to a patient. Add the ID, or remove the row.',
+  patientColumnNeeded:
+    'This model predicts from all notes of a patient together. Choose the column with the patient ID as the ID column (--id).',
+  patientModelInTable:
+    'This model predicts one label for each patient, but a dataset’s table holds one for each note. Predict a file with the notes and their patient IDs instead.',
   predictAgain: '{{name}} changed while it was being read. Start the prediction again.',
   foldsRefused:
     'Cross-validation needs labelled data, a new classification head, and the default learning rate. Remove --folds, or change those settings.',

@@ -42,6 +42,8 @@ export const terms = {
   model: '{{name}}, licence {{licence}}, SHA-256 {{sha256}}',
   labels: '{{labels}}. Your rows must use these labels, but need not have all of them',
   meaning: '“{{label}}”: {{meaning}}',
+  patientLevel:
+    'labels apply to patients. All notes of a patient are joined into one text and count as one row, so your data needs patient IDs',
   whole: 'each text is read in full',
   cut: 'each text is truncated to {{count}} tokens',
   trains: '{{adapter}}, task {{task}}: {{course}}',

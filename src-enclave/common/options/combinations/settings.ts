@@ -8,6 +8,7 @@ import { minHospitalsInSum, needsRounds, type AggregationRule } from '../../wire
 
 type Values = {
   task: Task;
+  patientLevel: boolean;
   model: string;
   adapter: string;
   dora: boolean;
@@ -99,6 +100,7 @@ const definitions = {
     title: 'fine-tuning options, such as `--adapter`, `--epochs` and `--rounds`',
     chosenBy: ({ given }) => tuningOptions.filter((name) => given?.includes(name)).map(flagOf)[0],
   },
+  patientLevel: flag('--patient-level', ({ patientLevel }) => patientLevel),
   noWords: flag('--no-words', ({ given }) => given?.includes('words')),
   maxTokens: flag('--max-tokens', ({ given }) => given?.includes('maxTokens')),
 

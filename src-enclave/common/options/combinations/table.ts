@@ -2,7 +2,7 @@
 // docs/reference/combinations.md and the pairwise tests all come from it. A hospital does not rely on the study office having applied the table: it
 // validates signed terms with `termsSchema`.
 
-import { supports, taskNames, isGenerative } from '../../schemas/tasks/index.ts';
+import { classifiesOneText, supports, taskNames, isGenerative } from '../../schemas/tasks/index.ts';
 import type { Feature } from '../../schemas/tasks/spec.ts';
 import type { Catalogue } from '../../i18n/en/index.ts';
 import type { Setting } from './settings.ts';
@@ -34,6 +34,11 @@ export const rules: readonly Rule[] = [
   notImplemented('formFromSchema', ['like'], ['fields']),
   inherent('noHead', [...taskNames.filter(isGenerative), 'generativeExtractor'], ['head']),
   notImplemented('foldsNeedHead', tasksWithout('folds'), ['folds']),
+  notImplemented(
+    'patientTask',
+    taskNames.filter((task) => !classifiesOneText(task)),
+    ['patientLevel'],
+  ),
   inherent('adjustedNeedsLabel', tasksWithout('label-counts'), ['adjusted']),
 
   // An unattested server

@@ -11,7 +11,7 @@ import { defaultModel } from '../../options/built-in-models.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { schemaFileSchema, formSchema } from '../tasks/fields/form.ts';
 import { isLinearExtractor } from '../tasks/fields/options.ts';
-import { hasFields, specOf, isGenerative } from '../tasks/index.ts';
+import { classifiesOneText, hasFields, specOf, isGenerative } from '../tasks/index.ts';
 import { defaultAggregation } from '../../wire/aggregation-rule.ts';
 import { expectedSizeSchema, isServerAddress, termsSchema } from './study.ts';
 import { runIdSchema } from '../results/run-record.ts';
@@ -33,6 +33,8 @@ export const studyFormSchema = z.strictObject({
   labels: z.array(z.strictObject({ name: line, meaning: line })).max(10 * maxLabels),
   /** The form of a structured extraction: a JSON Schema or REDCap data dictionary, or the form of a dataset or run. */
   extracted: z.union([z.strictObject({ schema: schemaFileSchema }), z.strictObject({ form: formSchema })]).optional(),
+  /** True to join the notes of each patient into one example. */
+  patientLevel: z.boolean().optional(),
   model: modelNameSchema,
   /** The model's licence. Null for a model that ships with Cloister. */
   licence: line.nullable(),
@@ -121,8 +123,9 @@ export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =
     .filter(({ name, meaning }) => name !== '' || meaning !== '');
 
 /** Returns those of the training settings that apply to the chosen task, model and method. The form hides the others. */
-function trainingOf({ task, model, adapter, together, method }: StudyForm) {
+function trainingOf({ task, model, adapter, together, method, patientLevel }: StudyForm) {
   return {
+    ...(patientLevel === true && classifiesOneText(task) && { patientLevel }),
     ...(!isLinearExtractor({ task, model }) && { adapter }),
     ...(!hasFields(task) && method.kind !== 'split' && { together }),
   };

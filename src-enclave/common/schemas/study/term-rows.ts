@@ -93,6 +93,7 @@ export function termRows(
       'texts',
       isReadWhole(recipe) || recipe.form ? sentence('terms.whole') : sentence('terms.cut', { count: recipe.maxTokens }),
     ],
+    ['texts', recipe.patientLevel && sentence('terms.patientLevel')],
     ['texts', hasDates(recipe.form) && sentence(recipe.extractor ? 'forms.terms.datesLearned' : 'forms.terms.dates')],
     ...training(decoded),
     ['training', terms.shielded && sentence('terms.shielded')],
@@ -228,8 +229,16 @@ function training(terms: DecodedTerms): Rows {
           }),
     ],
     ['adapter', optionClauses('adapter', recipe)],
-    // The batch size is left out here, because it is stated together with the passes.
-    ['training', optionClauses('training', { ...recipe, batch: null, frozenLayers: terms.frozenLayers || undefined })],
+    // The batch size is stated together with the passes, and patient-level labels with the texts.
+    [
+      'training',
+      optionClauses('training', {
+        ...recipe,
+        batch: null,
+        patientLevel: null,
+        frozenLayers: terms.frozenLayers || undefined,
+      }),
+    ],
   ];
 }
 

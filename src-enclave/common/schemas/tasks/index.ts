@@ -60,6 +60,10 @@ export const hasOffsets = (task: Task): boolean => specs[task].target.offsets !=
 /** True if a row can have any number of labels, which may come from several columns or from a second table. */
 export const hasLabelSets = (task: Task): boolean => specs[task].target.kind === 'labels';
 
+/** True if one text gets one or more labels, so that a patient's notes can be joined into that text. */
+export const classifiesOneText = (task: Task): boolean =>
+  !hasPair(task) && (specs[task].target.kind === 'class' || hasLabelSets(task));
+
 /** True if the target is a form of typed fields. */
 export const hasFields = (task: Task): boolean => specs[task].target.kind === 'fields';
 

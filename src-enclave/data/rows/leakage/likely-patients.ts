@@ -14,7 +14,9 @@ export type LikelyPatients = { readonly column: string; readonly ids: Float64Arr
 const maxColumns = 4;
 /** Rows of a JSON file can differ in their keys, so this many rows are searched for the columns. */
 const searchedRows = 100;
-const missing = /^(?:n\/?a|nan|null|none|unknown|unbekannt|[-?.]*)$/i;
+
+/** True if a trimmed cell is empty or holds a placeholder instead of a patient ID. */
+export const isMissingId = (id: string): boolean => /^(?:n\/?a|nan|null|none|unknown|unbekannt|[-?.]*)$/i.test(id);
 
 export class PatientColumnWatch {
   readonly #used: readonly string[];
@@ -30,7 +32,7 @@ export class PatientColumnWatch {
     if (this.#rows++ < searchedRows) this.#search([...fields.keys()]);
     for (const column of this.#columns) {
       const id = fields.get(column.name)?.trim() ?? '';
-      if (missing.test(id)) continue;
+      if (isMissingId(id)) continue;
       if (row >= column.ids.length) {
         const grown = new Float64Array(2 * row + 1);
         grown.set(column.ids);

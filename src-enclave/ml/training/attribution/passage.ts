@@ -8,7 +8,9 @@ import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { EncodeOptions } from '../batching/encode.ts';
 import { predictedClass } from '../evaluation/metrics.ts';
-import { cutIntoWindows } from '../batching/cut-windows.ts';
+import { cutIntoWindows, type Window } from '../batching/cut-windows.ts';
+import { sumBy } from '../../../common/base/sums.ts';
+import { statementsOf, withHeading } from '../../../common/notes/statements.ts';
 
 type Reader = {
   readonly definition: Pick<ModelDefinition, 'config' | 'words'>;
@@ -16,8 +18,22 @@ type Reader = {
   readonly reading: EncodeOptions;
 };
 
-/** `window` is an index into `windowsOf` the text. `text` is patient data. */
-export type DecidingPassage = { readonly window: number; readonly text: string };
+/** `window` is an index into `windowsOf` the text. `text` is patient data. `start` is its offset in a patient's joined notes. */
+export type DecidingPassage = { readonly window: number; readonly text: string; readonly start?: number };
+
+/** Returns the offset of a window's trimmed source. A plain search could find the same words in another note, under a denial. */
+function startOf(text: string, windows: readonly Window[], place: number): number {
+  const { source, wording } = expectDefined(windows[place], 'window');
+  if (wording === undefined)
+    return text.indexOf(
+      source.trim(),
+      sumBy(windows.slice(0, place), (one) => one.source.length),
+    );
+  const around = statementsOf(text).filter(({ start, end }) => text.slice(start, end).includes(source));
+  // Only the part of a long statement has no statement with the same wording.
+  const statement = around.find((one) => withHeading(one) === wording) ?? around[0];
+  return text.indexOf(source.trim(), statement?.start);
+}
 
 /** A text with one window is its own passage. @param windowLogits This text's per-window logits from `ModelSession.predict`. */
 export function decidingPassage(
@@ -39,5 +55,6 @@ export function decidingPassage(
     return (logits[label] ?? 0) - logits.reduce((sum, logit) => sum + logit, 0) / classes;
   });
   const window = predictedClass(leads);
-  return { window, text: expectDefined(windows[window], 'window').source.trim() };
+  const text = expectDefined(windows[window], 'window').source.trim();
+  return { window, text, ...(reading.patientLevel && { start: startOf(texts.first, windows, window) }) };
 }

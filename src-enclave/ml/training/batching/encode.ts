@@ -89,10 +89,13 @@ export type EncodeOptions = Reading & { readonly task: Task };
 /** Thrown if a text must be read in full but exceeds the token limit. */
 export class TextTooLong extends Failure {
   /** @param row The index of the row in its file, counted from 0. */
-  constructor(row: number, maxTokens: number) {
+  constructor(row: number, maxTokens: number, isPatient = false) {
+    const limit = `the limit of ${maxTokens.toLocaleString('en')} tokens`;
     super(
       'data-invalid',
-      `The text in row ${row + 1} exceeds the limit of ${maxTokens.toLocaleString('en')} tokens. Split or remove the text, or truncate it with --max-tokens.`,
+      isPatient
+        ? `The notes of the patient in row ${row + 1} together exceed ${limit}. Keep only the relevant notes, or truncate them with --max-tokens.`
+        : `The text in row ${row + 1} exceeds ${limit}. Split or remove the text, or truncate it with --max-tokens.`,
     );
   }
 }
@@ -106,7 +109,7 @@ export function encodeLabelled(
   target: Target,
 ): FreshText {
   const { windows, unread } = cutIntoWindows(example, tokenizer, config, options);
-  if (unread > 0 && options.whole) throw new TextTooLong(example.row, options.maxTokens);
+  if (unread > 0 && options.whole) throw new TextTooLong(example.row, options.maxTokens, options.patientLevel);
   return {
     ids: windows.flatMap(({ ids }) => ids),
     typeIds: windows.flatMap(({ typeIds }) => typeIds),

@@ -33,11 +33,13 @@ export async function fileColumns(path: string, reading: TestRunReading, model: 
   const text = usedAs('text') ?? longest[0] ?? null;
   const pair = hasPair(model.task) ? (usedAs('pair') ?? longest.find((name) => name !== text) ?? null) : null;
   const free = source.columns.filter(({ name }) => name !== text && name !== pair);
-  const id =
+  const rowId =
     free.find(({ name, distinct }) => idName.test(name) && distinct === source.rowsSampled)?.name ??
     usedAs('person') ??
     free.find(({ name }) => idName.test(name))?.name ??
     null;
+  // A patient-level model joins the rows that share an ID, so a note's own ID must not be suggested.
+  const id = model.patientLevel ? (usedAs('person') ?? null) : rowId;
   // Many columns contain yes and no, so one is suggested as the label only if an import would also choose it.
   const label = labelled.find((name) => name === usedAs('answer')) ?? null;
   return { names, labelled, suggested: { text, pair, id, label }, sheets: source.sheets };

@@ -19,6 +19,7 @@ import { openChosenData } from '../../../workflows/runs/run-data.ts';
 import { expectSupport, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import type { OpenedModel } from './opened-models.ts';
 import type { TestRows } from '../studies/study-rows.ts';
+import { withVisibleBoundaries } from '../../../common/schemas/datasets/patient-notes.ts';
 
 /** The maximum number of generated texts to show. Each takes seconds to generate. */
 const maxGeneratedTexts = 8;
@@ -82,7 +83,7 @@ export async function mistakesOf(
       truth: labels[label ?? -1] ?? '',
       said: labels[said] ?? '',
       sure,
-      text: shown(first).slice(0, maxMistakeCharacters),
+      text: shown(model.patientLevel ? withVisibleBoundaries(first) : first).slice(0, maxMistakeCharacters),
       pair: second === null ? null : shown(second).slice(0, maxMistakeCharacters),
       isCut: Math.max(first.length, second?.length ?? 0) > maxMistakeCharacters,
     }));

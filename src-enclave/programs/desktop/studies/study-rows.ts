@@ -33,7 +33,13 @@ export async function readStudyRows(
   const underNoise = (epsilon ?? privacy) === undefined ? {} : { splitsByHash: true as const };
   expectRegistered(terms, dataset?.dataset ?? null);
   const { dataset: rows, registered } = await openChosenData(
-    { ...localData(recipe, { data, labelMap }), study: dataset?.study ?? null, labels: null, ...underNoise },
+    {
+      ...localData(recipe, { data, labelMap }),
+      study: dataset?.study ?? null,
+      labels: null,
+      patientLevel: recipe.patientLevel,
+      ...underNoise,
+    },
     'join',
     async (request) => await open({ ...request, termsHash }),
     {
@@ -69,7 +75,13 @@ export async function studyTestRows(dataRoot: string, id: string, open: OpenData
   // The file may have changed since, so the stored split is applied to keep training rows out of the test set.
   const { divide } = await KeptRows.open(folder.path);
   const letters = data === null && (await readsFormerLetters(folder.path)) && { isOfFormerLetters: true as const };
-  const choices = { ...localData(recipe, agreement), ...letters, study, labels: null };
+  const choices = {
+    ...localData(recipe, agreement),
+    ...letters,
+    study,
+    labels: null,
+    patientLevel: recipe.patientLevel,
+  };
   const rows = await openChosenData(choices, 'evaluate', open, {
     ...(recipe.labels.length > 0 ? { labels: recipe.labels } : {}),
     study: { labelOf: new Map(Object.entries(labelMap)), divide },

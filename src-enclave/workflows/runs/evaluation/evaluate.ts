@@ -74,6 +74,7 @@ export async function* evaluate(
           options.adapter !== null &&
           isOfFormerLetters(readLineage(options.adapter)) && { isOfFormerLetters: true }),
         form: sidecar?.form,
+        patientLevel: sidecar?.patientLevel,
         splitsByHash: sidecar?.splitsByHash,
         maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style,
       },
@@ -92,9 +93,9 @@ export async function* evaluate(
       `The adapter predicts ${classes} classes, but the data has ${dataset.labels.length}. Pass the task, columns and --labels that the adapter was trained with.`,
     );
   }
-  // These notes say which of the file's labels were matched to the adapter's or left out, which changes the metrics.
+  // These notes change what the metrics mean: labels were matched to the adapter's or left out, or rows were joined by patient.
   for (const { message, ...note } of dataset.notes)
-    if (['labels-punctuation', 'labels-others'].includes(note.code))
+    if (['labels-punctuation', 'labels-others', 'notes-joined'].includes(note.code))
       yield { kind: 'warning', code: 'data-note', message, note };
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
   if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };

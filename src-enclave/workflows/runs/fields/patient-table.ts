@@ -77,7 +77,9 @@ export function patientOptions(
 ): PatientOptions | null {
   if (perPatient === null && !redcap) return null;
   if (form === undefined)
-    throw invalid('--per-patient and --redcap need a model for structured extraction (--task fields). Remove them.');
+    throw invalid(
+      '--per-patient and --redcap need a model for structured extraction (--task fields). Remove them. A classifier predicts one row for each --id if it was trained with --patient-level.',
+    );
   if (id === null) throw invalid('One row for each patient needs the column with the patient’s ID. Add --id COLUMN.');
   if (perPatient === null)
     throw invalid(

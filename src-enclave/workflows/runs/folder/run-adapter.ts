@@ -85,7 +85,8 @@ export async function saveTrainedAdapter(
     omitsPlaceholder,
     decision,
     sidecar: {
-      schema: 1,
+      // Earlier releases would apply a patient-level model to single notes.
+      schema: reading.patientLevel ? 3 : 1,
       task,
       adapter: definition.adapterConfig.kind,
       pooling: head.kind === 'classification' ? head.pooling : null,

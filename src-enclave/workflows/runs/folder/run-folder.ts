@@ -269,6 +269,7 @@ export async function readRunOptions(
     headFirst: false,
     linearStage: false,
     keepsPeople: false,
+    patientLevel: false,
     maskStyle: 'padded',
     meanings: null,
     arithmetic: 'float32',

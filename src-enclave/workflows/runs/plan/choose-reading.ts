@@ -24,6 +24,7 @@ type Chosen = {
   readonly stepBytes?: number;
   readonly system?: string | null | undefined;
   readonly thinking?: boolean | undefined;
+  readonly patientLevel?: boolean | undefined;
   readonly form?: Reading['form'];
 };
 
@@ -68,7 +69,7 @@ export const windowFor = (model: string, task: Task) =>
 
 /** @throws Failure option-invalid if the token limit exceeds the model's context length. */
 export function chooseReading(
-  { task, model: name, maxTokens, readsWhole, stepBytes, system, thinking, form }: Chosen,
+  { task, model: name, maxTokens, readsWhole, stepBytes, system, thinking, patientLevel, form }: Chosen,
   model: Model,
 ): Reading {
   const window = windowFor(name ?? '', task);
@@ -87,7 +88,16 @@ export function chooseReading(
   expectRoom(model, reading);
   if (thinking === true && !supports(task, 'system-prompt'))
     throw new Failure('option-invalid', `The task ${task} does not support --thinking. Remove that option.`);
-  return withSystem({ ...reading, ...(thinking === true && { thinking }), ...(form && { form }) }, task, system);
+  return withSystem(
+    {
+      ...reading,
+      ...(thinking === true && { thinking }),
+      ...(patientLevel === true && { patientLevel }),
+      ...(form && { form }),
+    },
+    task,
+    system,
+  );
 }
 
 /**

@@ -12,7 +12,7 @@ import { placeOf } from '../../../data/readers/redcap-rows.ts';
 import type { ReadControls } from '../../../data/readers/source-types.ts';
 import { ColumnFinder } from '../../../data/rows/task-rows.ts';
 import { labelOf, LabelSpelling } from '../../../common/schemas/datasets/label-spelling.ts';
-import type { DataNote } from '../../../common/i18n/note-messages.ts';
+import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 import type { PredictionRequest } from '../../../common/schemas/results/predictions.ts';
 import type { HiddenRows } from '../../../common/schemas/datasets/source-kinds.ts';
 import type { ModelFacts } from '../../../common/schemas/results/tried-models.ts';
@@ -21,6 +21,7 @@ import type { Case } from '../../../ml/tasks/task-kind.ts';
 import { multiLabel } from '../../../common/schemas/tasks/multi-label/index.ts';
 import { classInCell } from '../../../common/schemas/tasks/multi-label/label-lists.ts';
 import { readLabelSets } from '../../../data/rows/label-sets.ts';
+import { patientCases } from './patient-cases.ts';
 
 export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
   readonly path: string;
@@ -41,6 +42,8 @@ export type NewRow = Case & {
   /** The true label as it is written in the file. Null if no label column was named. */
   readonly truth: string | null;
   readonly origin?: Origin;
+  /** For a patient's joined notes, the row that each part of the text comes from. */
+  readonly partRows?: readonly number[];
 };
 
 export const charactersOf = ({ text, pair }: Case): number => text.length + (pair?.length ?? 0);
@@ -51,13 +54,18 @@ export const charactersOf = ({ text, pair }: Case): number => text.length + (pai
  */
 export function newRows(
   source: NewSource,
-  model: Pick<ModelFacts, 'task' | 'labels'>,
+  model: Pick<ModelFacts, 'task' | 'labels' | 'patientLevel'>,
   controls: ReadControls,
   notes: DataNote[] = [],
 ): AsyncIterable<NewRow> {
   const rows = fileRows(source, model, controls);
   const hasCodes = hasLabelSets(model.task) && source.columns.label !== null;
-  return hasCodes ? withModelCodes(rows, nameOf(source), model.labels, notes) : rows;
+  const named = hasCodes ? withModelCodes(rows, nameOf(source), model.labels, notes) : rows;
+  if (!model.patientLevel) return named;
+  if (source.columns.id === null) throw failureFor('option-invalid', 'patientColumnNeeded');
+  const { target } = specOf(model.task);
+  const spell = (label: string): string => model.labels[labelIn(label, model.labels) ?? -1] ?? label;
+  return patientCases(named, nameOf(source), (truth) => target.renamed(target.read(truth), spell));
 }
 
 /** Writes E119 as the model's E11.9. A row with such a code would otherwise count as a negative for it. */
@@ -167,6 +175,7 @@ export async function surveyRows(source: NewSource, model: ModelFacts, controls:
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
   let [rows, characters, hasText] = [0, 0, false];
   let firstWithoutId: number | null = null;
+  let joinedRows = 0;
   const origins = new Map<number, Origin>();
   for await (const { origin, ...row } of newRows(source, model, { ...controls, onFinish }, notes)) {
     if (origin && (origin.file !== undefined || origin.place.size > 0)) origins.set(row.row, origin);
@@ -175,6 +184,7 @@ export async function surveyRows(source: NewSource, model: ModelFacts, controls:
     if (row.text.trim() !== '') check.add({ first: row.text, second: row.pair, outcome: '' });
     if (!row.id?.trim()) firstWithoutId ??= row.row;
     rows += 1;
+    if (row.partRows) joinedRows += new Set(row.partRows).size;
     characters += charactersOf(row);
     hasText ||= row.text.trim() !== '';
   }
@@ -186,5 +196,6 @@ export async function surveyRows(source: NewSource, model: ModelFacts, controls:
       labels: model.labels.slice(0, 10).join(', ') || phrase('adapterWithoutLabels'),
     });
   notes.push(...(await check.notes()));
+  if (model.patientLevel) notes.push(noteOf('notes-joined', { rows: joinedRows, patients: rows }));
   return { rows, characters, sha256: hash.digest('hex'), notes, firstWithoutId, origins };
 }

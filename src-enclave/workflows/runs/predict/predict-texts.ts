@@ -13,16 +13,23 @@ import { encodeExamples, kindOf } from '../../../ml/tasks/index.ts';
 import type { Answer, Case, ReadCase } from '../../../ml/tasks/task-kind.ts';
 import type { Predictor } from './predictor.ts';
 import { unlikenessOf } from './text-profile.ts';
+import { noteSeparator } from '../../../common/schemas/datasets/patient-notes.ts';
 
 type Read = ReadCase & { readonly kind: 'read' };
 type Unanswered = { readonly kind: 'empty' } | { readonly kind: 'too-long' };
 
 export type Prediction = Unanswered | (Answer & { readonly read: ReadCase });
 
+/** Redacts each of a patient's notes separately, as in training. A classifier does not need the edits. */
+function maskNotes(joined: string, mask: (text: string) => Masked): Masked {
+  const notes = joined.split(noteSeparator).map((note) => mask(note).text);
+  return { text: notes.join(noteSeparator), edits: [] };
+}
+
 function readCase(model: Predictor, given: Case, mask: (text: string) => Masked): Read | Unanswered {
   const { checkpoint } = model;
   if (given.text.trim() === '' || given.pair?.trim() === '') return { kind: 'empty' };
-  const { text, edits } = mask(given.text);
+  const { text, edits } = model.patientLevel ? maskNotes(given.text, mask) : mask(given.text);
   const pair = given.pair === null ? null : mask(given.pair).text;
   const example = { row: 0, first: text, second: pair, label: null, answer: null };
   try {

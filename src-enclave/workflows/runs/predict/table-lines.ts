@@ -1,5 +1,5 @@
 // Defines the columns and lines of the table of predictions. Every input row gets a line, even if it has no prediction. In entity
-// recognition, each span gets a line.
+// recognition, each span gets a line, and with patient-level labels, each patient does.
 
 import type { PredictedColumns } from '../../../common/schemas/results/predictions.ts';
 import type { ResultLanguage } from '../../../common/i18n/result-numbers.ts';
@@ -14,6 +14,7 @@ import { labelsCell, trueLabels } from './label-lines.ts';
 import { messagesOf } from '../../../common/i18n/sentence.ts';
 import { fieldCells, filledValues, formHeads } from '../fields/form-lines.ts';
 import { letterLine, type PatientOptions } from '../fields/patient-table.ts';
+import { notesOfPassage, withVisibleBoundaries } from '../../../common/schemas/datasets/patient-notes.ts';
 
 const words = messagesOf('table');
 
@@ -96,7 +97,7 @@ export function tableFor(model: ModelFacts, { columns, language, isTestRun = fal
 }
 
 function tableColumns(
-  { task, labels }: ModelFacts,
+  { task, labels, patientLevel }: ModelFacts,
   { id, label }: PredictedColumns,
   language: ResultLanguage,
 ): readonly Column[] {
@@ -111,14 +112,21 @@ function tableColumns(
     `p(${name})`,
     (_, said) => ('probabilities' in said ? Number(said.probabilities[index]?.toFixed(6)) : ''),
   ]);
+  const shown = (text: string): string => (patientLevel ? withVisibleBoundaries(text) : text);
   const passage: Column = [
     say.passage,
-    (_, said) => (said.kind === 'label' ? said.passage.text.replaceAll(/\s+/g, ' ') : ''),
+    (_, said) => (said.kind === 'label' ? shown(said.passage.text).replaceAll(/\s+/g, ' ') : ''),
   ];
+  const passageRows: Column = [
+    say.passageRows,
+    ({ partRows = [] }, said) =>
+      said.kind === 'label' ? notesOfPassage(said.read.text, said.passage, partRows).join('; ') : '',
+  ];
+  const evidence = patientLevel ? [passage, passageRows] : [passage];
   const answers: readonly Column[] =
     labels.length === 0
       ? [[say.answer, (_, prediction) => (prediction.kind === 'written' ? prediction.answer : '')]]
-      : [[say.label, given], ...probabilities, ...(hasLabelSets(task) ? [] : [passage])];
+      : [[say.label, given], ...probabilities, ...(hasLabelSets(task) ? [] : evidence)];
   const ids: readonly Column[] = id === null ? [] : [[say.id, (row) => row.id ?? '']];
   const truths: readonly Column[] =
     label === null

@@ -18,6 +18,7 @@ import { chunkRowsOf, identityOf } from '../predict/predict-file.ts';
 import { predictTexts, type Prediction } from '../predict/predict-texts.ts';
 import type { Predictor } from '../predict/predictor.ts';
 import { notesOn } from '../predict/table-lines.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 
 /** `isConfident` is the model's own claim, which counts only once it has been checked on the test set. */
 export type Guess = { readonly value: FieldValue; readonly isConfident: boolean; readonly confidence?: number };
@@ -96,8 +97,9 @@ function detailsOf(prediction: Prediction): PredictionDetails {
   };
 }
 
-/** @param form The dataset's form. */
+/** @param form The dataset's form. @throws Failure option-invalid for a patient-level model. */
 export function rowPredictor(model: Predictor, form: Form | undefined): RowPredictor {
+  if (model.patientLevel) throw failureFor('option-invalid', 'patientModelInTable');
   return {
     identity: identityOf(model),
     chunkRows: chunkRowsOf(model),
