@@ -37,6 +37,7 @@ function strongestShortcut(file: string): number {
 describe('the samples', () => {
   it.each([
     ['letters', [400, 64, 176]],
+    ['notes', [400, 64, 176]],
     ['pairs', [800, 200, 600]],
     ['answers', [120, 0, 30]],
   ] as const)('%s are read whole, and no text that is trained on is held out', async (name, sizes) => {
@@ -49,9 +50,9 @@ describe('the samples', () => {
     expect([...examples.validation, ...examples.test].filter(({ first }) => trained.has(first))).toEqual([]);
   });
 
-  it('give each virtual hospital the letters that bear its name, and leave cases to test on', async () => {
-    const { examples, partitions } = await loadSample('letters');
-    const cells: string[][] = parse(readFileSync(samplePath('letters')), { from: 2 });
+  it.each(['letters', 'notes'] as const)('give each hospital its own %s, and leave cases to test on', async (name) => {
+    const { examples, partitions } = await loadSample(name);
+    const cells: string[][] = parse(readFileSync(samplePath(name)), { from: 2 });
     const hospitals = partitions.get('hospital') ?? [];
     expect(hospitals).toHaveLength(hospitalsOfLetters);
     expect(hospitals.flat()).toHaveLength(examples.train.length);
@@ -73,12 +74,12 @@ describe('the samples', () => {
   it('have no word or pair of words that predicts the label outside the sentences about clots', () => {
     // Among thousands of terms in 640 letters, chance alone gives a correlation of about 0.15.
     expect(strongestShortcut(samples.letters.file)).toBeLessThan(0.18);
-    expect(strongestShortcut('sample-notes.csv')).toBeLessThan(0.18);
+    expect(strongestShortcut(samples.notes.file)).toBeLessThan(0.18);
     expect(strongestShortcut(formerLettersFile)).toBeGreaterThan(0.3);
   });
 
   it('leave the findings of the held-out notes out of the sample notes', () => {
-    expect(readFileSync(assetPath('samples', 'sample-notes.csv'), 'utf8')).not.toMatch(/pneumothora|pancreatitis/i);
+    expect(readFileSync(samplePath('notes'), 'utf8')).not.toMatch(/pneumothora|pancreatitis/i);
   });
 
   it('are what their script composes', () => {

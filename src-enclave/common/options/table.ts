@@ -23,7 +23,7 @@ export const sourceOptions = {
 
 export const dataOptions = {
   ...sourceOptions,
-  sample: parsed('<name>', 'sample', 'built-in sample to use if no data is given: letters, pairs or answers', {
+  sample: parsed('<name>', 'sample', 'built-in sample to use if no data is given: letters, notes, pairs or answers', {
     default: 'pairs',
   }),
   task: parsed('<task>', 'task', taskList),
@@ -290,7 +290,7 @@ export const simulationOptions = {
   partition: parsed(
     '<how>',
     'partition',
-    'how rows are distributed across hospitals: iid, or dirichlet:ALPHA (non-IID; smaller is more uneven); if omitted, the sample letters keep their four hospitals',
+    'how rows are distributed across hospitals: iid, or dirichlet:ALPHA (non-IID; smaller is more uneven); if omitted, the sample letters and notes keep their four hospitals',
     { default: { kind: 'dirichlet', alpha: 0.5 }, otherwise: 'dirichlet:0.5' },
   ),
   compare: toggle('also train a centralised model on the pooled data, for comparison'),

@@ -10,7 +10,6 @@ import { matchLabels } from '../../data/rows/match-labels.ts';
 import { loadDataset, type DatasetOptions, type Example, type TaskDataset } from '../../data/rows/task-data.ts';
 import type { MaskStyle } from '../../common/schemas/datasets/masking.ts';
 import type { DataSplit } from '../../common/options/option-values.ts';
-import type { Task } from '../../common/schemas/results/run-events.ts';
 import { withFields } from '../../security/storage/row-store.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
 import {
@@ -48,8 +47,8 @@ export async function loadSample(
   return await loadDataset({ task, ...columns, path, split: splitBeside(path), seed: 0, ...reading });
 }
 
-function sampleFor(task: Task): SampleName {
-  const sample = sampleOfTask(task);
+function sampleFor({ task, sample: chosen }: FileChoices): SampleName {
+  const sample = sampleOfTask(task, chosen);
   if (sample === null)
     throw new Failure(
       'option-invalid',
@@ -78,6 +77,7 @@ type FileChoices = Pick<
       | 'patientLevel'
       | 'keepsPeople'
       | 'splitsByHash'
+      | 'sample'
       | 'isOfFormerLetters'
   ]?: TrainOptions[Field] | undefined;
 } & {
@@ -208,7 +208,7 @@ export async function loadChosenData(
       );
     // The labels of the sample pairs are matched by position, whatever names an adapter gives to its two labels.
     const named = choices.task === samples.pairs.task ? undefined : labels;
-    return await loadSample(sampleFor(choices.task), { labels: named, isForEvaluation }, choices.isOfFormerLetters);
+    return await loadSample(sampleFor(choices), { labels: named, isForEvaluation }, choices.isOfFormerLetters);
   }
   expectFilesAllowed();
   if (choices.text === null)
@@ -251,7 +251,7 @@ export async function loadChosenData(
 export function dataFields(options: DataChoices): Record<string, string> {
   const { dataset, study } = options;
   if (dataset !== null) return { dataset, ...(study === null ? {} : { study }) };
-  if (options.data === null) return { ...samples[sampleFor(options.task)].columns };
+  if (options.data === null) return { ...samples[sampleFor(options)].columns };
   const { text, pair, label, answer, person } = options;
   return Object.fromEntries(
     Object.entries({ text, pair, label, answer, person }).flatMap(([key, value]) =>

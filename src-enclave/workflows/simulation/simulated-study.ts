@@ -130,6 +130,7 @@ export async function openSimulatedStudy(
           ...fileChoicesOf(options),
           maskStyle: options.maskStyle,
           ...(options.splitsByHash && { splitsByHash: true }),
+          sample: options.sample,
           ...(options.isOfFormerLetters && { isOfFormerLetters: true }),
           dataset: prepared.registered?.name ?? null,
           task: options.task,

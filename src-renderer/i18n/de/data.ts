@@ -10,6 +10,7 @@ export const data: Texts<typeof english> = {
   sample: 'Beispiel',
   samples: {
     letters: 'Thrombosen in Entlassbriefen',
+    notes: 'Thrombosen in klinischen Notizen',
     pairs: 'Medizinische Fragepaare',
     answers: 'Medizinische Antworten',
   },

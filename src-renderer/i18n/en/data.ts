@@ -7,7 +7,12 @@ export const data = defineTexts({
   none: 'No datasets yet.',
   noneText: 'The sample dataset is missing. Reinstall Cloister to restore it.',
   sample: 'Sample',
-  samples: { letters: 'Thrombosis in discharge letters', pairs: 'Medical question pairs', answers: 'Medical answers' },
+  samples: {
+    letters: 'Thrombosis in discharge letters',
+    notes: 'Thrombosis in clinical notes',
+    pairs: 'Medical question pairs',
+    answers: 'Medical answers',
+  },
   columns: {
     columns: 'Columns used',
     usedIn: 'Used in',

@@ -32,6 +32,7 @@ describe('--sample', () => {
     [{}, 'pair', 'dirichlet'],
     [{ sample: 'answers' }, 'generation', 'dirichlet'],
     [{ sample: 'letters' }, 'classification', 'hospital'],
+    [{ sample: 'notes' }, 'classification', 'hospital'],
     [{ sample: 'letters', hospitals: '3' }, 'classification', 'dirichlet'],
     [{ sample: 'letters', partition: 'iid' }, 'classification', 'iid'],
     [{ sample: 'letters', partition: 'dirichlet:0.5' }, 'classification', 'dirichlet'],
@@ -56,6 +57,15 @@ describe('--sample', () => {
     expect(measured.test).toMatchObject({ examples: 176, accuracy: trained.federated?.accuracy });
     const refusal = refusalOf(await run('simulate --resume letters --data other.csv'), 'option-invalid');
     expect(refusal).toContain('started on a built-in sample');
+  });
+
+  it('notes reach the hospitals of a study, and their adapter is measured on them unless another sample is named', async () => {
+    const flags = `${quick} --hospitals 2 --channel pad --rounds 1 --batch 64 --no-local`;
+    const { federated } = resultOf(await runCli(`simulate --sample notes ${flags} --out notes`.split(' '), { folder }));
+    expect(planSchema.parse(json('notes', 'plan.json')).data.name).toBe('sample-notes.csv');
+    const evaluate = 'evaluate --adapter notes/adapter --model tiny --threads 1';
+    expect(resultOf(await run(evaluate)).test?.loss).toBeCloseTo(federated?.loss ?? 0, 5);
+    expect(resultOf(await run(`${evaluate} --sample letters`)).test?.loss).not.toBeCloseTo(federated?.loss ?? 0, 5);
   });
 });
 

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { gpuProviderSchema } from '../../options/gpu-providers.ts';
 import { datasetNameSchema } from '../datasets/dataset.ts';
 import { maskStyleSchema } from '../datasets/masking.ts';
+import { sampleNames } from '../datasets/samples.ts';
 import { wantedPrivacySchema } from '../dp/dp-plan.ts';
 import { membersCodeSchema } from './members.ts';
 import { officeTaskSchema } from './office.ts';
@@ -54,6 +55,8 @@ const localDataSchema = z.strictObject({
    * that this hospital began the study with is kept.
    */
   splitsByHash: z.literal(true).optional(),
+  /** The sample that a simulation distributes if it has no other data. If absent, the task's first sample is used. */
+  sample: z.enum(sampleNames).optional(),
   /** True if the study began on the sample letters of an earlier version. */
   isOfFormerLetters: z.literal(true).optional(),
   /** The indices of this hospital's training rows, when a simulation distributes one file. Null means all rows. */
@@ -71,6 +74,7 @@ export const fileChoices = localDataSchema
     maskStyle: true,
     labelMap: true,
     splitsByHash: true,
+    sample: true,
     isOfFormerLetters: true,
     rows: true,
     inputsSha256: true,

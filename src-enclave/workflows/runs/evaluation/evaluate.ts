@@ -9,7 +9,7 @@ import { createExecutor } from '../../../ml/engine/choose-engine.ts';
 import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
-import type { EvaluateOptions } from '../../../common/options/run-options.ts';
+import type { EvaluateOptions, TrainOptions } from '../../../common/options/run-options.ts';
 import { samples } from '../../../common/schemas/datasets/samples.ts';
 import { judgeModel } from '../../../ml/training/evaluation/evaluation.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
@@ -22,7 +22,7 @@ import { inferenceComputing } from '../compute/inference-computing.ts';
 import { openInferenceModel } from '../open-adapter.ts';
 import { encodeRows } from '../encode-rows.ts';
 import { readLineage } from '../provenance/read-lineage.ts';
-import { isOfFormerLetters } from '../provenance/trainings.ts';
+import { isOfFormerLetters, trainedSample } from '../provenance/trainings.ts';
 import { openChosenData, type DataControls } from '../run-data.ts';
 import { scoreGeneration, textsToAnswer } from './score-generation.ts';
 import { truncatedTextsMessage } from '../plan/run-warnings.ts';
@@ -36,7 +36,7 @@ import { openWithRunSplit } from './run-split.ts';
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
 /**
- * Returns the task to evaluate. If the user chose no data, an adapter with the task and labels of the sample letters is evaluated on those.
+ * Returns the task to evaluate. If the user chose no data, an adapter with the task and labels of the sample letters keeps its task.
  */
 function taskOf({ data, dataset, task, given }: EvaluateOptions, trained: Trained | null): EvaluateOptions['task'] {
   const { letters } = samples;
@@ -44,6 +44,20 @@ function taskOf({ data, dataset, task, given }: EvaluateOptions, trained: Traine
   return isOpen && trained?.task === letters.task && isDeepStrictEqual(trained.labels, letters.labels)
     ? letters.task
     : task;
+}
+
+/** Returns the options that select the sample on which the adapter was trained. An explicit --sample takes precedence. */
+function sampleChoices({
+  adapter,
+  sample,
+  given,
+}: EvaluateOptions): Pick<TrainOptions, 'sample' | 'isOfFormerLetters'> {
+  if (adapter === null) return { sample };
+  const lineage = readLineage(adapter);
+  return {
+    sample: given.includes('sample') ? sample : (trainedSample(lineage) ?? sample),
+    ...(isOfFormerLetters(lineage) && { isOfFormerLetters: true }),
+  };
 }
 
 /** Runs the evaluation. The last event is `result`, whose `test` holds the metrics of the chosen rows. */
@@ -70,9 +84,7 @@ export async function* evaluate(
     openChosenData(
       {
         ...choices,
-        ...(isSample &&
-          options.adapter !== null &&
-          isOfFormerLetters(readLineage(options.adapter)) && { isOfFormerLetters: true }),
+        ...(isSample && sampleChoices(options)),
         form: sidecar?.form,
         patientLevel: sidecar?.patientLevel,
         splitsByHash: sidecar?.splitsByHash,

@@ -1,7 +1,7 @@
 // Describes the training of a run or a study for the provenance record of its adapter.
 
 import { termsHash } from '../../../security/channel/invitation.ts';
-import { formerLettersFile } from '../../../common/schemas/datasets/samples.ts';
+import { formerLettersFile, sampleOfFile, type SampleName } from '../../../common/schemas/datasets/samples.ts';
 import type { Lineage, PrivacyUnit, Training } from '../../../common/schemas/results/provenance.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
@@ -32,6 +32,11 @@ export function trainingOfRun({ command, data, adapter, privacy }: RunPlan, fact
 export function isOfFormerLetters([{ kind, datasets }]: Lineage): boolean {
   if (kind === 'unknown') return true;
   return datasets.some((one) => one.kind === 'sample' && (one.file ?? formerLettersFile) === formerLettersFile);
+}
+
+/** Returns the sample that an adapter was last trained on, or null if its provenance names none. */
+export function trainedSample([{ datasets }]: Lineage): SampleName | null {
+  return sampleOfFile(datasets.find((one) => one.kind === 'sample')?.file ?? null);
 }
 
 /** What one hospital knows about its own part in a study. */
