@@ -10,6 +10,7 @@ import { posix } from 'node:path';
  */
 const layers: readonly (readonly string[])[] = [
   ['common/base'],
+  ['common/notes'],
   ['common/{wire,ipc,options,schemas,i18n}'],
   ['security/attestation', 'security/privacy', 'security/confinement'],
   ['security/ledger', 'security/storage', 'security/channel'],

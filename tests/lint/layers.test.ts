@@ -46,7 +46,7 @@ it.each([
 it.each(['node:fs', 'fs/promises', 'electron'])('platform-free folders may not import %s', (module) => {
   const refusing = folders.filter((folder) => refusalOfImport(`src-enclave/${folder}/a.ts`, module) !== undefined);
   expect(refusing).toEqual([
-    ...['wire', 'ipc', 'options', 'schemas', 'i18n'].map((name) => `common/${name}`),
+    ...['notes', 'wire', 'ipc', 'options', 'schemas', 'i18n'].map((name) => `common/${name}`),
     'ml/tensor',
     'ml/aggregation',
   ]);

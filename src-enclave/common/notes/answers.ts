@@ -10,7 +10,7 @@ const [yesWord, noWord] = [pattern(`^(?:${yes})$`), pattern(`^(?:${no})$`)];
 const lone = pattern(`^${answer}\\.?$`);
 const choiceLine = pattern(`^(?:[☐☒] ${answer} ?){1,4}$|^(?:${answer} [☐☒] ?){1,4}$`);
 const separator = String.raw`(?:[:：?=|]| [-–]|\.{3})`;
-const finalAnswer = pattern(`(?:^|(?:${separator}|[☐☒]) ?)${answer}$`);
+const finalAnswer = pattern(`(?:^|(?:${separator}|[☐☒/]) ?)${answer}$`);
 /** The boxes stand either before or after their answers. */
 const choices = pattern(`(?: [☐☒] ${answer}(?![^ ,;])){2,4}|(?: ${answer} [☐☒]){2,4}| [☐☒] ${answer}$`, 'g');
 /** In "Fever: no cough" the "no" is not an answer, so an answer must end its item, or be followed by another answered item. */

@@ -11,6 +11,7 @@ export const examples: Readonly<Record<string, readonly [note: string, ...statem
   ],
   'sentences in lower case': ['no pain. ulcer on heel.', 'no pain', 'ulcer on heel'],
   'a wrapped denial': ['The scan showed no\r\nMRSA abscess.', 'The scan showed no MRSA abscess'],
+  'a template without an answer': ['Fall: Yes / No\nStroke on day 2', 'Fall: Yes / No', 'Stroke on day 2'],
   'a wrapped verdict': ['A stroke\nwas excluded.', 'A stroke was excluded'],
   'a wrapped sentence in Dutch': [
     'Op de scan van gisteren zagen wij geen\naanwijzingen voor een bloeding.',
