@@ -32,6 +32,11 @@ export type Blend = Float64Array;
 export type BlendPrior = { readonly centre: Blend; readonly precision: number };
 
 export const maxBlendSums = 14;
+/**
+ * The largest step of a weight's logarithm. The loss is almost linear in it while the weight is too small, so L-BFGS can propose a step whose
+ * loss would overflow the fixed-point sums.
+ */
+const maxBlendMove = 5;
 /** The precision of the prior on how far one label's coefficients depart from those that all labels share. */
 const labelPrecision = 1;
 
@@ -78,7 +83,11 @@ function blendSearch({ outputs, prior }: HeldOut, { centre, precision }: BlendPr
     }
     return { value: value + penalty, gradient };
   };
-  return { search: minimise(new Float64Array(shared + centre.length), maxBlendSums), blendAt, evaluationAt };
+  return {
+    search: minimise(new Float64Array(shared + centre.length), maxBlendSums, maxBlendMove),
+    blendAt,
+    evaluationAt,
+  };
 }
 
 /** `loss` is summed over the held-out rows and includes the prior's penalty. */

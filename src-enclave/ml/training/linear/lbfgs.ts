@@ -38,8 +38,11 @@ function newtonDirection(gradient: Float64Array, steps: readonly Step[]): Float6
   return direction;
 }
 
-/** @param limit The maximum number of evaluations, which a function can lower during the search. */
-export function* minimise(start: Float64Array, limit: number | (() => number)): Search {
+/**
+ * @param limit The maximum number of evaluations, which a function can lower during the search.
+ * @param maxMove The largest change of any variable in one step.
+ */
+export function* minimise(start: Float64Array, limit: number | (() => number), maxMove = Infinity): Search {
   const maxEvaluations = typeof limit === 'number' ? () => limit : limit;
   let here = { point: start, ...(yield start) };
   let evaluations = 1;
@@ -48,8 +51,13 @@ export function* minimise(start: Float64Array, limit: number | (() => number)): 
     const direction = newtonDirection(here.gradient, steps);
     const slope = dot(direction, here.gradient);
     if (!(slope > 0)) break;
+    const largest = direction.reduce((most, value) => Math.max(most, Math.abs(value)), 0);
     let next = here;
-    for (let length = 1; next === here && evaluations < maxEvaluations(); length /= 2, evaluations++) {
+    for (
+      let length = Math.min(1, maxMove / largest);
+      next === here && evaluations < maxEvaluations();
+      length /= 2, evaluations++
+    ) {
       const point = addTimes(here.point.slice(), -length, direction);
       const tried = yield point;
       if (tried.value <= here.value - 1e-4 * length * slope) next = { point, ...tried };
