@@ -89,6 +89,7 @@ export function billOfMaterials(
       description: 'Derived from sentence-transformers/all-MiniLM-L6-v2.',
     },
     { name: 'minilm-clinical', file: 'adapter_model.safetensors', description: 'A LoRA for minilm-med.' },
+    { name: 'minilm-notes', file: 'adapter_model.safetensors', description: 'A LoRA for minilm-med.' },
     { name: 'assertion', file: 'weights.safetensors', description: 'A LoRA and a token classifier for minilm-med.' },
   ].map(({ name, file, description }) => ({
     type: 'machine-learning-model',
