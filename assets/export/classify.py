@@ -68,7 +68,7 @@ EARLIER, LATER = "(?: [^ ]+){0,6}?", "(?: [^ ]+){0,10}"
 SCOPES = (f"((?: (?:{BEFORE})(?! change | improvement )|{EARLIER} (?:{AROUND}))(?= ){LATER})"
           f"|((?:{EARLIER} in (?:his|her|the) (?:family|{RELATIVE})| (?:{FAMILY}))(?= ){LATER})")
 WORD_TENSORS = {"terms", "idf", "weight", "char_terms", "char_idf", "char_weight", "bias", "scoped_bias", "plain_bias"}
-WORD_TENSORS |= {"starts", "labels", "char_starts", "char_labels"}
+WORD_TENSORS |= {"starts", "labels", "char_starts", "char_labels", "salted_scoped_bias", "salted_plain_bias", "overlap"}
 
 def scoped_words(text):
     """Yields each word with its scope: 0 is affirmed, 1 denied or hypothetical, and 2 about a relative."""
@@ -77,20 +77,32 @@ def scoped_words(text):
             for place, piece in enumerate(re.split(SCOPES, f" {clause} ")):
                 yield from ((word, place % 3) for word in (piece or "").split())
 
+def hash_terms(words):
+    """Returns the hashes of the words and of their n-grams. Each word comes with the seed of its hashes."""
+    grams = [(f" {word} "[i : i + n], seed) for word, seed in words for n in (4, 5) for i in range(max(1, len(word) + 3 - n))]
+    return [[zlib.crc32(term.encode(), seed) % 2**24 for term, seed in terms] for terms in (words, grams)]
+
+def overlap_of(*texts):
+    """Returns the share of each text's words, and then of its n-grams, that the other text has too."""
+    first, second = (map(set, hash_terms([(word, 0) for word in re.findall(WORD, text.lower())])) for text in texts)
+    return [len(a & b) / max(1, len(own)) for a, b in zip(first, second) for own in (a, b)]
+
 def word_logits(tensors, *texts):
     if set(tensors) - WORD_TENSORS:
         raise ValueError("word_head.safetensors has tensors that this code does not know. Use a newer manual.")
-    if "scoped_bias" in tensors:
+    [bias] = (name for name in tensors if name.endswith("bias"))
+    if "scoped" in bias:
         words = [(word, number + 2 * scope) for number, text in enumerate(texts) for word, scope in scoped_words(text)]
     else:
         words = [(word, number) for number, text in enumerate(texts) for word in re.findall(WORD, text.lower())]
-    hashes = {"": [zlib.crc32(word.encode(), number) for word, number in words]}
-    if "char_terms" in tensors:
-        grams = [(f" {word} "[i : i + n], number) for word, number in words for n in (4, 5) for i in range(max(1, len(word) + 3 - n))]
-        hashes["char_"] = [zlib.crc32(gram.encode(), number) for gram, number in grams]
-    else:  # Files from earlier releases use word bigrams instead of character n-grams.
-        hashes[""] += [31 * a + b + 1 for a, b in zip(hashes[""], hashes[""][1:])]
-    logits = tensors.get("scoped_bias") or tensors.get("plain_bias") or tensors["bias"]
+    salt = 0x9E3779B9 if "salted" in bias else 1
+    hashes = dict(zip(("", "char_"), hash_terms([(word, number * salt % 2**32) for word, number in words])))
+    if "char_terms" not in tensors:  # Files from earlier releases use word bigrams instead of character n-grams.
+        hashes = {"": hashes[""] + [31 * a + b + 1 for a, b in zip(hashes[""], hashes[""][1:])]}
+    logits = tensors[bias]
+    if "overlap" in tensors:
+        shares = overlap_of(*texts)
+        logits = [logit + sum(share * row[label] for share, row in zip(shares, tensors["overlap"])) for label, logit in enumerate(logits)]
     for kind, own in hashes.items():
         terms, idf, weight = (tensors[kind + name] for name in ("terms", "idf", "weight"))
         counts = collections.Counter(term % 2**24 for term in own)
@@ -183,7 +195,7 @@ class Classifier:
         tokenize = lambda text: tokenizer.encode(text, add_special_tokens=False).ids
         specials = shape.sequence_ids.count(None)
         if self.reader:
-            found = self.reader.statement_windows(*texts, tokenize, passages, card["maxStatementTokens"] - specials)
+            found = self.reader.statement_windows(*texts, tokenize, passages, card["maxStatementTokens"] - specials, card["statements"])
             windows, limit = [[ids] for ids in found], card["maxTextTokens"]
         else:
             windows, limit = cut(list(texts), tokenize, card["window"], specials), card["maxTokens"]

@@ -107,7 +107,7 @@ def is_answer(text: str) -> bool:
 
 
 def ends_with_answer(text: str) -> bool:
-    return bool(re.search(f"(?i)(?:^|(?:{SEPARATOR}|[☐☒]) ?){ANSWER}$", text))
+    return bool(re.search(f"(?i)(?:^|(?:{SEPARATOR}|[☐☒/]) ?){ANSWER}$", text))
 
 
 def is_choice(text: str) -> bool:
@@ -396,8 +396,13 @@ def statements_of(text: str) -> Iterator[Statement]:
 # What a model reads
 
 
-def statement_windows(text: str, tokenize: Callable[[str], list[int]], passages: Callable, room: int) -> list[list[int]]:
-    """Returns the token ids of each window, without special tokens. `passages` cuts a statement of more than `room` tokens."""
+def statement_windows(text: str, tokenize: Callable[[str], list[int]], passages: Callable, room: int, mode: str) -> list[list[int]]:
+    """Returns the token ids of each window, without special tokens. `passages` cuts a statement of more than `room` tokens.
+
+    `mode` is the value of `statements` in cloister.json.
+    """
+    if mode not in ("separate", "joined-if-short"):
+        raise ValueError("The adapter reads statements by rules that this code does not know. Use a newer version.")
     windows = []
     for heading, own in statements_of(text):
         ids = tokenize(with_heading(heading, own))
@@ -406,6 +411,9 @@ def statement_windows(text: str, tokenize: Callable[[str], list[int]], passages:
         else:
             start = tokenize(with_heading(heading, ""))[: room // 2]
             windows += [start + part for part in passages(own, tokenize, room - len(start))]
+    joined = [token for ids in windows for token in ids + tokenize(".")] if mode == "joined-if-short" else []
+    if len(windows) > 1 and 0 < len(joined) <= min(room, 64):
+        return [joined]
     return windows or [[]]
 
 

@@ -100,7 +100,13 @@ export { renderNote, type DataNote } from '../../src-enclave/common/i18n/note-me
 export { createFormat, formatIn, type Format } from '../../src-enclave/common/i18n/number-format.ts';
 export { gaussianAttackAccuracy } from '../../src-enclave/common/schemas/dp/gaussian-noise.ts';
 export { costlyChoices } from '../../src-enclave/common/schemas/dp/costly-choices.ts';
-export { describableLabels, meaningsFlag } from '../../src-enclave/common/schemas/dp/descriptions.ts';
+export {
+  describableLabels,
+  descriptionsOf,
+  meaningsFlag,
+  soughtDescriptions,
+  type Descriptions,
+} from '../../src-enclave/common/schemas/dp/descriptions.ts';
 export {
   acceptsDescriptions,
   costSentence,

@@ -29,7 +29,7 @@ type Setting = {
 };
 
 const termsOf = ({ words = false, maxServerRate }: Setting) =>
-  ({ words, maxServerRate, revision: 2, maxBytes: maxSumBytes({ outputs: 2, width, words }) }) as const;
+  ({ words, maxServerRate, revision: 4, maxBytes: maxSumBytes({ outputs: 2, width, words }) }) as const;
 
 /** A hospital whose training raises the adapter's gain by 1, which makes the model better in each round. */
 function toyHospital(place: number, setting: Setting) {

@@ -42,9 +42,10 @@ const texts = [
 ];
 
 it.runIf(python).each([
-  ['--adapter head', true],
-  ['--epochs 1 --no-words', false],
-])('after train %s, each loader predicts as Cloister does or stops', async (flags, hasWords) => {
+  ['--adapter head', true, "'maxTokens'"],
+  ['--adapter head --model minilm-clinical', true, "'bias'"],
+  ['--epochs 1 --no-words --model minilm-clinical', false, null],
+])('after train %s, each loader predicts as Cloister does or stops', async (flags, hasWords, missingKey) => {
   const folder = temporaryFolder();
   const rows = Array.from(
     { length: 120 },
@@ -66,12 +67,13 @@ it.runIf(python).each([
     .parse(parse(readFileSync(join(folder, 'said.csv')), { columns: true, bom: true }));
   const expected = said.map((row) => expect.closeTo(row['p(yes)'], 3));
 
-  const loaders = [today, ...['dbc6a2d', 'fee0670', '6ebedaf'].map(released)];
+  const loaders = [today, ...['3caf324', 'dbc6a2d', 'fee0670', '6ebedaf'].map(released)];
   const given = { loaders, texts, base: join(root, 'assets/models/minilm-med'), folder: join(folder, 'run/adapter') };
-  const printed = execFileSync(python ?? '', ['-c', program], { input: JSON.stringify(given), encoding: 'utf8' });
+  const env = { ...process.env, PYTHONPATH: join(root, 'assets/export'), PYTHONDONTWRITEBYTECODE: '1' };
+  const printed = execFileSync(python ?? '', ['-c', program], { input: JSON.stringify(given), encoding: 'utf8', env });
   // The oldest loader knows neither word features nor calibration, and returns the labels of the adapter alone.
-  const stopped = [expected, "'bias'", "'bias'", expect.any(Array)];
-  expect(JSON.parse(printed)).toEqual(
-    hasWords ? stopped : [expected, expected, expected, said.map(({ label }) => label)],
-  );
+  const someLabels = expect.any(Array);
+  const ofOldest = missingKey === "'bias'" ? someLabels : (missingKey ?? said.map(({ label }) => label));
+  const ofOthers = missingKey ?? expected;
+  expect(JSON.parse(printed)).toEqual([expected, ofOthers, ofOthers, ofOthers, ofOldest]);
 });

@@ -115,7 +115,7 @@ export function emptyState(): AppState {
       lastExit: null,
     },
     runs: [],
-    models: ['minilm-med', 'minilm-clinical'].map((name, at) => ({
+    models: ['minilm-med', 'minilm-notes'].map((name, at) => ({
       name,
       modelType: 'bert',
       parameters: 17_133_696,

@@ -2,6 +2,7 @@
 
 import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
+import type { Revised } from '../../src-enclave/common/wire/linear-sums.ts';
 import { poolWindows } from '../../src-enclave/ml/model/heads/window-pooling.ts';
 import { classTarget, labelsOf } from '../../src-enclave/ml/model/objectives/objective.ts';
 import { evaluatorOf } from '../../src-enclave/ml/tasks/index.ts';
@@ -14,11 +15,11 @@ export const width = 6;
 const common = 'pain fever cough rash nausea chest head back knee skin heart lung blood sleep weight throat'.split(' ');
 const signs = ['thrombosis', 'pneumonia', 'delirium'];
 
-export type Shape = { readonly classes: number; readonly isMultiLabel: boolean; readonly revision?: 2 | 3 | undefined };
+export type Shape = { readonly classes: number; readonly isMultiLabel: boolean } & Revised;
 export const shapes = {
-  binary: { classes: 2, isMultiLabel: false, revision: 2 },
-  'three classes': { classes: 3, isMultiLabel: false, revision: 2 },
-  'multi-label': { classes: 3, isMultiLabel: true, revision: 2 },
+  binary: { classes: 2, isMultiLabel: false, revision: 4 },
+  'three classes': { classes: 3, isMultiLabel: false, revision: 4 },
+  'multi-label': { classes: 3, isMultiLabel: true, revision: 4 },
 } as const;
 
 export function linearTask({ classes, isMultiLabel, revision }: Shape): LinearTask {

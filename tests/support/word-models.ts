@@ -17,7 +17,7 @@ export const labelledText = (text: string, label: number, row: number): EncodedT
 
 /** Fits NB-weighted words and character n-grams for two classes. */
 export async function fittedWordHead(train: readonly EncodedText[], isSparse = false): Promise<WordHead> {
-  const space = { classes: 2, isMultiLabel: isSparse, revision: isSparse ? 3 : 2 } as const;
+  const space = { classes: 2, isMultiLabel: isSparse, revision: isSparse ? 5 : 4 } as const;
   const fit = fitParts({ ...space, parts: ['words', 'chars'], width: 0, hasFolds: false });
   const { outputs, parts } = await new LinearSite({ ...space, train }).run(fit);
   return asWordHead(outputs, parts);

@@ -65,7 +65,7 @@ export const simulationChoiceSchema = z.strictObject({
   study: recordIdSchema.nullable().default(null),
   /** The sample to use instead of the letters, if there is no dataset. */
   sample: z.enum(sampleNames).optional(),
-  /** With `epsilon`: the descriptions of the labels, written as for `--meanings`. */
+  /** The descriptions of the labels, written as for `--meanings`. */
   meanings: z.string().min(1).optional(),
   /** True to join the notes of each patient into one example. */
   patientLevel: z.boolean().optional(),

@@ -68,7 +68,7 @@ export const commandOptions = {
   simulate: {
     'Preset:': {
       demo: toggle(
-        'default to --sample letters --model minilm-clinical --secure-aggregation --channel pad, as npm run simulate does; each gives way to your other flags',
+        'default to --sample letters --model minilm-notes --secure-aggregation --channel pad, as npm run simulate does; each gives way to your other flags',
       ),
     },
     ...trainingRows,
@@ -138,7 +138,7 @@ export const commandOptions = {
       schema,
       meanings: text(
         '<a=…;b=…>',
-        'description of each label, shown to hospitals in the terms; with --epsilon, it also initialises the classification head',
+        'description of each label, shown to hospitals in the terms; it also initialises the classification head',
       ),
     },
     'Server and invitations (written to the folder send, or later with cloister invite):': {

@@ -50,13 +50,6 @@ function conflictsOf(choices: Choices): readonly Conflict[] {
     [
       'meanings',
       !isStudy &&
-        !hasNoise &&
-        choices.meanings !== null &&
-        'needs --epsilon: label descriptions are used only with differential privacy',
-    ],
-    [
-      'meanings',
-      !isStudy &&
         choices.from !== null &&
         choices.meanings !== null &&
         'cannot be combined with --from: both set the initial head',

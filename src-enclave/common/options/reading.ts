@@ -18,8 +18,8 @@ export const readingFields = {
   whole: z.literal(true).optional(),
   /** A text with more tokens than this is read in windows, whose logits are pooled. */
   window: z.int().min(8).max(8192).optional(),
-  /** The version of the rules by which a text is read as statements (../notes), each in a window of its own. */
-  statements: z.literal(1).optional(),
+  /** Set if a text is read as statements (../notes), each in a window of its own. With `joined-if-short`, a short text is one window. */
+  statements: z.enum(['separate', 'joined-if-short']).optional(),
   /** True if all notes of a patient are joined into one text, which has one label. */
   patientLevel: z.boolean().optional(),
   /** The system prompt for questions, and for conversations that have none of their own. */

@@ -3,7 +3,7 @@
 
 import { choice, parsed, real, text, toggle, whole } from './option.ts';
 import { taskList } from '../schemas/tasks/index.ts';
-import { clinicalModel, generalModel } from './built-in-models.ts';
+import { generalModel, notesModel } from './built-in-models.ts';
 
 export const sourceOptions = {
   data: text(
@@ -68,7 +68,7 @@ const inForm = { form: { min: 1, max: 256 } };
 export const adapterOptions = {
   model: text('<name|path>', 'base model: a name in the model store, a model folder or a GGUF file', {
     default: generalModel,
-    otherwise: `${clinicalModel} for classifiers with LoRA or a head, else ${generalModel}`,
+    otherwise: `${notesModel} for classifiers with LoRA or a head, else ${generalModel}`,
   }),
   from: text('<dir>', 'continue training from this adapter or run, using its base model and adapter configuration', {
     recorded: 'apart',
@@ -190,7 +190,7 @@ export const privacyOptions = {
 export const descriptionOptions = {
   meanings: text(
     '<a=…;b=…>',
-    'short description of each label, used to initialise the classification head with --epsilon; helps with rare labels',
+    'short description of each label, used to initialise the classification head; helps with few or rare labels',
   ),
 };
 

@@ -1,4 +1,4 @@
-// The constants of fine-tuning. `planTuning` (ml/training/linear/tuning-plan.ts) applies them to a training, and docs/reference/accuracy.md
+// The constants of fine-tuning. `planTuning` (ml/training/linear/tuning-plan.ts) applies them to a training, and docs/explanations/recipe.md
 // explains them. A stored run or study keeps the policy that it began with, so never edit a released value: move it from `tuningConstants`
 // to `TuningPolicy`, and add a policy.
 

@@ -12,23 +12,32 @@ import { minShownCount } from '../schemas/study/count-terms.ts';
 export const minTermPeople = minShownCount;
 
 /**
- * The revision of the classifier's recipe (docs/decisions/0029-fine-tuning-reads-key-passages.md). Runs and studies that began with
- * release 0.2.0 or earlier have none, and finish with the recipe that they began with.
+ * The revisions of the linear stage. A run or study finishes with the one that it began with, and has none if release 0.2.0 or earlier
+ * began it. Each has a variant with sparse word weights for many labels (docs/decisions/0036-many-labels.md).
  */
-export const recipeRevision = 2;
-/** With more labels, new runs and studies have the next revision, which has sparse word weights (docs/decisions/0036-many-labels.md). */
+const revisions = { ofRelease030: { dense: 2, sparse: 3 }, current: { dense: 4, sparse: 5 } } as const;
+/** The linear extractor has not changed since release 0.3.0. */
+export const recipeRevision = revisions.ofRelease030.dense;
 export const maxDenseLabels = 32;
-const manyLabelsRevision = 3;
-export const revisionSchema = z.literal([recipeRevision, manyLabelsRevision]).optional();
+export const revisionSchema = z.literal([2, 3, 4, 5]).optional();
 export type Revised = { readonly revision?: z.infer<typeof revisionSchema> };
 
 export const revisionFor = ({ length }: readonly string[]) =>
-  length > maxDenseLabels ? manyLabelsRevision : recipeRevision;
-export const isForManyLabels = ({ revision }: Revised): boolean => revision === manyLabelsRevision;
+  revisions.current[length > maxDenseLabels ? 'sparse' : 'dense'];
+export const isForManyLabels = ({ revision }: Revised): boolean =>
+  Object.values(revisions).some(({ sparse }) => sparse === revision);
+/** Returns true if terms are hashed with the salts of ml/model/heads/word-head.ts. */
+export const saltsTerms = ({ revision }: Revised): boolean => (revision ?? 0) >= revisions.current.dense;
+/** Returns true if the stage may fit the parts `described` and `overlap`. With many labels, they would cost too much or tell too little. */
+export const hasOptionalParts = ({ revision }: Revised): boolean => revision === revisions.current.dense;
 
-/** The linear models: the encoder's head, naive-Bayes-weighted words, naive-Bayes-weighted character n-grams, and plain TF-IDF of words. */
-export const linearParts = ['head', 'words', 'chars', 'baseline'] as const;
+/**
+ * The linear models: the encoder's head, a second head that starts from the labels' descriptions, naive-Bayes-weighted words,
+ * naive-Bayes-weighted character n-grams, the overlap of a pair's texts, and plain TF-IDF of words.
+ */
+export const linearParts = ['head', 'described', 'words', 'chars', 'overlap', 'baseline'] as const;
 export type LinearPart = (typeof linearParts)[number];
+export const isHead = (part: LinearPart) => part === 'head' || part === 'described';
 
 const kinds = z.array(z.enum(['words', 'chars'])).max(2);
 /** With two classes the models have a single logit, and this is the index of the class that it scores. Null otherwise. */
@@ -78,7 +87,7 @@ export const isOfExtractor = ({ kind }: LinearQuery): boolean =>
 
 export function isAboutWords(query: LinearQuery): boolean {
   const parts = 'parts' in query ? query.parts : 'scoredBy' in query ? query.scoredBy : null;
-  return 'kinds' in query || isOfExtractor(query) || (parts ?? []).some((part) => part !== 'head');
+  return 'kinds' in query || isOfExtractor(query) || (parts ?? []).some((part) => !isHead(part));
 }
 
 export const maxLinearBytes = 2 ** 28;

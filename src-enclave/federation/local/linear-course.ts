@@ -1,4 +1,4 @@
-// The classifier's recipe (docs/reference/accuracy.md) behind the cut of a split model. The server holds the rows of all hospitals, so it fits the
+// The classifier's recipe (docs/explanations/recipe.md) behind the cut of a split model. The server holds the rows of all hospitals, so it fits the
 // linear stage as one site. Whichever round's adapter is kept, it is combined with that stage, so published word
 // weights always come from the current rows (docs/decisions/0031-a-split-server-is-one-site.md).
 
@@ -7,6 +7,7 @@ import { flatParameters, splitParameters } from '../../ml/engine/parameter-layou
 import type { TrainingResult } from '../participants/participant.ts';
 import { withoutDetails } from '../../common/schemas/results/case-figures.ts';
 import type { SplitLinear } from '../../common/schemas/results/run-events.ts';
+import { hasPair } from '../../common/schemas/tasks/index.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { linearRows } from '../../ml/recipe/linear-rows.ts';
 import { trainerNumbers, trainerOptions } from '../../ml/recipe/schedule.ts';
@@ -69,6 +70,8 @@ export async function planWithLinearStage(
   const task = {
     ...logitEvaluatorOf(recipe),
     ...labelSpace,
+    isPair: hasPair(recipe.task),
+    describedLabels: recipe.describedLabels,
     headTensors: [...headParameterNames],
     revision,
     tuningPolicy,

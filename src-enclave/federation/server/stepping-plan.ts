@@ -2,7 +2,7 @@
 
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { LinearPlan, SteppingPlan } from '../coordinators/coordinator-options.ts';
-import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { hasLabelSets, hasPair } from '../../common/schemas/tasks/index.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { steppingOf } from '../../ml/recipe/schedule.ts';
 import { logitEvaluatorOf } from '../../ml/tasks/heads.ts';
@@ -14,6 +14,8 @@ export function linearPlanOf(recipe: Recipe, initial: NamedTensors): LinearPlan 
   const task = {
     ...logitEvaluatorOf(recipe),
     isMultiLabel: hasLabelSets(recipe.task),
+    isPair: hasPair(recipe.task),
+    describedLabels: recipe.describedLabels,
     headTensors: linear.headTensors ?? steps?.head?.tensors ?? [],
     form: recipe.form,
     revision: linear.revision,

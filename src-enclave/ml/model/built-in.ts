@@ -1,17 +1,21 @@
-// Locates the built-in models, and reads the distillation: the LoRA that turns the general encoder into the clinical one.
+// Locates the built-in models, and reads a distillation: the LoRA that turns the general encoder into a distilled one.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { assetPath } from '../../common/base/assets.ts';
 import { orFail } from '../../common/base/failure.ts';
-import { clinicalModel, generalModel } from '../../common/options/built-in-models.ts';
+import { clinicalModel, generalModel, notesModel, type DistilledModel } from '../../common/options/built-in-models.ts';
 import type { LowRankUpdate } from './weights/merged-store.ts';
 import { floatTensor, readSafetensorsFile } from './weights/safetensors-file.ts';
 
 /** Returns the folders of the built-in models, by name. */
-export function embeddedModels(): Readonly<Record<typeof generalModel | typeof clinicalModel, string>> {
-  return { [generalModel]: assetPath('models', generalModel), [clinicalModel]: assetPath('models', clinicalModel) };
+export function embeddedModels(): Readonly<Record<typeof generalModel | DistilledModel, string>> {
+  return {
+    [generalModel]: assetPath('models', generalModel),
+    [clinicalModel]: assetPath('models', clinicalModel),
+    [notesModel]: assetPath('models', notesModel),
+  };
 }
 
 export type Distillation = {
@@ -25,11 +29,11 @@ export type Distillation = {
 const configSchema = z.object({ r: z.int().positive(), lora_alpha: z.number() });
 
 /** @throws Failure model-corrupt, model-missing. */
-export function readDistillation(): Distillation {
-  const folder = assetPath('models', clinicalModel);
+export function readDistillation(model: DistilledModel = clinicalModel): Distillation {
+  const folder = assetPath('models', model);
   const { r: rank, lora_alpha: alpha } = orFail(
     'model-corrupt',
-    `The built-in model ${clinicalModel} is damaged. Install Cloister again.`,
+    `The built-in model ${model} is damaged. Install Cloister again.`,
     () => configSchema.parse(JSON.parse(readFileSync(join(folder, 'adapter_config.json'), 'utf8'))),
   );
   const file = join(folder, 'adapter_model.safetensors');

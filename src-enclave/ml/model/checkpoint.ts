@@ -24,7 +24,7 @@ import { openSafetensors, weightFilesOf } from './weights/safetensors.ts';
 import type { WeightFormat, WeightStore } from './weights/weight-store.ts';
 import { withMergedLora } from './weights/merged-store.ts';
 import { embeddedModels, readDistillation } from './built-in.ts';
-import { clinicalModel, generalModel } from '../../common/options/built-in-models.ts';
+import { distilledModelOf, generalModel, type DistilledModel } from '../../common/options/built-in-models.ts';
 
 const MAX_CONFIG_BYTES = 16_000_000;
 
@@ -58,7 +58,8 @@ export function openCheckpoint(path: string): Checkpoint {
   if (!existsSync(path))
     throw new Failure('model-missing', `There is no model at ${path}. Choose a model folder or a .gguf file.`);
   const absolute = resolve(path);
-  if (isClinicalFolder(absolute)) return openClinical();
+  const distilled = distilledModelIn(absolute);
+  if (distilled) return openDistilled(distilled);
   if (statSync(absolute).isDirectory()) return openFolder(absolute);
   if (extname(absolute).toLowerCase() === '.gguf') return openGgufCheckpoint(absolute);
   throw new Failure('model-missing', `${basename(path)} is not a model. Choose a model folder or a .gguf file.`);
@@ -93,21 +94,21 @@ function openFolder(path: string): Checkpoint {
   });
 }
 
-/** True if the path is the folder of the built-in clinical encoder, which holds only a LoRA. */
-export function isClinicalFolder(path: string): boolean {
-  if (basename(path) !== clinicalModel || !existsSync(path)) return false;
-  return realpathSync(path) === realpathSync(embeddedModels()[clinicalModel]);
+/** Returns the name of the built-in distilled encoder whose folder this is. Such a folder holds only a LoRA. */
+export function distilledModelIn(path: string): DistilledModel | undefined {
+  const name = distilledModelOf(path);
+  return name && existsSync(path) && realpathSync(path) === realpathSync(embeddedModels()[name]) ? name : undefined;
 }
 
-function openClinical(): Checkpoint {
-  const { file, updates } = readDistillation();
+function openDistilled(name: DistilledModel): Checkpoint {
+  const { file, updates } = readDistillation(name);
   const base = openFolder(embeddedModels()[generalModel]);
   const byMatrix = new Map([...updates].map(([module, update]) => [`${base.prefix}${module}.weight`, update]));
   const weights = withMergedLora(base.weights, byMatrix);
   const weightFiles = [...base.weightFiles, file];
   let digest: string | null = null;
   const sha256 = (): string => (digest ??= digestOf(weightFiles));
-  return { ...base, name: clinicalModel, weights, weightFormat: mostUsedFormat(weights), weightFiles, sha256 };
+  return { ...base, name, weights, weightFormat: mostUsedFormat(weights), weightFiles, sha256 };
 }
 
 function openGgufCheckpoint(path: string): Checkpoint {

@@ -42,9 +42,7 @@ export type FederationRecipe = { readonly rounds: number; readonly aggregation: 
 >;
 
 /** `epochs` counts the passes of one round. In synchronous training it can be a fraction. */
-export type Recipe = Readonly<
-  Omit<StudyRecipe, 'from' | 'describedLabels' | 'keptLayers' | 'headFirst' | 'split' | 'privacy'>
-> & {
+export type Recipe = Readonly<Omit<StudyRecipe, 'from' | 'keptLayers' | 'headFirst' | 'split' | 'privacy'>> & {
   readonly split?: Split | undefined;
   readonly privacy?: WantedPrivacy | undefined;
   /** The number of lower layers that get no adapter. Their output is computed once for each text. */

@@ -72,11 +72,12 @@ function federationOfRun(planned: NonNullable<RunPlan['federation']>, isLengthOp
 }
 
 /** Returns the recipe that a run began with, whichever release began it. @param options The run's stored options. */
-export function recipeOfRun({ data, training, privacy, federation }: RunPlan, options: SharedOptions): Recipe {
+export function recipeOfRun({ data, adapter, training, privacy, federation }: RunPlan, options: SharedOptions): Recipe {
   return {
     ...statedSettings(options),
     labels: data.labels,
     ...readingOf(data),
+    ...(adapter.describedLabels && { describedLabels: adapter.describedLabels }),
     ...(federation?.split && { split: federation.split }),
     ...(privacy && { privacy: { epsilon: privacy.epsilon, delta: privacy.delta } }),
     ...(privacy && federation && options.open.includes('batch') && { hasSmallerBatches: true }),
@@ -138,7 +139,7 @@ function federationOfTerms(terms: DecodedTerms<TrainingTerms>): FederationRecipe
 export function recipeOfTerms(stored: TrainingTerms): Recipe {
   const terms = decodeTerms(stored);
   const { mode, linear } = terms;
-  const { from: _from, describedLabels: _described, keptLayers: _kept, headFirst: _first, ...settings } = terms.recipe;
+  const { from: _from, keptLayers: _kept, headFirst: _first, ...settings } = terms.recipe;
   const { words = false, revision } = (mode !== 'split' && linear) || {};
   return {
     ...settings,

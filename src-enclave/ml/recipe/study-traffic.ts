@@ -2,7 +2,7 @@
 // pad book (pad-need.ts) passes the largest one.
 
 import { sumBy } from '../../common/base/sums.ts';
-import { termKinds } from '../model/heads/word-head.ts';
+import { overlapWidth, termKinds } from '../model/heads/word-head.ts';
 import { padUseOf } from '../../common/schemas/study/pad-use.ts';
 import { decodeTerms, summedStageOf, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
@@ -53,7 +53,9 @@ function linearTraffic(
   const [words = 0, chars = 0] = termKinds.map((kind) =>
     hasWords ? Math.min(termsIn[kind](tokens), maxTerms(kind, outputs)) : 0,
   );
-  const features = { head: Math.min(width, adapterBytes / valueBytes / classes), words, chars, baseline: words };
+  const head = Math.min(width, adapterBytes / valueBytes / classes);
+  const described = recipe.describedLabels ? head : 0;
+  const features = { head, described, words, chars, overlap: overlapWidth, baseline: words };
   if (isForManyLabels({ revision })) {
     // This is an upper bound, because the number of terms that each label selects is not known in advance.
     const shape = { outputs, width: features.head, words: hasWords };

@@ -1,6 +1,6 @@
 // Derives the default batch size, epochs, learning rates and warm-up from the number of rows. It serves all training with a single
 // optimiser: centralised training, and synchronous training, where `rows` is the total of all hospitals. The functions are pure, so the
-// recipe can be recomputed wherever it is needed. docs/reference/accuracy.md describes the rules.
+// recipe can be recomputed wherever it is needed. docs/explanations/recipe.md describes the rules.
 
 import type { Task, TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { defaultBatchSize } from '../../common/options/default-hyperparameters.ts';

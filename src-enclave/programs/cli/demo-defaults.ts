@@ -2,7 +2,7 @@
 // protection that gives way is reported.
 
 import { Failure } from '../../common/base/failure.ts';
-import { clinicalModel } from '../../common/options/built-in-models.ts';
+import { notesModel } from '../../common/options/built-in-models.ts';
 import type { SimulateOptions } from '../../common/options/run-options.ts';
 import { hasFields, taskNames } from '../../common/schemas/tasks/index.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
@@ -28,7 +28,7 @@ export function withDemoDefaults(
 ): SimulateOptions {
   // The linear extractor exists only for the general encoder.
   const isForm = taskNames.some((name) => name === task && hasFields(name));
-  let defaults: GivenFlags = { sample: 'letters', ...(!isForm && { model: clinicalModel }) };
+  let defaults: GivenFlags = { sample: 'letters', ...(!isForm && { model: notesModel }) };
   let options = resolve(defaults);
   if (options.resume.kind !== 'no') return options;
   const notes: string[] = [];

@@ -29,6 +29,8 @@ import { adapterFolderIn, whileOpen, type ParentServices, type Opened } from './
 import { fitAtSite } from '../../ml/training/fields/fit-at-site.ts';
 import { planTuning, type TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
 import { tuningFactor } from '../../common/options/default-hyperparameters.ts';
+import { recipeOfTerms } from '../../ml/recipe/stored.ts';
+import { startFromDescriptions } from '../../workflows/runs/label-descriptions.ts';
 import { journalledTuning } from './local-only-training.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
 
@@ -58,6 +60,12 @@ async function* trainAndEvaluateLocalOnly(
     tuningFactor: tuningFactor({ ...terms.recipe, model: terms.model.name }),
   };
   const initial = await model.initial();
+  // The local-only model starts from the same descriptions as the study's, or the study's gain would be overstated.
+  const start = { checkpoint: model.checkpoint, definition, recipe: recipeOfTerms(invitation.terms), initial };
+  const described =
+    terms.recipe.describedLabels && !terms.privacy
+      ? await startFromDescriptions(invitation.terms.meanings ?? {}, start)
+      : null;
   if (!isHeadFirst) {
     const values = yield* tune({ plan: planTuning(settings, null), train, validation, start: initial });
     const judge: Judge = (parameters, texts, decision) =>
@@ -68,7 +76,15 @@ async function* trainAndEvaluateLocalOnly(
   const frozen = new FrozenModel(model.session(), initial);
   await frozen.read([...train, ...validation, ...test], { signal });
   const rows = { evaluator: model.evaluator, train, validation };
-  const learned = yield* learnHeadFirst({ ...rows, frozen, tune, settings, countsWords: true, signal });
+  const learned = yield* learnHeadFirst({
+    ...rows,
+    frozen,
+    tune,
+    settings,
+    countsWords: true,
+    describedLabels: described?.labels,
+    signal,
+  });
   return model.evaluator.judge(await learned.logits(test), test, learned.decision);
 }
 

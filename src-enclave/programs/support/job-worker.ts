@@ -22,6 +22,7 @@ const manyLabels = () => import('../../ml/training/linear/many-labels/site-sums.
 export const bagJobs = {
   'bag-terms': async () => (await linear()).bagTermsJob,
   features: async () => (await linear()).featuresJob,
+  overlap: async () => (await linear()).overlapJob,
   ratios: async () => (await linear()).ratiosJob,
   gradient: async () => (await linear()).gradientJob,
   'word-logits': async () => (await linear()).wordLogitsJob,

@@ -16,6 +16,7 @@ function trainingOf(plan: RunPlan, result: ResultModel): Training {
     ...result,
     aggregation: federation?.aggregation ?? 'fedavg',
     adapter: adapterSentence(recipe),
+    describedLabels: adapter.describedLabels,
     isLora: adapter.kind === 'lora',
     settings: clauses(optionClauses('adapter', recipe), optionClauses('training', recipe)),
     epochs: areEpochsOpen(plan)

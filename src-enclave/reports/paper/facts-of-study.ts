@@ -54,6 +54,7 @@ function trainingOf(terms: StudyTerms, result: ResultModel): Training {
     ...result,
     aggregation,
     adapter: adapterSentence(recipe),
+    describedLabels: recipe.describedLabels,
     isLora: recipe.adapter === 'lora',
     settings: clauses(
       optionClauses('adapter', recipe),

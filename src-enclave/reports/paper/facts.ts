@@ -57,6 +57,8 @@ export type Training = ResultModel & {
   readonly epochsRun?: number | undefined;
   /** The earlier adapter that training started from. */
   readonly from: string | null;
+  /** The labels whose descriptions the head started from. */
+  readonly describedLabels?: readonly string[] | undefined;
 };
 
 export type StudyFacts = {

@@ -3,9 +3,9 @@
 import { isReadWhole } from '../../common/options/reading.ts';
 import type { PaperField } from '../../common/schemas/results/paper.ts';
 import { minShownCount } from '../../common/schemas/study/count-terms.ts';
-import { specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
+import { hasPair, specOf, isGenerative } from '../../common/schemas/tasks/index.ts';
 import { aggregationNames, isSecure } from '../../common/wire/aggregation-rule.ts';
-import { minTermPeople } from '../../common/wire/linear-sums.ts';
+import { hasOptionalParts, minTermPeople } from '../../common/wire/linear-sums.ts';
 import { expectedPrecision } from '../../common/i18n/count-messages.ts';
 import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 import { quoted } from '../report-messages.ts';
@@ -83,12 +83,22 @@ function sampleSize({ study, labels, evaluations }: PaperFacts, { language }: Wo
 
 function trainingSentences(
   training: Training,
-  { notice, reading, study }: PaperFacts,
+  { notice, reading, study, task }: PaperFacts,
   wording: Wording,
 ): (string | false | null)[] {
   const { number, language } = wording;
   const { methods } = wording.say;
-  const { mode, aggregation, linear, privacy, from, fineTuning, epochs, epochsRun = 0 } = training;
+  const {
+    mode,
+    aggregation,
+    linear,
+    privacy,
+    from,
+    describedLabels = [],
+    fineTuning,
+    epochs,
+    epochsRun = 0,
+  } = training;
   const run = number(epochsRun);
   const sites = sitesOf(training, notice, wording);
   const adapter = `${renderMessage(training.adapter, language)}${training.isLora ? '; Hu et al. 2022' : ''}`;
@@ -102,6 +112,9 @@ function trainingSentences(
     mode !== 'central' && isSecure(aggregation) && methods.secure,
     from !== null && methods.from({ name: from }),
     linear && (linear.words ? methods.linearWithWords : methods.linear),
+    describedLabels.length > 0 && methods.described({ labels: describedLabels.join(', ') }),
+    linear && hasOptionalParts(linear) && describedLabels.length > 0 && methods.describedHead,
+    linear && hasOptionalParts(linear) && linear.words && hasPair(task) && methods.overlap,
     linear?.revision !== undefined && linear.words && methods.scopedWords({ people: minTermPeople }),
     linear?.isFinal === true || fineTuning === 'head-only'
       ? methods.linearOnly
@@ -149,6 +162,7 @@ function model(facts: PaperFacts, wording: Wording): string {
   return paragraphOf(
     methods.baseModel({ name: baseModel.name, hash: baseModel.sha256.slice(0, 12) }),
     reading.patientLevel && methods.patientLevel,
+    reading.statements !== undefined && methods.statements,
     reading.form
       ? `${words.generative({ fields: reading.form.fields.map(fieldSentence) })} ${words.tolerance}`
       : isReadWhole(reading)

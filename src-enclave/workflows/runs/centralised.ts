@@ -157,6 +157,7 @@ export async function* trainCentralised(
       frozen: expectDefined(frozen ?? undefined, 'frozen model'),
       evaluator,
       countsWords: plan.training.headFirst?.words === true,
+      describedLabels: plan.adapter.describedLabels,
       tune: isHeadAll && !settings.isTuningAsked ? null : tune,
       onLinear,
       signal,

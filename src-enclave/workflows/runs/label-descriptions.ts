@@ -1,19 +1,22 @@
-// Reads `--meanings` and decides which descriptions a head starts from under differential privacy (training/dp/described-head.ts).
-// `train`, `simulate` and `study` all set the initial adapter here, so hospitals and servers need to know nothing about descriptions.
+// Reads `--meanings` and decides which descriptions a head starts from (training/dp/described-head.ts).
+// `train`, `simulate` and `study` all set the initial adapter here, so a server needs to know only which labels are described.
 
 import { Failure } from '../../common/base/failure.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../ml/model/model-definition.ts';
 import { acceptsDescriptions } from '../../common/schemas/dp/noise-costs.ts';
+import { notesModel } from '../../common/options/built-in-models.ts';
+import { isEncoder } from '../../ml/model/config.ts';
 import { samples } from '../../common/schemas/datasets/samples.ts';
-import { describableLabels, type Descriptions } from '../../common/schemas/dp/descriptions.ts';
+import { describableLabels, descriptionsOf, type Descriptions } from '../../common/schemas/dp/descriptions.ts';
 import { clearLabel } from '../../common/schemas/dp/fixed-label.ts';
 import type { TrainOptions } from '../../common/options/run-options.ts';
 import type { RunPlan } from '../../common/schemas/results/run-events.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
+import { maxDenseLabels } from '../../common/wire/linear-sums.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { describeHead } from '../../ml/training/dp/described-head.ts';
-import { isLinearProbe } from '../../ml/training/head-first/frozen-model.ts';
+import { hasLinearHead, isLinearProbe } from '../../ml/training/head-first/frozen-model.ts';
 import { withPlainSession } from '../../federation/local/open-model.ts';
 
 /** Parses `--meanings "yes=has it; no=has not"`. @throws Failure option-invalid. */
@@ -58,31 +61,35 @@ export async function startFromDescriptions(
   { checkpoint, definition, recipe, initial }: Start,
   isEarlier = false,
 ): Promise<Described | null> {
-  const { task, labels, dpSgd } = recipe;
-  if (!acceptsDescriptions({ task, adapter: definition.adapterConfig.kind }) || !isLinearProbe(definition)) return null;
+  const { task, labels, dpSgd, privacy } = recipe;
+  const fitsModel = privacy ? isLinearProbe(definition) : hasLinearHead(definition) && isEncoder(definition.config);
+  const run = { task, adapter: definition.adapterConfig.kind, labels: labels.length };
+  if (!fitsModel || !acceptsDescriptions(run, privacy !== undefined)) return null;
   const usable = describableLabels(task, labels);
   const used = Object.entries(meanings).filter(([label]) => usable.includes(label));
   if (used.length === 0) return null;
   const byIndex = new Map(used.map(([label, description]) => [labels.indexOf(label), description]));
   const isOneOfTwo = !hasLabelSets(task) && labels.length === 2 && used.length === 1;
   const schedule = dpSgd && isOneOfTwo && !isEarlier ? { ...dpSgd, fixedLabel: byIndex.has(0) ? 1 : 0 } : null;
-  const kind = isEarlier ? 'earlier' : schedule ? 'oneLabel' : 'allLabels';
+  const kind = !privacy ? 'unprotected' : isEarlier ? 'earlier' : schedule ? 'oneLabel' : 'allLabels';
   await withPlainSession(checkpoint, definition, (session) =>
     describeHead(session, checkpoint.tokenizer(), byIndex, initial, kind),
   );
   clearLabel(initial, schedule?.fixedLabel);
+  const describedLabels = labels.filter((_, index) => byIndex.has(index));
   return {
-    labels: labels.filter((_, index) => byIndex.has(index)),
+    labels: describedLabels,
     planned: isEarlier ? {} : { descriptions: Object.fromEntries(used) },
-    recipe: schedule ? { ...recipe, dpSgd: schedule } : recipe,
+    recipe: { ...recipe, describedLabels, ...(schedule && { dpSgd: schedule }) },
   };
 }
 
-type Chosen = Pick<TrainOptions, 'meanings' | 'data' | 'dataset' | 'task' | 'epsilon' | 'from'>;
+type Chosen = Pick<TrainOptions, 'meanings' | 'data' | 'dataset' | 'task' | 'epsilon' | 'from' | 'model'>;
 
-function sampleDescriptions({ data, dataset, task, epsilon, from }: Chosen): Descriptions {
+/** Without differential privacy, the other encoders train on the sample as they did in earlier releases. */
+function sampleDescriptions({ data, dataset, task, epsilon, from, model }: Chosen): Descriptions {
   const isLetters = data === null && dataset === null && task === samples.letters.task;
-  return isLetters && epsilon !== null && from === null ? samples.letters.meanings : {};
+  return isLetters && (epsilon !== null || model === notesModel) && from === null ? samples.letters.meanings : {};
 }
 
 /**
@@ -95,7 +102,7 @@ export async function startRunFromDescriptions(
   saved: RunPlan | null,
   start: Start,
 ): Promise<Described | null> {
-  const recorded = saved?.privacy?.descriptions;
+  const recorded = saved ? descriptionsOf(saved) : undefined;
   if (options.meanings === null)
     return await startFromDescriptions(saved ? (recorded ?? {}) : sampleDescriptions(options), start);
   const isEarlier = saved !== null && recorded === undefined;
@@ -103,6 +110,6 @@ export async function startRunFromDescriptions(
   if (described !== null) return described;
   throw new Failure(
     'option-invalid',
-    '--meanings initialises a new classification head. It needs --task classification or multi-label, an encoder with --adapter head (the default with --epsilon), and a description of the positive label.',
+    `--meanings initialises a new classification head. It needs --task classification or multi-label, an encoder, and a description of the positive label. With --epsilon it needs --adapter head, which is then the default. Without --epsilon, it is limited to ${maxDenseLabels} labels.`,
   );
 }

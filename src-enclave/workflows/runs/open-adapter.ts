@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { Failure, orFail } from '../../common/base/failure.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { splitParameters } from '../../ml/engine/parameter-layout.ts';
-import { isFolded, loadAdapter, readSidecar, type LoadedAdapter } from '../../ml/model/adapters/adapter-files.ts';
+import { foldedModelOf, loadAdapter, readSidecar, type LoadedAdapter } from '../../ml/model/adapters/adapter-files.ts';
 import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
 import type { Checkpoint } from '../../ml/model/checkpoint.ts';
 import { isEncoder } from '../../ml/model/config.ts';
@@ -18,7 +18,7 @@ import type { EvaluateOptions } from '../../common/options/run-options.ts';
 import { hasFields, isGenerative, supports } from '../../common/schemas/tasks/index.ts';
 import { initialParameters, openNamedModel } from './run-model.ts';
 import { describedSidecar } from './fields/described-form.ts';
-import { clinicalModel, generalModel, isBuiltInModel } from '../../common/options/built-in-models.ts';
+import { generalModel, isBuiltInModel } from '../../common/options/built-in-models.ts';
 
 type ModelChoice = Pick<EvaluateOptions, 'adapter' | 'model' | 'weights' | 'storeRoot'>;
 type EvaluateChoice = ModelChoice & Partial<Pick<EvaluateOptions, 'task' | 'schema' | 'label'>>;
@@ -58,16 +58,17 @@ function namedBaseModel(folder: string): string {
 }
 
 /**
- * Returns the name or path of the model on which to load an adapter. A folded adapter runs on the clinical encoder, even if the user chose
+ * Returns the name or path of the model on which to load an adapter. A folded adapter runs on its distilled encoder, even if the user chose
  * the general encoder that its files name, or a copy of it.
  * @throws Failure adapter-invalid, and the failures of opening a model.
  */
 export async function baseModelOf(folder: string, chosen: string | null, storeRoot: string): Promise<string> {
-  if (!isFolded(folder)) return chosen ?? namedBaseModel(folder);
-  if (chosen === null || isBuiltInModel(chosen)) return clinicalModel;
+  const distilled = foldedModelOf(folder);
+  if (distilled === null) return chosen ?? namedBaseModel(folder);
+  if (chosen === null || isBuiltInModel(chosen)) return distilled;
   const checkpoint = await openNamedModel(storeRoot, chosen);
   try {
-    return checkpoint.sha256() === readSidecar(folder)?.baseModelSha256 ? clinicalModel : chosen;
+    return checkpoint.sha256() === readSidecar(folder)?.baseModelSha256 ? distilled : chosen;
   } finally {
     checkpoint.close();
   }

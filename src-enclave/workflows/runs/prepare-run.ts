@@ -240,7 +240,7 @@ async function prepareWith(
   const stated = { ...withPooling(checkpoint, options), task: dataset.task, classes: dataset.labels, federation };
   const asked = defineAskedModel(checkpoint, stated, published ?? undefined);
   const tokenizer = checkpoint.tokenizer();
-  let reading = chooseReading({ ...options, form: dataset.form }, asked);
+  let reading = chooseReading({ ...options, classes: dataset.labels, form: dataset.form }, asked);
   const leakage = new DatasetLeakage(dataset);
   let encoded = await encodeRows(dataset, tokenizer, config, reading, controls, leakage.add);
   // With differential privacy the rows must not choose the prompt, because the model would reveal that choice.
@@ -327,6 +327,7 @@ async function prepareWith(
       ...describeAdapter(recipe, definition),
       ...(from && { from }),
       ...(described && { describedLabels: described.labels }),
+      ...(!privacy && described?.planned),
       ...(isAlone && definition.head.kind !== 'languageModel' && { classifier: published ? 'published' : 'new' }),
     },
     training: {

@@ -101,7 +101,7 @@ export async function createStudy(
     const from = earlier && beginFrom(earlier, checkpoint, { definition, labels: recipe.labels }, initial);
     const start = { checkpoint, definition, recipe, initial };
     const hasNewHead = from === undefined && others.counts?.given === undefined;
-    const described = recipe.privacy && hasNewHead ? await startFromDescriptions(others.meanings ?? {}, start) : null;
+    const described = hasNewHead ? await startFromDescriptions(others.meanings ?? {}, start) : null;
     const { steps, ...agreed } = termsOfRecipe(described?.recipe ?? recipe, definition);
     const given = await givenTerms(others.counts, agreed.recipe, choices);
     const validated = others.counts?.given?.name;
@@ -120,7 +120,6 @@ export async function createStudy(
       recipe: {
         ...(given ?? agreed).recipe,
         ...(from && { from }),
-        ...(described && { describedLabels: described.labels }),
       },
       ...(steps && { steps: { ...steps, ...(startSeconds !== undefined && { startSeconds }) } }),
       ...(unattested && { unattested: { serverKey: serverKeyOf(secret) } }),

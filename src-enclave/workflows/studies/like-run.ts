@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../common/base/failure.ts';
 import { defaultPooling } from '../../ml/model/heads/published-classifier.ts';
-import { meaningsFlag } from '../../common/schemas/dp/descriptions.ts';
+import { descriptionsOf, meaningsFlag } from '../../common/schemas/dp/descriptions.ts';
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import { isDemoDefault, type SimulateOptions, type TrainOptions } from '../../common/options/run-options.ts';
 import { adapterOptions, federationOptions } from '../../common/options/table.ts';
@@ -24,7 +24,7 @@ import type { FederationOptions } from '../../ml/recipe/facts.ts';
 import { passesOf, type Recipe, type SharedOptions } from '../../ml/recipe/recipe.ts';
 import { recipeOfRun, recipeOfTerms } from '../../ml/recipe/stored.ts';
 import { openNamedModel } from '../runs/run-model.ts';
-import { clinicalModel, defaultModel } from '../../common/options/built-in-models.ts';
+import { defaultModel, generalModel, isDistilledModel } from '../../common/options/built-in-models.ts';
 
 /** A flag whose value is `undefined` cancels the run's value. The app's form uses this for a field that was cleared. */
 type Flags = Readonly<Record<string, unknown>>;
@@ -102,10 +102,10 @@ function protectionFlags(options: SimulateOptions): Flags {
   };
 }
 
-/** Returns the run's model, unless that is the clinical encoder and the study's own flags call for the general one. */
+/** Returns the run's model, unless that is a distilled encoder and the study's own flags call for the general one. */
 function inheritedModel({ model }: EarlierRun['options'], explicit: Flags): string {
   const task = taskNames.find((name) => name === explicit['task']) ?? 'classification';
-  return model === clinicalModel ? defaultModel(task, explicit) : model;
+  return isDistilledModel(model) && defaultModel(task, explicit) === generalModel ? generalModel : model;
 }
 
 /** @throws Failure option-invalid if the run cannot be the basis of a study; model-missing, model-corrupt. */
@@ -146,7 +146,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
     const inherited = {
       ...(keepsHyperparameters && !recipe.split && { frozenLayers: recipe.frozenLayers }),
       ...(isPrivate && recipe.privacy?.delta !== fallbackDelta && { delta: recipe.privacy?.delta }),
-      ...(hasSameLabels && { meanings: options.meanings ?? meaningsFlag(run.plan.privacy?.descriptions) }),
+      ...(hasSameLabels && { meanings: options.meanings ?? meaningsFlag(descriptionsOf(run.plan)) }),
     };
     const flags = Object.entries({ ...inherited, ...chosen }).filter(([, value]) => (value ?? false) !== false);
     const { readsMean } = options;
@@ -209,8 +209,15 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
     rest;
   const { batch, hasSmallerBatches, learningRate, headLearningRate, headFirst, restarts, federation, ...last } = more;
   // These fields are not compared: the pooling is copied whenever the model is the same, and the epochs are compared as part of the passes
-  // over the data.
-  const { pooling: _pooling, readsMean: _readsMean, epochs: _epochs, tuningPolicy, ...other } = last;
+  // over the data. The described labels are compared as part of the start.
+  const {
+    pooling: _pooling,
+    readsMean: _readsMean,
+    epochs: _epochs,
+    describedLabels: _described,
+    tuningPolicy,
+    ...other
+  } = last;
   const fitted = privacy ? [] : (federation?.steps?.fitted ?? split?.linear?.fitted ?? []);
   return {
     task,

@@ -91,7 +91,7 @@ it('a structured extraction takes its fields from a schema or a given form, and 
 it.each<[Partial<StudyForm>, Partial<StudyForm>]>([
   [{}, { epsilon: 3 }],
   [
-    { adapter: 'lora', model: 'minilm-clinical' },
+    { adapter: 'lora', model: 'minilm-notes' },
     { epsilon: 3, adapter: 'head' },
   ],
   [{ epsilon: 8 }, {}],

@@ -55,6 +55,7 @@ test('a page is served by the enclave behind it; Enter prints a new address; Ctr
     value: [
       { name: 'minilm-med', isEmbedded: true },
       { name: 'minilm-clinical', isEmbedded: true },
+      { name: 'minilm-notes', isEmbedded: true },
     ],
   });
   const enclave = await shell.enclavePid();

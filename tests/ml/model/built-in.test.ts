@@ -1,4 +1,4 @@
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { embeddedModels, readDistillation } from '../../../src-enclave/ml/model/built-in.ts';
 import { openCheckpoint, withInt8Weights } from '../../../src-enclave/ml/model/checkpoint.ts';
 import { openModelCatalogue } from '../../../src-enclave/ml/model/store/model-catalogue.ts';
@@ -24,6 +24,15 @@ it('merges the distillation into every linear layer', () => {
     });
     expect(Math.max(...errors)).toBeLessThan(1e-6);
   }
+});
+
+it.each([
+  ['minilm-clinical', '1125249ca46abab6'],
+  ['minilm-notes', '013daf106c5f0199'],
+] as const)('keeps the weights of %s, whose hash stored runs and studies record', (name, hash) => {
+  const checkpoint = openCheckpoint(embedded[name]);
+  onTestFinished(() => checkpoint.close());
+  expect([checkpoint.name, checkpoint.sha256().slice(0, 16)]).toEqual([name, hash]);
 });
 
 it('never offers the unmerged integers to an engine', () => {

@@ -21,21 +21,26 @@ import { defineModel } from '../../../src-enclave/workflows/runs/run-model.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const clinical = openCheckpoint(embeddedModels()['minilm-clinical']);
-afterAll(() => clinical.close());
+const notes = openCheckpoint(embeddedModels()['minilm-notes']);
+afterAll(() => {
+  clinical.close();
+  notes.close();
+});
 
 async function saved(
   flags: Record<string, string | boolean> = {},
   task: 'classification' | 'spans' = 'classification',
+  encoder = clinical,
 ) {
   const options = parseTrainOptions(flags, { cores: 1, storeRoot: '' });
-  const definition = defineModel(clinical, options, { task, classes: 2, keptLayers: options.frozenLayers ?? 0 });
+  const definition = defineModel(encoder, options, { task, classes: 2, keptLayers: options.frozenLayers ?? 0 });
   const flat = Float32Array.from({ length: definition.layout.length }, (_, at) => Math.sin(at) / 10);
   const [folder, parameters] = [temporaryFolder(), splitParameters(definition.layout, flat)];
   await saveAdapter(folder, {
     definition,
     parameters,
     prefixTable: null,
-    baseModel: clinical.name,
+    baseModel: encoder.name,
     sidecar: {
       schema: 1,
       task,
@@ -43,7 +48,7 @@ async function saved(
       pooling: task === 'spans' ? 'tokens' : 'mean',
       labels: ['a', 'b'],
       maxTokens: 64,
-      baseModelSha256: clinical.sha256(),
+      baseModelSha256: encoder.sha256(),
     },
   });
   return { folder, parameters, kind: options.adapter };
@@ -91,6 +96,14 @@ it('accepts minilm-med, by name or path, as the base model of a folded adapter',
     rank: '8',
     alpha: '16',
   });
+});
+
+it('loads a folded adapter on its own encoder, whichever built-in one a script names', async () => {
+  const { folder, parameters } = await saved({}, 'classification', notes);
+  for (const model of [null, 'minilm-med', 'minilm-clinical']) {
+    const own = await opened(folder, model);
+    expect([own.checkpoint.name, adapterHash(own.parameters)]).toEqual(['minilm-notes', adapterHash(parameters)]);
+  }
 });
 
 it('keeps the changes that another program made to the distillation', async () => {

@@ -9,7 +9,7 @@ import { createExecutor } from '../../../src-enclave/ml/engine/choose-engine.ts'
 import { flatParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
 import { openCheckpoint } from '../../../src-enclave/ml/model/checkpoint.ts';
 import { wordTensors } from '../../../src-enclave/ml/model/adapters/word-file.ts';
-import { wordLogits } from '../../../src-enclave/ml/model/heads/word-head.ts';
+import { wordLogits, type WordHead } from '../../../src-enclave/ml/model/heads/word-head.ts';
 import { weightSource } from '../../../src-enclave/ml/model/weights/weight-source.ts';
 import { openAdapter } from '../../../src-enclave/workflows/runs/open-adapter.ts';
 import { saveTrainedAdapter } from '../../../src-enclave/workflows/runs/folder/run-adapter.ts';
@@ -101,13 +101,22 @@ it.runIf(hasPython)('finds the same scopes', () => {
 
 const decidedSchema = z.array(z.tuple([z.union([z.int(), z.string()]), z.array(z.number())]));
 
-it.runIf(hasPython).each(['this release', 'many labels', '0.2.0', '0.1.0'])(
+it.runIf(hasPython).each(['this release', 'many labels', 'pairs', '0.3.0', '0.2.0', '0.1.0'])(
   'counts the words of %s, and decides alike',
   async (release) => {
     const fitted = await fittedWordHead(counted, release === 'many labels');
-    const { counting: _, ...unscoped } = fitted;
-    const head = !release.startsWith('0.') ? fitted : { ...unscoped, ...(release === '0.1.0' && { chars: null }) };
-    const logits = counted.map(({ source = [] }) => wordLogits(head, source));
+    const { isSalted: _salted, ...unsalted } = fitted;
+    const { counting: _counting, ...unscoped } = unsalted;
+    const overlap = Float32Array.of(0, 1, 0, -2, 0, 3, 0, 4);
+    const variants = new Map<string, WordHead>([
+      ['pairs', { ...fitted, overlap }],
+      ['0.3.0', unsalted],
+      ['0.2.0', unscoped],
+      ['0.1.0', { ...unscoped, chars: null }],
+    ]);
+    const head = variants.get(release) ?? fitted;
+    const own = cases.filter(({ length }) => length === 2 || !head.overlap);
+    const logits = counted.map(({ source = [] }) => wordLogits(fitted, source));
     const decision = fitDecision(logits, counted.map(classOf), labels);
     const tensors = Object.fromEntries(
       [...wordTensors(head)].map(([name, { shape, values }]) => [
@@ -116,8 +125,8 @@ it.runIf(hasPython).each(['this release', 'many labels', '0.2.0', '0.1.0'])(
       ]),
     );
     const expression = '[decide(word_logits(given["tensors"], *texts), given["decision"]) for texts in given["cases"]]';
-    const found = decidedSchema.parse(python('python3', ['decide'], { cases, tensors, decision }, expression));
-    const expected = cases.map((texts) => decide(wordLogits(head, texts), decision));
+    const found = decidedSchema.parse(python('python3', ['decide'], { cases: own, tensors, decision }, expression));
+    const expected = own.map((texts) => decide(wordLogits(head, texts), decision));
     expect(found).toEqual(
       expected.map(({ label, probabilities }) => [
         label,

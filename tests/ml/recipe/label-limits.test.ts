@@ -18,15 +18,15 @@ async function studyOf(count: number) {
 }
 
 it.each([
-  [32, 2],
-  [2000, 3],
+  [32, 4],
+  [2000, 5],
 ])('creates a study of %i labels with revision %i', async (count, revision) => {
   expect(JSON.parse(await studyOf(count))).toMatchObject({ terms: { steps: { linear: { revision } } } });
 });
 
 it('refuses more labels, and a head that no message can hold', async () => {
   expect(await studyOf(2001)).toContain('at most 2000 labels, and this one has 2001');
-  const bytesAt = (width: number) => linearSumBytes({ outputs: 2000, width, words: true }, { revision: 3 });
+  const bytesAt = (width: number) => linearSumBytes({ outputs: 2000, width, words: true }, { revision: 5 });
   expect(bytesAt(4096)).toBeGreaterThan(4 * 6 * 2000 * 4096);
   expect(() => bytesAt(8192)).toThrow('Choose a smaller model or fewer labels');
 });
@@ -36,7 +36,7 @@ it('refuses scores or an optimiser that do not fit into memory', () => {
     expectLabelMemory(
       { head: { kind: 'classification', classes: 2000 }, config: { hiddenSize } },
       [Array.from({ length: rows })],
-      { words: true, revision: 3 },
+      { words: true, revision: 5 },
       2e9,
     );
   expect(check(10_000, 384)).not.toThrow();

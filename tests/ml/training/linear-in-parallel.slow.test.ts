@@ -17,7 +17,7 @@ cacheAssertions();
 
 it.each([
   ['few', shapes['multi-label'], linearRows(shapes['multi-label'], 120), ['ratios', 'gradient']],
-  ['many', { classes: 35, isMultiLabel: true, revision: 3 }, codedRows(35, 120), ['column-gradient', 'column-blend']],
+  ['many', { classes: 35, isMultiLabel: true, revision: 5 }, codedRows(35, 120), ['column-gradient', 'column-blend']],
 ] as const)('fits %s labels', async (_, shape, rows, jobs) => {
   const train = rows.map((row, at) => ({ ...row, person: `p${at % 100}` }));
   const { logits } = await expectSameWithWorkers(['terms', 'features', 'word-logits', ...jobs], async () => {

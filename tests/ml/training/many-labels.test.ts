@@ -23,10 +23,10 @@ import { LinearSite } from '../../../src-enclave/ml/training/linear/text-site.ts
 import { codedRows, wordOf } from '../../support/coded-rows.ts';
 import { adapterLogits, initialAdapter, linearTask, toyEncoder, width } from '../../support/linear-rows.ts';
 
-const space = { classes: 35, isMultiLabel: true, revision: 3 } as const;
+const space = { classes: 35, isMultiLabel: true, revision: 5 } as const;
 const rows = codedRows(space.classes, 300).map((row, at) => ({ ...row, person: `p${at % 240}` }));
 
-async function wordsOf(train: readonly EncodedText[], change: { classes?: number; revision?: 2 } = {}) {
+async function wordsOf(train: readonly EncodedText[], change: { classes?: number; revision?: 4 } = {}) {
   const own = { ...space, ...change };
   const { outputs, parts } = await new LinearSite({ ...own, train }).run(
     fitParts({ ...own, parts: ['words'], width: 0, hasFolds: false }),
@@ -112,7 +112,7 @@ it.each(['multi-label', 'classification'] as const)(
 
 describe('the terms of a label', () => {
   it('are those that dense weights select', async () => {
-    const [{ sparse, terms }, dense] = [await wordsOf(rows), await wordsOf(rows, { revision: 2 })];
+    const [{ sparse, terms }, dense] = [await wordsOf(rows), await wordsOf(rows, { revision: 4 })];
     const { starts, labels } = expectDefined(sparse, 'sparse weights');
     const cells = [...terms.keys()].flatMap((term) =>
       Array.from(labels.subarray(starts[term], starts[term + 1]), (label) => term * space.classes + label),

@@ -9,7 +9,7 @@ import { cutIntoWindows } from '../../../src-enclave/ml/training/batching/cut-wi
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 
-it.each([{ window: 10 }, { window: 64, statements: 1 as const }])('finds the note with %j', async (own) => {
+it.each([{ window: 10 }, { window: 64, statements: 'separate' as const }])('finds the note with %j', async (own) => {
   const checkpoint = openCheckpoint(await writeTinyModel(join(temporaryFolder(), 'tiny')));
   onTestFinished(() => checkpoint.close());
   const [{ config }, tokenizer] = [checkpoint, checkpoint.tokenizer()];

@@ -12,8 +12,8 @@ const machine = { cores: 1, storeRoot: '' };
 const study = { title: 'Falls', office: 'Ash', purpose: 'Research', hospitals: 'ash,birch', simulated: true };
 
 it.each([
-  [{}, 'minilm-clinical'],
-  [{ adapter: 'head' }, 'minilm-clinical'],
+  [{}, 'minilm-notes'],
+  [{ adapter: 'head' }, 'minilm-notes'],
   [{ adapter: 'prefix' }, 'minilm-med'],
   [{ adapter: 'prompt' }, 'minilm-med'],
   [{ dora: true }, 'minilm-med'],
@@ -27,12 +27,9 @@ it.each([
 
 it('keeps minilm-med for other tasks and for Flower', () => {
   for (const task of ['pair', 'context', 'spans', 'fields'] as const)
-    expect(modelForTask(task, 'minilm-clinical')).toBe('minilm-med');
+    expect(modelForTask(task, 'minilm-notes')).toBe('minilm-med');
   expect(modelForTask('pair', 'added')).toBe('added');
-  expect(taskNames.filter((task) => defaultModel(task) === 'minilm-clinical')).toEqual([
-    'classification',
-    'multi-label',
-  ]);
+  expect(taskNames.filter((task) => defaultModel(task) === 'minilm-notes')).toEqual(['classification', 'multi-label']);
   expect(defaultModel('multi-label', { flower: 'app.fab' })).toBe('minilm-med');
 });
 
@@ -41,6 +38,6 @@ it('resumes a run on its own model with the flags of npm run simulate', async ()
   writeFileSync(join(resume, 'options.json'), JSON.stringify(parseSimulateOptions({ model: 'added' }, machine)));
   const resumed = (flags = {}) => chosenOptions(parseSimulateOptions({ demo: true, ...flags, resume }, machine));
   expect((await resumed()).options.model).toBe('added');
-  for (const model of ['minilm-med', 'minilm-clinical'])
+  for (const model of ['minilm-med', 'minilm-notes'])
     await expect(resumed({ model })).rejects.toThrow(/--model differs/);
 });

@@ -46,7 +46,7 @@ it.each([
 ])('keeps the mode of %j, and says if secure aggregation gives way', (flags, isOn) => {
   const options = parse({ demo: true, ...flags });
   const { together, batch } = parse(flags);
-  expect(options).toMatchObject({ together, batch, sample: 'letters', model: 'minilm-clinical', channel: 'pad' });
+  expect(options).toMatchObject({ together, batch, sample: 'letters', model: 'minilm-notes', channel: 'pad' });
   expect(isSecure(options.aggregate)).toBe(isOn);
   expect(options.demoDefaults?.notes.join()).toMatch(isOn ? /^$/ : /^Secure aggregation is off: \S/);
 });

@@ -103,10 +103,11 @@ describe('adding a model', () => {
     expect((await enclave.client.models.list()).map(({ name, isEmbedded }) => [name, isEmbedded])).toEqual([
       ['minilm-med', true],
       ['minilm-clinical', true],
+      ['minilm-notes', true],
       ['tiny', false],
     ]);
     await enclave.client.models.remove({ name: 'tiny' });
-    expect(await enclave.client.models.list()).toHaveLength(2);
+    expect(await enclave.client.models.list()).toHaveLength(3);
     await expect(enclave.client.models.remove({ name: 'minilm-med' })).rejects.toMatchObject({
       code: 'option-invalid',
     });
@@ -130,6 +131,6 @@ describe('adding a model', () => {
     expect(failure?.code).toBe(code);
     for (const text of [failure?.detail, refusal instanceof Error ? refusal.message : ''])
       expect(text).not.toMatch(/secret|\/tmp/);
-    expect(await enclave.client.models.list()).toHaveLength(2);
+    expect(await enclave.client.models.list()).toHaveLength(3);
   });
 });

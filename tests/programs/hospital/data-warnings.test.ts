@@ -58,7 +58,7 @@ function miscoded(row: EncodedText): EncodedText {
   return { ...row, target: { kind: 'labels', labels: [0, 1, 2].filter((one) => own.includes(one) !== (one === 1)) } };
 }
 
-const recipes = { ...shapes, 'the recipe for many labels': { ...shapes['multi-label'], revision: 3 } } as const;
+const recipes = { ...shapes, 'the recipe for many labels': { ...shapes['multi-label'], revision: 5 } } as const;
 
 describe.each(Object.entries(recipes))('the linear stage, %s', (_, shape) => {
   it('names the swapped labels at the one hospital that has them', async () => {

@@ -234,8 +234,13 @@ for case in given:
     ['letters in windows', { base: builtIn, sidecar: inWindows }, [['No fever.'], [one]]],
     [
       'statements',
-      { base: builtIn, sidecar: { ...inWindows, statements: 1 } },
+      { base: builtIn, sidecar: { ...inWindows, statements: 'separate' } },
       [['--'], [one], [`Fall [ ] Yes [x] No\nRisks:\n- ${'pain, '.repeat(90)}`]],
+    ],
+    [
+      'joined statements',
+      { base: builtIn, sidecar: { ...inWindows, statements: 'joined-if-short' } },
+      [['--'], ['No fever\nFall [ ] Yes [x] No'], [one]],
     ],
     [
       'pairs in windows',

@@ -1,4 +1,4 @@
-// Training with differential privacy that starts from descriptions of the labels (`--meanings`), with the built-in model.
+// Training that starts from descriptions of the labels (`--meanings`), with the built-in model.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
 import { termsSchema, type StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
 import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
+import { runStudyHere } from '../../support/federation/study-here.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf } from '../../support/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -25,8 +26,8 @@ const findings = [
   'a cataract',
 ];
 
-/** Writes 48 notes to train on and 12 to test on. One note in six has each finding. */
-function writeNotes(folder: string): readonly string[] {
+/** Writes up to 48 notes to train on and 12 to test on. One note in six has each finding. */
+function writeNotes(folder: string, trainingRows = 48): readonly string[] {
   const rows = Array.from({ length: 60 }, (_, row) => ({
     note: `The ${30 + row}-year-old patient was found to have ${findings[row % 6]}.`,
     effusion: row % 6 === 0 ? 'yes' : 'no',
@@ -34,7 +35,10 @@ function writeNotes(folder: string): readonly string[] {
   }));
   writeFileSync(join(folder, 'notes.jsonl'), rows.map((row) => JSON.stringify(row)).join('\n'));
   const all = [...rows.keys()];
-  writeFileSync(join(folder, 'split.json'), JSON.stringify({ train: all.slice(0, 48), val: [], test: all.slice(48) }));
+  writeFileSync(
+    join(folder, 'split.json'),
+    JSON.stringify({ train: all.slice(0, trainingRows), val: [], test: all.slice(48) }),
+  );
   return '--data notes.jsonl --split split.json --text note --threads 1'.split(' ');
 }
 
@@ -79,9 +83,8 @@ it('recommends a description for the rare label that has none, in a multi-label 
 });
 
 it.each([
-  ['', 'yes=effusion', '--meanings needs --epsilon'],
-  ['--epsilon 3 --adapter lora', 'yes=effusion', 'an encoder with --adapter head'],
-  ['--epsilon 3', 'no=all others', 'a description of the positive label'],
+  ['--epsilon 3 --adapter lora', 'yes=effusion', 'With --epsilon it needs --adapter head'],
+  ['', 'no=all others', 'a description of the positive label'],
   ['--epsilon 3', 'maybe=effusion', 'The labels are no, yes'],
 ])('refuses descriptions that a run with "%s" cannot use: %s', async (flags, meanings, reason) => {
   const folder = temporaryFolder();
@@ -109,7 +112,7 @@ it.each([
 it('a run whose plan records no descriptions resumes from the head that it began with', async () => {
   const folder = temporaryFolder();
   const options = parseTrainOptions(
-    { sample: 'letters', epsilon: '3', adapter: 'head' },
+    { sample: 'letters', epsilon: '3', adapter: 'head', model: 'minilm-clinical' },
     { cores: 1, storeRoot: folder },
   );
   const { plan } = await prepared(options);
@@ -150,8 +153,49 @@ it('a study with ε starts from the description of "yes" alone, and its terms sa
   expect(both.terms.initialAdapter).toBe(one.terms.initialAdapter);
 });
 
-it('a study without ε only shows the descriptions', async () => {
-  const flags = ['--adapter', 'head', '--together', 'rounds'];
-  const [plain, shown] = [await studyWith(flags), await studyWith([...flags, ...described])];
-  expect(shown.terms).toEqual({ ...plain.terms, meanings: { yes: 'pleural effusion' } });
+it('every mode learns more from few rows with a description, also without ε', async () => {
+  const folder = temporaryFolder();
+  const data = [...writeNotes(folder, 18), ...binary, '--adapter', 'head'];
+  const lossOf = async (out: string, command: string, flags = described): Promise<number> => {
+    const { federated, test } = resultOf(
+      await runHere([...command.split(' '), ...data, ...flags, '--out', out], folder),
+    );
+    return (federated ?? test)?.loss ?? NaN;
+  };
+  const plain = await lossOf('plain', 'train', []);
+  expect(await lossOf('train', 'train')).toBeLessThan(0.7 * plain);
+  expect(JSON.parse(readFileSync(join(folder, 'train/plan.json'), 'utf8'))).toMatchObject({
+    adapter: { describedLabels: ['yes'], descriptions: { yes: 'pleural effusion' } },
+  });
+  for (const [out, mode] of Object.entries({
+    steps: '--together steps',
+    rounds: '--together rounds',
+    split: '--method split',
+  }))
+    expect(await lossOf(out, `simulate --hospitals 2 --partition iid --no-local --rounds 1 ${mode}`), out).toBeLessThan(
+      0.7 * plain,
+    );
+});
+
+it('a study with secure aggregation fits the described head within the limits of its terms', async () => {
+  const folder = temporaryFolder();
+  writeNotes(folder);
+  const own = [
+    '--data',
+    join(folder, 'notes.jsonl'),
+    '--split',
+    join(folder, 'split.json'),
+    '--text',
+    'note',
+    '--label',
+    'effusion',
+  ];
+  const flags = '--adapter head --secure-aggregation --together steps --results pooled'.split(' ');
+  const { view } = await runStudyHere({
+    folder,
+    study: ['--task', 'classification', '--labels', 'no,yes', ...flags, ...described],
+    hospitals: { ash: own, birch: own, cedar: own },
+  });
+  expect(view.counts?.[0]?.pooled?.model).toMatchObject({ examples: 36, accuracy: 1 });
+  expect((await studyWith([...flags, ...described])).printed).toContain('A second head starts from the descriptions');
 });

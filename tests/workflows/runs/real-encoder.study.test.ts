@@ -21,7 +21,7 @@ it('fine-tunes the clinical encoder to tell affirmed from denied findings that i
   writeFileSync(join(folder, 'split.json'), JSON.stringify({ train: all.slice(0, 32), val: [], test: all.slice(32) }));
   const data = '--data notes.csv --task classification --text note --label present --split split.json';
   // An explicit learning rate leaves out the linear stage, so only the training steps can earn the result.
-  const training = '--model minilm-clinical --learning-rate 0.002 --epochs 5 --batch 8 --threads 1';
+  const training = '--model minilm-notes --learning-rate 0.002 --epochs 5 --batch 8 --threads 1';
   const { test } = resultOf(await runHere(`train ${data} ${training} --out run`.split(' '), folder));
   expect(test?.linearStage).toBeUndefined();
   expect(test).toMatchObject({ examples: 16, accuracy: 1 });

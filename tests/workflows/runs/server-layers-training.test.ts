@@ -134,5 +134,5 @@ it('stops publishing a word when a withdrawal leaves fewer than five people who 
 it.each(termKinds)('counts the same %s in a bag of words as in its text', (kind) => {
   const pair = ['Fever, but no cough. Her mother had fever; 3.5 mg, fever again.', 'Übelkeit ohne Fieber 发烧'];
   for (const isScoped of [false, true])
-    expect(countTerms(kind, pair.map(wordBagOf), isScoped)).toEqual(countTerms(kind, pair, isScoped));
+    expect(countTerms(kind, pair.map(wordBagOf), { isScoped })).toEqual(countTerms(kind, pair, { isScoped }));
 });

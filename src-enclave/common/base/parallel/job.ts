@@ -9,6 +9,7 @@ export type JobName =
   | 'terms'
   | 'bag-terms'
   | 'features'
+  | 'overlap'
   | 'candidates'
   | 'profile'
   | 'ratios'

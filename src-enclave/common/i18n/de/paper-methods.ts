@@ -37,6 +37,7 @@ export const methods = {
     'Der Text eines Dokuments war der einzige Prädiktor. Das Basismodell war das vortrainierte Sprachmodell {{name}} (SHA-256 {{hash}}…).',
   patientLevel:
     'Die Labels galten für Patienten. Alle Texte eines Patienten wurden zu einem Dokument zusammengefügt, daher beziehen sich die Zahlen ausgewerteter Dokumente und alle Kennzahlen auf Patienten.',
+  statements: 'Regeln zerlegten jeden Text in Aussagen, die jeweils ihre Überschrift behielten.',
   whole: 'Jeder Text wurde vollständig gelesen, in Fenstern von höchstens {{window}} Token.',
   truncated: 'Die Texte waren auf {{tokens}} Token begrenzt.',
   sites_one: '{{count}} Krankenhaus',
@@ -64,6 +65,11 @@ export const methods = {
     'Zuerst wurde eine klassengewichtete logistische Regression an die Text-Embeddings des eingefrorenen Modells angepasst.',
   linearWithWords:
     'Zuerst wurden klassengewichtete logistische Regressionen an die Text-Embeddings des eingefrorenen Modells, an Wörter und an Zeichen-N-Gramme angepasst; eine Kreuzvalidierung in den Trainingsdaten bestimmte ihre Mischung.',
+  described: 'Der Klassifikationskopf wurde mit einer kurzen Beschreibung dieser Labels initialisiert: {{labels}}.',
+  describedHead:
+    'Der Kopf wurde mit und ohne die Beschreibungen angepasst; eine Kreuzvalidierung wählte zwischen beiden.',
+  overlap:
+    'Eine weitere Regression nutzte die Anteile der Wörter und n-Gramme, die beide Texte eines Paars gemeinsam hatten.',
   scopedWords:
     'Regeln mit Signalwörtern teilten die Wörter in bejahte, verneinte oder hypothetische und auf Angehörige bezogene ein; jede Gruppe wurde getrennt gezählt. Ein Term erhielt nur dann ein Gewicht für ein Label, wenn er bei mindestens {{people}} Personen mit diesem Label vorkam (ohne Patienten-ID: in {{people}} Dokumenten).',
   keyPassages:

@@ -67,6 +67,10 @@ export const terms = {
       'die lineare Stufe passt den Kopf des Modells, Modelle für Wörter und Zeichen-n-Gramme, deren Kalibrierung und eine TF-IDF-Baseline an die Zeilen aller Krankenhäuser an',
     headOnly:
       'die lineare Stufe passt den Kopf des Modells und seine Kalibrierung an die Zeilen aller Krankenhäuser an',
+    described:
+      'Ein zweiter Kopf geht von den Beschreibungen der Labels aus; eine Kreuzvalidierung wählt zwischen beiden',
+    overlap:
+      'Ein weiteres Modell vergleicht die beiden Texte eines Paars anhand des Anteils gemeinsamer Wörter und n-Gramme',
     manyLabels:
       'Bei so vielen Labels werden die Wörter für jeweils einige Labels gezählt, was mehrere Hundert weitere Summen erfordern kann. Jedes Label erhält nur für seine aussagekräftigsten Wörter Gewichte, auch in der Baseline',
     isFinal: 'Diese Stufe liefert das endgültige Modell; es folgt kein Fine-Tuning',

@@ -35,6 +35,7 @@ export const methods = {
     'The text of a document was the only predictor. The base model was the pretrained language model {{name}} (SHA-256 {{hash}}…).',
   patientLevel:
     'Labels applied to patients. All notes of a patient were joined into one document, so the counts of analysed documents and all measures refer to patients.',
+  statements: 'Rules divided each text into statements, each of which kept its heading.',
   whole: 'Each text was read in full, in windows of at most {{window}} tokens.',
   truncated: 'Texts were limited to {{tokens}} tokens.',
   sites_one: '{{count}} hospital',
@@ -60,6 +61,10 @@ export const methods = {
   linear: 'First, a class-balanced logistic regression was fitted on the frozen model’s text embeddings.',
   linearWithWords:
     'First, class-balanced logistic regressions were fitted on the frozen model’s text embeddings, on words and on character n-grams, and cross-validation on the training data chose their blend.',
+  described: 'The classification head was initialised from a short description of these labels: {{labels}}.',
+  describedHead:
+    'The head was fitted both with and without the descriptions, and cross-validation chose between the two.',
+  overlap: 'A further regression used the shares of words and n-grams that the two texts of a pair had in common.',
   scopedWords:
     'Rules based on cue words sorted the words into affirmed, denied or hypothetical, and about a relative, and each group was counted separately. A term had a weight for a label only if it occurred for at least {{people}} patients with that label ({{people}} documents, without patient IDs).',
   keyPassages:

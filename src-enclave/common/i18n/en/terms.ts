@@ -66,6 +66,9 @@ export const terms = {
     stage:
       'the linear stage fits the model’s head, word and character n-gram models, their calibration and a TF-IDF baseline on the rows of all hospitals',
     headOnly: 'the linear stage fits the model’s head and its calibration on the rows of all hospitals',
+    described: 'A second head starts from the descriptions of the labels, and cross-validation chooses between the two',
+    overlap:
+      'A further model compares the two texts of a pair by the share of words and n-grams that they have in common',
     manyLabels:
       'With this many labels, words are counted for a few labels at a time, which can take several hundred more sums. Each label gets weights only for its most informative words, also in the baseline',
     isFinal: 'This stage produces the final model, and no fine-tuning follows',

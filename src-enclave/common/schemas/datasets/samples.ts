@@ -7,7 +7,7 @@ const thrombosisTask = {
   task: 'classification',
   columns: { text: 'letter', label: 'thrombosis' },
   labels: ['no', 'yes'],
-  /** With differential privacy, the head starts from this description unless the user gives another. */
+  /** The head starts from this description unless the user gives another. */
   meanings: { yes: 'deep vein thrombosis or pulmonary embolism' },
 } as const;
 

@@ -7,6 +7,7 @@ import type { RunPlan } from '../results/run-events.ts';
 import { minShownCount } from '../study/count-terms.ts';
 import { hasLabelSets, hasPair, specOf, type Task } from '../tasks/index.ts';
 import { sentence, type Sentence } from '../../i18n/sentence.ts';
+import { maxDenseLabels } from '../../wire/linear-sums.ts';
 import { fallbackDelta } from './dp-plan.ts';
 import { gaussianNoise } from './gaussian-noise.ts';
 
@@ -88,9 +89,16 @@ export function minPositives(run: NoisyRun): number | null {
   return labelsWholeTexts(run.task) ? Number((minPositiveSignal / signalOf(run)).toPrecision(2)) : null;
 }
 
-/** True if training with differential privacy can start from descriptions of the labels (`--meanings`). */
-export function acceptsDescriptions({ task, adapter }: Pick<NoisyRun, 'task' | 'adapter'>): boolean {
-  return adapter === 'head' && specOf(task).input === 'text' && labelsWholeTexts(task);
+/** True if training can start from descriptions of the labels (`--meanings`). @param isPrivate True with differential privacy. */
+export function acceptsDescriptions(
+  { task, adapter, labels }: Pick<NoisyRun, 'task' | 'adapter' | 'labels'>,
+  isPrivate = true,
+): boolean {
+  return (
+    (isPrivate ? adapter === 'head' : labels <= maxDenseLabels) &&
+    specOf(task).input === 'text' &&
+    labelsWholeTexts(task)
+  );
 }
 
 type LabelCount = {

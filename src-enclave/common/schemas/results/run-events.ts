@@ -150,6 +150,8 @@ export const planSchema = z.object({
     from: z.string().optional(),
     /** The labels whose descriptions (`--meanings`) the initial head was computed from. */
     describedLabels: z.array(z.string()).optional(),
+    /** Those descriptions. A run with differential privacy records them in `privacy`. */
+    descriptions: z.record(z.string(), z.string()).optional(),
   }),
   training: z.object({
     ...planFields('training'),

@@ -93,7 +93,7 @@ export const startTestRunSchema = z.object({
   crossValidates: z.boolean().default(false),
   /** The ε for differential privacy, or null to train without it. */
   epsilon: epsilonSchema.nullable().default(null),
-  /** With `epsilon`: the descriptions of the labels, written as for `--meanings`. */
+  /** The descriptions of the labels, written as for `--meanings`. */
   meanings: z.string().min(1).optional(),
 });
 
@@ -120,7 +120,12 @@ export const keptTestRunSchema = z.strictObject({
 export type KeptTestRun = z.infer<typeof keptTestRunSchema>;
 
 /** Requests a test run on a dataset version that was labelled in Cloister, or that holds responses. */
-export const labelledTestRunSchema = z.strictObject({ dataset: datasetNameSchema, tuning: tuningSchema.optional() });
+export const labelledTestRunSchema = z.strictObject({
+  dataset: datasetNameSchema,
+  tuning: tuningSchema.optional(),
+  /** The descriptions of the labels, written as for `--meanings`. */
+  meanings: z.string().min(1).optional(),
+});
 
 /** The study id that a dataset's list of uses records for a test run, which has no study. */
 export const testRunStudy = 'trial-on-this-computer';

@@ -46,7 +46,7 @@ const recipeSchema = z.strictObject({
   privacy: wantedPrivacySchema.optional(),
   /** With `privacy`: the DP-SGD schedule for all hospitals. If absent, each derives its own from `batch` and its number of people. */
   dpSgd: dpScheduleSchema.optional(),
-  /** With `privacy`: the labels whose `meanings` the initial head was computed from. Absent if it starts from random values. */
+  /** The labels whose `meanings` the initial head was computed from. Absent if it starts from random values. */
   describedLabels: z.array(line).min(1).max(maxLabels).optional(),
   /**
    * The number of frozen lower layers, whose output each hospital computes once per text. Absent if there are none.

@@ -1,13 +1,13 @@
 // Turns a study's terms into the list of rows that a user reads before approving them. The terminal and the app display the same list.
 
-import { isForManyLabels, minTermPeople, type LinearTerms } from '../../wire/linear-sums.ts';
+import { hasOptionalParts, isForManyLabels, minTermPeople, type LinearTerms } from '../../wire/linear-sums.ts';
 import { attackAccuracyPercent, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwoHospitals, gaussianAttackAccuracy } from '../dp/gaussian-noise.ts';
 import { choiceSentences } from '../dp/costly-choices.ts';
 import { costSentence, sizeSentence, type NoisyRun } from '../dp/noise-costs.ts';
 import { linearForm, isReadWhole } from '../../options/reading.ts';
 import { adapterSentence, optionClauses, trainsEmbeddings } from '../../options/recorded.ts';
-import { specOf } from '../tasks/index.ts';
+import { hasPair, specOf } from '../tasks/index.ts';
 import { aggregationClauses } from '../../wire/aggregation-clauses.ts';
 import type { Catalogue } from '../../i18n/en/index.ts';
 import { clauses, sentence, sentences, type Argument, type Sentence } from '../../i18n/sentence.ts';
@@ -221,7 +221,7 @@ function training(terms: DecodedTerms): Rows {
     [
       'first',
       mode !== 'split' && linear
-        ? linearStage(linear, mode === 'rounds')
+        ? linearStage(linear, recipe, mode === 'rounds')
         : steps?.head &&
           sentence(steps.head.isUnweighed ? 'terms.headStepsUnweighed' : 'terms.headSteps', {
             steps: steps.head.steps,
@@ -242,9 +242,15 @@ function training(terms: DecodedTerms): Rows {
   ];
 }
 
-function linearStage({ words, isFinal, revision, maxServerRate }: LinearTerms, isInRounds: boolean): Sentence {
+function linearStage(
+  { words, isFinal, revision, maxServerRate }: LinearTerms,
+  { task, describedLabels }: StudyTerms['recipe'],
+  isInRounds: boolean,
+): Sentence {
   return sentences(
     sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
+    describedLabels && hasOptionalParts({ revision }) && sentence('terms.linear.described'),
+    words && hasPair(task) && hasOptionalParts({ revision }) && sentence('terms.linear.overlap'),
     words && isForManyLabels({ revision }) && sentence('terms.linear.manyLabels'),
     sentence(isFinal ? 'terms.linear.isFinal' : revision ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps'),
     maxServerRate !== undefined && sentence('terms.linear.serverRate', { rate: maxServerRate }),

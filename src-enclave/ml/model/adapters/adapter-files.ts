@@ -23,7 +23,7 @@ import { placeholderLora, withoutPlaceholder } from './head-only.ts';
 import { parsePeftConfig, peftConfigFields } from './peft-config.ts';
 import { headOf, withHeadOfBase } from './stored-head.ts';
 import { readSparseDeltas, writeSparseDeltas } from './sparse-files.ts';
-import { readWordHead, wordColumns, writeWordHead, needsSchema2 } from './word-file.ts';
+import { readWordHead, wordColumns, writeWordHead, schemaFor } from './word-file.ts';
 import { taskSchema } from '../../../common/schemas/results/run-events.ts';
 import { hasFields } from '../../../common/schemas/tasks/index.ts';
 import { canFold, foldedSchema, foldLora, unfoldLora } from './folded-lora.ts';
@@ -57,7 +57,7 @@ const sidecarSchema = z.object({
   baseModel: z.string().max(4096).optional(),
   /** SHA-256 of the base model's weights. */
   baseModelSha256: z.string().max(64),
-  /** Set if the clinical encoder's distillation is folded into the files (./folded-lora.ts). `loadAdapter` removes it. */
+  /** Set if the encoder's distillation is folded into the files (./folded-lora.ts). `loadAdapter` removes it. */
   folded: foldedSchema.optional(),
   /** True if the head also uses word counts (./word-file.ts). */
   words: z.literal(true).optional(),
@@ -178,15 +178,15 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
           });
     const folds =
       fields && sidecar && !save.omitsPlaceholder && canFold(adapter, save.baseModel, sidecar.baseModelSha256);
-    const folded = folds ? foldLora({ tensors, fields }, sidecar) : null;
+    const folded = folds ? foldLora(save.baseModel, { tensors, fields }, sidecar) : null;
     await writeSafetensorsFile(join(folder, 'adapter_model.safetensors'), folded?.tensors ?? tensors, { format: 'pt' });
     if (definition.sparseRows !== null) await writeSparseDeltas(folder, definition, save.parameters);
     await writeWordHead(folder, definition.words);
     if (fields)
       await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(folded?.fields ?? fields, null, 2));
-    const isSchema2 = sidecar?.schema === 1 && definition.words !== null && needsSchema2(definition.words);
+    const schema = definition.words ? schemaFor(definition.words) : 1;
     const described = sidecar && {
-      ...storedSidecar({ ...sidecar, ...(isSchema2 && { schema: 2 }) }, definition),
+      ...storedSidecar({ ...sidecar, ...(schema > sidecar.schema && { schema }) }, definition),
       baseModel: adapterConfig.kind === 'head' ? save.baseModel : undefined,
       ...folded?.sidecar,
     };
@@ -248,18 +248,18 @@ function readUnfolded(folder: string) {
   const described = readSidecar(folder);
   const json = readJson(folder, 'adapter_config.json');
   const stored: NamedTensors = floatTensors(readSafetensorsFile(join(folder, 'adapter_model.safetensors')));
-  if (described?.folded === undefined) return { sidecar: described, json, stored, wasFolded: false };
+  if (described?.folded === undefined) return { sidecar: described, json, stored, foldedFrom: null };
   const { folded, ...plain } = described;
   const unfolded = unfoldLora(stored, json, folded);
-  if (unfolded === null) return { sidecar: plain, json, stored, wasFolded: false };
+  if (unfolded === null) return { sidecar: plain, json, stored, foldedFrom: null };
   const sidecar = { ...plain, adapter: folded.adapter, baseModelSha256: folded.sha256 };
-  return { sidecar, json: unfolded.fields, stored: unfolded.tensors, wasFolded: true };
+  return { sidecar, json: unfolded.fields, stored: unfolded.tensors, foldedFrom: folded.model };
 }
 
-/** True if `loadAdapter` removes the distillation from this adapter, so that its base model must be the clinical encoder. */
-export function isFolded(folder: string): boolean {
+/** Returns the encoder whose distillation `loadAdapter` removes from this adapter, and which must therefore be its base model. */
+export function foldedModelOf(folder: string): string | null {
   const hasTensors = existsSync(join(folder, 'adapter_model.safetensors'));
-  return hasTensors && readSidecar(folder)?.folded !== undefined && readUnfolded(folder).wasFolded;
+  return hasTensors && readSidecar(folder)?.folded !== undefined ? readUnfolded(folder).foldedFrom : null;
 }
 
 function checkTensors(

@@ -1,12 +1,16 @@
-// Folds the distillation into a LoRA that was trained on the clinical encoder, which makes it a plain PEFT adapter for the general encoder.
+// Folds the distillation into a LoRA that was trained on a distilled encoder, which makes it a plain PEFT adapter for the general encoder.
 // The distillation's ranks follow the trained ones, and only its own B is rescaled, so unfolding returns the trained tensors bit for bit.
 
-import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensor, NamedTensors } from '../../../common/base/named-tensors.ts';
-import { clinicalModel, generalModel } from '../../../common/options/built-in-models.ts';
+import {
+  distilledModelOf,
+  generalModel,
+  isDistilledModel,
+  type DistilledModel,
+} from '../../../common/options/built-in-models.ts';
 import { embeddedModels, readDistillation } from '../built-in.ts';
 import { openCheckpoint } from '../checkpoint.ts';
 import type { AdapterConfig } from '../model-definition.ts';
@@ -35,7 +39,7 @@ type Fields = Readonly<Record<string, unknown>>;
 /** The contents of adapter_model.safetensors and adapter_config.json. */
 type PeftFiles = { readonly tensors: NamedTensors; readonly fields: Fields };
 
-function builtInHash(name: typeof generalModel | typeof clinicalModel): string {
+function builtInHash(name: typeof generalModel | DistilledModel): string {
   const checkpoint = openCheckpoint(embeddedModels()[name]);
   try {
     return checkpoint.sha256();
@@ -44,11 +48,12 @@ function builtInHash(name: typeof generalModel | typeof clinicalModel): string {
   }
 }
 
-/** True for a LoRA on the clinical encoder that adds to the weights with one scale. DoRA does not: it also rescales them. */
+/** True for a LoRA on a distilled encoder that adds to the weights with one scale. DoRA does not: it also rescales them. */
 export function canFold(adapter: AdapterConfig, baseModel: string, sha256: string): boolean {
   if (adapter.kind !== 'lora' || adapter.trainsLengths === true) return false;
   if (Object.keys({ ...adapter.rankPattern, ...adapter.alphaPattern }).length > 0) return false;
-  return basename(baseModel) === clinicalModel && sha256 === builtInHash(clinicalModel);
+  const model = distilledModelOf(baseModel);
+  return model !== undefined && sha256 === builtInHash(model);
 }
 
 function stacked(top: NamedTensor, bottom: NamedTensor): NamedTensor {
@@ -78,8 +83,12 @@ function topLeft({ shape: [, width = 0], values: all }: NamedTensor, rows: numbe
 }
 
 /** Returns the folded tensors, and the fields of adapter_config.json that say how to apply them. */
-function withDistillation(trained: NamedTensors, { r, lora_alpha, use_rslora, bias }: Folded['config']) {
-  const { rank, alpha, updates } = readDistillation();
+function withDistillation(
+  model: DistilledModel,
+  trained: NamedTensors,
+  { r, lora_alpha, use_rslora, bias }: Folded['config'],
+) {
+  const { rank, alpha, updates } = readDistillation(model);
   const ownScale = lora_alpha / (use_rslora ? Math.sqrt(r) : r);
   const modules = [...trained.keys()].flatMap(
     (name) => /^base_model\.model\.(.+)\.lora_(?:A\.weight|embedding_A)$/.exec(name)?.[1] ?? [],
@@ -111,11 +120,13 @@ function withDistillation(trained: NamedTensors, { r, lora_alpha, use_rslora, bi
 
 /** Returns the folded files, and the entries of cloister.json that change. `canFold` must be true. */
 export function foldLora(
+  baseModel: string,
   trained: PeftFiles,
   { adapter, baseModelSha256: sha256 }: { readonly adapter: string; readonly baseModelSha256: string },
 ): PeftFiles & { readonly sidecar: Fields } {
   const config = foldedSchema.shape.config.parse(trained.fields);
-  const { tensors, fields, targets } = withDistillation(trained.tensors, config);
+  const model = expectDefined(distilledModelOf(baseModel), 'distilled model');
+  const { tensors, fields, targets } = withDistillation(model, trained.tensors, config);
   return {
     tensors,
     fields: { ...trained.fields, ...fields, target_modules: targets, base_model_name_or_path: generalModel },
@@ -124,7 +135,7 @@ export function foldLora(
       adapter: 'lora',
       ...(adapter === 'head' && { baseModel: generalModel }),
       baseModelSha256: builtInHash(generalModel),
-      folded: { model: clinicalModel, sha256, rank: fields.r, adapter, config },
+      folded: { model, sha256, rank: fields.r, adapter, config },
     },
   };
 }
@@ -143,15 +154,16 @@ export function trainedTensors(stored: NamedTensors, { rank }: Folded): NamedTen
 }
 
 /**
- * Reverses `foldLora`. Returns null if the files do not contain this release's distillation, for example because PEFT has trained them
+ * Reverses `foldLora`. Returns null if the files do not contain a distillation of this release, for example because PEFT has trained them
  * further. They are then an ordinary adapter for the general encoder.
  */
 export function unfoldLora(stored: NamedTensors, json: unknown, folded: Folded): PeftFiles | null {
+  if (!isDistilledModel(folded.model)) return null;
   const fields = z.record(z.string(), z.unknown()).safeParse(json).data ?? {};
   const tensors = trainedTensors(stored, folded);
-  const again = withDistillation(tensors, folded.config);
+  const again = withDistillation(folded.model, tensors, folded.config);
   if (!isDeepStrictEqual(again.tensors, stored) || !isDeepStrictEqual({ ...fields, ...again.fields }, fields))
     return null;
-  const original = { ...folded.config, rank_pattern: {}, alpha_pattern: {}, base_model_name_or_path: clinicalModel };
+  const original = { ...folded.config, rank_pattern: {}, alpha_pattern: {}, base_model_name_or_path: folded.model };
   return { tensors, fields: { ...fields, ...original } };
 }

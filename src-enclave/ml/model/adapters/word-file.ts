@@ -11,6 +11,7 @@ import {
   arePlaces,
   areStarts,
   countings,
+  overlapWidth,
   profileWidth,
   type Counting,
   type TermWeights,
@@ -22,8 +23,9 @@ import { columnsOf, type Form } from '../../../common/schemas/tasks/fields/form.
 export const wordFileName = 'word_head.safetensors';
 
 const charPrefix = 'char_';
-/** The loaders of earlier manuals look for `bias`. With another name they stop, instead of miscounting the terms. */
-const biasName = (counting: Counting | undefined): string => (counting ? `${counting}_bias` : 'bias');
+/** The loaders of earlier manuals know only the names that existed then. With a new name they stop, instead of miscounting the terms. */
+const biasName = (counting: Counting | undefined, isSalted: boolean | undefined): string =>
+  `${isSalted ? 'salted_' : ''}${counting ? `${counting}_` : ''}bias`;
 
 /** A word head without character n-grams was made by an earlier release, which counted pairs of words instead. */
 export const hasWordPairs = (folder: string): boolean =>
@@ -48,7 +50,8 @@ export const wordColumns = ({
   readonly form?: Form | undefined;
 }): number => (form ? sumBy(form.fields, columnsOf) : labels.length);
 
-export function wordTensors({ bias, chars, counting, profile, usualAssertions, ...words }: WordHead): NamedTensors {
+export function wordTensors(head: WordHead): NamedTensors {
+  const { bias, chars, counting, isSalted, overlap, profile, usualAssertions, ...words } = head;
   const entries = (prefix: string, { terms, idf, weight, sparse }: TermWeights): [string, NamedTensor][] => [
     [`${prefix}terms`, vectorOf(terms)],
     [`${prefix}idf`, vectorOf(idf)],
@@ -57,16 +60,19 @@ export function wordTensors({ bias, chars, counting, profile, usualAssertions, .
   ];
   return new Map([
     ...entries('', words),
-    [biasName(counting), vectorOf(bias)],
+    [biasName(counting, isSalted), vectorOf(bias)],
+    ...(overlap ? [['overlap', { shape: [overlapWidth, bias.length], values: overlap }] as const] : []),
     ...(chars ? entries(charPrefix, chars) : []),
     ...(usualAssertions ? [['usual_assertions', vectorOf(usualAssertions)] as const] : []),
     ...Object.entries(profile ?? {}).map(([name, values]) => [`profile_${name}`, vectorOf(values)] as const),
   ]);
 }
 
-/** True if release 0.2.0 would apply this word head differently, so that its adapter needs a schema which that release refuses. */
-export const needsSchema2 = ({ counting, profile, usualAssertions }: WordHead): boolean =>
-  (counting ?? profile ?? usualAssertions) !== undefined;
+/** Returns the lowest schema of cloister.json that the releases which would apply this word head differently refuse. */
+export function schemaFor({ counting, isSalted, profile, usualAssertions }: WordHead): 1 | 2 | 3 {
+  if (isSalted) return 3;
+  return (counting ?? profile ?? usualAssertions) === undefined ? 1 : 2;
+}
 
 /**
  * Checks that a word head has used all tensors that it was read from, because ignoring one could change its predictions or review marks.
@@ -94,8 +100,12 @@ export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | n
       ? { terms, idf, weight, sparse: { starts, labels } }
       : null;
   };
-  const counting = countings.find((one) => tensors.has(biasName(one)));
-  const [words, chars, bias] = [termWeights(''), termWeights(charPrefix), tensors.get(biasName(counting))?.values];
+  const isSalted = [undefined, ...countings].some((one) => tensors.has(biasName(one, true)));
+  const counting = countings.find((one) => tensors.has(biasName(one, isSalted)));
+  const [words, chars] = [termWeights(''), termWeights(charPrefix)];
+  const bias = tensors.get(biasName(counting, isSalted))?.values;
+  const overlap = tensors.get('overlap')?.values;
+  if (overlap && overlap.length !== overlapWidth * classes) return null;
   const hasChars = [...tensors.keys()].some((name) => name.startsWith(charPrefix));
   const [traits, fields] = ['traits', 'fields'].map((name) => tensors.get(`profile_${name}`)?.values);
   const fits = words && traits && fields && traits.length * profileWidth === words.terms.length * fields.length;
@@ -107,6 +117,8 @@ export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | n
         bias,
         chars,
         ...(counting && { counting }),
+        ...(isSalted && { isSalted }),
+        ...(overlap && { overlap }),
         ...(usualAssertions && { usualAssertions }),
         ...(fits && { profile: { traits, fields } }),
       }

@@ -61,6 +61,10 @@ export type WordHead = TermWeights & {
   readonly chars: TermWeights | null;
   /** Absent for the baseline and for the heads of earlier releases, which count plainly and have weights for all terms. */
   readonly counting?: Counting;
+  /** True if terms are hashed with salts. The heads of release 0.3.0 and earlier, and linear extractors, have none. */
+  readonly isSalted?: true;
+  /** For a pair, the weights of `overlapOf`, with the shape [overlapWidth, classes]. */
+  readonly overlap?: Float32Array;
   /** Only linear extractors have it, except those of release 0.2.0. */
   readonly profile?: ReviewProfile;
   /** Present with `profile`. It has the bits of the usual assertions of each value (training/fields/usual-assertions.ts). */
@@ -109,23 +113,48 @@ export function termCounts(words: Uint32Array): ReadonlyMap<number, number> {
   );
 }
 
+export type TermRules = {
+  /** If true, a word that is denied or about a relative has other hashes than the affirmed word. */
+  readonly isScoped?: boolean | undefined;
+  readonly isSalted?: boolean | undefined;
+};
+
 /**
- * Counts the terms of one kind in a text, or in the two texts of a pair.
- * @param isScoped If true, a word that is denied or about a relative has other hashes than the affirmed word.
+ * CRC-32 combines its seed with the first four bytes by XOR, so a small seed merely changes the first letter: "ct" with the seed 2 has the
+ * hash of "at". Any two of the multiples of this number that are used differ in the highest bit of a byte, which no ASCII letter has.
  */
+const salt = 0x9e3779b9;
+
+/** Counts the terms of one kind in a text, or in the two texts of a pair. */
 export function countTerms(
   kind: TermKind,
   texts: readonly WordSource[],
-  isScoped = false,
+  { isScoped = false, isSalted = false }: TermRules = {},
 ): ReadonlyMap<number, number> {
   const counts = new Map<number, number>();
   for (const [number, text] of texts.entries())
     for (const [scope, words] of wordLists(text, isScoped).entries()) {
-      const seed = number + 2 * scope;
+      const seed = ((number + 2 * scope) * (isSalted ? salt : 1)) >>> 0;
       for (const [word, all] of groupBy(words, (one) => one))
         counted(kind === 'words' ? [crc32(word, seed)] : gramsOf(word, seed), counts, all.length);
     }
   return counts;
+}
+
+export const overlapWidth = 2 * termKinds.length;
+const overlapPlaces = Uint16Array.from({ length: overlapWidth }, (_, place) => place);
+
+/**
+ * Returns the share of each text's distinct words, and then of its n-grams, that the other text of a pair has too. Rare words count although
+ * they are in no vocabulary, because a share does not reveal them.
+ */
+export function overlapOf(pair: readonly WordSource[]): SparseRow {
+  const values = termKinds.flatMap((kind) => {
+    const [first = new Set(), second = new Set()] = pair.map((text) => new Set(countTerms(kind, [text]).keys()));
+    const shared = [...first].filter((term) => second.has(term)).length;
+    return [first, second].map(({ size }) => shared / Math.max(1, size));
+  });
+  return { places: overlapPlaces, values: Float32Array.from(values) };
 }
 
 /** Returns the place of a term in a vocabulary, or −1 if it has none. */
@@ -186,11 +215,13 @@ function addTerms(model: TermWeights, counts: ReadonlyMap<number, number>, logit
 }
 
 export function wordLogits(head: WordHead, texts: readonly WordSource[]): Float64Array {
-  const [{ chars }, isScoped] = [head, head.counting === 'scoped'];
+  const { chars, overlap, counting, isSalted } = head;
+  const rules = { isScoped: counting === 'scoped', isSalted };
   const logits = Float64Array.from(head.bias);
-  const words = chars === null ? termCounts(wordsOf(...texts)) : countTerms('words', texts, isScoped);
+  const words = chars === null ? termCounts(wordsOf(...texts)) : countTerms('words', texts, rules);
   addTerms(head, words, logits);
-  if (chars !== null && chars.terms.length > 0) addTerms(chars, countTerms('chars', texts, isScoped), logits);
+  if (chars !== null && chars.terms.length > 0) addTerms(chars, countTerms('chars', texts, rules), logits);
+  if (overlap) addProduct(overlapOf(texts), overlap, logits);
   return logits;
 }
 

@@ -12,7 +12,7 @@ import { asFailure, Failure, throwIfCancelled } from '../../../common/base/failu
 import { isPoolingFile } from '../../../common/base/pooling-files.ts';
 import { rename } from '../../../common/base/rename.ts';
 import { weightFileNames } from '../../../common/base/weight-files.ts';
-import { isClinicalFolder, openCheckpoint, type Checkpoint } from '../checkpoint.ts';
+import { distilledModelIn, openCheckpoint, type Checkpoint } from '../checkpoint.ts';
 import { VOCABULARY_FILES } from '../tokenizer/vocabulary-files.ts';
 import { expectFiniteWeights } from '../weights/expect-numbers.ts';
 import { areOnDiskOf, copyFiles, moveBack, moveFiles, sizesOf, type SourceFile } from './copy-files.ts';
@@ -188,7 +188,7 @@ async function checkModel(
   path: string,
   { onProgress, signal }: Pick<AddModelOptions, 'onProgress' | 'signal'>,
 ): Promise<CheckedModel> {
-  if (isClinicalFolder(resolve(path)))
+  if (distilledModelIn(resolve(path)))
     throw new Failure('model-exists', 'This model is built in, so you can use it without adding it.');
   onProgress?.({ phase: 'checking', doneBytes: 0, totalBytes: 0 });
   const checkpoint = openCheckpoint(path);

@@ -9,7 +9,7 @@ import type { EncodedPair, TextTokenizer } from '../../model/tokenizer/text-toke
 import { specOf, type Task } from '../../../common/schemas/tasks/index.ts';
 import type { Reading } from '../../../common/options/reading.ts';
 import { passagesOf, type Passage } from './passages.ts';
-import { statementPassages } from './statement-passages.ts';
+import { joinedIfShort, statementPassages } from './statement-passages.ts';
 
 type Texts = Pick<Example, 'first' | 'second'>;
 
@@ -33,7 +33,9 @@ export function cutIntoWindows(
   const cut = specOf(task).input === 'context' ? 'second-only' : 'longest-first';
   const specials = tokenizer.join([], second === null ? null : [], { maxTokens, cut }).ids.length;
   if (statements && second === null) {
-    const windows = statementPassages(first, tokenize, window - specials).map(({ start, end, wording, ...own }) => {
+    const separate = statementPassages(first, tokenize, window - specials);
+    const passages = statements === 'separate' ? separate : joinedIfShort(separate, tokenize, window - specials);
+    const windows = passages.map(({ start, end, wording, ...own }) => {
       const { ids, typeIds } = tokenizer.join(own.ids, null, { maxTokens: window, cut });
       return { ids, typeIds, wording, source: first.slice(start, end) };
     });

@@ -1,5 +1,5 @@
-// Initialises a linear head from a description of each label. Under DP-SGD a few positives cannot outweigh the noise, but a head that
-// already responds to "pleural effusion" finds them. Only the descriptions and fixed, made-up texts are read, never a patient's text,
+// Initialises a linear head from a description of each label. A few positives cannot teach a head, least of all under DP-SGD, but a head
+// that already responds to "pleural effusion" finds them. Only the descriptions and fixed, made-up texts are read, never a patient's text,
 // so this uses none of the privacy budget. The result is an ordinary head (docs/reference/adapter-format.md).
 
 import { expectDefined } from '../../../common/base/expect.ts';
@@ -19,6 +19,8 @@ const scales = {
   /** Only one label's weights are trained, so they get the whole signal. */
   oneLabel: { logitsPerSpread: 22, thresholdInSpreads: 0.22 },
   allLabels: { logitsPerSpread: 44, thresholdInSpreads: 0.22 },
+  /** Without differential privacy, the head is as small as a random one. The linear stage uses only its directions. */
+  unprotected: { logitsPerSpread: 2, thresholdInSpreads: 0.22 },
   /** A run of release 0.2.0 resumes from the head that it began with. */
   earlier: { logitsPerSpread: 30, thresholdInSpreads: 1 / 3 },
 } as const;
@@ -39,17 +41,17 @@ function meanOf(vectors: readonly Float64Array[]): Float64Array {
 }
 
 /**
- * Overwrites the weights and the bias of each described label in `head`. The weights point in the direction of sentences that affirm the
+ * Overwrites the weights and the bias of each described label in `parameters`. The weights point in the direction of sentences that affirm the
  * description, and away from both other clinical text and sentences that only mention it.
- * @param session A session of a model whose only trained part is a linear head.
+ * @param session A session of an encoder with a linear head.
  * @param descriptions The description of each label, by the label's index.
- * @param head The weights [classes, width], followed by the biases.
+ * @param parameters They end with the head: the weights [classes, width], followed by the biases.
  */
 export async function describeHead(
   session: ModelSession,
   tokenizer: TextTokenizer,
   descriptions: ReadonlyMap<number, string>,
-  head: Float32Array,
+  parameters: Float32Array,
   kind: keyof typeof scales,
 ): Promise<void> {
   const { hiddenSize: width, maxPositions } = session.definition.config;
@@ -60,7 +62,7 @@ export async function describeHead(
       const { ids, typeIds } = tokenizer.join(words.ids, null, limits);
       return { ids, typeIds, target: classTarget(0) };
     });
-    return (await session.vectors(texts, head)).map((vector) => Float64Array.from(vector));
+    return (await session.vectors(texts, parameters)).map((vector) => Float64Array.from(vector));
   };
   const neutral = await read(kind === 'earlier' ? earlierPassages('') : backgroundPassages());
   const centre = meanOf(neutral);
@@ -73,7 +75,9 @@ export async function describeHead(
     return unit(minus(affirmed, centre)).map((value, at) => value + affirmationWeight * (affirmation[at] ?? 0));
   };
   const { logitsPerSpread, thresholdInSpreads } = scales[kind];
-  const firstBias = classesOf(session.definition.head) * width;
+  const classes = classesOf(session.definition.head);
+  const head = parameters.subarray(-classes * (width + 1));
+  const firstBias = classes * width;
   for (const [label, description] of descriptions) {
     const direction = await directionOf(description);
     const scale = logitsPerSpread / spread / Math.sqrt(dot(direction, direction));

@@ -37,6 +37,8 @@ export type ClassifierInputs<Event> = ProgressOptions & {
   /** The validation set. If it is empty, an eighth of the training rows is used to evaluate the adapter. */
   readonly validation: readonly EncodedText[];
   readonly countsWords: boolean;
+  /** The labels whose weights in the initial head come from a description. */
+  readonly describedLabels?: readonly string[] | undefined;
   /** Fine-tunes the adapter. Null if only the head is trained. */
   readonly tune: Tune<Event> | null;
   /** Called with the linear model as soon as it exists. `isFinal` is true if no fine-tuning follows. */
@@ -50,7 +52,16 @@ async function* learnWithLinearStage<Event>(inputs: ClassifierInputs<Event>): As
   const { revision, tuningPolicy } = settings;
   const { layout, headParameterNames } = frozen.session.definition;
   const site = new LinearSite({ ...frozen.labelSpace, train, validation, encoder: frozen.encoder, revision });
-  const task = { ...evaluator, ...frozen.labelSpace, headTensors: [...headParameterNames], revision, tuningPolicy };
+  const isPair = train[0]?.source?.length === 2;
+  const task = {
+    ...evaluator,
+    ...frozen.labelSpace,
+    isPair,
+    describedLabels: inputs.describedLabels,
+    headTensors: [...headParameterNames],
+    revision,
+    tuningPolicy,
+  };
   const initial = splitParameters(layout, frozen.initial);
   const stage = await site.run(fitLinearStage(task, initial, inputs.countsWords), inputs);
   const learnedOf = ({ model, facts: { isTuned } }: KeptModel): Learned => ({

@@ -29,7 +29,14 @@ const isClearlyBelow = (loss: number, other: number): boolean => loss < other - 
 
 function rescaled(words: WordHead, byClass: ArrayLike<number>): WordHead {
   const chars = words.chars && { ...words.chars, weight: timesByLabel(words.chars, byClass) };
-  return { ...words, weight: timesByLabel(words, byClass), bias: timesByLabel({ weight: words.bias }, byClass), chars };
+  const overlap = words.overlap && { overlap: timesByLabel({ weight: words.overlap }, byClass) };
+  return {
+    ...words,
+    weight: timesByLabel(words, byClass),
+    bias: timesByLabel({ weight: words.bias }, byClass),
+    chars,
+    ...overlap,
+  };
 }
 
 /**

@@ -1,14 +1,15 @@
 // The linear stage of a classifier. It fits linear models on the encoder's vectors (the head), on words and on character n-grams (both with
 // naive Bayes weighting), then blends and calibrates them. It sees only totals over rows, so `train`, a simulation and a study get the same
-// model from the same rows (docs/reference/accuracy.md).
+// model from the same rows (docs/explanations/recipe.md).
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import { timesByLabel, type TermWeights, type WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
-import type { LinearPart } from '../../../common/wire/linear-sums.ts';
+import { hasOptionalParts, type LinearPart } from '../../../common/wire/linear-sums.ts';
 import type { Evaluator } from '../evaluation/evaluation.ts';
-import { fitBlends, fitDecisions, type Blend, type HeldOut } from './fit-blend.ts';
+import { describedWeights } from './described-prior.ts';
+import { fitBlends, fitDecisions, type Blend, type FittedBlend, type HeldOut } from './fit-blend.ts';
 import { fitParts } from './fit-parts.ts';
 import { mixOfCounts, priorShare } from './label-prior.ts';
 import { isSoftmax, outputCount, toClasses, toOutputs, type Outputs } from './outputs.ts';
@@ -53,6 +54,10 @@ export type LinearTask = Pick<Evaluator, 'labels' | 'fitHistograms'> &
   RecordedPolicy &
   ExtractorTerms & {
     readonly isMultiLabel: boolean;
+    /** True if each row has two texts. */
+    readonly isPair?: boolean | undefined;
+    /** The labels whose weights in the initial head come from a description. */
+    readonly describedLabels?: readonly string[] | undefined;
     /** The names of the head's weight and bias among the adapter's tensors. A decoder's head has no bias. */
     readonly headTensors: readonly string[];
     /** Set for structured extraction, whose linear stage fits the linear extractor instead. */
@@ -73,22 +78,32 @@ export function priorOf(outputs: Outputs, { labels, rows }: RowCounts) {
   return { prior: toOutputs(outputs, prior), loss };
 }
 
-/** Merges fitted word-count models into one word head. @param factors For each of these models, the weight of each of its logits. */
+/**
+ * Merges the models of words, n-grams and overlap, in this order, into one word head.
+ * @param factors For each of these models, the weight of each of its logits.
+ */
 export function asWordHead(
   outputs: Outputs,
   parts: readonly FittedPart[],
   factors: readonly ArrayLike<number>[] = parts.map(() => [1]),
 ): WordHead {
   const bias = new Float32Array(outputs.classes);
-  const [words = noTerms, chars = noTerms] = parts.map(({ vocabulary, weights, sparse }, at): TermWeights => {
-    const { terms, idf } = expectDefined(vocabulary, 'vocabulary');
+  const [words, chars, overlap] = parts.map(({ vocabulary, weights, sparse }, at): TermWeights => {
+    const { terms, idf } = vocabulary ?? noTerms;
     const [own, end] = [expectDefined(factors[at], 'factors'), -outputCount(outputs)];
     bias.set(plus(toClasses(outputs, timesByLabel({ weight: weights.subarray(end) }, own)), bias));
     const weight = toClasses(outputs, timesByLabel({ weight: weights.subarray(0, end), sparse }, own));
     return { terms, idf, weight, ...(sparse && { sparse }) };
   });
-  const { counting } = parts[0]?.vocabulary ?? {};
-  return { ...words, bias, chars, ...(counting && { counting }) };
+  const { counting, isSalted } = parts[0]?.vocabulary ?? {};
+  return {
+    ...(words ?? noTerms),
+    bias,
+    chars: chars ?? noTerms,
+    ...(counting && { counting }),
+    ...(isSalted && { isSalted }),
+    ...(overlap && { overlap: overlap.weight }),
+  };
 }
 
 /** Returns a fitted head as the model stores it: weights [classes, width], then the bias. */
@@ -122,10 +137,11 @@ export const plus = (values: Float32Array, more: ArrayLike<number>): Float32Arra
  * Converts a blend to the form of a saved model. The adapter's logits keep the weight 1, because pooling over windows is not linear, and
  * the blend's scale goes into the decision instead. The saved model's logits include `priorShare` of the label prior.
  * @param canShift False if the model has neither a bias nor a word head that could hold the blend's offsets.
+ * @param head The place of the adapter's logits among the blended models.
  */
-export function unblend({ outputs, prior }: HeldOut, blend: Blend, canShift: boolean) {
+export function unblend({ outputs, prior }: HeldOut, blend: Blend, canShift: boolean, head = 0) {
   const count = prior.length;
-  const scales = blend.slice(0, count);
+  const scales = blend.slice(head * count, (head + 1) * count);
   const offsets = blend
     .slice(-count)
     .map((offset, at) => (canShift ? offset - (1 - priorShare) * (prior[at] ?? 0) : 0));
@@ -200,15 +216,43 @@ function* extractorStage(form: Form, adapter: NamedTensors, recipe: ExtractorTer
   return { model: { adapter, words, decision: null }, facts, baseline: null, start: adapter };
 }
 
+/**
+ * Returns the head with the lowest loss in cross-validation, so that a description is dropped if it misleads.
+ * @param blends For each head, its blend alone and its blend with the word models.
+ */
+function bestHead(heads: readonly LinearPart[], blends: readonly FittedBlend[], countsWords: boolean) {
+  return heads
+    .map((name, at) => {
+      const headOnly = expectDefined(blends[2 * at], 'blend');
+      const all = expectDefined(blends[2 * at + 1], 'blend');
+      const hasWords = countsWords && all.loss + costOfWords < headOnly.loss;
+      return {
+        name,
+        headOnly,
+        best: hasWords ? all : headOnly,
+        loss: hasWords ? all.loss + costOfWords : headOnly.loss,
+      };
+    })
+    .reduce((kept, one) => (one.loss < kept.loss ? one : kept));
+}
+
 export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsWords: boolean): Fit<LinearStage> {
   if (task.form !== undefined) return yield* extractorStage(task.form, initial, task);
-  const [, width = 0] = task.headTensors.map((name) => initial.get(name)?.shape).find((one) => one?.length === 2) ?? [];
-  const blended: readonly LinearPart[] = countsWords ? ['head', 'words', 'chars'] : ['head'];
-  const parts: readonly LinearPart[] = countsWords ? [...blended, 'baseline'] : blended;
+  const initialHead = task.headTensors.map((name) => initial.get(name)).find((one) => one?.shape.length === 2);
+  const isDescribed = task.labels.map((label) => task.describedLabels?.includes(label) === true);
+  const described =
+    hasOptionalParts(task) && isDescribed.includes(true)
+      ? initialHead && describedWeights(initialHead, isDescribed)
+      : undefined;
+  const heads: readonly LinearPart[] = described ? ['head', 'described'] : ['head'];
+  const ofPair: readonly LinearPart[] = task.isPair && hasOptionalParts(task) ? ['overlap'] : [];
+  const ofWords: readonly LinearPart[] = countsWords ? ['words', 'chars', ...ofPair] : [];
+  const parts: readonly LinearPart[] = [...heads, ...ofWords, ...(countsWords ? (['baseline'] as const) : [])];
   const fitted = yield* fitParts({
     ...partsOptions(task),
     parts,
-    width,
+    width: initialHead?.shape[1] ?? 0,
+    described,
     hasFolds: true,
     revision: task.revision,
     hasFewSums: task.hasFewSums,
@@ -216,23 +260,28 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
   });
   const { outputs, counts } = fitted;
   const { heldOut, meanOf, priorLoss } = outOfFold(fitted);
+  const partOf = (name: LinearPart): FittedPart => expectDefined(fitted.parts[parts.indexOf(name)], name);
 
-  const priors = [meanOf(['head'], 1), meanOf(blended, 1)].map((centre) => ({ centre, precision: 0.2 }));
-  const [headOnly, all] = yield* fitBlends(heldOut, priors, task);
-  if (!headOnly || !all) throw new TypeError('a blend is missing');
-  const hasWords = countsWords && all.loss + costOfWords < headOnly.loss;
-  const best = hasWords ? all : headOnly;
-  const alone = unblend(heldOut, headOnly.blend, hasBias(task));
-  const together = unblend(heldOut, best.blend, hasBias(task) || hasWords);
+  const centres = heads.flatMap((name) => [meanOf([name], 1), meanOf([name, ...ofWords], 1)]);
+  const blends = yield* fitBlends(
+    heldOut,
+    centres.map((centre) => ({ centre, precision: 0.2 })),
+    task,
+  );
+  const { name: keptHead, headOnly, best } = bestHead(heads, blends, countsWords);
+  const hasWords = best !== headOnly;
+  const alone = unblend(heldOut, headOnly.blend, hasBias(task), parts.indexOf(keptHead));
+  const together = unblend(heldOut, best.blend, hasBias(task) || hasWords, parts.indexOf(keptHead));
   const toDecide = [together.calibrated, ...(countsWords ? [meanOf(['baseline'], 0)] : [])];
   const [decision, ofBaseline = null] = yield* fitDecisions(heldOut, toDecide, { ...task, heldOutRows: counts.rows });
 
   // The adapter has the bias that is best without words, for programs that load it with PEFT alone.
-  const head = headOf(outputs, expectDefined(fitted.parts[0], 'head'));
+  const head = headOf(outputs, partOf(keptHead));
   const adapter = withHead(initial, task, ({ length }, isBias) =>
     isBias ? plus(head.slice(-length), alone.shift) : head.slice(0, length),
   );
-  const words = hasWords ? asWordHead(outputs, fitted.parts.slice(1, 3), [1, 2].map(together.factorsOf)) : null;
+  const factors = ofWords.map((name) => together.factorsOf(parts.indexOf(name)));
+  const words = hasWords ? asWordHead(outputs, ofWords.map(partOf), factors) : null;
   const restOfShift = together.shift.map((shift, label) => shift - (alone.shift[label] ?? 0));
   const { positive } = outputs;
   const isUnsolved = best.loss > policyOf(task).unsolvedLossShare * priorLoss && counts.rows >= minUnsolvedRows;
@@ -255,7 +304,7 @@ export function* fitLinearStage(task: LinearTask, initial: NamedTensors, countsW
       hasRandomHead,
     },
     baseline: countsWords
-      ? { words: asWordHead(outputs, fitted.parts.slice(3)), decision: isSoftmax(outputs) ? null : ofBaseline }
+      ? { words: asWordHead(outputs, [partOf('baseline')]), decision: isSoftmax(outputs) ? null : ofBaseline }
       : null,
     start: hasRandomHead ? initial : adapter,
   };

@@ -4,6 +4,8 @@
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensor } from '../../../common/base/named-tensors.ts';
 import { isForManyLabels } from '../../../common/wire/linear-sums.ts';
+import { overlapWidth } from '../../model/heads/word-head.ts';
+import { aroundDescriptions } from './described-prior.ts';
 import { finerRounding } from './finer-rounding.ts';
 import { fitRatios, informationOf, withCounting } from './fit-ratios.ts';
 import { reader, type KindVocabulary } from './fit-vocabulary.ts';
@@ -29,6 +31,12 @@ function* describeParts(options: PartsOptions, facts: RowFacts): Fit<readonly Pa
 
   return options.parts.map((name): Part => {
     if (name === 'head') return { name, vocabulary: null, width, units: units.head, ...head };
+    if (name === 'described') {
+      const around = aroundDescriptions(head, expectDefined(options.described, 'described head'), outputs);
+      return { name, vocabulary: null, width, units: units.head, ...around };
+    }
+    if (name === 'overlap')
+      return { name, vocabulary: null, width: overlapWidth, units: units.terms, ...weighted(undefined) };
     const isOwn = ({ kind }: KindVocabulary): boolean => kind === kindOf(name);
     const vocabulary = expectDefined((name === 'baseline' ? vocabularies : weighed).find(isOwn), 'vocabulary');
     const own = factors[weighed.findIndex(isOwn)]?.map((one) => (name === 'baseline' ? one.baseline : one.ratios));

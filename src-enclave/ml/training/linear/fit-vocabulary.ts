@@ -33,7 +33,7 @@ export function maxSumBytes({ outputs, width, words }: { outputs: number; width:
   const sizes = [
     words ? Math.max(termKinds.length * bucketCount, Math.ceil(bucketsPerTerm * terms) * termsInBucket) : 0,
     (terms + 2) * (2 * folds * (outputs + 1) + 2),
-    (terms + ofWords + width + 16) * (folds + 1) * outputs + 2 * terms,
+    (terms + ofWords + 2 * width + 16) * (folds + 1) * outputs + 2 * terms,
     2 * 2 * binCount * outputs + 2 * width,
   ];
   return Uint32Array.BYTES_PER_ELEMENT * Math.max(...sizes);
@@ -42,6 +42,7 @@ export function maxSumBytes({ outputs, width, words }: { outputs: number; width:
 export type KindVocabulary = Vocabulary & {
   readonly kind: TermKind;
   readonly counting?: Counting;
+  readonly isSalted?: true;
   /** The same tensor objects accompany every request, so that they are sent only once. */
   readonly tensors: readonly (readonly [string, NamedTensor])[];
 };

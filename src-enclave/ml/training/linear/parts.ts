@@ -3,7 +3,15 @@
 import { vectorOf, type NamedTensor } from '../../../common/base/named-tensors.ts';
 import type { TermWeights } from '../../model/heads/word-head.ts';
 import { findingLabel } from '../../../common/schemas/results/decision.ts';
-import { isForManyLabels, minTermPeople, type LinearPart, type Revised } from '../../../common/wire/linear-sums.ts';
+import {
+  hasOptionalParts,
+  isForManyLabels,
+  isHead,
+  minTermPeople,
+  saltsTerms,
+  type LinearPart,
+  type Revised,
+} from '../../../common/wire/linear-sums.ts';
 import { fitVocabularies, reader, type KindVocabulary } from './fit-vocabulary.ts';
 import { balancedWeights } from './label-prior.ts';
 import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs.ts';
@@ -16,8 +24,10 @@ import { folds, sum, wideUnits, type Fit, type Pace } from './sums.ts';
  */
 export const settings = {
   head: { penalty: 0.3, maxEvaluations: 24 },
+  described: { penalty: 0.3, maxEvaluations: 24 },
   words: { penalty: 0.05, maxEvaluations: 10 },
   chars: { penalty: 0.05, maxEvaluations: 10 },
+  overlap: { penalty: 0.01, maxEvaluations: 24 },
   baseline: { penalty: 0.05, maxEvaluations: 24 },
 };
 
@@ -32,9 +42,13 @@ export const evaluationLimit =
 /** A finding's few terms carry the whole norm of a row, so they need a stronger penalty than the dense word models of release 0.2.0. */
 const sparsePenalty = 3;
 
+/** More classes than this leave each with so few rows that the full penalty would keep the head from learning. */
+const maxFullyPenalised = 5;
+
 export function penaltyOf(part: LinearPart, outputs: Outputs, { revision }: Revised): number {
+  const share = isHead(part) && hasOptionalParts({ revision }) ? Math.min(1, maxFullyPenalised / outputs.classes) : 1;
   // A softmax spreads a difference of logits over two weights, which halves its penalty.
-  if (isSoftmax(outputs)) return 2 * settings[part].penalty;
+  if (isSoftmax(outputs)) return 2 * share * settings[part].penalty;
   return revision && (part === 'words' || part === 'chars') ? sparsePenalty : settings[part].penalty;
 }
 
@@ -53,6 +67,8 @@ export type PartsOptions = LabelSpace &
     /** True for a decoder's head, which has no bias in transformers. */
     readonly lacksBias?: boolean;
     readonly revision?: Revised['revision'];
+    /** For the part `described`: the weights [classes, width] of the described labels, and zeros for the others. */
+    readonly described?: Float32Array | undefined;
   };
 
 /** Totals over the training rows of all sites. `labels` has the rows of each class. */
@@ -65,7 +81,7 @@ export type RowCounts = {
 
 export type FittedPart = {
   readonly name: LinearPart;
-  /** The vocabulary of a word-count model, or null for the head on the encoder's vectors. */
+  /** The vocabulary of a word-count model, or null for the head and the overlap. */
   readonly vocabulary: KindVocabulary | null;
   /** The model fitted on all rows, with the shape [features + 1, outputs]. Its logits assume balanced labels. */
   readonly weights: Float32Array;
@@ -100,7 +116,7 @@ export type RowFacts = Pick<FittedParts, 'outputs' | 'counts'> & {
   readonly headRescaling: (count: number) => Rescaling;
 };
 
-export const kindOf = (part: LinearPart) => (part === 'baseline' ? 'words' : part);
+export const kindOf = (part: LinearPart) => (part === 'baseline' ? 'words' : part === 'described' ? 'head' : part);
 
 export function* describeRows(options: PartsOptions): Fit<RowFacts> {
   const { classes, isMultiLabel, width, labels: names = [], minPeople = minTermPeople } = options;
@@ -118,10 +134,11 @@ export function* describeRows(options: PartsOptions): Fit<RowFacts> {
     return options.lacksBias ? withoutBias(centred, mean, count) : centred;
   };
 
-  const kinds = [...new Set(options.parts.map(kindOf))].filter((kind) => kind !== 'head');
+  const kinds = [...new Set(options.parts.map(kindOf))].filter((kind) => kind === 'words' || kind === 'chars');
   // Sparse weights leave room for the vocabulary of a single label.
   const count = isForManyLabels(options) ? 1 : outputCount(outputs);
-  const vocabularies = yield* fitVocabularies(kinds, { people, minPeople, outputs: count });
+  const found = yield* fitVocabularies(kinds, { people, minPeople, outputs: count });
+  const vocabularies = found.map((one): KindVocabulary => (saltsTerms(options) ? { ...one, isSalted: true } : one));
 
   // The fixed-point scale cannot overflow: a row adds at most its weight times its norm to a gradient, and the weights add up to the number
   // of rows.

@@ -3,8 +3,8 @@
 import { expectDefined } from '../../../common/base/expect.ts';
 import { listInParallel, type JobControls } from '../../../common/base/parallel/in-parallel.ts';
 import type { Job } from '../../../common/base/parallel/job.ts';
-import { countTerms, tfIdf, wordLogits } from '../../model/heads/word-head.ts';
-import type { SparseRow, TermKind, Vocabulary, WordHead } from '../../model/heads/word-head.ts';
+import { countTerms, overlapOf, tfIdf, wordLogits } from '../../model/heads/word-head.ts';
+import type { SparseRow, TermKind, TermRules, Vocabulary, WordHead } from '../../model/heads/word-head.ts';
 import type { WordSource } from '../../model/heads/word-scopes.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import type { EncodedText, FilledForm } from '../batching/encode.ts';
@@ -21,6 +21,7 @@ type Counted = {
   readonly kinds: readonly TermKind[];
   /** If true, one vocabulary serves plain and scoped counting, between which the fit chooses later. */
   readonly hasScopes: boolean;
+  readonly isSalted?: boolean;
   readonly keepsIdentifiers: boolean;
   readonly form: Form | undefined;
   readonly countsProfile?: boolean | undefined;
@@ -30,12 +31,13 @@ type Terms = readonly (readonly [TermKind, Int32Array])[];
 /** Returns the distinct terms of each kind in one person's rows. */
 export type TermsJob = Job<Counted, readonly (Source | FilledForm)[], Terms>;
 
-export function termsIn({ kinds, hasScopes }: Counted, rows: readonly Source[]): Terms {
+export function termsIn({ kinds, hasScopes, isSalted }: Counted, rows: readonly Source[]): Terms {
   const ways = hasScopes ? [false, true] : [false];
   return kinds.map((kind) => {
     const terms = new Set<number>();
     for (const texts of rows)
-      for (const isScoped of ways) for (const term of countTerms(kind, texts, isScoped).keys()) terms.add(term);
+      for (const isScoped of ways)
+        for (const term of countTerms(kind, texts, { isScoped, isSalted }).keys()) terms.add(term);
     return [kind, Int32Array.from(terms)];
   });
 }
@@ -52,13 +54,14 @@ export const bagTermsJob: TermsJob = {
   }),
 };
 
-export const featuresJob: Job<Vocabulary & { readonly kind: TermKind; readonly isScoped: boolean }, Source, SparseRow> =
-  {
-    name: 'features',
-    open: ({ kind, isScoped, ...vocabulary }) => ({
-      each: (texts) => tfIdf(vocabulary, countTerms(kind, texts, isScoped)),
-    }),
-  };
+export const featuresJob: Job<Vocabulary & TermRules & { readonly kind: TermKind }, Source, SparseRow> = {
+  name: 'features',
+  open: ({ kind, isScoped, isSalted, ...vocabulary }) => ({
+    each: (texts) => tfIdf(vocabulary, countTerms(kind, texts, { isScoped, isSalted })),
+  }),
+};
+
+export const overlapJob: Job<null, Source, SparseRow> = { name: 'overlap', open: () => ({ each: overlapOf }) };
 
 /** Adds up `LabelTerms`. Each input is one person's rows. */
 export const ratiosJob: Job<

@@ -9,8 +9,8 @@ import { groupBy } from '../../../common/base/group-by.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import { listInParallel, mapInParallel, sumInParallel } from '../../../common/base/parallel/in-parallel.ts';
 import { wordHeadOf } from '../../model/adapters/word-file.ts';
-import type { SparseRow, TermKind } from '../../model/heads/word-head.ts';
-import { isForManyLabels, isOfExtractor } from '../../../common/wire/linear-sums.ts';
+import { overlapWidth, type SparseRow, type TermKind } from '../../model/heads/word-head.ts';
+import { hasOptionalParts, isForManyLabels, isOfExtractor, saltsTerms } from '../../../common/wire/linear-sums.ts';
 import type { LinearPart, LinearQuery, Revised } from '../../../common/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import { windowCount } from '../batching/windows.ts';
@@ -20,6 +20,7 @@ import { malformed, tensorIn } from './request-tensors.ts';
 import { lazyMap, type LazyList } from '../../../common/base/lazy-list.ts';
 import { RowStore } from '../../../security/storage/row-store.ts';
 import { outputCount, targetsOf, toOutputs, type LabelSpace, type Outputs } from './outputs.ts';
+import { kindOf } from './parts.ts';
 import { blendSums, histogramSums, pooledLogits } from './site-gradients.ts';
 import type { PartWeights, ScoredRow } from './site-gradients.ts';
 import { roundingOf } from './finer-rounding.ts';
@@ -204,7 +205,14 @@ export class BagSite {
       const letters = form ? (await this.#ofForms()).letters : [];
       const rows = train.map((text, row) => ({ person: text.person, input: letters[row] ?? jobs.sourceOf(text) }));
       const inputOf = (own: Readonly<typeof rows>) => own.map(({ input }) => input);
-      const counted = { kinds, hasScopes: Boolean(revision), keepsIdentifiers, form, countsProfile };
+      const counted = {
+        kinds,
+        hasScopes: Boolean(revision),
+        isSalted: saltsTerms({ revision }),
+        keepsIdentifiers,
+        form,
+        countsProfile,
+      };
       const people = { ...this.#progress, items: byPerson(rows), inputOf };
       for await (const [, found] of mapInParallel(this.#reader.termsJob, counted, people))
         for (const [kind, own] of found) terms.addTerms(kind, own);
@@ -334,7 +342,8 @@ export class BagSite {
     tensors: NamedTensors,
   ): Promise<{ readonly rows: LazyList<readonly SparseRow[]>; readonly width: number }> {
     const { train, encoder } = this.#options;
-    const [kind, isScoped] = [part === 'baseline' ? 'words' : part, tensors.has(`${part}/scoped`)];
+    const [kind, isScoped] = [kindOf(part), tensors.has(`${part}/scoped`)];
+    if ((part === 'described' || part === 'overlap') && !hasOptionalParts(this.#options)) throw malformed();
     if (kind === 'head') {
       const { width, vectors } = expectDefined(encoder, 'encoder');
       const places = Uint16Array.from({ length: width }, (_, place) => place);
@@ -346,12 +355,18 @@ export class BagSite {
       const rows = await this.#remembered(kind, [], () => vectors(train, this.#progress));
       return { rows: lazyMap(rows, windowsIn), width };
     }
+    const texts = { ...this.#progress, items: train, inputOf: jobs.sourceOf };
+    if (kind === 'overlap') {
+      if (train.some((text) => jobs.sourceOf(text).length !== 2)) throw malformed();
+      const rows = await this.#remembered(kind, [], () => listInParallel(jobs.overlapJob, null, texts, (row) => [row]));
+      return { rows, width: overlapWidth };
+    }
     const terms = tensorIn(tensors, `${kind}/terms`).values;
     const idf = tensorIn(tensors, `${kind}/idf`, terms.length).values;
     const store = new RowStore<SparseRow>(['places', 'values']);
-    const texts = { ...this.#progress, items: train, inputOf: jobs.sourceOf };
+    const isSalted = saltsTerms(this.#options);
     const rows = await this.#remembered(part, [terms, idf, isScoped], () =>
-      listInParallel(jobs.featuresJob, { kind, terms, idf, isScoped }, texts, (row) => [store.keep(row)]),
+      listInParallel(jobs.featuresJob, { kind, terms, idf, isScoped, isSalted }, texts, (row) => [store.keep(row)]),
     );
     return { rows, width: terms.length };
   }

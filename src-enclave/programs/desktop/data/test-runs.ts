@@ -134,7 +134,7 @@ export function testRunHandlers(options: TestRunsOptions): Handlers<EnclaveContr
       });
       return { id: await runs().start({ ...testRun(asked, choice.task), trial }, isOwned ? path : null) };
     },
-    onLabels: async ({ tuning, ...asked }) => {
+    onLabels: async ({ tuning, meanings, ...asked }) => {
       const { name: dataset, card } = await options.openDataset({ ...asked, study: testRunStudy, kind: 'train' });
       if (isGenerative(card.task) || tuning) await expectGenerative(storeRoot, tuning?.model);
       await log.append({
@@ -150,6 +150,7 @@ export function testRunHandlers(options: TestRunsOptions): Handlers<EnclaveContr
         study: testRunStudy,
         model: defaultModel(card.task),
         ...tuning,
+        meanings,
       });
       return { id: await runs().start({ ...choice, trial: { dataset } }) };
     },

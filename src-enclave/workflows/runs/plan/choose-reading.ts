@@ -3,11 +3,18 @@
 import { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
-import { isClinicalClassifier } from '../../../common/options/built-in-models.ts';
+import { distilledModelOf, isClinicalClassifier, notesModel } from '../../../common/options/built-in-models.ts';
 import { maxTextTokens, plainReading, readingOf, type Reading } from '../../../common/options/reading.ts';
 import type { Task } from '../../../common/schemas/results/run-events.ts';
 import { stepMemoryBudget, tokensWithin } from '../../../ml/training/batching/step-memory.ts';
-import { hasFields, expectSupport, specOf, supports, isGenerative } from '../../../common/schemas/tasks/index.ts';
+import {
+  hasFields,
+  hasLabelSets,
+  expectSupport,
+  specOf,
+  supports,
+  isGenerative,
+} from '../../../common/schemas/tasks/index.ts';
 import { isEncoder } from '../../../ml/model/config.ts';
 
 type Model = Pick<ModelDefinition, 'config' | 'virtualTokens'>;
@@ -16,6 +23,7 @@ type Chosen = {
   readonly task: Task;
   /** The base model's name or path. */
   readonly model?: string | null;
+  readonly classes?: readonly string[];
   /** The token limit that the user chose, or null if they chose none. */
   readonly maxTokens: number | null;
   /** False for runs of earlier releases, which truncated every text to a single sequence. */
@@ -61,15 +69,30 @@ export function expectMostlyUntruncated(
 /** The default size of a generative extractor's windows, if the model allows it. Attention makes longer ones slow. */
 const maxFormTokens = 4096;
 
-/** The clinical encoder reads a long text in passages of one or two sentences, so that a finding is not averaged with its neighbours. */
+/** minilm-clinical reads a long text in passages of one or two sentences, so that a finding is not averaged with its neighbours. */
 const sentenceWindow = 64;
 
-export const windowFor = (model: string, task: Task) =>
-  isClinicalClassifier(model, task) ? sentenceWindow : specOf(task).window;
+/** A statement is cut only if it is longer than this. */
+const statementWindow = 128;
+
+export const readsStatements = (model: string, task: Task): boolean =>
+  isClinicalClassifier(model, task) && distilledModelOf(model) === notesModel;
+
+/**
+ * One statement can establish a finding. A choice among several classes often rests on all statements together, such as the symptoms of a
+ * disease, and the pooling of windows would follow only the strongest.
+ */
+const statementsFor = (task: Task, classes: readonly string[]): Reading['statements'] =>
+  classes.length > 2 && !hasLabelSets(task) ? 'joined-if-short' : 'separate';
+
+export function windowFor(model: string, task: Task): number | null {
+  if (readsStatements(model, task)) return statementWindow;
+  return isClinicalClassifier(model, task) ? sentenceWindow : specOf(task).window;
+}
 
 /** @throws Failure option-invalid if the token limit exceeds the model's context length. */
 export function chooseReading(
-  { task, model: name, maxTokens, readsWhole, stepBytes, system, thinking, patientLevel, form }: Chosen,
+  { task, model: name, classes = [], maxTokens, readsWhole, stepBytes, system, thinking, patientLevel, form }: Chosen,
   model: Model,
 ): Reading {
   const window = windowFor(name ?? '', task);
@@ -91,6 +114,8 @@ export function chooseReading(
   return withSystem(
     {
       ...reading,
+      ...(reading.window !== undefined &&
+        readsStatements(name ?? '', task) && { statements: statementsFor(task, classes) }),
       ...(thinking === true && { thinking }),
       ...(patientLevel === true && { patientLevel }),
       ...(form && { form }),

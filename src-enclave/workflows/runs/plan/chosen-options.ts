@@ -10,7 +10,7 @@ import { splitBeside } from '../run-data.ts';
 import { newestRun, readRunOptions, readRunPlan } from '../folder/run-folder.ts';
 import { flagOf } from '../../../common/options/option.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
-import { clinicalModel, generalModel } from '../../../common/options/built-in-models.ts';
+import { isBuiltInModel, isDistilledModel } from '../../../common/options/built-in-models.ts';
 
 export const runsFolder = 'runs';
 
@@ -42,8 +42,8 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
     if (name === 'arithmetic' && current[name] === 'auto') continue;
     // Released scripts may pass any --sample, because the resumed run's own data takes precedence.
     if (name === 'sample') continue;
-    // A run that started from a folded adapter saved the clinical encoder, even if --model named the general one.
-    if (name === 'model' && options.model === generalModel && saved[name] === clinicalModel) continue;
+    // A run that started from a folded adapter saved its distilled encoder, even if --model named another built-in one.
+    if (name === 'model' && isBuiltInModel(options.model) && isDistilledModel(saved[name])) continue;
     if (
       !free.has(name) &&
       !movable.has(name) &&

@@ -61,7 +61,7 @@ async function measureHeadSteps(
   asked: ModelDefinition,
   engine: Computing['engine'],
 ): Promise<HeadSteps> {
-  // The clinical encoder was distilled to the general one's vectors, but its measurement falls on the other side of that boundary.
+  // A distilled encoder has nearly the general one's vectors, but its measurement can fall on the other side of that boundary.
   const stored = await openNamedModel(storeRoot, isClinicalClassifier(model, task) ? generalModel : model);
   try {
     const initial = initialParameters(asked, seed, stored);

@@ -2,7 +2,7 @@
 // training used differential privacy, the card omits everything that was computed from rows without that protection.
 
 import { decisionFileName } from '../../../ml/model/adapters/decision-file.ts';
-import { clinicalModel, generalModel } from '../../../common/options/built-in-models.ts';
+import { generalModel } from '../../../common/options/built-in-models.ts';
 import type { Lineage, Training } from '../../../common/schemas/results/provenance.ts';
 import type { CloseRelease } from '../../../data/registry/close-releases.ts';
 import type { AdapterFacts } from './adapter-facts.ts';
@@ -52,7 +52,7 @@ export function withPeftFiles(
   { filesWithoutNoise, sidecar }: Pick<AdapterFacts, 'filesWithoutNoise' | 'sidecar'>,
 ): CardContent {
   const isFolded = sidecar?.folded !== undefined;
-  const folded = `Load this adapter on ${generalModel}. Its weights already include the LoRA that turns that model into ${clinicalModel}.`;
+  const folded = `Load this adapter on ${generalModel}. Its weights already include the LoRA that turns that model into ${sidecar?.folded?.model}.`;
   const decision = '`decision.json` holds the calibration and the threshold. PEFT does not apply them.';
   const lines = [
     'PEFT reads `adapter_config.json` and `adapter_model.safetensors`. `cloister.json` holds the provenance record and the settings that PEFT has no field for.',

@@ -2,7 +2,7 @@
 
 import { sumBy } from '../../../../common/base/sums.ts';
 import { termKinds, type TermKind } from '../../../model/heads/word-head.ts';
-import { linearParts, maxDenseLabels } from '../../../../common/wire/linear-sums.ts';
+import { maxDenseLabels } from '../../../../common/wire/linear-sums.ts';
 import { maxTerms, maxVocabularySums } from '../fit-vocabulary.ts';
 import { settings } from '../parts.ts';
 import { binCount, bucketCount, folds, termsInBucket } from '../sums.ts';
@@ -58,7 +58,7 @@ export function sparseStageBytes(
   const search = words ? termKinds.length * bucketCount + terms * (3 * termsInBucket + 2) : 0;
   // Three more transfers name the terms of the weights, and repeat both for the blend.
   const ofPart = sumBy(
-    linearParts,
+    ['head', 'words', 'chars', 'baseline'] as const,
     (part) => (settings[part].maxEvaluations + 3) * (3 * outputs + (part === 'head' ? outputs * width : selected)),
   );
   // A round sends four pairs of word models, and sums blends and histograms.
