@@ -1,6 +1,7 @@
 // The buttons that lead from labelling to a test run or a new study. Each first saves the labels as a new dataset version.
 
 import { useState, type ReactElement } from 'react';
+import { meaningsFlag, soughtDescriptions } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
@@ -21,7 +22,9 @@ export function OnwardButtons({ dataset, isPrimary, before }: OnwardProps): Reac
     await before?.();
     const { version } = await api.labelling.keep({ dataset });
     if (to === 'study') return go({ kind: 'new-study', from: { dataset } });
-    await api.trials.onLabels({ dataset: `${dataset}@${version}` });
+    const entry = (await api.datasets.list()).find(({ card }) => card.dataset === dataset);
+    const meanings = entry && meaningsFlag(soughtDescriptions(entry.card, entry.toLabel?.description));
+    await api.trials.onLabels({ dataset: `${dataset}@${version}`, ...(meanings && { meanings }) });
     go({ kind: 'home' });
   };
   const press = (to: 'study' | 'trial') => (): void => {

@@ -7,6 +7,7 @@ import { hasAdapter, isLive } from '../../app/run-facts.ts';
 const builtInLicences: Readonly<Record<string, string>> = {
   'minilm-med': 'Apache 2.0',
   'minilm-clinical': 'Apache 2.0',
+  'minilm-notes': 'Apache 2.0',
 };
 
 export function licenceOf({ name, isEmbedded }: Pick<ModelRecord, 'name' | 'isEmbedded'>): string | null {

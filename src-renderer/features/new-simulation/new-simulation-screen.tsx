@@ -49,7 +49,7 @@ import { ShieldingCostNote } from './shielding-cost.tsx';
 import { DifferentialPrivacyCard } from './people-card.tsx';
 import { TimeAhead } from './duration-estimate.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
-import { useLabelDescriptions } from '../privacy/label-descriptions.tsx';
+import { LabelDescriptionFields, useKnownDescriptions, useLabelDescriptions } from '../privacy/label-descriptions.tsx';
 import { PatientLevelChoice } from './patient-level-choice.tsx';
 import './new-simulation.css';
 
@@ -114,11 +114,16 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     () => setValue('model', fittingModel(task, getValues('model') ?? initial.model, models ?? [])),
     [task, models?.length, getValues, setValue],
   );
-  const descriptions = useLabelDescriptions(data.dataset, own?.labels ?? [], {
-    task,
-    adapter,
-    epsilon: fields.epsilon ?? null,
-  });
+  const record = models?.find(({ name }) => name === model) ?? null;
+  const known = useKnownDescriptions(data.dataset);
+  // Only an encoder can start from descriptions.
+  const describable = record?.isGenerative ? [] : (own?.labels ?? []);
+  const descriptions = useLabelDescriptions(
+    data.dataset,
+    describable,
+    { task, adapter, epsilon: fields.epsilon ?? null },
+    known,
+  );
   const isForm = own?.form !== undefined;
   const canJoinNotes = own?.split.isByPerson === true && classifiesOneText(task);
   const isLinear = isLinearExtractor({ task, model });
@@ -126,7 +131,6 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const testRows = own?.rows.test ?? 0;
   const isPlain = !isSimulation && !isForm && (fields.epsilon ?? null) === null && !(own && isActivelySampled(own));
   const folds = useFolds(isPlain, lengths, testRows);
-  const record = models?.find(({ name }) => name === model) ?? null;
   const cutProblem = useCutProblem(method, record);
   const choices = {
     command: isSimulation ? 'simulate' : 'train',
@@ -168,7 +172,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       method={isSimulation ? method : null}
       value={fields.epsilon ?? null}
       onChange={setEpsilon}
-      descriptions={descriptions}
+      isDescribed={descriptions.choice.meanings !== undefined}
     />
   );
   return (
@@ -196,6 +200,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
           setValue('study', study);
         }}
       />
+      <LabelDescriptionFields {...descriptions} />
       {data.dataset === null ? null : <KindChoice value={ownKind} onChange={setOwnKind} />}
       {canJoinNotes && <PatientLevelChoice value={patientLevel} onChange={setPatientLevel} />}
       <FoldsChoice {...folds} />

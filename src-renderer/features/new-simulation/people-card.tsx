@@ -7,7 +7,6 @@ import { Note } from '../../components/note.tsx';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
-import { LabelDescriptionFields, type LabelDescriptions } from '../privacy/label-descriptions.tsx';
 import { usePrivacyAccount } from '../privacy/use-account.ts';
 import { useSample, type DataChoice } from './data-fields.tsx';
 
@@ -20,7 +19,8 @@ type DifferentialPrivacyCardProps = {
   /** The chosen ε, or null for no differential privacy. */
   readonly value: number | null;
   readonly onChange: (epsilon: number | null) => void;
-  readonly descriptions: LabelDescriptions;
+  /** True if the user has described a label. */
+  readonly isDescribed: boolean;
 };
 
 export function DifferentialPrivacyCard({
@@ -30,7 +30,7 @@ export function DifferentialPrivacyCard({
   method,
   value,
   onChange,
-  descriptions,
+  isDescribed,
 }: DifferentialPrivacyCardProps): ReactElement {
   const { t, format } = useTexts();
   const { dataset } = data;
@@ -51,13 +51,8 @@ export function DifferentialPrivacyCard({
           onChange={onChange}
           people={entry?.filled?.trainingPeople ?? people}
           trained={{ task, labels: labels.length, adapter, noise, hospitals }}
-          isDescribed={
-            (dataset === null && 'meanings' in samples[data.sample ?? 'letters']) ||
-            descriptions.choice.meanings !== undefined
-          }
-        >
-          <LabelDescriptionFields {...descriptions} />
-        </EpsilonChoice>
+          isDescribed={(dataset === null && 'meanings' in samples[data.sample ?? 'letters']) || isDescribed}
+        />
         {account === null || account.budget === null ? null : (
           <Note tone={value === null ? 'caution' : 'neutral'}>
             {t('privacy.choice.budget', {

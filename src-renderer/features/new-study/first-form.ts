@@ -2,6 +2,7 @@
 
 import {
   defaultModel,
+  descriptionsOf,
   isBuiltInModel,
   isReadWhole,
   sampleOfFile,
@@ -49,7 +50,7 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
   const labels = plan?.data.labels ?? (card?.toLabel ?? card)?.labels ?? [];
   const hospital = (consent ?? consents.at(-1))?.hospital;
   const sought = finding?.description ?? '';
-  const described = new Map(Object.entries(plan?.privacy?.descriptions ?? {}));
+  const described = new Map(Object.entries((plan && descriptionsOf(plan)) ?? {}));
   const federation = plan?.federation ?? null;
   const used = plan?.data.form ?? card?.form;
   // Differential privacy does not cover a form, so the schema's version of the dataset's form replaces the one that depends on its rows.

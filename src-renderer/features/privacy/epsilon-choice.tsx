@@ -1,7 +1,7 @@
 // Lets the user choose a level of differential privacy (ε) before training. It explains what the level means for one person and how much
 // accuracy it has cost in other runs.
 
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import {
   costlyChoices,
   costSentence,
@@ -34,8 +34,6 @@ type EpsilonChoiceProps = {
   readonly trained: Omit<NoisyRun, 'epsilon'>;
   /** Whether a label has a description. It is absent if the user cannot change how the model is trained, who then gets no advice. */
   readonly isDescribed?: boolean;
-  /** Further fields. They come before the advice, so that they do not move when it disappears. */
-  readonly children?: ReactNode;
 };
 
 export function EpsilonChoice({
@@ -45,7 +43,6 @@ export function EpsilonChoice({
   people,
   trained,
   isDescribed,
-  children,
 }: EpsilonChoiceProps): ReactElement {
   const { t, format, language } = useTexts();
   const first =
@@ -72,7 +69,6 @@ export function EpsilonChoice({
         <>
           <p>{t('privacy.choice.guesses', { right: format.count(correctGuessesPerHundred(epsilon)) })}</p>
           <Cost run={{ ...trained, epsilon }} people={people} />
-          {children}
           {isDescribed !== undefined &&
             costlyChoices(trained, isDescribed).map(({ advice }) => (
               <Note key={advice.code} tone="caution">

@@ -160,6 +160,7 @@ function TestRunForm({
         <div className="stack loose">
           <ColumnPreview view={view} columns={columns} onChange={(next) => setColumns(withFittingTask(view, next))} />
           <FileReading {...understood} />
+          <LabelDescriptionFields {...descriptions} />
         </div>
       </Card>
       <Card label={t('trial.start')}>
@@ -199,9 +200,7 @@ function TestRunForm({
                 people={rows - heldOut}
                 trained={trained}
                 isDescribed={descriptions.choice.meanings !== undefined}
-              >
-                <LabelDescriptionFields {...descriptions} />
-              </EpsilonChoice>
+              />
               {epsilon === null ? null : <p className="t2 sm">{t('trial.rowsHidden')}</p>}
             </div>
             <LengthField value={maxTokens} onChange={setMaxTokens} lengths={lengths} />

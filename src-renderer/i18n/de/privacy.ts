@@ -13,8 +13,9 @@ export const privacy: Texts<typeof english> = {
     asAsked: 'Wie die Studie es verlangt: ε {{epsilon}}',
     level: 'ε {{epsilon}}',
     description: 'Beschreibung des Labels „{{label}}“',
+    descriptions: 'Beschreibungen der Labels',
     descriptionHelp:
-      'Benennen Sie den Befund wie in den Texten, etwa „Pleuraerguss“. Kopieren Sie nichts aus einer Patientenakte, denn Differential Privacy schützt die Beschreibung nicht.',
+      'Eine Beschreibung ist optional und hilft vor allem bei wenigen Beispielen. Benennen Sie den Befund wie in den Texten, etwa „Pleuraerguss“. Kopieren Sie nichts aus einer Patientenakte, denn die Beschreibung ist nicht geschützt.',
     guesses:
       'Differential Privacy fügt beim Training Rauschen hinzu; ein kleineres ε schützt stärker. Wer das Modell und alle übrigen Einträge kennt und rät, ob eine bestimmte Person in den Daten war, liegt höchstens in etwa {{right}} von 100 Fällen richtig; ein Münzwurf trifft in 50. Ohne Patienten-ID gilt das je Zeile statt je Person.',
     budget:

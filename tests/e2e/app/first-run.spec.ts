@@ -52,7 +52,7 @@ test(
     await withApp(async (app) => {
       const summary = await followDemo(app);
       const record = await app.api.runs.get({ id: summary?.id ?? '' });
-      expect(record.plan?.model.name).toBe('minilm-clinical');
+      expect(record.plan?.model.name).toBe('minilm-notes');
       const { federated, localOnly } = summary ?? {};
       expect(federated?.finding?.f1).toBeGreaterThan(localOnly?.finding?.f1 ?? 1);
     });

@@ -205,7 +205,7 @@ test('a wrong file and a failed download give the cause and a next step, and bot
     await press(app, 'Start test run');
     await expect
       .poll(async () => (await api.runs.list())[0], { timeout: 60_000 })
-      .toMatchObject({ task: 'classification', model: 'minilm-clinical' });
+      .toMatchObject({ task: 'classification', model: 'minilm-notes' });
     await api.runs.stop({ id: (await api.runs.list())[0]?.id ?? '' });
   };
   await withApp(journey);

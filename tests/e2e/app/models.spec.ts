@@ -51,7 +51,11 @@ test('a corrupt file is refused with words, and nothing is left of it', { tag: '
   await withApp(async (app) => {
     await addGguf(app, broken);
     await expect(app.page.getByText('CL-MOD-103').first()).toBeVisible({ timeout: 60_000 });
-    expect((await app.api.models.list()).map(({ name }) => name)).toEqual(['minilm-med', 'minilm-clinical']);
+    expect((await app.api.models.list()).map(({ name }) => name)).toEqual([
+      'minilm-med',
+      'minilm-clinical',
+      'minilm-notes',
+    ]);
   });
 });
 

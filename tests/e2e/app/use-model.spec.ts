@@ -73,7 +73,7 @@ test('two clicks lead from a test run to the predictions for the rest', { tag: '
           .click();
       await app.saveTo(join(home, 'exports'), save);
       await expect(page.getByText('The exported adapter was reloaded').first()).toBeVisible({ timeout: 60_000 });
-      const decision = await readFile(join(home, 'exports', `minilm-clinical-${id}`, 'decision.json'), 'utf8');
+      const decision = await readFile(join(home, 'exports', `minilm-notes-${id}`, 'decision.json'), 'utf8');
       expect(JSON.parse(decision)).toMatchObject({ finding: { threshold: 0.99 } });
       expect(JSON.stringify(await api.audit.entries({ before: null, most: 50 }))).toMatch(
         /trial\.kept[^]*predictions\.exported/,
