@@ -1,4 +1,4 @@
-// Made-up, model-labelled notes for tasks that need what the clinical encoder leaves out: a denied disease, or that of a relative.
+// Made-up, model-labelled notes for tasks about an affirmed disease, a denied one, or that of a relative.
 
 import { oneOf } from '../../build/samples/phrases.ts';
 import { createRandom } from '../../src-enclave/common/base/random.ts';

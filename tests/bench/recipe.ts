@@ -1,6 +1,7 @@
 // The table of docs/reference/accuracy.md: trains on public sets through the command line, and prints each result beside the linear stage and the
 // baseline.
 // Usage: node tests/bench/recipe.ts DATA_FOLDER [--tasks cancer,rare] [--seeds 1,2,3] [--settings 'A;B'] [--with 'FLAGS'] [--rows N] [--test N]
+// [--meanings 'yes=…']
 // Each of the settings is a command with its flags; `train` alone is the defaults. `study` deals the rows to four non-IID hospitals and
 // runs `serve` and `join` with secure aggregation. `turns` is such a study in rounds, without secure aggregation, with one hospital
 // online at a time. `protected` adds pad books to `study`, and its first hospital is shielded and is killed once during training.
@@ -29,6 +30,7 @@ const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: {
     rows: { type: 'string' },
+    meanings: { type: 'string' },
     seeds: { type: 'string', default: '1,2,3' },
     tasks: { type: 'string', default: 'cancer,rare,ade,symptoms,abstracts,rqe' },
     settings: { type: 'string', default: 'train' },
@@ -194,6 +196,7 @@ const tasks: Readonly<Record<string, (seed: number) => Data>> = {
   chapters: () => codiEsp('en', chapters),
   'codes-es': () => codiEsp('es', rareCodes),
   rare,
+  affirmed: (seed) => mentions('affirmed', seed),
   family: (seed) => mentions('family', seed),
   denied: (seed) => mentions('denied', seed),
   ade: () => stored('ade', '--task classification --text sentence --label adverse'),
@@ -321,7 +324,10 @@ for (const task of values.tasks.split(','))
     for (const settings of values.settings.split(';')) {
       const out = join(mkdtempSync(join(scratch, 'run-')), 'run');
       const data = ['--data', file, '--split', splitFile, ...words(flags)];
-      const [command = '', ...given] = words(settings);
+      const [command = '', ...given] = [
+        ...words(settings),
+        ...(values.meanings ? ['--meanings', values.meanings] : []),
+      ];
       const { model, linear, baseline, outcome, seconds, adapter } = ['study', 'protected', 'turns'].includes(command)
         ? await study(
             [...given, ...words(values.with)],

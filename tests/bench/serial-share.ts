@@ -15,7 +15,7 @@ const { values } = parseArgs({
     letters: { type: 'string', default: '150,1500' },
     data: { type: 'string' },
     threads: { type: 'string', default: '2' },
-    model: { type: 'string', default: 'minilm-clinical' },
+    model: { type: 'string', default: 'minilm-notes' },
   },
 });
 

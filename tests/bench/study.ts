@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { sha256OfJson } from '../../src-enclave/common/base/digest.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
+import { defaultModel } from '../../src-enclave/common/options/built-in-models.ts';
 import type { Metrics } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { chooseRows, datasets, readRows } from './comparison/datasets.ts';
 import { measuredRun, type MeasuredRun } from './comparison/measured-run.ts';
@@ -72,7 +73,7 @@ function prepare(dataFolder: string, name: string) {
     JSON.stringify({ train: places.splice(0, train.length), val: places.splice(0, validation.length), test: places }),
   );
   const { task } = dataset;
-  const model = task === 'generation' ? expectDefined(values.writer, '--writer') : 'minilm-clinical';
+  const model = task === 'generation' ? expectDefined(values.writer, '--writer') : defaultModel(task);
   const settings = { data, split, task, ...dataset.columns, model, threads: values.threads };
   return { dataset: name, rows, flags: Object.entries(settings).flatMap(([flag, value]) => [`--${flag}`, value]) };
 }
