@@ -6,11 +6,12 @@ import type { RunEstimateRequest, TimeEstimate } from '../../../common/ipc/run-c
 import { isGenerative, supports } from '../../../common/schemas/tasks/index.ts';
 import { paceMeter, tokenProducts, usualComputer } from '../../../workflows/runs/compute/measure-pace.ts';
 import { trainingComputing } from '../../../workflows/runs/compute/model-computing.ts';
-import { windowFor } from '../../../workflows/runs/plan/choose-reading.ts';
+import { readsStatements, windowFor } from '../../../workflows/runs/plan/choose-reading.ts';
 import {
   expectedWork,
   defaultFolds,
   shieldedFactor,
+  statementTokens,
   windowFill,
   type RunShape,
 } from '../../../workflows/runs/plan/expected-work.ts';
@@ -29,7 +30,9 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, c
   const isPlain = method.kind !== 'split' && !isShieldedInRounds(method) && choice.epsilon === null;
   const isHeadFirst = supports(task, 'head-first') && (isSimulated || choice.epsilon === null);
   const isInOnePiece = choice.maxTokens !== null && choice.maxTokens <= config.maxPositions;
-  const isLong = !isGenerative(task) && !isInOnePiece && tokens > longTokens;
+  const hasStatements = readsStatements(choice.model, task);
+  const passage = hasStatements ? statementTokens : windowFill * (windowFor(choice.model, task) ?? longTokens);
+  const isLong = !isGenerative(task) && !isInOnePiece && tokens > (hasStatements ? 2 * passage : longTokens);
   const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : 1;
   const isReadOnce = choice.epsilon === null ? isHeadFirst && isPlain : isEncoder(config);
   return {
@@ -37,7 +40,7 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, c
     train,
     heldOut,
     isLong,
-    windows: tokens / (windowFill * (windowFor(choice.model, task) ?? longTokens)),
+    windows: tokens / passage,
     isHeadFirst,
     trainedShare: choice.adapter === 'head' && isReadOnce ? 0 : trainedShare,
     passes: isSimulated && !isPlain ? choice.rounds : null,

@@ -46,6 +46,8 @@ export const responseCost = 4;
 export const shieldedFactor = 5;
 /** The assumed share of a classifier's window that is filled. A passage takes at most half of it, and ends with a sentence. */
 export const windowFill = 0.4;
+/** The assumed tokens of a statement with its heading. The sample letters average 15, and CodiEsp's case reports 29. */
+export const statementTokens = 20;
 
 const exactWork = (rows: number): Work[Stage] => ({ least: rows, most: rows });
 

@@ -14,7 +14,7 @@ import { windowsAtOnce } from '../../../ml/training/batching/window-steps.ts';
 import { planTuning, type TuningPlan } from '../../../ml/training/linear/tuning-plan.ts';
 import { quickCheckRows } from '../evaluation/evaluated-rows.ts';
 import { evaluationBatch } from '../../../ml/training/evaluation/evaluation.ts';
-import { keyWindows, responseCost, stepCost, windowFill } from './expected-work.ts';
+import { keyWindows, responseCost, stepCost, statementTokens, windowFill } from './expected-work.ts';
 
 export type HospitalSize = {
   /** This hospital's training rows, or all of its rows if it only validates. */
@@ -45,12 +45,13 @@ export const heldOutShare = 1 / 8;
 /** The share of a text's windows whose gradient is large enough for a backward pass (training/batching/window-steps.ts). */
 const slopedShare = 0.6;
 
-function readingOf({ recipe: { task, maxTokens, window, extractor, form } }: StudyTerms, tokens: number) {
+function readingOf({ recipe: { task, maxTokens, window, statements, extractor, form } }: StudyTerms, tokens: number) {
   const isContinued = extractor !== undefined || (isGenerative(task) && specOf(task).window !== null);
   const read = isContinued ? tokens : Math.min(tokens, maxTokens);
   const longest = window ?? maxTokens;
-  const isPooled = read > longest && supports(task, 'head-first');
-  const sequence = isPooled ? windowFill * longest : Math.min(read, longest);
+  const isPooled = read > (statements ? 2 * statementTokens : longest) && supports(task, 'head-first');
+  const passage = statements ? statementTokens : windowFill * longest;
+  const sequence = isPooled ? passage : Math.min(read, longest);
   // Every passage has its own two special tokens.
   return {
     isPooled,
