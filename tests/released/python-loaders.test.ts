@@ -30,6 +30,8 @@ for code in given["loaders"]:
         else: results.append([own["predict"](*model, text)[1][1] for text in given["texts"]])
     except KeyError as error:
         results.append(str(error))
+    except ValueError:
+        results.append("unknown format")
 print(json.dumps(results))`;
 
 // The encoder leaves out a relative's disease, so a label that depends on it keeps the word features unless they are switched off.
@@ -75,5 +77,11 @@ it.runIf(python).each([
   const someLabels = expect.any(Array);
   const ofOldest = missingKey === "'bias'" ? someLabels : (missingKey ?? said.map(({ label }) => label));
   const ofOthers = missingKey ?? expected;
-  expect(JSON.parse(printed)).toEqual([expected, ofOthers, ofOthers, ofOthers, ofOldest]);
+  expect(JSON.parse(printed)).toEqual([
+    expected,
+    missingKey ? 'unknown format' : expected,
+    ofOthers,
+    ofOthers,
+    ofOldest,
+  ]);
 });

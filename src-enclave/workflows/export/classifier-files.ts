@@ -1,5 +1,6 @@
 // Exports and describes the parts of a classifier that lie outside its network: windows, word counts, calibration and thresholds.
 
+import { storedForStatements } from '../../ml/model/adapters/adapter-files.ts';
 import { classesOf, isTokenHead } from '../../ml/model/model-definition.ts';
 import { readingForInference } from '../runs/plan/choose-reading.ts';
 import { jsonFile, type ExportFile, type Trained } from './export-parts.ts';
@@ -20,22 +21,25 @@ export const isMultiLabel = ({ definition: { head } }: Trained): boolean =>
 /** Returns cloister.json and, if there is a decision rule, decision.json. See docs/reference/adapter-format.md. */
 export function classifierFiles(trained: Trained): readonly ExportFile[] {
   const { sidecar, decision } = trained;
+  const described = { ...sidecar, ...readingForInference(trained), labels: labelsOf(trained) };
   return [
-    jsonFile('cloister.json', { ...sidecar, ...readingForInference(trained), labels: labelsOf(trained) }),
+    jsonFile('cloister.json', described.statements ? storedForStatements(described) : described),
     ...(decision === null ? [] : [jsonFile('decision.json', decision)]),
   ];
 }
 
 export function stepsOutsideNetwork(trained: Trained): readonly string[] {
   const { definition, decision } = trained;
-  const { window, maxTokens, patientLevel } = readingForInference(trained);
+  const { window, maxTokens, statements, patientLevel } = readingForInference(trained);
   return [
     ...(patientLevel
       ? [`the caller joins a patient’s notes into one text with \`${JSON.stringify(noteSeparator)}\``]
       : []),
-    window === undefined
-      ? `texts are truncated to ${maxTokens} tokens`
-      : `texts longer than ${window} tokens are split into windows`,
+    statements
+      ? 'texts are split into statements, each with its heading'
+      : window === undefined
+        ? `texts are truncated to ${maxTokens} tokens`
+        : `texts longer than ${window} tokens are split into windows`,
     ...(isTokenHead(definition.head)
       ? [
           'each word is tokenised separately and tagged at its first token, and an I tag may only follow a tag of the same label',

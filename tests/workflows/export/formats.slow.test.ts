@@ -202,3 +202,17 @@ it('classify.py cuts, counts and decides with the Python of the docs', () => {
   for (const name of ['pieces', 'passages', 'cut', 'word_logits', 'along_curve', 'decide_each', 'decide'])
     expect(script).toContain(new RegExp(`^def ${name}\\(.*\\n(?: .*\\n)+`, 'm').exec(docs)?.[0]);
 });
+
+it.each(['onnx', 'safetensors'] as const)(
+  '%s exports a reading by statements under the names that its loaders expect',
+  async (format) => {
+    const sidecar = { maxTokens: 4096, whole: true, window: 16, statements: 'separate' } as const;
+    const out = await exported(
+      await trainedModel('bert', { pooling: format === 'onnx' ? 'mean' : 'pooler', sidecar }),
+      { format },
+    );
+    const stored: unknown = JSON.parse(readFileSync(join(out, 'cloister.json'), 'utf8'));
+    expect(stored).toMatchObject({ schema: 3, statements: 'separate', maxTextTokens: 4096, maxStatementTokens: 16 });
+    expect(stored).not.toHaveProperty('window');
+  },
+);
