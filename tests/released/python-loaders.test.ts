@@ -24,8 +24,8 @@ import json, sys
 given, results = json.load(sys.stdin), []
 for code in given["loaders"]:
     exec(code, own := {})
-    model = own["load"](given["base"], given["folder"])
     try:
+        model = own["load"](given["base"], given["folder"])
         if "logits" in own: results.append(own["predict"](*model, given["texts"]))
         else: results.append([own["predict"](*model, text)[1][1] for text in given["texts"]])
     except KeyError as error:
