@@ -15,7 +15,8 @@ import {
 import { fittingTexts, inParts, type StepResult } from './batching/step-memory.ts';
 import { batchInputs, weightsByPerson, type BatchInputs, type BatchShape } from './batching/collate.ts';
 import { StateBatches, vectorCountInput, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
-import { wordSourcesOf, type EncodedText } from './batching/encode.ts';
+import { wordSourcesOf } from '../model/heads/word-scopes.ts';
+import type { EncodedText } from './batching/encode.ts';
 import { windowsOf } from './batching/windows.ts';
 import { leadProgram } from '../model/lead-program.ts';
 import { textLoss } from '../model/objectives/index.ts';

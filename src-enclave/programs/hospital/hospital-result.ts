@@ -13,6 +13,7 @@ import { unpackFiles } from '../../federation/counts/model-files.ts';
 import type { Tested } from '../../federation/counts/test-counts.ts';
 import { hasOnlyFiniteValues, hasShapes } from '../../federation/shared/tensor-checks.ts';
 import { readDecision } from '../../ml/model/adapters/decision-file.ts';
+import { wordSourcesOf } from '../../ml/model/heads/word-scopes.ts';
 import { plusWords } from '../../ml/model/heads/word-head.ts';
 import { withoutDetails } from '../../common/schemas/results/case-figures.ts';
 import { asTrained, type Decision } from '../../common/schemas/results/decision.ts';
@@ -88,7 +89,7 @@ export class HospitalResult {
           );
         // The vectors of the validation rows are cached from the sums that selected this model.
         const ofAdapter = await (await frozen()).logitsAt(parameters, texts, { signal });
-        const logits = ofAdapter.map((row, at) => plusWords(row, words, texts[at]?.source));
+        const logits = ofAdapter.map((row, at) => plusWords(row, words, wordSourcesOf(texts[at] ?? {})));
         return evaluator.judge(logits, texts, decision);
       } finally {
         endTurn();

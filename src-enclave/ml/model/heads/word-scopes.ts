@@ -45,6 +45,16 @@ export type WordBag = readonly string[];
 /** What the word models read: a text, a note that is read as statements, or a bag. A text and its bag of words have the same terms. */
 export type WordSource = string | { readonly note: string } | WordBag;
 
+type Row = {
+  readonly source?: readonly string[] | undefined;
+  readonly hasStatements?: true | undefined;
+  readonly bags?: readonly WordBag[] | undefined;
+};
+
+/** Returns what the word models read of a row, if it has any words. Fitting, testing and prediction must all use it. */
+export const wordSourcesOf = ({ source, hasStatements, bags }: Row): readonly WordSource[] | undefined =>
+  hasStatements ? source?.map((note) => ({ note })) : (source ?? bags);
+
 export const isWordBag = (source: WordSource): source is WordBag => Array.isArray(source);
 
 /** Writes each statement as one sentence after its heading. The answer "no" moves to the front, where it governs the words of its item. */

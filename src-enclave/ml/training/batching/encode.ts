@@ -14,7 +14,7 @@ import { objectives } from '../../model/objectives/index.ts';
 import type { TokenIds } from './token-pool.ts';
 import { cutIntoWindows } from './cut-windows.ts';
 import type { FieldValue, Form } from '../../../common/schemas/tasks/fields/form.ts';
-import type { WordBag, WordSource } from '../../model/heads/word-scopes.ts';
+import type { WordBag } from '../../model/heads/word-scopes.ts';
 import type { WordAssertions } from '../assertion/assertion.ts';
 
 /** A letter with the value of each field of its form. */
@@ -76,10 +76,6 @@ export type EncodedText = {
   /** The group of the example, for per-group metrics. */
   readonly group?: string;
 };
-
-/** Returns what the word models read of a text, if it has any words. */
-export const wordSourcesOf = ({ source, hasStatements, bags }: EncodedText): readonly WordSource[] | undefined =>
-  hasStatements ? source?.map((note) => ({ note })) : (source ?? bags);
 
 /** An encoded text with plain arrays, as the tokenizer returns them. Callers that keep many texts pack them (./token-pool.ts). */
 export type FreshText = EncodedText & { readonly ids: readonly number[]; readonly typeIds: readonly number[] };

@@ -11,7 +11,7 @@ import type { ProgressOptions } from '../linear/site.ts';
 import { LinearSite } from '../linear/text-site.ts';
 import { pairedWith } from './paired.ts';
 import { wordLogits } from '../../model/heads/word-head.ts';
-import { expectDefined } from '../../../common/base/expect.ts';
+import { sourceOf } from '../linear/site-jobs.ts';
 import { classOf } from '../../model/objectives/objective.ts';
 import { fitAtSite } from '../fields/fit-at-site.ts';
 import { besideLinear } from './form-metrics.ts';
@@ -66,7 +66,7 @@ export async function fitOwnBaseline(
 }
 
 export const baselineLogits = ({ words }: Baseline, texts: readonly EncodedText[]): readonly Float64Array[] =>
-  texts.map(({ source }) => wordLogits(words, expectDefined(source, 'source text')));
+  texts.map((text) => wordLogits(words, sourceOf(text)));
 
 /** Evaluates the baseline on the test rows. Returns null for a task that has none. @throws Failure cancelled. */
 export async function judgeWords(rows: Rows, progress: ProgressOptions): Promise<Judgement | null> {

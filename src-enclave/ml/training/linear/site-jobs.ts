@@ -5,7 +5,7 @@ import { listInParallel, type JobControls } from '../../../common/base/parallel/
 import type { Job } from '../../../common/base/parallel/job.ts';
 import { countTerms, overlapOf, tfIdf, wordLogits } from '../../model/heads/word-head.ts';
 import type { SparseRow, TermKind, TermRules, Vocabulary, WordHead } from '../../model/heads/word-head.ts';
-import type { WordSource } from '../../model/heads/word-scopes.ts';
+import { wordSourcesOf, type WordSource } from '../../model/heads/word-scopes.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import type { EncodedText, FilledForm } from '../batching/encode.ts';
 import { outputCount, type Outputs } from './outputs.ts';
@@ -15,7 +15,7 @@ import { LabelTerms } from './site-terms.ts';
 /** A row's text, or the two texts of a pair. */
 type Source = readonly WordSource[];
 
-export const sourceOf = ({ source, bags }: EncodedText): Source => expectDefined(source ?? bags, 'source text');
+export const sourceOf = (text: EncodedText): Source => expectDefined(wordSourcesOf(text), 'source text');
 
 type Counted = {
   readonly kinds: readonly TermKind[];
