@@ -78,7 +78,7 @@ appImage:
 win:
   target: { target: nsis, arch: x64 }
   # The enclave's own program reads no archive. Main, the preload and the window's files stay in it.
-  asarUnpack: [dist/*.js, node_modules/**]
+  asarUnpack: [dist/*.js, dist/*.mjs, node_modules/**]
 nsis:
   include: build/installer.nsh
   oneClick: false

@@ -45,7 +45,8 @@ function nodeConfig(entries: Readonly<Record<string, string>>, format: 'es' | 'c
         output: {
           format,
           entryFileNames: format === 'cjs' ? '[name].cjs' : '[name].js',
-          chunkFileNames: `chunk-[name]-[hash].${format === 'cjs' ? 'cjs' : 'js'}`,
+          // For each import of a `.js` file, Node parses the long `exports` of package.json (lib/internal/modules/package_json_reader.js).
+          chunkFileNames: `chunk-[name]-[hash].${format === 'cjs' ? 'cjs' : 'mjs'}`,
         },
       },
     },
@@ -92,6 +93,12 @@ export function commandConfig(others: Readonly<Record<string, string>>, folder: 
     name: 'none',
   });
   return { ...config, build: { ...config.build, outDir: folder } };
+}
+
+/** Tests start hundreds of hospitals. Bundled by itself, that program loads one file instead of the many chunks that it shares with others. */
+export function hospitalConfig(folder: string): InlineConfig {
+  const config = nodeConfig(entriesOf('hospital'), 'es', { name: 'none' });
+  return mergeConfig(config, { logLevel: 'error', build: { outDir: folder } });
 }
 
 /**

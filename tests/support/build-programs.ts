@@ -3,7 +3,7 @@
 import { readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'vite';
-import { commandConfig } from '../../build/configs.ts';
+import { commandConfig, hospitalConfig } from '../../build/configs.ts';
 
 const [, , folder = ''] = process.argv;
 const staging = `${folder}-${process.pid}`;
@@ -12,6 +12,7 @@ const ofTests = ['small-enclave', 'short-enclave', 'confined-program'].map((name
   `tests/support/${name}.ts`,
 ]);
 await build(commandConfig(Object.fromEntries(ofTests), staging));
+await build(hospitalConfig(staging));
 try {
   renameSync(staging, folder);
 } catch {

@@ -11,9 +11,10 @@ export const sourceOptions: readonly string[] = import.meta.url.endsWith('.ts')
 
 /**
  * Node options for processes that run alongside several others. They shrink V8's young generation from up to 48 MB to 12 MB, which saves
- * 280 MB in total with four hospitals, and limit the growth of the old generation.
+ * 280 MB in total with four hospitals, and limit the growth of the old generation. Its initial size holds the program's own code, so
+ * that loading needs no full collection.
  */
-export const smallHeap: readonly string[] = ['--max-semi-space-size=2', slowGrowth];
+export const smallHeap: readonly string[] = ['--max-semi-space-size=2', '--initial-old-space-size=64', slowGrowth];
 
 /**
  * Limits heap growth in a process that is already running. V8 would otherwise let the young generation reach 128 MB, and let garbage grow
