@@ -27,6 +27,7 @@ export async function cliHere(
   const connected = connectedCommands(ledger);
   const context = {
     ...fakeContext({ dataRoot, nowMs: Date.now() }),
+    cores: 1,
     commands: {
       ...connected,
       train: async function* (...given: Parameters<CommandTable['train']>) {

@@ -13,7 +13,9 @@ export type Reply<Answer> = { readonly id: number } & ({ readonly answer: Answer
 type Pending<Answer> = { readonly resolve: (answer: Answer) => void; readonly reject: (error: Error) => void };
 
 export class EngineThread<Request, Answer> {
-  readonly #start: () => RuntimeThread;
+  readonly name: string;
+  readonly options: object;
+  readonly #file: URL;
   #thread: RuntimeThread | null = null;
   readonly #pending = new Map<number, Pending<Answer>>();
   readonly #inFlight = new Set<Promise<Answer>>();
@@ -22,13 +24,15 @@ export class EngineThread<Request, Answer> {
 
   /** @param options Passed to the thread as its `workerData`. */
   constructor(file: URL, name: string, options: object) {
-    this.#start = () => startRuntimeThread(file, name, options);
+    this.name = name;
+    this.options = options;
+    this.#file = file;
   }
 
   /** Starts the thread at its first use. A model is often opened only for its shapes or its tokenizer. */
   #worker(): Worker {
     if (this.#thread) return this.#thread.worker;
-    this.#thread = this.#start();
+    this.#thread = startRuntimeThread(this.#file, this.name, this.options);
     const { worker } = this.#thread;
     worker.on('message', (reply: Reply<Answer>) => {
       const pending = expectDefined(this.#pending.get(reply.id), 'request');
