@@ -5,10 +5,14 @@
 // In Chromium, `.ci/release` runs the tests tagged `@release` and `.ci/run` runs all others. In Electron, `.ci/run` runs the
 // tests tagged `@electron-smoke` and `.ci/release` runs the full suite.
 
+import { join } from 'node:path';
 import { defineConfig, type ReporterDescription } from '@playwright/test';
 import { chromiumLaunch } from './tests/e2e/chromium.ts';
 
 const isElectron = process.env['CLOISTER_E2E'] === 'electron';
+
+// The app's processes compile its code once, not in each test. Electron's tests cannot write to the checkout.
+if (!isElectron) process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/compile');
 
 const electron = [{ name: 'electron', testMatch: ['app/*.spec.ts', 'electron/*.spec.ts'] }];
 const browser = [

@@ -60,13 +60,16 @@ async function overflow(page: Page): Promise<unknown> {
 
 for (const colorScheme of ['light', 'dark'] as const)
   for (const name of ['simulation', 'training', 'generation', 'many'] as const)
-    test(`${name} in ${colorScheme}: no axe violation, no request, no overflow`, async ({ page }, info) => {
+    test(`${name} in ${colorScheme}: no axe violation, no request, no overflow`, async ({ page }) => {
       await page.emulateMedia({ colorScheme });
       const { surprises } = await open(page, name);
       expect(surprises).toEqual([]);
       expect(await overflow(page)).toBe(0);
-      await page.screenshot({ path: info.outputPath(`${name}-${colorScheme}.png`), fullPage: true });
-      const axe = await new AxeBuilder({ page }).analyze();
+      // A report has no frames, so axe needs no page of its own.
+      const axe = await new AxeBuilder({ page })
+        .setLegacyMode()
+        .options({ resultTypes: ['violations'] })
+        .analyze();
       expect(axe.violations.map((violation) => `${violation.id}: ${violation.nodes[0]?.html ?? ''}`)).toEqual([]);
     });
 
@@ -98,7 +101,7 @@ test('shows hostile names as text', async ({ page }) => {
   expect(surprises).toEqual([]);
 });
 
-test('fits at 200 % and at 400 % of 1280 pixels without sideways scrolling', async ({ page }, info) => {
+test('fits at 200 % and at 400 % of 1280 pixels without sideways scrolling', async ({ page }) => {
   for (const [name, width] of [
     ['simulation', 640],
     ['many', 640],
@@ -108,7 +111,6 @@ test('fits at 200 % and at 400 % of 1280 pixels without sideways scrolling', asy
     await page.setViewportSize({ width, height: 800 });
     await open(page, name);
     expect(await overflow(page), `${name} at ${width}`).toBe(0);
-    await page.screenshot({ path: info.outputPath(`${name}-${width}.png`), fullPage: true });
   }
 });
 
@@ -118,6 +120,4 @@ test('prints in light with its tables open', async ({ page }, info) => {
   await expect(page.locator('body')).toHaveCSS('color', 'rgb(19, 32, 34)');
   await expect(page.getByRole('table', { name: 'Accuracy per round' })).toBeVisible();
   await page.pdf({ path: info.outputPath('report.pdf'), preferCSSPageSize: true });
-  await page.setViewportSize({ width: 740, height: 1000 });
-  await page.screenshot({ path: info.outputPath('print.png'), fullPage: true });
 });

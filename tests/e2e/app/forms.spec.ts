@@ -16,6 +16,7 @@ import { enclavePid, expect, openDialog, test, withApp, type RunningApp } from '
 import { choose, fillPermission } from './permission-form.ts';
 import { untilState } from './tiny-runs.ts';
 import { skipTestForms } from './test-forms.ts';
+import { builtProgram } from '../../support/built-programs.ts';
 
 const letters = filledLetters(80);
 const fields = ['weight_kg', 'side', 'fever', 'drug'];
@@ -163,8 +164,9 @@ test('a form is learned from a table, reviewed, and brought to a study', { tag: 
 async function addWriter(home: string): Promise<void> {
   const path = join(folder, 'tiny-writer');
   await writeRandomModel(path, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
-  const cli = join(import.meta.dirname, '../../../src-enclave/programs/cli/main.ts');
-  execFileSync(process.execPath, [cli, 'model', 'add', path], { env: { ...process.env, CLOISTER_HOME: home } });
+  execFileSync(process.execPath, [builtProgram('cloister'), 'model', 'add', path], {
+    env: { ...process.env, CLOISTER_HOME: home },
+  });
 }
 
 async function chooseSchema({ page }: RunningApp, unit: string): Promise<void> {

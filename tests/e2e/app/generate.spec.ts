@@ -13,6 +13,7 @@ import { passphrase, pilotApproval, pilotStudy } from '../../support/steward.ts'
 import { writeChats } from '../../support/tiny-chats.ts';
 import { expect, openDialog, test, withApp, type RunningApp } from './app-fixture.ts';
 import { untilState } from './tiny-runs.ts';
+import { builtProgram } from '../../support/built-programs.ts';
 
 const repo = 'HuggingFaceTB/SmolLM2-135M-Instruct';
 const smollm2 = process.env['CLOISTER_SMOLLM2'];
@@ -25,9 +26,8 @@ test.beforeAll(async () => {
 test.afterAll(async () => await rm(folder, { recursive: true }));
 
 async function cloister(home: string, ...args: readonly string[]): Promise<string> {
-  const cli = join(import.meta.dirname, '../../../src-enclave/programs/cli/main.ts');
   const env = { ...process.env, CLOISTER_HOME: home };
-  return (await promisify(execFile)(process.execPath, [cli, ...args], { env })).stdout.trim();
+  return (await promisify(execFile)(process.execPath, [builtProgram('cloister'), ...args], { env })).stdout.trim();
 }
 
 const press = async ({ page }: RunningApp, name: string | RegExp): Promise<void> =>

@@ -10,9 +10,9 @@ import { promisify } from 'node:util';
 import type { RunState, RunSummary } from '../../../src-main/contract/index.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { expect, type RunningApp } from './app-fixture.ts';
+import { builtProgram } from '../../support/built-programs.ts';
 
 const run = promisify(execFile);
-const cli = join(import.meta.dirname, '../../../src-enclave/programs/cli/main.ts');
 
 export const tinyModel = 'tiny-bert';
 
@@ -21,7 +21,9 @@ export async function addTinyModel(home: string): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'cloister-tiny-'));
   try {
     const path = await writeTinyModel(join(folder, tinyModel));
-    await run(process.execPath, [cli, 'model', 'add', path], { env: { ...process.env, CLOISTER_HOME: home } });
+    await run(process.execPath, [builtProgram('cloister'), 'model', 'add', path], {
+      env: { ...process.env, CLOISTER_HOME: home },
+    });
   } finally {
     await rm(folder, { recursive: true });
   }

@@ -2,9 +2,9 @@
 // cut off with text 40 % longer at 1024 pixels, one column without loss at 200 % zoom, few words and one banner at most.
 
 import { AxeBuilder } from '@axe-core/playwright';
-import { expect, test, type Page } from '@playwright/test';
-import { openScenario, openStage, type Stage } from '../../support/app-pages.ts';
+import { expect, type Page } from '@playwright/test';
 import { scenarios } from '../../support/app-scenarios.ts';
+import { scenarioNamed, test } from './stage-fixture.ts';
 
 /** How far the content sticks out of the window, in pixels: only what is inside it scrolls. */
 async function overflow(page: Page): Promise<number> {
@@ -15,7 +15,8 @@ async function overflow(page: Page): Promise<number> {
 }
 
 /** The app has no frames, so the page can be judged where it is: a third of the time that a page of axe's own takes. */
-const judge = (page: Page): AxeBuilder => new AxeBuilder({ page }).setLegacyMode();
+const judge = (page: Page): AxeBuilder =>
+  new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
 const axe = (page: Page): ReturnType<AxeBuilder['analyze']> => judge(page).analyze();
 
 /** Words of the page before any click, numbers included, and tinted boxes over its whole width that are no failure. */
@@ -39,10 +40,9 @@ const mostWords: Readonly<Record<string, number>> = {
 /** What a theme can change. */
 const colourRules = ['color-contrast', 'link-in-text-block'];
 
-test('a shielded simulation is chosen and its cost measured by keyboard', async ({ page }) => {
-  const scenario = scenarios.find(({ name }) => name === 'new-simulation');
-  if (scenario === undefined) throw new Error('no such scenario');
-  await using opened = await openScenario(page, scenario);
+test('a shielded simulation is chosen and its cost measured by keyboard', async ({ page, show }) => {
+  const scenario = scenarioNamed('new-simulation');
+  await using opened = await show(scenario);
   await page.getByRole('radio', { name: /^Plain federated/ }).focus();
   await page.keyboard.press('ArrowDown');
   await expect(page.getByRole('radio', { name: /^Shielded/ })).toBeChecked();
@@ -57,10 +57,9 @@ test('a shielded simulation is chosen and its cost measured by keyboard', async 
   expect(opened.complaints).toEqual([]);
 });
 
-test('a split simulation is chosen by keyboard, with what leaves a hospital beside it', async ({ page }) => {
-  const scenario = scenarios.find(({ name }) => name === 'new-simulation');
-  if (scenario === undefined) throw new Error('no such scenario');
-  await using opened = await openScenario(page, scenario);
+test('a split simulation is chosen by keyboard, with what leaves a hospital beside it', async ({ page, show }) => {
+  const scenario = scenarioNamed('new-simulation');
+  await using opened = await show(scenario);
   await page.getByRole('radio', { name: /^Plain federated/ }).focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowDown');
@@ -79,10 +78,9 @@ test('a split simulation is chosen by keyboard, with what leaves a hospital besi
   expect(opened.complaints).toEqual([]);
 });
 
-test('a model that a server keeps is asked by keyboard', async ({ page }) => {
-  const scenario = scenarios.find(({ name }) => name === 'study-ask');
-  if (scenario === undefined) throw new Error('no such scenario');
-  await using opened = await openScenario(page, scenario);
+test('a model that a server keeps is asked by keyboard', async ({ page, show }) => {
+  const scenario = scenarioNamed('study-ask');
+  await using opened = await show(scenario);
   await page.getByLabel('First text').focus();
   await page.keyboard.type('Can I take aspirin with warfarin?');
   await page.keyboard.press('Tab');
@@ -102,22 +100,10 @@ test('a model that a server keeps is asked by keyboard', async ({ page }) => {
 const coreScreens = new Set(['welcome', 'new-simulation', 'run-finished', 'study-terms', 'import-fields', 'settings']);
 
 test.describe('every screen', () => {
-  let page: Page;
-  let stage: Stage;
-  test.beforeAll(async ({ browser }) => {
-    page = await browser.newPage();
-    stage = await openStage();
-  });
-  test.afterAll(async () => {
-    await page.close();
-    await stage[Symbol.asyncDispose]();
-  });
-
   for (const scenario of scenarios) {
     const tag = coreScreens.has(scenario.name) ? [] : ['@release'];
-    test(`axe, long words and large text: ${scenario.name}`, { tag }, async () => {
-      await page.setViewportSize({ width: 1280, height: 832 });
-      await using opened = await openScenario(page, scenario, {}, stage);
+    test(`axe, long words and large text: ${scenario.name}`, { tag }, async ({ page, show }) => {
+      await using opened = await show(scenario);
       const { words, banners } = await atFirstSight(page);
       expect(words, 'words').toBeLessThanOrEqual(mostWords[scenario.name] ?? Infinity);
       expect(banners, 'banners').toBeLessThanOrEqual(1);

@@ -1,29 +1,22 @@
 // What the page of a finished run or study says first, and what it does not claim.
 
-import { expect, test } from '@playwright/test';
-import { openScenario } from '../../support/app-pages.ts';
-import { scenarios } from '../../support/app-scenarios.ts';
-
-function named(wanted: string) {
-  const scenario = scenarios.find(({ name }) => name === wanted);
-  if (scenario === undefined) throw new Error(`no scenario ${wanted}`);
-  return scenario;
-}
+import { expect } from '@playwright/test';
+import { scenarioNamed, test } from './stage-fixture.ts';
 
 for (const [name, subject] of [
   ['office-figures', 'office'],
   ['study-pooled', 'study'],
   ['study-pooled-at-office', 'office'],
 ] as const)
-  test(`${name} leads with the pooled result, and has one Report button`, async ({ page }) => {
-    await using _opened = await openScenario(page, named(name));
+  test(`${name} leads with the pooled result, and has one Report button`, async ({ page, show }) => {
+    await using _opened = await show(scenarioNamed(name));
     await expect(page.locator('.status-line .first')).toContainText('on 210 rows from 3 hospitals');
     await page.getByRole('button', { name: /report/i }).click();
     await expect(page).toHaveURL(new RegExp(`/${subject}/`));
   });
 
-test('local figures appear only under their own heading', async ({ page }) => {
-  await using _opened = await openScenario(page, named('study-pooled-at-office'));
+test('local figures appear only under their own heading', async ({ page, show }) => {
+  await using _opened = await show(scenarioNamed('study-pooled-at-office'));
   const local = page.getByText('6 of 10 correct');
   await expect(page.getByText('Pooled test results')).toBeVisible();
   await expect(local).toBeHidden();
@@ -35,8 +28,8 @@ test('local figures appear only under their own heading', async ({ page }) => {
   await expect(page).toHaveURL(/\/study\//);
 });
 
-test('the terms list their limits one by one', async ({ page }) => {
-  await using _opened = await openScenario(page, named('study-limits'));
+test('the terms list their limits one by one', async ({ page, show }) => {
+  await using _opened = await show(scenarioNamed('study-limits'));
   const limits = page.locator('.pair', { hasText: 'Your computer stops the study' });
   await expect(limits.locator('li')).toContainText(['gradients, one for each step', 'the test results of one model']);
   await expect(limits).toContainText('The server has no influence on anything else that you send.');

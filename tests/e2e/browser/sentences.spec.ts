@@ -1,13 +1,11 @@
 // Walks through every sentence with a number in it and computes the number again from the record: a sentence that nobody can
 // compute fails, so that a new one needs its truth beside it.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { pageOfRun, pageOfStudy } from '../../../src-enclave/programs/desktop/models/colleagues-pages.ts';
 import { productVersion } from '../../../src-enclave/common/base/assets.ts';
 import type { HospitalEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
-import { openScenario } from '../../support/app-pages.ts';
 import { pictureNowMs, type AppState } from '../../support/app-double.ts';
-import { scenarios } from '../../support/app-scenarios.ts';
 import { scenarioRun } from '../../support/scenario-run.ts';
 import { datasetEntry, withData } from '../../support/data-samples.ts';
 import { certificate, studyEgress } from '../../support/governance-samples.ts';
@@ -23,6 +21,7 @@ import {
 import { comparedStudy, hardwareStudy } from '../../support/study-views.ts';
 import { moment, sentencesOfComparison, sentencesOfRun, sentencesOfStudy } from '../../support/true-sentences.ts';
 import { sentencesOfDiagram, sentencesOfServer, sentencesOfWork } from '../../support/true-work.ts';
+import { scenarioNamed, test } from './stage-fixture.ts';
 
 /** The texts of the smallest blocks that have a digit, as a person reads them. */
 async function sentencesWithNumbers(page: Page): Promise<readonly string[]> {
@@ -108,12 +107,11 @@ const names = [
 ];
 
 for (const name of names)
-  test(`every number on ${name} is that of the record`, async ({ page }) => {
-    const scenario = scenarios.find((one) => one.name === name);
-    if (scenario === undefined) throw new Error('no such scenario');
+  test(`every number on ${name} is that of the record`, async ({ page, show }) => {
+    const scenario = scenarioNamed(name);
     const truths = truthsOf(scenario.state());
     const read = name.startsWith('run-') ? sentencesOfAllTabs : sentencesWithNumbers;
-    await using opened = await openScenario(page, scenario, { charts: 'table', language: 'en' });
+    await using opened = await show(scenario, { charts: 'table', language: 'en' });
     await page.locator('table, [role="grid"], .key-figures, .trust-head').first().waitFor();
     const english = await read(page);
     expect(english.length).toBeGreaterThan({ 'trust-server': 2, 'trust-left': 7 }[name] ?? 8);
@@ -133,7 +131,7 @@ function signed(): ReturnType<typeof certificate> {
   return { certificate: { ...sample, notUndone }, signature };
 }
 
-test('every number of a withdrawal and its certificate is that of the record', async ({ page }) => {
+test('every number of a withdrawal and its certificate is that of the record', async ({ page, show }) => {
   const { certificate: written } = signed();
   const effect = { people: 1, rows: written.rows, unmatched: [], foundAs: [], withoutKeys: [], runsStopped: [] };
   const data = { registered: [datasetEntry()], certificates: [signed()] };
@@ -146,11 +144,7 @@ test('every number of a withdrawal and its certificate is that of the record', a
     ...truthsOf(state()),
     ...sentencesOfWithdrawal({ ...effect, notUndone: written.notUndone }, signed(), name),
   ]);
-  await using _opened = await openScenario(
-    page,
-    { name: 'withdrawal', place: '#/withdraw', state },
-    { language: 'en' },
-  );
+  await using _opened = await show({ name: 'withdrawal', place: '#/withdraw', state }, { language: 'en' });
   const untrue = async () => (await sentencesWithNumbers(page)).filter((sentence) => !truths.has(sentence));
   await page.getByRole('textbox', { name: 'Patient ID' }).fill('1042');
   await page.getByRole('button', { name: 'Preview effect' }).click();

@@ -1,15 +1,14 @@
 // Five things that a physician comes for, done from Home by the words on the screens alone, with the clicks counted: a press on what
 // is called so. More clicks than today fail, so that a way does not grow longer unseen.
 
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { confirmationCode, type StudyView } from '../../../src-main/contract/index.ts';
-import { openScenario } from '../../support/app-pages.ts';
-import { scenarios } from '../../support/app-scenarios.ts';
 import { scenarioRun } from '../../support/scenario-run.ts';
 import type { AppState, Scenario } from '../../support/app-double.ts';
 import { datasetEntry, withData } from '../../support/data-samples.ts';
 import { auditLines, certificate } from '../../support/governance-samples.ts';
 import { invitedStudy } from '../../support/study-views.ts';
+import { scenarioNamed, test } from './stage-fixture.ts';
 
 /** A study with the same labels as the sample, which can therefore be chosen. */
 function invitation(): StudyView {
@@ -51,8 +50,8 @@ function clicking(page: Page) {
   };
 }
 
-test('try my file', async ({ page }) => {
-  await using _opened = await openScenario(page, home);
+test('try my file', async ({ page, show }) => {
+  await using _opened = await show(home);
   const { on, clicks } = clicking(page);
   const chooser = page.waitForEvent('filechooser');
   await on('Use my own file…');
@@ -64,16 +63,16 @@ test('try my file', async ({ page }) => {
   expect(clicks()).toBe(3);
 });
 
-test('read who was helped', async ({ page }) => {
-  await using _opened = await openScenario(page, home);
+test('read who was helped', async ({ page, show }) => {
+  await using _opened = await show(home);
   const { on, clicks } = clicking(page);
   await on('View result');
   await expect(page.getByRole('row', { name: /^Ash .*\bbetter\b/ })).toBeVisible();
   expect(clicks()).toBe(1);
 });
 
-test('find the worst mistakes', async ({ page }) => {
-  await using _opened = await openScenario(page, home);
+test('find the worst mistakes', async ({ page, show }) => {
+  await using _opened = await show(home);
   const { on, clicks } = clicking(page);
   await on('View result');
   await on('Errors');
@@ -84,8 +83,8 @@ test('find the worst mistakes', async ({ page }) => {
   expect(clicks()).toBe(3);
 });
 
-test('see a page whose script did not arrive the first time', async ({ page }) => {
-  await using _opened = await openScenario(page, home);
+test('see a page whose script did not arrive the first time', async ({ page, show }) => {
+  await using _opened = await show(home);
   const { on } = clicking(page);
   await page.route(/run-screen.*\.js$/, (route) => route.abort());
   await on('View result');
@@ -95,18 +94,18 @@ test('see a page whose script did not arrive the first time', async ({ page }) =
   await expect(page.getByText(/^Federated training did better/).first()).toBeVisible();
 });
 
-test('read the audit log without its signatures', async ({ page }) => {
+test('read the audit log without its signatures', async ({ page, show }) => {
   const head = { index: 10, atMs: 0, hash: 'a'.repeat(64), kind: 'head', event: null } as const;
   const signed = (): AppState => withData({ audit: [...auditLines(), head] });
-  await using _opened = await openScenario(page, { name: 'signed', place: '#/activity', state: signed });
+  await using _opened = await show({ name: 'signed', place: '#/activity', state: signed });
   await expect(page.getByText('Dataset signed')).toBeVisible();
   await expect(page.getByText('All earlier entries signed')).toHaveCount(0);
   await clicking(page).on('Show signatures');
   await expect(page.getByText('All earlier entries signed')).toBeVisible();
 });
 
-test('join a study', async ({ page }) => {
-  await using _opened = await openScenario(page, home);
+test('join a study', async ({ page, show }) => {
+  await using _opened = await show(home);
   const { on, clicks } = clicking(page);
   await on('Review invitation');
   await expect(page.getByRole('heading', { level: 1, name: invitedStudy().terms.title })).toBeVisible();
@@ -121,9 +120,9 @@ test('join a study', async ({ page }) => {
   expect(clicks()).toBe(5);
 });
 
-test('withdraw a person', async ({ page }) => {
+test('withdraw a person', async ({ page, show }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await using _opened = await openScenario(page, home);
+  await using _opened = await show(home);
   const { on, clicks } = clicking(page);
   await on(/^Data/);
   await on(datasetEntry().card.title);
@@ -136,9 +135,12 @@ test('withdraw a person', async ({ page }) => {
   expect(clicks()).toBe(5);
 });
 
-test('the summary that a steward signs names the record ID, and does not count it as excluded', async ({ page }) => {
-  const scenario = scenarios.find(({ name }) => name === 'import-sign-off-record-id') ?? home;
-  await using _opened = await openScenario(page, scenario, { theme: 'light', language: 'en' });
+test('the summary that a steward signs names the record ID, and does not count it as excluded', async ({
+  page,
+  show,
+}) => {
+  const scenario = scenarioNamed('import-sign-off-record-id');
+  await using _opened = await show(scenario, { theme: 'light', language: 'en' });
   await expect(page.getByText('hospital_no: contains identifiers (Medical record numbers)')).toBeVisible();
   // Of the 11 columns, three have a use and one is the record ID.
   await expect(page.getByText('; 7 excluded')).toBeVisible();
