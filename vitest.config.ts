@@ -10,8 +10,8 @@ const env = { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache
 const shared = {
   pool: 'forks',
   isolate: false,
-  // A larger heap is collected less often.
-  execArgv: ['--min-semi-space-size=32', '--initial-old-space-size=512'],
+  // A larger heap is collected less often, and code that a later file needs again stays compiled.
+  execArgv: ['--min-semi-space-size=32', '--initial-old-space-size=512', '--no-flush-bytecode'],
   unstubEnvs: true,
   unstubGlobals: true,
   setupFiles: ['tests/support/setup.ts'],
@@ -89,6 +89,7 @@ export default defineConfig({
             'tests/programs/cli/end-to-end-resume.study.test.ts',
             'tests/programs/desktop/large-run.study.test.ts',
             'tests/data/readers/annotation-forms.slow.test.ts',
+            'tests/data/readers/parquet.slow.test.ts',
             'tests/data/readers/documents/any-markup.test.ts',
             'tests/ml/engine/wasm/kernels.study.test.ts',
             'tests/federation/{frames,schedule-properties.slow}.test.ts',

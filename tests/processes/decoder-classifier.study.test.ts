@@ -41,7 +41,7 @@ it('has the linear stage in a study with secure aggregation', async () => {
   const { view } = await runStudyHere({
     folder,
     study:
-      '--task classification --model tiny --labels no,yes --together steps --rounds 2 --licence MIT --secure-aggregation --results pooled'.split(
+      '--task classification --model tiny --labels no,yes --together steps --rounds 2 --epochs 1 --licence MIT --secure-aggregation --results pooled'.split(
         ' ',
       ),
     hospitals: { ash: own, birch: own, cedar: own },

@@ -74,7 +74,7 @@ it.each(lines)('%s', async (line) => {
 });
 
 it('shields synchronous training with frozen layers exactly, and resumes it', async () => {
-  const line = `simulate --together steps ${tasks[0]} --frozen-layers 1 --secure-aggregation --batch 12`;
+  const line = `simulate --together steps ${tasks[0]} --frozen-layers 1 --secure-aggregation --batch 12 --no-words`;
   const plain = stepLosses(await run(`${line} --weights int8`, 'plain'));
   const whole = await run(`${line} --shielded`, 'whole');
   expect(plain.length).toBeGreaterThan(1);

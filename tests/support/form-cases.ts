@@ -19,14 +19,19 @@ export const newLetters = (name: string) =>
     .array(z.object({ letter: z.string(), field: z.string(), right: z.string() }))
     .parse(parse(readFileSync(caseFile(name, 'new.csv')), { columns: true }));
 
-/** The options of `train`. `schema` and `data` name files in the case's folder. */
-type CaseOptions = { readonly label?: string; readonly schema?: string; readonly data?: string };
+/** The options of `train`. `schema` and `data` name files in the case's folder. `rows` limits the training rows. */
+type CaseOptions = {
+  readonly label?: string;
+  readonly schema?: string;
+  readonly data?: string;
+  readonly rows?: number;
+};
 
-export async function trainOnCase(name: string, { label, schema, data = 'letters.csv' }: CaseOptions) {
+export async function trainOnCase(name: string, { label, schema, data = 'letters.csv', rows }: CaseOptions) {
   const table = { path: caseFile(name, data), label, schema: schema && caseFile(name, schema) };
   const dataset = await loadForms({ ...table, task: 'fields', text: 'letter', split: '80/10/10', seed: 1 }, {});
   const form = expectDefined(dataset.form, 'form');
-  const texts = dataset.examples.train.map(({ row, first: text, annotations }) => {
+  const texts = dataset.examples.train.slice(0, rows).map(({ row, first: text, annotations }) => {
     const values = form.fields.map((_, at) => annotations?.find((one) => one.label === at)?.value ?? null);
     return { ids: [row], typeIds: [], target: { kind: 'labels', labels: [] } as const, filled: { text, values } };
   });

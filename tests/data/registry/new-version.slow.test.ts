@@ -17,6 +17,9 @@ import { labelledService, serviceIn } from '../../support/label-service.ts';
 import { importFile, questionAnswers, writePassphrase } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { labellingAnswers, writeUnlabelledLetters } from '../../support/unlabelled-letters.ts';
+import { cacheAssertions } from '../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const dataset = 'letters';
 const by = 'J. Lindqvist';

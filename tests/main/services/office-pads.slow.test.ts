@@ -12,8 +12,9 @@ const padIn = async (...path: string[]): Promise<Buffer> => await readFile(join(
 
 it('creates, replaces and moves a pad book without leaving a copy', async () => {
   const { api, home, exportsFolder } = await openApp();
+  const labels = ['chest', 'skin'].map((name) => ({ name, meaning: '' }));
   const { id } = await api.office.make(
-    studyForm({ channel: 'pad', serving: 'simulated', server: `ws://127.0.0.1:${await freePort()}` }),
+    studyForm({ labels, channel: 'pad', serving: 'simulated', server: `ws://127.0.0.1:${await freePort()}` }),
   );
   const kept = join(home, 'offices/wards/pads');
   const book = { id, hospital: 'koln', megabytes: 1, isOwn: false };

@@ -44,7 +44,7 @@ describe('--sample', () => {
 
   it('letters stay with their hospitals, and their adapter is measured on them', async () => {
     const trained = resultOf(
-      await run(`simulate --sample letters ${quick} --rounds 1 --batch 64 --no-local --out letters`),
+      await run(`simulate --sample letters ${quick} --rounds 1 --epochs 1 --batch 64 --no-local --out letters`),
     );
     const { data, federation } = planSchema.parse(json('letters', 'plan.json'));
     expect(data).toMatchObject({
@@ -60,7 +60,7 @@ describe('--sample', () => {
   });
 
   it('notes reach the hospitals of a study, and their adapter is measured on them unless another sample is named', async () => {
-    const flags = `${quick} --hospitals 2 --channel pad --rounds 1 --batch 64 --no-local`;
+    const flags = `${quick} --hospitals 2 --channel pad --rounds 1 --epochs 1 --batch 64 --no-local`;
     const { federated } = resultOf(await runCli(`simulate --sample notes ${flags} --out notes`.split(' '), { folder }));
     expect(planSchema.parse(json('notes', 'plan.json')).data.name).toBe('sample-notes.csv');
     const evaluate = 'evaluate --adapter notes/adapter --model tiny --threads 1';
@@ -77,6 +77,7 @@ describe('a run on the former letters', () => {
       maxTokens: '16',
       hospitals: '2',
       rounds: '2',
+      epochs: '1',
       batch: '64',
       arithmetic: 'float32',
       local: false,

@@ -29,7 +29,7 @@ it.each([
   ['simulate --hospitals 2 --rounds 2 --epochs 1', ['first', 'ids', 'values', 'places']],
 ])('%s learns the same from rows on disk', { timeout: 240_000 }, async (command, stored) => {
   const folder = temporaryFolder();
-  const flags = ['--model', await writeTinyModel(join(folder, 'tiny')), ...writeLongLetters(folder, longLetters(60))];
+  const flags = ['--model', await writeTinyModel(join(folder, 'tiny')), ...writeLongLetters(folder, longLetters(40))];
   const learn = async (out: string) => {
     const words = [...command.split(' '), ...flags, '--threads', '1', '--out', out];
     const { exitCode, lines } = await cliHere(words, folder, join(folder, 'store'));

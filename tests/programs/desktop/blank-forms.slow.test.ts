@@ -16,6 +16,9 @@ import { asJsonLines, filledLetters } from '../../support/filled-forms.ts';
 import { serviceIn } from '../../support/label-service.ts';
 import { importFile, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { cacheAssertions } from '../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const [dataset, by] = ['hips', 'J. Lindqvist'];
 const letters = filledLetters(40);

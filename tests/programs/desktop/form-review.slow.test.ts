@@ -14,6 +14,9 @@ import { asJsonLines, filledLetters, letterColumns } from '../../support/filled-
 import { serviceIn } from '../../support/label-service.ts';
 import { importFile, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { cacheAssertions } from '../../support/cached-assertions.ts';
+
+cacheAssertions();
 
 const [dataset, by] = ['hips', 'J. Lindqvist'];
 const letters = filledLetters(40);

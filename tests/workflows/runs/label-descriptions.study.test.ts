@@ -16,6 +16,9 @@ import { runStudyHere } from '../../support/federation/study-here.ts';
 import { cliHere, runHere } from '../../support/cli-here.ts';
 import { refusalOf, resultOf } from '../../support/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { cacheVectors } from '../../support/cached-vectors.ts';
+
+cacheVectors();
 
 const findings = [
   'a pleural effusion',

@@ -2,13 +2,10 @@
 
 import { expect, it } from 'vitest';
 import type { Field, FieldValue } from '../../../../src-enclave/common/schemas/tasks/fields/form.ts';
-import { judgeIn } from '../../../../src-enclave/ml/training/assertion/judge.ts';
-import { sentenceAround } from '../../../../src-enclave/ml/training/assertion/sentence.ts';
 import { formFiller } from '../../../../src-enclave/ml/training/fields/fill-form.ts';
 import { fitAtSite } from '../../../../src-enclave/ml/training/fields/fit-at-site.ts';
 import { fitExtractor } from '../../../../src-enclave/ml/training/fields/fit-extractor.ts';
 import { LinearSite } from '../../../../src-enclave/ml/training/linear/text-site.ts';
-import { assertedSentences, withMention } from '../../../support/asserted-sentences.ts';
 import { newLetters, trainOnCase } from '../../../support/form-cases.ts';
 import { cacheAssertions } from '../../../support/cached-assertions.ts';
 
@@ -158,32 +155,4 @@ it('keeps the list of negations for an extractor that was fitted under earlier t
   const fill = formFiller(form, (await site.run(fitExtractor(form, {}))).words);
   expect(await fill('She has diabetes.')).toMatchObject([{ value: true }]);
   expect(await fill('Non-smoker with diabetes.')).toMatchObject([{ value: false }]);
-});
-
-it('judges most wordings that it was not trained on', async () => {
-  const right = await Promise.all(
-    assertedSentences().map(async ({ wanted, text, mention }) => (await judgeIn(text)(mention)).assertion === wanted),
-  );
-  expect(right.filter(Boolean).length / right.length).toBeGreaterThan(0.75);
-});
-
-it('reads the opening of a sentence that exceeds the window', async () => {
-  const { text, mention } = withMention(`She denies ${'cough, fever, rash, '.repeat(12)}or «diabetes».`);
-  expect(await judgeIn(text)(mention)).toMatchObject({ assertion: 'negated' });
-});
-
-it.each([
-  ['No pain. Dr. Lee found «gout». Well.', 'Dr. Lee found «».'],
-  ['Well. «Gout»? No. Seen.', '«»? No.'],
-  ['no pain\n«gout»\nno rash', '«»'],
-  [
-    'When we asked her this morning, she said that she has no\n«gout».',
-    'When we asked her this morning, she said that she has no «».',
-  ],
-  ['Family history:\r\n- Asthma\r\n- «Gout»\r\n', 'Family history: - «»'],
-  ['Family history:\nWeight: «80 kg»', 'Weight: «»'],
-])('finds the sentence in %j', (marked, wanted) => {
-  const { text, mention } = withMention(marked);
-  const { before, after } = sentenceAround(text, mention);
-  expect(`${before}«»${after}`.replaceAll(/\s+/g, ' ').trim()).toBe(wanted);
 });

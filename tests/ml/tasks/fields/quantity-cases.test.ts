@@ -7,7 +7,7 @@ import { cacheAssertions } from '../../../support/cached-assertions.ts';
 cacheAssertions();
 
 it.each([
-  ['quantity-read-in-part', { label: 'height_cm,tumour_mm,viral_load' }, ['cm', 'mm', 'copies/mL']],
+  ['quantity-read-in-part', { label: 'height_cm,tumour_mm,viral_load', rows: 30 }, ['cm', 'mm', 'copies/mL']],
   ['unit-of-the-field-lost', { schema: 'dictionary.csv' }, ['kg', 'µmol/L', 'in', '%']],
 ])('finds the units and the values of %s', async (name, options, units) => {
   const { form, fill } = await trainOnCase(name, options);
@@ -35,7 +35,7 @@ it('reads a UCUM code, and keeps the unit of the letters out of the declared for
 
 it('marks a notation that only unrelated digits would settle', async () => {
   const name = 'notation-settled-by-unrelated-digits';
-  const { fill } = await trainOnCase(name, { label: 'viral_load,admitted' });
+  const { fill } = await trainOnCase(name, { label: 'viral_load,admitted', rows: 30 });
   for (const { letter, field, right } of newLetters(name)) {
     const { value, review } = await fill(letter, field);
     expect.soft([String(value), review], letter).toEqual([right, 'ambiguous']);
@@ -43,14 +43,14 @@ it('marks a notation that only unrelated digits would settle', async () => {
 });
 
 it('marks a bound in words', async () => {
-  const { fill } = await trainOnCase('range-or-bound-not-marked', { label: 'lvef' });
+  const { fill } = await trainOnCase('range-or-bound-not-marked', { label: 'lvef', rows: 30 });
   expect(await fill('LVEF 55% or more.', 'lvef')).toMatchObject({ value: 55, review: 'bound' });
   expect(await fill('LVEF exceeds 55%.', 'lvef')).toMatchObject({ value: 55, review: 'bound' });
   expect(await fill('LVEF 55%.', 'lvef')).toMatchObject({ value: 55, review: null });
 });
 
 it('reads a date with a short year, and marks one that does not exist', async () => {
-  const { fill } = await trainOnCase('unread-value-is-not-stated', { label: 'admitted' });
+  const { fill } = await trainOnCase('unread-value-is-not-stated', { label: 'admitted', rows: 30 });
   expect(await fill('Admitted on 12 Mar 24.', 'admitted')).toMatchObject({ value: '2024-03-12' });
   expect(await fill('Admitted on 31/06/2021.', 'admitted')).toMatchObject({ value: null, review: 'unread' });
 });
