@@ -5,6 +5,7 @@ import { assertNever } from '../../common/base/expect.ts';
 import { adapterWithTargets } from '../../reports/adapter-name.ts';
 import { costOfRounds } from '../../reports/describe-training-mode.ts';
 import { haveSimilarLabels } from '../../ml/training/federated/recommend-mode.ts';
+import { withTuningPlan } from '../../ml/training/scale-to-dataset.ts';
 import { choiceSentences } from '../../common/schemas/dp/costly-choices.ts';
 import { costSentence, plannedNoise } from '../../common/schemas/dp/noise-costs.ts';
 import { describePrivacy } from '../../reports/describe-privacy.ts';
@@ -144,8 +145,13 @@ function headOf(classifier: 'new' | 'published', labels: number): string {
     : `the model’s pre-trained classifier for ${plural(labels, 'label', 'labels')}`;
 }
 
-function describeRecipe({ epochs, headFirst, folds }: RunPlan['training']): string {
-  const passes = plural(headFirst?.canExtend ? tuningConstants.longTexts.maxEpochs : epochs, 'epoch', 'epochs');
+function describeRecipe({ training, data }: RunPlan): string {
+  const { headFirst, folds } = training;
+  const maxEpochs = headFirst?.canExtend && tuningConstants.longTexts.maxEpochs;
+  const standIn = data.validation > 0 ? 0 : Math.ceil(data.train / tuningConstants.selection.standInFolds);
+  const numbers = { ...training, batch: training.batchSize };
+  const { epochs } = withTuningPlan(numbers, data.task, data.train - standIn, { maxEpochs });
+  const passes = plural(epochs, 'epoch', 'epochs');
   if (headFirst === undefined) return passes;
   const head = `linear stage (${headFirst.words ? 'head and word features' : 'head'}), then up to ${passes} of fine-tuning`;
   return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;
@@ -207,7 +213,7 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
     lines.push(
       `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${federation.together === 'steps' ? ' of synchronous training' : ''}, partition ${federation.partition}, seed ${plan.seed}`,
     );
-  else lines.push(`Plan     ${describeRecipe(plan.training)}, seed ${plan.seed}`);
+  else lines.push(`Plan     ${describeRecipe(plan)}, seed ${plan.seed}`);
   if (plan.training.headFirst?.words && isForManyLabels(plan.training.headFirst))
     lines.push(
       '         with this many labels, each gets weights only for its most informative words, also in the TF-IDF baseline',

@@ -162,6 +162,17 @@ describe('plain lines', () => {
     },
   );
 
+  it.each([
+    [400, 400, '6 epochs'],
+    [6400, 400, '1 epoch'],
+    [6400, 0, '2 epochs'],
+    [30_000, 0, '1 epoch'],
+  ])('announce the longest fine-tuning for %i letters and %i validation letters', (train, validation, length) => {
+    const training = { ...samplePlan.training, batchSize: 16, headFirst: { words: true, canExtend: true } } as const;
+    const plan = { ...samplePlan, training, data: { ...samplePlan.data, train, validation }, federation: null };
+    expect(describeEvent({ kind: 'started', startedAt: '', resumed: false, plan })).toContain(`up to ${length} of`);
+  });
+
   it('describe every adapter and a run without federation', () => {
     const describePlan = (changes: Partial<typeof samplePlan>) =>
       describeEvent({ kind: 'started', startedAt: '', resumed: false, plan: { ...samplePlan, ...changes } });
