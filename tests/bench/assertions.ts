@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { isDenial } from '../../src-enclave/ml/training/assertion/assertion.ts';
 import { openAssertionModel } from '../../src-enclave/ml/training/assertion/judge.ts';
-import { hasDenialSign } from '../../src-enclave/ml/training/assertion/sentence.ts';
+import { hasDenialSign, sentenceAround } from '../../src-enclave/ml/training/assertion/sentence.ts';
 import { isNegated } from '../../src-enclave/ml/training/fields/candidates.ts';
 import { Letter } from '../../src-enclave/ml/training/fields/letter.ts';
 import { tokenAt } from '../../src-enclave/ml/training/fields/surroundings.ts';
@@ -31,12 +31,14 @@ const { model, parameters } = openAssertionModel(values.weights);
 const sentences = values.negex === undefined ? assertedSentences() : testKit(values.negex);
 const right = { model: 0, guarded: 0, list: 0 };
 for (const { wanted, text, mention } of sentences) {
-  const [{ assertion }, letter] = [await model.judge(text, mention, parameters), new Letter(text)];
+  const sentence = sentenceAround(text, mention);
+  const { assertion } = await model.judge(sentence, parameters);
+  const letter = new Letter(text);
   const listed = isNegated(letter.tokens, tokenAt(letter, mention.start)) ? 'negated' : 'affirmed';
   const isRight = (given: typeof assertion): boolean =>
     values.negex === undefined ? given === wanted : isDenial(given) === (wanted === 'negated');
   right.model += Number(isRight(assertion));
-  right.guarded += Number(isRight(isDenial(assertion) && !hasDenialSign(text, mention) ? listed : assertion));
+  right.guarded += Number(isRight(isDenial(assertion) && !hasDenialSign(sentence) ? listed : assertion));
   right.list += Number(isRight(listed));
   if (values.errors && !isRight(assertion))
     process.stdout.write(`${wanted}, not ${assertion}: "${text.slice(mention.start, mention.end)}" in ${text}\n`);

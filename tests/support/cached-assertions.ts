@@ -11,8 +11,8 @@ export function cacheAssertions(): void {
   // oxlint-disable-next-line typescript/unbound-method -- It is called with the object that its replacement was called on.
   const { judge } = AssertionModel.prototype;
   beforeAll(() => {
-    AssertionModel.prototype.judge = function (text, mention, parameters) {
-      return judge.call(this, text, mention, parameters, logitsOfSentences);
+    AssertionModel.prototype.judge = function (sentence, parameters) {
+      return judge.call(this, sentence, parameters, logitsOfSentences);
     };
   });
   afterAll(() => {

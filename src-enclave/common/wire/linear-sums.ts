@@ -16,7 +16,7 @@ export const minTermPeople = minShownCount;
  * began it. Each has a variant with sparse word weights for many labels (docs/decisions/0036-many-labels.md).
  */
 const revisions = { ofRelease030: { dense: 2, sparse: 3 }, current: { dense: 4, sparse: 5 } } as const;
-/** The linear extractor has not changed since release 0.3.0. */
+/** The linear extractor's sums have not changed since release 0.3.0. */
 export const recipeRevision = revisions.ofRelease030.dense;
 export const maxDenseLabels = 32;
 export const revisionSchema = z.literal([2, 3, 4, 5]).optional();
@@ -109,6 +109,8 @@ export const linearTermsSchema = z.strictObject({
   countsCues: z.literal(true).optional(),
   /** True if the linear extractor takes the sums `traits`, `checks` and `assertions`, and has terms for traits, assertions and codes. */
   countsProfile: z.literal(true).optional(),
+  /** True if the linear extractor finds sentences and their headings with the reader of notes. It needs `countsProfile`. */
+  readsStatements: z.literal(true).optional(),
   /** True if the linear model is the final result, and no training steps follow. */
   isFinal: z.literal(true).optional(),
   /** The maximum size of a query or a reply. */

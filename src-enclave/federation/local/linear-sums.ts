@@ -85,9 +85,10 @@ export function linearSums<Event>(
               : `Reading ${train.length} training texts to fit the linear models.`,
           );
         const termKey = Buffer.from(membership.shared, 'base64');
+        const { countsProfile, readsStatements } = terms;
         const model = frozen
           ? { ...frozen.labelSpace, encoder: frozen.encoder }
-          : { classes: form?.fields.length ?? 0, isMultiLabel: true, form, countsProfile: terms.countsProfile };
+          : { classes: form?.fields.length ?? 0, isMultiLabel: true, form, countsProfile, readsStatements };
         site = new LinearSite({ ...model, train, validation, termKey, revision: terms.revision });
         check = onSwapped && labelCheck({ ...model, train, revision: terms.revision });
       }

@@ -22,6 +22,7 @@ export function linearPlanOf(recipe: Recipe, initial: NamedTensors): LinearPlan 
     tuningPolicy: recipe.tuningPolicy,
     countsCues: linear.countsCues,
     countsProfile: linear.countsProfile,
+    readsStatements: linear.readsStatements,
   };
   return { ...linear, task, initial };
 }

@@ -83,6 +83,7 @@ function extractorOnly(
     usesAllRows: true,
     ...(hasChoices(form) && { countsCues: true as const }),
     countsProfile: true,
+    readsStatements: true,
     isFinal: true,
     maxBytes: maxExtractorBytes(form),
   } as const;

@@ -3,18 +3,21 @@
 import { expect, it } from 'vitest';
 import { judgeIn } from '../../../src-enclave/ml/training/assertion/judge.ts';
 import { sentenceAround } from '../../../src-enclave/ml/training/assertion/sentence.ts';
+import { layoutOf } from '../../../src-enclave/ml/training/fields/layout.ts';
 import { assertedSentences, withMention } from '../../support/asserted-sentences.ts';
 
 it('judges most wordings that it was not trained on', async () => {
   const right = await Promise.all(
-    assertedSentences().map(async ({ wanted, text, mention }) => (await judgeIn(text)(mention)).assertion === wanted),
+    assertedSentences().map(
+      async ({ wanted, text, mention }) => (await judgeIn(layoutOf(text, true))(mention)).assertion === wanted,
+    ),
   );
   expect(right.filter(Boolean).length / right.length).toBeGreaterThan(0.75);
 });
 
 it('reads the opening of a sentence that exceeds the window', async () => {
   const { text, mention } = withMention(`She denies ${'cough, fever, rash, '.repeat(12)}or «diabetes».`);
-  expect(await judgeIn(text)(mention)).toMatchObject({ assertion: 'negated' });
+  expect(await judgeIn(layoutOf(text, true))(mention)).toMatchObject({ assertion: 'negated' });
 });
 
 it.each([
@@ -27,7 +30,7 @@ it.each([
   ],
   ['Family history:\r\n- Asthma\r\n- «Gout»\r\n', 'Family history: - «»'],
   ['Family history:\nWeight: «80 kg»', 'Weight: «»'],
-])('finds the sentence in %j', (marked, wanted) => {
+])('finds the sentence in %j for an extractor of release 0.3.0', (marked, wanted) => {
   const { text, mention } = withMention(marked);
   const { before, after } = sentenceAround(text, mention);
   expect(`${before}«»${after}`.replaceAll(/\s+/g, ' ').trim()).toBe(wanted);

@@ -51,7 +51,7 @@ export const wordColumns = ({
 }): number => (form ? sumBy(form.fields, columnsOf) : labels.length);
 
 export function wordTensors(head: WordHead): NamedTensors {
-  const { bias, chars, counting, isSalted, overlap, profile, usualAssertions, ...words } = head;
+  const { bias, chars, counting, isSalted, overlap, profile, usualAssertions, readsStatements, ...words } = head;
   const entries = (prefix: string, { terms, idf, weight, sparse }: TermWeights): [string, NamedTensor][] => [
     [`${prefix}terms`, vectorOf(terms)],
     [`${prefix}idf`, vectorOf(idf)],
@@ -64,13 +64,14 @@ export function wordTensors(head: WordHead): NamedTensors {
     ...(overlap ? [['overlap', { shape: [overlapWidth, bias.length], values: overlap }] as const] : []),
     ...(chars ? entries(charPrefix, chars) : []),
     ...(usualAssertions ? [['usual_assertions', vectorOf(usualAssertions)] as const] : []),
+    ...(readsStatements ? [['reads_statements', vectorOf(Float32Array.of(1))] as const] : []),
     ...Object.entries(profile ?? {}).map(([name, values]) => [`profile_${name}`, vectorOf(values)] as const),
   ]);
 }
 
 /** Returns the lowest schema of cloister.json that the releases which would apply this word head differently refuse. */
-export function schemaFor({ counting, isSalted, profile, usualAssertions }: WordHead): 1 | 2 | 3 {
-  if (isSalted) return 3;
+export function schemaFor({ counting, isSalted, profile, usualAssertions, readsStatements }: WordHead): 1 | 2 | 3 {
+  if (isSalted ?? readsStatements) return 3;
   return (counting ?? profile ?? usualAssertions) === undefined ? 1 : 2;
 }
 
@@ -120,6 +121,7 @@ export function wordHeadOf(tensors: NamedTensors, classes: number): WordHead | n
         ...(isSalted && { isSalted }),
         ...(overlap && { overlap }),
         ...(usualAssertions && { usualAssertions }),
+        ...(tensors.has('reads_statements') && { readsStatements: true }),
         ...(fits && { profile: { traits, fields } }),
       }
     : null;

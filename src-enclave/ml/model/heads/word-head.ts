@@ -69,6 +69,8 @@ export type WordHead = TermWeights & {
   readonly profile?: ReviewProfile;
   /** Present with `profile`. It has the bits of the usual assertions of each value (training/fields/usual-assertions.ts). */
   readonly usualAssertions?: Float32Array;
+  /** True for a linear extractor that uses the reader of notes (training/fields/layout.ts). */
+  readonly readsStatements?: true;
 };
 
 /** The positions of a text's terms in a vocabulary, and their TF-IDF. */

@@ -11,11 +11,10 @@ import { openCheckpoint } from '../../model/checkpoint.ts';
 import { ModelDefinition, type HeadConfig } from '../../model/model-definition.ts';
 import { weightSource } from '../../model/weights/weight-source.ts';
 import { generalModel } from '../../../common/options/built-in-models.ts';
-import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import { batchInputs } from '../batching/collate.ts';
 import { ProgramCache } from '../kept-programs.ts';
 import { assertions, languages, type Judged } from './assertion.ts';
-import { sentenceAround } from './sentence.ts';
+import type { MarkedSentence } from './sentence.ts';
 
 const layers = 4;
 const lora: LoraConfig = {
@@ -73,13 +72,11 @@ export class AssertionModel {
 
   /** @param known The logits of the sentences that were read before. This call adds to them. */
   async judge(
-    text: string,
-    mention: TextRange,
+    { before, mention, after }: MarkedSentence,
     parameters: Float32Array,
     known = new Map<string, Float32Array>(),
   ): Promise<Judged> {
-    const { before, after } = sentenceAround(text, mention);
-    const [left, own] = [this.piecesOf(before), this.piecesOf(text.slice(mention.start, mention.end))];
+    const [left, own] = [this.piecesOf(before), this.piecesOf(mention)];
     const all = [...left, ...own, ...this.piecesOf(after)];
     const length = Math.max(1, Math.min(4, own.length));
     const steps = Math.ceil((left.length + length + minAfter - maxPieces) / windowStep);

@@ -8,6 +8,7 @@ import { floatTensors, readSafetensorsFile } from '../../model/weights/safetenso
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import { AssertionModel } from './assertion-model.ts';
 import type { Judged } from './assertion.ts';
+import type { MarkedSentence } from './sentence.ts';
 
 const idleMs = 10_000;
 
@@ -33,15 +34,17 @@ const germanWord = /(?<!\p{L})(?:und|nicht|kein\p{L}*|mit|bei|ist|hat|hatte|wurd
 
 export type Judge = (mention: TextRange) => Promise<Judged>;
 
+type SplitText = { readonly text: string; readonly sentenceAround: (mention: TextRange) => MarkedSentence };
+
 /** Returns a function that judges mentions in this text, and reads each sentence only once. */
-export function judgeIn(text: string): Judge {
+export function judgeIn({ text, sentenceAround }: SplitText): Judge {
   const known = new Map<string, Float32Array>();
   return (mention) =>
     inTurn(async (): Promise<Judged> => {
       clearTimeout(idle);
       const { model, parameters } = (shared ??= openAssertionModel());
       try {
-        const judged = await model.judge(text, mention, parameters, known);
+        const judged = await model.judge(sentenceAround(mention), parameters, known);
         return judged.language === 'german' && !germanWord.test(text) ? { ...judged, language: 'foreign' } : judged;
       } finally {
         idle = setTimeout(() => void inTurn(closeShared), idleMs).unref();

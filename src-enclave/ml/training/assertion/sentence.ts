@@ -1,9 +1,11 @@
-// Finds the text that the assertion model reads around a mention: its sentence, after the heading of its list if it has one.
+// The text that the assertion model reads around a mention: its sentence, after its heading if it has one.
 
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 
 /** No sentence is followed further than this many characters from the mention. */
-const reach = 600;
+export const maxSentenceReach = 600;
+
+export type MarkedSentence = { readonly before: string; readonly mention: string; readonly after: string };
 
 const fullStop = String.raw`(?<!(?:^|[\s(])(?:\p{L}\. ?\p{L}|V|Z|Dr|Mrs?|Ms|Prof|Pat|vs|ca|approx|[Ss]usp|[Pp]oss))[.!](?=\s)|。`;
 /** The short answer to a question belongs to it. */
@@ -13,14 +15,19 @@ const lineEnd = String.raw`(?<![:,?][ \r]{0,9})\n(?! *\p{Ll})|(?<![:,?][ \r]{0,9
 const sentenceEnd = new RegExp(`${fullStop}|${questionMark}|${lineEnd}`, 'gu');
 const listHeading = /(?:^|\n)([^\n]{1,40}:)\s*\n(?:[ \t]*[-*•–][^\n]*\n)+[ \t]*[-*•–][^\n]*$/;
 
-export function sentenceAround(text: string, { start, end }: TextRange): { before: string; after: string } {
-  const from = Math.max(0, start - reach);
-  const ends = Array.from(text.slice(from, end + reach).matchAll(sentenceEnd), ({ index }) => from + index + 1);
+/** Finds the sentence by the rules of release 0.3.0. New extractors use the reader of notes (../fields/layout.ts). */
+export function sentenceAround(text: string, { start, end }: TextRange): MarkedSentence {
+  const from = Math.max(0, start - maxSentenceReach);
+  const ends = Array.from(
+    text.slice(from, end + maxSentenceReach).matchAll(sentenceEnd),
+    ({ index }) => from + index + 1,
+  );
   const [, heading] = listHeading.exec(text.slice(from, start)) ?? [];
   const before = text.slice(ends.findLast((at) => at <= start) ?? from, start);
   return {
     before: heading === undefined ? before : `${heading} ${before}`,
-    after: text.slice(end, ends.find((at) => at >= end) ?? end + reach),
+    mention: text.slice(start, end),
+    after: text.slice(end, ends.find((at) => at >= end) ?? end + maxSentenceReach),
   };
 }
 
@@ -31,7 +38,6 @@ const denialSign =
  * True if anything in the mention's sentence could deny it. The model finds the scope of a denial, but it also takes "the valve is normal"
  * for one, so it may not turn a yes into a no without such a sign.
  */
-export function hasDenialSign(text: string, mention: TextRange): boolean {
-  const { before, after } = sentenceAround(text, mention);
-  return denialSign.test(before + text.slice(mention.start, mention.end) + after);
+export function hasDenialSign({ before, mention, after }: MarkedSentence): boolean {
+  return denialSign.test(before + mention + after);
 }

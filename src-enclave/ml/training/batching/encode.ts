@@ -23,8 +23,9 @@ export type FilledForm = {
   readonly values: readonly FieldValue[];
   /** The letter's weight in the loss, if it was sampled (./stratified-sample.ts). */
   readonly weight?: number;
-  /** A site adds these before it fits the linear extractor (../fields/context.ts). */
+  /** A site adds these two before it fits the linear extractor (../fields/context.ts). */
   readonly assertions?: WordAssertions;
+  readonly readsStatements?: boolean;
 };
 
 /** How a generative extractor is asked to fill a form. */

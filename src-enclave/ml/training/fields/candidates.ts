@@ -135,7 +135,7 @@ function ofDates(field: Field, { dates }: Letter): Candidates {
 const maxPhraseTokens = 12;
 
 /** A phrase's score adds up those of its first token, its last token, every token in it, and its length. */
-function ofPhrases(field: Field, { text, tokens }: Letter): Candidates {
+function ofPhrases(field: Field, { text, tokens, layout }: Letter): Candidates {
   const { names } = nameOf(field);
   const groups = tokens.flatMap((token, at) => {
     const { word, start, end, isWord } = token;
@@ -179,7 +179,7 @@ function ofPhrases(field: Field, { text, tokens }: Letter): Candidates {
       if (!isEdge(token, ')%+')) continue;
       const quote = { start: opening.start, end: token.end };
       const own = [3 * first, 3 * (first + length) + 1, lengths + length, ...inside];
-      all.push({ value: text.slice(quote.start, quote.end), quote, doubt: null, groups: own, column: 0 });
+      all.push({ value: layout.phraseAt(quote), quote, doubt: null, groups: own, column: 0 });
     }
   }
   return { groups, all };

@@ -6,6 +6,7 @@ import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import { isDenial, type Assertion, type WordAssertions } from '../assertion/assertion.ts';
 import type { Judge } from '../assertion/judge.ts';
 import { hasDenialSign } from '../assertion/sentence.ts';
+import type { Layout } from './layout.ts';
 import { Letter, nameOf, type Token } from './letter.ts';
 import { sentenceAt } from './surroundings.ts';
 
@@ -21,16 +22,16 @@ function namesAmong(field: Field, tokens: readonly Token[]): readonly { token: T
 }
 
 /** Returns the `assertions` of a `Letter`. Only English sentences have any, so other languages keep the list of negations. */
-export async function assertionsOfNames({ fields }: Form, text: string, judge: Judge): Promise<WordAssertions> {
+export async function assertionsOfNames({ fields }: Form, layout: Layout, judge: Judge): Promise<WordAssertions> {
   const withChoices = fields.filter((field) => choicesOf(field) !== null);
-  const tokens = withChoices.length > 0 ? new Letter(text).tokens : [];
+  const tokens = withChoices.length > 0 ? new Letter(layout.text).tokens : [];
   const found: Record<number, Assertion> = {};
   for (const field of withChoices)
     for (const { token } of namesAmong(field, tokens)
       .toSorted((a, b) => b.rank - a.rank)
       .slice(0, maxNamesRead)) {
       const { assertion, language } = await judge(token);
-      if (language === 'english' && (!isDenial(assertion) || hasDenialSign(text, token)))
+      if (language === 'english' && (!isDenial(assertion) || hasDenialSign(layout.sentenceAround(token))))
         found[token.start] = assertion;
     }
   return found;

@@ -23,11 +23,11 @@ import { traitsIn } from './surroundings.ts';
 /** Returns the features of a letter's candidates, without those of the words in `hidden`. */
 export function featuresIn(
   { fields }: Form,
-  { text, assertions }: FilledForm,
+  row: FilledForm,
   hidden: readonly TextRange[],
   hasTraits = false,
 ): readonly number[] {
-  const letter = new Letter(text, hidden, assertions);
+  const letter = new Letter(row.text, { ...row, hidden });
   const features = new Set(hasTraits ? traitsIn(letter) : []);
   for (const field of fields)
     for (const group of candidatesOf(field, letter).groups) for (const one of group) features.add(one);
@@ -45,11 +45,13 @@ type SmallCounts = {
 
 export function trainingFields(
   form: Form,
-  { text, values, assertions, weight = 1 }: FilledForm,
+  row: FilledForm,
   terms: Float32Array,
   { rare, cues }: SmallCounts,
 ): readonly WeightedField[] {
-  const [letter, places] = [new Letter(text, [], assertions), tallyPlaces(form, values)];
+  const { text, values, weight = 1 } = row;
+  const letter = new Letter(text, row);
+  const places = tallyPlaces(form, values);
   return form.fields.map((field, at) => {
     const offered = candidatesOf(field, letter);
     const common = cues ? onlyCues(offered, terms, (term) => cues[term * form.fields.length + at] === 1) : offered;

@@ -14,6 +14,7 @@ import { judgeIn } from '../assertion/judge.ts';
 import { candidatesOf } from './candidates.ts';
 import { assertionsOfNames, isNo, isYesOrNo, mentionOf } from './context.ts';
 import { linearExtractor, type Filled } from './extractor.ts';
+import { layoutOf } from './layout.ts';
 import { Letter } from './letter.ts';
 import { tallyPlaces } from './rare-values.ts';
 import { overlaps, sentenceAt } from './surroundings.ts';
@@ -62,11 +63,13 @@ export function formFiller(
   form: Form,
   head: WordHead | null,
 ): (text: string, truth?: readonly FieldValue[]) => Promise<readonly Filled[]> {
-  const [extract, usual] = [linearExtractor(form, head), head?.usualAssertions];
+  const extract = linearExtractor(form, head);
+  const { usualAssertions: usual, readsStatements } = head ?? {};
   return async (text, truth) => {
     if (usual === undefined) return extract(new Letter(text), truth);
-    const judge = judgeIn(text);
-    const letter = new Letter(text, [], await assertionsOfNames(form, text, judge));
+    const layout = layoutOf(text, readsStatements);
+    const judge = judgeIn(layout);
+    const letter = new Letter(text, { readsStatements, assertions: await assertionsOfNames(form, layout, judge) });
     const offered = form.fields.map((field) => candidatesOf(field, letter));
 
     const checked = async (first: Filled, at: number): Promise<Filled> => {

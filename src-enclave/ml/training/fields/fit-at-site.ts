@@ -16,14 +16,13 @@ export async function fitAtSite(
   texts: readonly EncodedText[],
   progress: ProgressOptions,
 ): Promise<WordHead> {
+  const terms = { revision, countsCues: hasChoices(form), countsProfile: true, readsStatements: true };
   const site = new LinearSite({
+    ...terms,
     form,
-    revision,
-    countsProfile: true,
     classes: form.fields.length,
     isMultiLabel: true,
     train: rowsForExtractor(form, texts),
   });
-  const fit = fitExtractor(form, { revision, countsCues: hasChoices(form), countsProfile: true });
-  return (await site.run(fit, progress)).words;
+  return (await site.run(fitExtractor(form, terms), progress)).words;
 }

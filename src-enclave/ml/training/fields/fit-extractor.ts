@@ -44,6 +44,7 @@ export function extractorWeightBytes(form: Form, words: number): number {
 export type ExtractorTerms = Revised & {
   readonly countsCues?: boolean | undefined;
   readonly countsProfile?: boolean | undefined;
+  readonly readsStatements?: boolean | undefined;
 };
 
 export const maxExtractorSums = (form: Form, { countsCues, countsProfile }: ExtractorTerms): number =>
@@ -67,7 +68,7 @@ export type FittedExtractor = {
 
 export function* fitExtractor(
   form: Form,
-  { revision, countsCues, countsProfile }: ExtractorTerms,
+  { revision, countsCues, countsProfile, readsStatements }: ExtractorTerms,
 ): Fit<FittedExtractor> {
   const { length: fields } = form.fields;
   const { wide: totals } = yield* sum({ kind: 'counts' }, [], {
@@ -141,7 +142,12 @@ export function* fitExtractor(
   // Features are not weighted by their frequency, and the extractor has no character n-grams.
   const words = { terms, idf: terms.map(() => 1), weight, bias, chars: { terms: none, idf: none, weight: none } };
   return {
-    words: { ...words, ...(profile && { profile }), ...(usualAssertions && { usualAssertions }) },
+    words: {
+      ...words,
+      ...(profile && { profile }),
+      ...(usualAssertions && { usualAssertions }),
+      ...(readsStatements && { readsStatements }),
+    },
     counts,
     loss,
   };

@@ -9,6 +9,7 @@ import { analyteNames, parseUnit, wordsOfName } from '../../../common/schemas/ta
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import type { WordAssertions } from '../assertion/assertion.ts';
 import { numbersIn } from '../evaluation/number-words.ts';
+import { layoutOf, type Layout } from './layout.ts';
 
 export type Token = TextRange & {
   /** The token in lower case. It is empty if the token is hidden. */
@@ -42,7 +43,7 @@ const fillers = new Set(
   ),
 );
 
-function tokensOf(text: string, hidden: readonly TextRange[]): readonly Token[] {
+function tokensOf({ text, isSentenceEnd }: Layout, hidden: readonly TextRange[]): readonly Token[] {
   let [sentence, depth] = [0, 0];
   const all = text.matchAll(/[\u3400-\u9FFF]|[\p{L}\p{M}]+|\d+(?:[.,]\d+)*|\n|\S/gu);
   return Array.from(all, ({ 0: written, index: start }): Token => {
@@ -52,8 +53,7 @@ function tokensOf(text: string, hidden: readonly TextRange[]): readonly Token[] 
     const stem = /^\d/.test(written) ? '#' : word.slice(0, stemLength);
     const token = { start, end, word, stem, isWord: /^\p{L}/u.test(written), sentence, isBracketed: depth > 0 };
     if (written === ')' || written === ']') depth = Math.max(0, depth - 1);
-    if (written === '\n' || (/[.!?。]/.test(written) && /^\s+\p{Lu}/u.test(text.slice(end, end + 4))))
-      [sentence, depth] = [sentence + 1, 0];
+    if (written === '\n' || isSentenceEnd(end)) [sentence, depth] = [sentence + 1, 0];
     return token;
   });
 }
@@ -93,7 +93,15 @@ export function counter(): (key: string) => number {
   return (key) => Math.min(2, met.set(key, (met.get(key) ?? -1) + 1).get(key) ?? 0);
 }
 
+type LetterOptions = {
+  /** Words in these ranges give no features. */
+  readonly hidden?: readonly TextRange[];
+  readonly assertions?: WordAssertions;
+  readonly readsStatements?: boolean | undefined;
+};
+
 export class Letter {
+  readonly layout: Layout;
   readonly text: string;
   readonly tokens: readonly Token[];
   /** See ./context.ts. If this is null, the letter offers the candidates that extractors of release 0.2.0 were fitted on. */
@@ -101,11 +109,11 @@ export class Letter {
   #numbers: readonly Placed<NumberMention>[] | undefined;
   #dates: readonly Placed<DateMention>[] | undefined;
 
-  /** @param hidden Words in these ranges give no features. */
-  constructor(text: string, hidden: readonly TextRange[] = [], assertions: WordAssertions | null = null) {
-    this.assertions = assertions;
-    this.text = text;
-    this.tokens = tokensOf(text, hidden);
+  constructor(text: string, { hidden = [], assertions, readsStatements }: LetterOptions = {}) {
+    this.layout = layoutOf(text, readsStatements);
+    this.assertions = assertions ?? null;
+    this.text = this.layout.text;
+    this.tokens = tokensOf(this.layout, hidden);
   }
 
   get dates(): readonly Placed<DateMention>[] {

@@ -57,7 +57,7 @@ export const profileJob: Job<Profiling, readonly ScoredForm[], void, readonly [I
         .map((place) => block * terms.length + place);
     const each = (rows: readonly ScoredForm[]): void => {
       const read = rows.map((row) => {
-        const letter = new Letter(row.text, [], row.assertions);
+        const letter = new Letter(row.text, row);
         const anywhere = profile ? [] : placesOf(letter.tokens.map(traitOf), 2);
         return { letter, anywhere, findings: findingsIn(form, letter, row) };
       });

@@ -18,6 +18,7 @@ import { countCues } from './cues.ts';
 import { probabilitiesOf, weightsByField, widthOf } from './extractor.ts';
 import { FieldSums } from './field-sums.ts';
 import type { ExtractorTerms } from './fit-extractor.ts';
+import { layoutOf } from './layout.ts';
 import { profileJob } from './profile.ts';
 import { tallyLength } from './rare-values.ts';
 import { countAssertions } from './usual-assertions.ts';
@@ -48,11 +49,13 @@ export async function withAssertions(
   form: Form,
   letters: readonly FilledForm[],
   progress: JobControls,
+  readsStatements = false,
 ): Promise<readonly FilledForm[]> {
   const read: FilledForm[] = [];
   for (const letter of letters) {
     await pause(progress);
-    read.push({ ...letter, assertions: await assertionsOfNames(form, letter.text, judgeIn(letter.text)) });
+    const layout = layoutOf(letter.text, readsStatements);
+    read.push({ ...letter, readsStatements, assertions: await assertionsOfNames(form, layout, judgeIn(layout)) });
   }
   return read;
 }
@@ -91,7 +94,7 @@ export async function extractorSums(
     const counts = new Int32Array(shares.length * assertions.length);
     const rowAt = (row: number) => {
       const letter = expectDefined(letters[row], 'letter');
-      return { ...letter, fields: fieldsOf(row), judge: judgeIn(letter.text) };
+      return { ...letter, fields: fieldsOf(row), judge: judgeIn(layoutOf(letter.text, letter.readsStatements)) };
     };
     for (const own of site.people()) {
       await pause(progress);

@@ -44,7 +44,7 @@ export async function countAssertions(
       const [field, scored] = [expectDefined(form.fields[at], 'field'), expectDefined(row.fields[at], 'candidates')];
       const odds = probabilitiesOf(scored, expectDefined(weights[at], 'weights'));
       const [best = -1] = scored.right.toSorted((a, b) => (odds[b] ?? 0) - (odds[a] ?? 0));
-      letter ??= new Letter(row.text, [], row.assertions);
+      letter ??= new Letter(row.text, row);
       const candidate = candidatesOf(field, letter).all[best];
       const mention = candidate?.quote && mentionOf(field, letter, candidate.value, candidate.quote);
       if (!mention) continue;

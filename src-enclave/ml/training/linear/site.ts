@@ -67,6 +67,7 @@ export type SiteOptions = LabelSpace & {
   /** Set for structured extraction. The terms of the kind `words` are then the features of the linear extractor. */
   readonly form?: Form | undefined;
   readonly countsProfile?: boolean | undefined;
+  readonly readsStatements?: boolean | undefined;
   /** Skips redaction. Only for models that are never saved or sent. */
   readonly keepsIdentifiers?: boolean;
 };
@@ -262,9 +263,10 @@ export class BagSite {
   }
 
   async #ofForms() {
-    const { train, countsProfile } = this.#options;
+    const { train, countsProfile, readsStatements } = this.#options;
     const [form, letters] = [expectDefined(this.#options.form, 'form'), train.map(filledOf)];
-    const read = () => expectDefined(this.#reader.withAssertions, 'extractor')(form, letters, this.#progress);
+    const read = () =>
+      expectDefined(this.#reader.withAssertions, 'extractor')(form, letters, this.#progress, readsStatements);
     return {
       ...this.#options,
       form,

@@ -219,7 +219,7 @@ export class FormReview {
     const outcome = new GivenLabels(data.vault, card).outcomes().get(stored.row) ?? stored.outcome;
     const drafted = new FormDrafts(data.vault, card).all().get(stored.row);
     const imported = card.columns.some(({ use }) => use === 'answer') ? stored.outcome : unfilled;
-    const letter = new Letter(stored.first);
+    const letter = new Letter(stored.first, { readsStatements: true });
     return {
       text: stored.first,
       isTestRow,

@@ -36,7 +36,7 @@ export function formNotes(
   const counts = form.fields.map((field) => ({ field, stated: 0, absent: 0 }));
   let empty = 0;
   for (const { text, values } of train.flatMap(({ filled }) => filled ?? [])) {
-    const letter = new Letter(text);
+    const letter = new Letter(text, { readsStatements: true });
     if (values.every((value) => value === null)) empty++;
     for (const [at, own] of counts.entries()) {
       const value = values[at] ?? null;
