@@ -10,7 +10,7 @@ import {
   RemoteFailure,
   type Handlers,
 } from '../../src-enclave/common/ipc/contract.ts';
-import { createDouble } from '../support/contract-double.ts';
+import { createDouble } from '../support/screens/contract-double.ts';
 
 const contract = {
   sum: {

@@ -2,7 +2,7 @@
 // so all data and results are made up.
 
 import type { Locator, Page } from '@playwright/test';
-import { scenarios, type Scenario } from '../support/app-scenarios.ts';
+import { scenarios, type Scenario } from '../support/screens/app-scenarios.ts';
 
 export type Picture = Scenario & {
   /** Height of the window in CSS pixels, if the screen needs another than the default. */

@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import { openScenario, openStage } from '../support/app-pages.ts';
-import { scenarios } from '../support/app-scenarios.ts';
+import { scenarios } from '../support/screens/app-scenarios.ts';
 import { chromiumLaunch } from './chromium.ts';
 import { guidePictures, type Picture } from './guide-pictures.ts';
 

@@ -11,7 +11,7 @@ import { packModel } from '../../src-enclave/ml/training/linear/published-model.
 import { withMovedThreshold } from '../../src-enclave/programs/hospital/shared-result.ts';
 import { factsOfOffice } from '../../src-enclave/reports/paper/facts-of-study.ts';
 import { binaryRows, countsOfRows } from '../support/counted-rows.ts';
-import { officeSource } from '../support/paper-samples.ts';
+import { officeSource } from '../support/screens/paper-samples.ts';
 
 const counted = { task: 'classification' as const, labels: ['no', 'yes'] };
 const cedar = binaryRows(48, 60);

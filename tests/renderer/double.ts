@@ -8,7 +8,7 @@ import {
   type Client,
   type Listen,
 } from '../../src-main/contract/index.ts';
-import { appDouble, emptyState, type AppState } from '../support/app-double.ts';
+import { appDouble, emptyState, type AppState } from '../support/screens/app-double.ts';
 
 export type WindowSide = {
   readonly api: Client<AppContract>;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import type { StudyView } from '../../src-main/contract/index.ts';
 import { ownLink } from '../../src-renderer/features/live/study-lanes.ts';
-import { studyView } from '../support/study-views.ts';
+import { studyView } from '../support/screens/study-views.ts';
 import { padBook } from './records.ts';
 
 const study = studyView();

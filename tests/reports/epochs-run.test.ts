@@ -10,8 +10,8 @@ import { writeManuscript } from '../../src-enclave/reports/paper/manuscript.ts';
 import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
 import { renderReport } from '../../src-enclave/reports/render-report.ts';
 import { trainEvents } from '../support/run-events.ts';
-import { scenarioRun } from '../support/scenario-run.ts';
-import { finishedStudy, wordCountingStudy } from '../support/study-views.ts';
+import { scenarioRun } from '../support/screens/scenario-run.ts';
+import { finishedStudy, wordCountingStudy } from '../support/screens/study-views.ts';
 
 /** Returns a run that planned one epoch of 90 steps, and took 360. */
 const extended = (revision?: 2): RunEvent[] =>

@@ -15,8 +15,8 @@ import { wordingIn } from '../../src-enclave/reports/paper/wording.ts';
 import { findingCurves } from '../../src-enclave/ml/tasks/single-label/finding-curves.ts';
 import { classificationMetrics } from '../../src-enclave/ml/training/evaluation/metrics.ts';
 import { casesIn } from '../../src-enclave/common/schemas/results/case-figures.ts';
-import { pooledOf } from '../support/paper-samples.ts';
-import { studyView } from '../support/study-views.ts';
+import { pooledOf } from '../support/screens/paper-samples.ts';
+import { studyView } from '../support/screens/study-views.ts';
 
 const points = z.array(z.tuple([z.number(), z.number()]));
 const golden = z

@@ -19,10 +19,10 @@ import { blocksOf, writeManuscript } from '../../src-enclave/reports/paper/manus
 import { figureFiles } from '../../src-enclave/reports/paper/paper-files.ts';
 import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
 import { renderWord } from '../../src-enclave/reports/paper/render-word.ts';
-import { datasetEntry } from '../support/data-samples.ts';
-import { officeSource } from '../support/paper-samples.ts';
-import { scenarioRun } from '../support/scenario-run.ts';
-import { finishedStudy } from '../support/study-views.ts';
+import { datasetEntry } from '../support/screens/data-samples.ts';
+import { officeSource } from '../support/screens/paper-samples.ts';
+import { scenarioRun } from '../support/screens/scenario-run.ts';
+import { finishedStudy } from '../support/screens/study-views.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const blocksIn = (facts: PaperFacts): Block[] => blocksOf(writeManuscript(facts, {}, 'en'));

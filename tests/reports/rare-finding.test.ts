@@ -8,7 +8,7 @@ import { findingLines } from '../../src-enclave/common/i18n/finding-messages.ts'
 import type { Metrics, RunEvent } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { findingOf } from '../../src-enclave/common/schemas/results/run-finding.ts';
 import { renderReport } from '../../src-enclave/reports/render-report.ts';
-import { rareFindingEvents } from '../support/finding-scenarios.ts';
+import { rareFindingEvents } from '../support/screens/finding-scenarios.ts';
 
 const events = rareFindingEvents();
 const headline = 'The model found 29 of 36 cases of “yes”, with 4 false positives among 264 negative rows.';

@@ -5,7 +5,7 @@ import { factsOfOffice } from '../../src-enclave/reports/paper/facts-of-study.ts
 import { writeManuscript } from '../../src-enclave/reports/paper/manuscript.ts';
 import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
 import { sendsTexts } from '../../src-enclave/reports/sends-texts.ts';
-import { officeSource } from '../support/paper-samples.ts';
+import { officeSource } from '../support/screens/paper-samples.ts';
 
 it.each([false, true])('says that the records remained only if no hidden states are sent (split: %s)', (isSplit) => {
   const source = officeSource({ recipe: isSplit ? { split: { cut: 2, format: 'fp16', noise: 0 } } : {} });

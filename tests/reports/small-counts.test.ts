@@ -13,7 +13,7 @@ import type { PaperFacts } from '../../src-enclave/reports/paper/facts.ts';
 import { blocksOf, writeManuscript } from '../../src-enclave/reports/paper/manuscript.ts';
 import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
 import { describeFinding, describeModels } from '../../src-enclave/workflows/runs/release/run-result.ts';
-import { officeSource } from '../support/paper-samples.ts';
+import { officeSource } from '../support/screens/paper-samples.ts';
 
 const source = officeSource();
 

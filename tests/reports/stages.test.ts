@@ -19,10 +19,10 @@ import { blocksOf, writeManuscript } from '../../src-enclave/reports/paper/manus
 import { renderHtml } from '../../src-enclave/reports/paper/render-html.ts';
 import { renderReport } from '../../src-enclave/reports/render-report.ts';
 import { LinearFederation } from '../federation/linear-federation.ts';
-import { officeSource } from '../support/paper-samples.ts';
+import { officeSource } from '../support/screens/paper-samples.ts';
 import { trainEvents } from '../support/run-events.ts';
-import { scenarioRun } from '../support/scenario-run.ts';
-import { wordCountingStudy } from '../support/study-views.ts';
+import { scenarioRun } from '../support/screens/scenario-run.ts';
+import { wordCountingStudy } from '../support/screens/study-views.ts';
 
 const source = officeSource();
 const terms = {

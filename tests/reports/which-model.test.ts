@@ -8,8 +8,8 @@ import { renderMessage } from '../../src-enclave/common/i18n/sentence.ts';
 import { renderReport } from '../../src-enclave/reports/render-report.ts';
 import { describeModels } from '../../src-enclave/workflows/runs/release/run-result.ts';
 import { historyAfter, packModel, unpackModel } from '../../src-enclave/ml/training/linear/published-model.ts';
-import { keptEvents, rareFindingEvents } from '../support/finding-scenarios.ts';
-import { wordCountingStudy } from '../support/study-views.ts';
+import { keptEvents, rareFindingEvents } from '../support/screens/finding-scenarios.ts';
+import { wordCountingStudy } from '../support/screens/study-views.ts';
 
 it.each([
   ['discarded', 'Fine-tuning was discarded'],

@@ -8,8 +8,8 @@ import type { ConsoleMessage, Page } from '@playwright/test';
 import { startBrowserServer } from '../../src-main/browser-shell/server.ts';
 import type { SettingsChange } from '../../src-main/contract/index.ts';
 import type { AppServices } from '../../src-main/services/app-services.ts';
-import { appDouble, emptyState, pictureNowMs } from './app-double.ts';
-import type { Scenario } from './app-scenarios.ts';
+import { appDouble, emptyState, pictureNowMs } from './screens/app-double.ts';
+import type { Scenario } from './screens/app-scenarios.ts';
 
 /** One server for scenarios that follow each other in a page, which then has the app's files and their compiled code already. */
 export type Stage = AsyncDisposable & {

@@ -1,7 +1,7 @@
 // What the double says of a tried model: made-up cases and counts.
 
 import type { AppContract, Handlers, PredictionState } from '../../src-main/contract/index.ts';
-import { formReviewDouble } from './forms-double.ts';
+import { formReviewDouble } from './screens/forms-double.ts';
 
 const pair = {
   text: 'My father takes warfarin for his heart. Can he have an aspirin when his head hurts?',

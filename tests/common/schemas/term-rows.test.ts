@@ -3,7 +3,7 @@ import { describeTerms } from '../../../src-enclave/programs/cli/describe-terms.
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
 import { renderMessage, sentence } from '../../../src-enclave/common/i18n/sentence.ts';
-import { studyView } from '../../support/study-views.ts';
+import { studyView } from '../../support/screens/study-views.ts';
 
 const { steps: _steps, ...plain } = studyView().terms;
 const steps = { leastRows: 4, passes: 3, fitted: [], rates: {}, restarts: 2 };

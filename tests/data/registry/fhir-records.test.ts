@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { recordSchema } from '../../../src-enclave/common/schemas/datasets/records.ts';
 import { toFhirR5 } from '../../../src-enclave/data/registry/export/fhir-r5.ts';
-import { consent } from '../../support/governance-samples.ts';
+import { consent } from '../../support/screens/governance-samples.ts';
 
 it('holds no empty list, text or object, which FHIR forbids, though the record has some', () => {
   const isEmpty = (value: unknown): boolean => ['[]', '{}', '""', 'null'].includes(JSON.stringify(value));

@@ -8,7 +8,7 @@ import { datasetView } from '../../../src-enclave/data/registry/dataset-view.ts'
 import { factsOfOffice } from '../../../src-enclave/reports/paper/facts-of-study.ts';
 import { writeManuscript } from '../../../src-enclave/reports/paper/manuscript.ts';
 import { renderHtml } from '../../../src-enclave/reports/paper/render-html.ts';
-import { officeSource } from '../../support/paper-samples.ts';
+import { officeSource } from '../../support/screens/paper-samples.ts';
 import { importFile, openStewardData } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { labellingAnswers, writeUnlabelledLetters } from '../../support/unlabelled-letters.ts';

@@ -3,7 +3,7 @@
 
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
-import { scenarios } from '../../support/app-scenarios.ts';
+import { scenarios } from '../../support/screens/app-scenarios.ts';
 import { scenarioNamed, test } from './stage-fixture.ts';
 
 /** How far the content sticks out of the window, in pixels: only what is inside it scrolls. */

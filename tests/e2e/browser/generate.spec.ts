@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { Route } from '@playwright/test';
 import { openScenario } from '../../support/app-pages.ts';
-import { tooLittleMemory } from '../../support/quick-start-scenarios.ts';
+import { tooLittleMemory } from '../../support/screens/quick-start-scenarios.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
 import { expect, test, withApp } from '../app/app-fixture.ts';
 

@@ -5,10 +5,10 @@ import { expect, type Page } from '@playwright/test';
 import { pageOfRun, pageOfStudy } from '../../../src-enclave/programs/desktop/models/colleagues-pages.ts';
 import { productVersion } from '../../../src-enclave/common/base/assets.ts';
 import type { HospitalEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
-import { pictureNowMs, type AppState } from '../../support/app-double.ts';
-import { scenarioRun } from '../../support/scenario-run.ts';
-import { datasetEntry, withData } from '../../support/data-samples.ts';
-import { certificate, studyEgress } from '../../support/governance-samples.ts';
+import { pictureNowMs, type AppState } from '../../support/screens/app-double.ts';
+import { scenarioRun } from '../../support/screens/scenario-run.ts';
+import { datasetEntry, withData } from '../../support/screens/data-samples.ts';
+import { certificate, studyEgress } from '../../support/screens/governance-samples.ts';
 import {
   sentencesOfDataset,
   sentencesOfInside,
@@ -17,10 +17,15 @@ import {
   sentencesOfStudyPage,
   sentencesOfTraffic,
   sentencesOfWithdrawal,
-} from '../../support/true-pages.ts';
-import { comparedStudy, hardwareStudy } from '../../support/study-views.ts';
-import { moment, sentencesOfComparison, sentencesOfRun, sentencesOfStudy } from '../../support/true-sentences.ts';
-import { sentencesOfDiagram, sentencesOfServer, sentencesOfWork } from '../../support/true-work.ts';
+} from '../../support/screens/true-pages.ts';
+import { comparedStudy, hardwareStudy } from '../../support/screens/study-views.ts';
+import {
+  moment,
+  sentencesOfComparison,
+  sentencesOfRun,
+  sentencesOfStudy,
+} from '../../support/screens/true-sentences.ts';
+import { sentencesOfDiagram, sentencesOfServer, sentencesOfWork } from '../../support/screens/true-work.ts';
 import { scenarioNamed, test } from './stage-fixture.ts';
 
 /** The texts of the smallest blocks that have a digit, as a person reads them. */

@@ -4,7 +4,7 @@
 import { test as base, type Page } from '@playwright/test';
 import type { SettingsChange } from '../../../src-main/contract/index.ts';
 import { openScenario, openStage, type OpenedScenario, type Stage } from '../../support/app-pages.ts';
-import { scenarios, type Scenario } from '../../support/app-scenarios.ts';
+import { scenarios, type Scenario } from '../../support/screens/app-scenarios.ts';
 
 export function scenarioNamed(wanted: string): Scenario {
   const scenario = scenarios.find(({ name }) => name === wanted);

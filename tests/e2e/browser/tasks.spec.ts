@@ -3,11 +3,11 @@
 
 import { expect, type Page } from '@playwright/test';
 import { confirmationCode, type StudyView } from '../../../src-main/contract/index.ts';
-import { scenarioRun } from '../../support/scenario-run.ts';
-import type { AppState, Scenario } from '../../support/app-double.ts';
-import { datasetEntry, withData } from '../../support/data-samples.ts';
-import { auditLines, certificate } from '../../support/governance-samples.ts';
-import { invitedStudy } from '../../support/study-views.ts';
+import { scenarioRun } from '../../support/screens/scenario-run.ts';
+import type { AppState, Scenario } from '../../support/screens/app-double.ts';
+import { datasetEntry, withData } from '../../support/screens/data-samples.ts';
+import { auditLines, certificate } from '../../support/screens/governance-samples.ts';
+import { invitedStudy } from '../../support/screens/study-views.ts';
 import { scenarioNamed, test } from './stage-fixture.ts';
 
 /** A study with the same labels as the sample, which can therefore be chosen. */

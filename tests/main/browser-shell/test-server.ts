@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
 import { startBrowserServer, type BrowserServerOptions } from '../../../src-main/browser-shell/server.ts';
-import { appDouble, emptyState } from '../../support/app-double.ts';
+import { appDouble, emptyState } from '../../support/screens/app-double.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 export type Answer = { readonly status: number; readonly headers: IncomingHttpHeaders; readonly text: string };

@@ -5,7 +5,7 @@ import { request } from 'node:http';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { UploadKind } from '../../../src-main/contract/uploads.ts';
-import { appDouble, emptyState } from '../../support/app-double.ts';
+import { appDouble, emptyState } from '../../support/screens/app-double.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { sendRaw, startTestServer, type TestServer } from './test-server.ts';
 

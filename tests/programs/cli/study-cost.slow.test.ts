@@ -11,7 +11,7 @@ import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study
 import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 import { padBytesNeeded } from '../../../src-enclave/ml/recipe/pad-need.ts';
 import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';
-import { sampleCost } from '../../support/cost-sample.ts';
+import { sampleCost } from '../../support/screens/cost-sample.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fakeContext } from './support/fake-context.ts';
 

@@ -5,8 +5,8 @@ import { pageOfStudy } from '../../../src-enclave/programs/desktop/models/collea
 import { noBytes, type HospitalEvent } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
-import { noisyStudy } from '../../support/study-views.ts';
-import { officeSource } from '../../support/paper-samples.ts';
+import { noisyStudy } from '../../support/screens/study-views.ts';
+import { officeSource } from '../../support/screens/paper-samples.ts';
 
 const steps = { leastRows: 4, passes: 3, fitted: [], rates: {} };
 const flower = { app: 'f'.repeat(64) };

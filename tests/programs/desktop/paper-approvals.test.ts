@@ -10,7 +10,7 @@ import { paperHandlers } from '../../../src-enclave/programs/desktop/papers/pape
 import { datasetAccess } from '../../../src-enclave/data/registry/dataset-access.ts';
 import { officeSourceFile, officeSourceSchema } from '../../../src-enclave/reports/paper/facts-of-study.ts';
 import { noKeystore } from '../../../src-enclave/security/storage/keystore.ts';
-import { officeSource } from '../../support/paper-samples.ts';
+import { officeSource } from '../../support/screens/paper-samples.ts';
 import {
   importFile,
   passphrase,

@@ -7,7 +7,7 @@ import { openRunFiles } from '../../../src-enclave/programs/desktop/runs/run-fil
 import { simulationChoiceSchema } from '../../../src-enclave/common/ipc/run-calls.ts';
 import { enclaveInTest } from '../../support/enclave-in-test.ts';
 import type { EnclaveUnderTest } from '../../support/enclave-process.ts';
-import { rareFindingEvents } from '../../support/finding-scenarios.ts';
+import { rareFindingEvents } from '../../support/screens/finding-scenarios.ts';
 import { passphrase, prepareStore } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

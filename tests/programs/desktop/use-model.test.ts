@@ -15,7 +15,7 @@ import { withdraw } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { keepTestRun, permittedStudy } from '../../../src-enclave/workflows/runs/provenance/keep-test-run.ts';
 import { readLineage } from '../../../src-enclave/workflows/runs/provenance/read-lineage.ts';
 import { labelLetters, lettersConsent } from '../../support/partly-labelled.ts';
-import { officeRecord } from '../../support/office-scenarios.ts';
+import { officeRecord } from '../../support/screens/office-scenarios.ts';
 import { openStewardData } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { patientKey } from '../../support/unlabelled-letters.ts';

@@ -6,7 +6,7 @@ import type { OfficeRound, OfficeView } from '../../../src-enclave/common/schema
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
 import { trainingOfStudy } from '../../../src-enclave/workflows/runs/provenance/trainings.ts';
 import { cardOf } from '../../support/model-cards.ts';
-import { noisyStudy } from '../../support/study-views.ts';
+import { noisyStudy } from '../../support/screens/study-views.ts';
 
 const studyCard = (agreed: StudyTerms, round: OfficeRound, seen: OfficeView): string =>
   cardOf(officeCardContent(agreed, round, seen), [trainingOfStudy(agreed, null)]);

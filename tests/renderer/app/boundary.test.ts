@@ -1,10 +1,10 @@
 // What the boundary bar and the window's title say.
 
-import { studyView } from '../../support/study-views.ts';
+import { studyView } from '../../support/screens/study-views.ts';
 import { describe, expect, it } from 'vitest';
 import { insideOf, outsideOf, processState } from '../../../src-renderer/features/frame/boundary.ts';
 import { isSimulatedPlace, placeName } from '../../../src-renderer/features/frame/title.ts';
-import { emptyState } from '../../support/app-double.ts';
+import { emptyState } from '../../support/screens/app-double.ts';
 import { enclave, summary } from '../records.ts';
 
 const { egress, datasets } = emptyState();

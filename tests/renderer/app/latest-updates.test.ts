@@ -6,8 +6,8 @@ import { withEvent } from '../../../src-enclave/common/schemas/study/study-progr
 import { createAppStore } from '../../../src-renderer/app/app-state.ts';
 import { startAppSync } from '../../../src-renderer/app/app-sync.ts';
 import { shareUnchanged } from '../../../src-renderer/app/latest-updates.ts';
-import { officeOf } from '../../support/office-scenarios.ts';
-import { studyView } from '../../support/study-views.ts';
+import { officeOf } from '../../support/screens/office-scenarios.ts';
+import { studyView } from '../../support/screens/study-views.ts';
 import { windowSide } from '../double.ts';
 
 const study = studyView();

@@ -12,14 +12,14 @@ import {
 } from '../../../src-main/contract/index.ts';
 import { createAppStore } from '../../../src-renderer/app/app-state.ts';
 import { startAppSync } from '../../../src-renderer/app/app-sync.ts';
-import { sampleCost } from '../../support/cost-sample.ts';
-import { studyView } from '../../support/study-views.ts';
-import { appDouble, emptyState } from '../../support/app-double.ts';
-import { dataDouble, emptyData } from '../../support/data-double.ts';
+import { sampleCost } from '../../support/screens/cost-sample.ts';
+import { studyView } from '../../support/screens/study-views.ts';
+import { appDouble, emptyState } from '../../support/screens/app-double.ts';
+import { dataDouble, emptyData } from '../../support/screens/data-double.ts';
 import { enclave, patch, point, record, startMs, summary } from '../records.ts';
-import { formReviewDouble } from '../../support/forms-double.ts';
-import { officePadsDouble } from '../../support/pad-samples.ts';
-import { createDouble } from '../../support/contract-double.ts';
+import { formReviewDouble } from '../../support/screens/forms-double.ts';
+import { officePadsDouble } from '../../support/screens/pad-samples.ts';
+import { createDouble } from '../../support/screens/contract-double.ts';
 
 type Runs = Handlers<AppContract>['runs'];
 

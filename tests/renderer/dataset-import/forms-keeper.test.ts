@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { formsOf } from '../../../src-renderer/features/dataset-import/import-forms.ts';
 import { FormsKeeper } from '../../../src-renderer/features/dataset-import/forms-keeper.ts';
-import { importView } from '../../support/data-samples.ts';
+import { importView } from '../../support/screens/data-samples.ts';
 
 const formsWith = (title: string) => {
   const forms = formsOf(importView({}, {}), '');

@@ -13,7 +13,7 @@ import {
   withUse,
 } from '../../../src-renderer/features/dataset-import/import-forms.ts';
 import { slugOf } from '../../../src-enclave/common/schemas/datasets/record-ids.ts';
-import { dataScenarios } from '../../support/data-scenarios.ts';
+import { dataScenarios } from '../../support/screens/data-scenarios.ts';
 
 function viewOf(name: string) {
   const view = dataScenarios.find((scenario) => scenario.name === name)?.state().hospital.imports[0];

@@ -5,7 +5,7 @@ import { suggestAnswers } from '../../../src-enclave/data/import/suggest.ts';
 import { currentStep, importAnswersSchema, noFacts, unsignedImporter } from '../../../src-main/contract/index.ts';
 import { quickStartAnswers } from '../../../src-renderer/features/dataset-import/quick-start-answers.ts';
 import { columnsOf, possibleLabelColumns } from '../../../src-renderer/features/test-run/test-run-columns.ts';
-import { testRunView } from '../../support/test-run-sample.ts';
+import { testRunView } from '../../support/screens/test-run-sample.ts';
 
 const column = (name: string, distinct: number, type: 'text' | 'boolean' | 'date' = 'text') => ({
   name,

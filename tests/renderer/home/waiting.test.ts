@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { waitingItems, type WaitingState } from '../../../src-renderer/features/home/waiting.ts';
-import { pictureNowMs } from '../../support/app-double.ts';
-import { datasetEntry, dayMs, importView } from '../../support/data-samples.ts';
-import { heldCount, officeOf } from '../../support/office-scenarios.ts';
-import { finishedStudy, invitedStudy, studyView } from '../../support/study-views.ts';
+import { pictureNowMs } from '../../support/screens/app-double.ts';
+import { datasetEntry, dayMs, importView } from '../../support/screens/data-samples.ts';
+import { heldCount, officeOf } from '../../support/screens/office-scenarios.ts';
+import { finishedStudy, invitedStudy, studyView } from '../../support/screens/study-views.ts';
 import { summary } from '../records.ts';
 
 const unread: WaitingState = { studies: null, offices: null, runs: null, imports: null, registered: null, vault: null };

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { neededFor, type OfficeRecord, type OfficeView } from '../../../src-main/contract/index.ts';
 import { officeState, officeStatus } from '../../../src-renderer/features/office/office-status.ts';
-import { officeOf, officeRecord } from '../../support/office-scenarios.ts';
-import { studyView } from '../../support/study-views.ts';
-import { unattested } from '../../support/unattested-scenarios.ts';
+import { officeOf, officeRecord } from '../../support/screens/office-scenarios.ts';
+import { studyView } from '../../support/screens/study-views.ts';
+import { unattested } from '../../support/screens/unattested-scenarios.ts';
 
 const withView = (change: Partial<OfficeView>, state: OfficeRecord['state'] = 'connected'): OfficeRecord => {
   const { view } = officeRecord();

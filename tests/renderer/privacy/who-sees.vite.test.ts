@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { describeServerView, renderMessage } from '../../../src-main/contract/index.ts';
 import { correctGuessesPerHundred } from '../../../src-renderer/features/privacy/epsilon-choice.tsx';
 import { seenBy } from '../../../src-renderer/features/privacy/who-sees.tsx';
-import { hardwareStudy, invitedStudy, keptStudy, noisyStudy, sendingStudy } from '../../support/study-views.ts';
-import { unattested } from '../../support/unattested-scenarios.ts';
+import { hardwareStudy, invitedStudy, keptStudy, noisyStudy, sendingStudy } from '../../support/screens/study-views.ts';
+import { unattested } from '../../support/screens/unattested-scenarios.ts';
 
 it('says of each way to train together what the server’s operator, the other hospitals and the office see', () => {
   const of = (study: ReturnType<typeof hardwareStudy>) => Object.values(seenBy(study.terms));

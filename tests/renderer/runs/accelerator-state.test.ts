@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { acceleratorState, anyAcceleratorState } from '../../../src-renderer/features/runs/accelerator-state.ts';
-import { studyView } from '../../support/study-views.ts';
+import { studyView } from '../../support/screens/study-views.ts';
 
 it('an accelerator is there for a shielded run only, and as long as that is at work', () => {
   expect(acceleratorState(null)).toBe('none');

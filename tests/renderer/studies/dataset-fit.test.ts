@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fitOf } from '../../../src-renderer/features/studies/dataset-fit.ts';
-import { datasetEntry, triageStudy } from '../../support/data-samples.ts';
-import { consent } from '../../support/governance-samples.ts';
-import { studyView } from '../../support/study-views.ts';
+import { datasetEntry, triageStudy } from '../../support/screens/data-samples.ts';
+import { consent } from '../../support/screens/governance-samples.ts';
+import { studyView } from '../../support/screens/study-views.ts';
 
 const study = studyView();
 const record: typeof triageStudy = { ...triageStudy, termsHash: study.termsHash };

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { firstForm } from '../../../src-renderer/features/new-study/first-form.ts';
 import { fittingModel, misfitOf } from '../../../src-renderer/features/new-simulation/model-fit.ts';
-import { emptyState } from '../../support/app-double.ts';
-import { datasetEntry } from '../../support/data-samples.ts';
-import { consent } from '../../support/governance-samples.ts';
+import { emptyState } from '../../support/screens/app-double.ts';
+import { datasetEntry } from '../../support/screens/data-samples.ts';
+import { consent } from '../../support/screens/governance-samples.ts';
 
 it('fills in what the user looked for, and the hospital that signed for another dataset', () => {
   const card = { ...datasetEntry().card, dataset: 'unsigned', labels: ['no', 'yes'] };

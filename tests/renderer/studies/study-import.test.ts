@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { formsOf } from '../../../src-renderer/features/dataset-import/import-forms.ts';
 import { formsForStudy } from '../../../src-renderer/features/studies/study-import.ts';
-import { importView } from '../../support/data-samples.ts';
+import { importView } from '../../support/screens/data-samples.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 
 const recipe = { ...sampleTerms().recipe, task: 'classification' as const, labels: ['chest', 'skin, hair'] };

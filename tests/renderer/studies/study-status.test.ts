@@ -37,8 +37,8 @@ import {
   studyProgress,
   studyRound,
   studyView,
-} from '../../support/study-views.ts';
-import { unattested } from '../../support/unattested-scenarios.ts';
+} from '../../support/screens/study-views.ts';
+import { unattested } from '../../support/screens/unattested-scenarios.ts';
 
 const nowMs = Date.UTC(2026, 10, 27, 9, 30);
 const statusOf = (study: StudyView) => {

@@ -4,9 +4,9 @@ import { expect, it } from 'vitest';
 import type { OfficeRecord, StudyView } from '../../../src-main/contract/index.ts';
 import { allStudies, findStudy, rolesOfHospital } from '../../../src-renderer/app/study-roles.ts';
 import { leadingOffice, nextSteps } from '../../../src-renderer/features/study-page/next-steps.ts';
-import { pictureNowMs } from '../../support/app-double.ts';
-import { heldCount, officeOf, officeRecord } from '../../support/office-scenarios.ts';
-import { invitedStudy, studyView } from '../../support/study-views.ts';
+import { pictureNowMs } from '../../support/screens/app-double.ts';
+import { heldCount, officeOf, officeRecord } from '../../support/screens/office-scenarios.ts';
+import { invitedStudy, studyView } from '../../support/screens/study-views.ts';
 
 const study = studyView();
 const connected = officeOf(study).view?.hospitals ?? [];

@@ -11,7 +11,7 @@ import { en } from '../../../src-renderer/i18n/en/index.ts';
 import { initI18n } from '../../../src-renderer/i18n/init.ts';
 import { LocaleProvider } from '../../../src-renderer/i18n/locale-provider.tsx';
 import type { Locale } from '../../../src-renderer/i18n/locale.ts';
-import { studyView } from '../../support/study-views.ts';
+import { studyView } from '../../support/screens/study-views.ts';
 import { padBook } from '../records.ts';
 
 const states = padBookSchema.shape.state.options;

@@ -5,7 +5,7 @@ import type { StudyView } from '../../../src-main/contract/index.ts';
 import { TwoSides } from '../../../src-renderer/features/trust/two-sides.tsx';
 import { initI18n } from '../../../src-renderer/i18n/init.ts';
 import { LocaleProvider } from '../../../src-renderer/i18n/locale-provider.tsx';
-import { hardwareStudy, sendingStudy } from '../../support/study-views.ts';
+import { hardwareStudy, sendingStudy } from '../../support/screens/study-views.ts';
 
 const study = hardwareStudy();
 const secure: StudyView = { ...study, terms: { ...study.terms, aggregation: { rule: 'mean', secure: true } } };

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { pemBlocks, readCertificate, verifyChain } from '../../../src-enclave/security/attestation/certificates.ts';
 import { derChildren, integerOf, oidOf, readDer, timeOf } from '../../../src-enclave/security/attestation/der.ts';
-import { makeCertificate } from '../../support/made-certificates.ts';
+import { makeCertificate } from '../../support/attestation/made-certificates.ts';
 
 const folder = join(import.meta.dirname, '../../../assets/attestation');
 const certificatesIn = (name: string) => pemBlocks(readFileSync(join(folder, name), 'utf8'));

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Policy } from '../../../src-enclave/security/attestation/context.ts';
 import { AttestationError } from '../../../src-enclave/security/attestation/errors.ts';
-import { judgeQuoteOf, makeQuote, upToDate } from '../../support/made-quotes.ts';
+import { judgeQuoteOf, makeQuote, upToDate } from '../../support/attestation/made-quotes.ts';
 
 const refusal = (code: string): unknown => expect.objectContaining({ code });
 /** Why evidence was refused; null where it was accepted. */

@@ -7,7 +7,7 @@ import type { VerifyContext } from '../../../src-enclave/security/attestation/co
 import { AttestationError } from '../../../src-enclave/security/attestation/errors.ts';
 import { pinnedRoots } from '../../../src-enclave/security/attestation/pinned-roots.ts';
 import { verifyRekor } from '../../../src-enclave/security/attestation/rekor/verify.ts';
-import { makeNitroDocument, nitroRoot } from '../../support/made-nitro.ts';
+import { makeNitroDocument, nitroRoot } from '../../support/attestation/made-nitro.ts';
 
 const atMs = Date.UTC(2026, 5, 1);
 const refusal = (code: string): unknown => expect.objectContaining({ code });

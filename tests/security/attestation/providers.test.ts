@@ -12,7 +12,7 @@ import {
   verifyConfidentialSpace,
 } from '../../../src-enclave/security/attestation/google-confidential-space/verify.ts';
 import { genuine, hasGenuineEvidence } from '../../support/genuine-evidence.ts';
-import { chip, chipId, makeReport, measurement } from '../../support/made-snp-reports.ts';
+import { chip, chipId, makeReport, measurement } from '../../support/attestation/made-snp-reports.ts';
 
 const atMs = Date.parse('2026-12-01T00:00:00Z');
 const refusal = (code: string): unknown => expect.objectContaining({ code });

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { verifyTcbInfo } from '../../../src-enclave/security/attestation/intel-dcap/collateral.ts';
 import { casesNamed, verifyCase } from './evidence-cases.ts';
-import { makeCertificate, pemOf, type Made } from '../../support/made-certificates.ts';
+import { makeCertificate, pemOf, type Made } from '../../support/attestation/made-certificates.ts';
 
 it('is the signer that the root names, and no key of a platform', () => {
   const root = makeCertificate('root', true);

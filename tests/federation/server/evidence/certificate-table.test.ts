@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readCertificateTable } from '../../../../src-enclave/federation/server/evidence/certificate-table.ts';
-import { makeReport } from '../../../support/made-snp-reports.ts';
+import { makeReport } from '../../../support/attestation/made-snp-reports.ts';
 import { certificateTable, guids } from './fake-kernel.ts';
 
 const bytes = (length: number, value: number): Uint8Array => new Uint8Array(length).fill(value);

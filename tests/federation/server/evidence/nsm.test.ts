@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { bindingFor } from '../../../../src-enclave/security/attestation/connection-binding.ts';
 import { verifyNitro } from '../../../../src-enclave/security/attestation/aws-nitro/verify.ts';
 import { nsmProvider } from '../../../../src-enclave/federation/server/evidence/nsm.ts';
-import { makeNitroDocument, nitroRoot } from '../../../support/made-nitro.ts';
+import { makeNitroDocument, nitroRoot } from '../../../support/attestation/made-nitro.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { openProvider } from '../../../../src-enclave/federation/server/evidence/open-provider.ts';
 

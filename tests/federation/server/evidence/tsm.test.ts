@@ -8,8 +8,8 @@ import { verifyEvidenceFile } from '../../../../src-enclave/security/attestation
 import type { EvidenceMessage } from '../../../../src-enclave/security/channel/evidence-message.ts';
 import { tsmProvider, type ReportEntries } from '../../../../src-enclave/federation/server/evidence/tsm.ts';
 import { genuine, hasGenuineEvidence } from '../../../support/genuine-evidence.ts';
-import { makeQuote } from '../../../support/made-quotes.ts';
-import { makeReport } from '../../../support/made-snp-reports.ts';
+import { makeQuote } from '../../../support/attestation/made-quotes.ts';
+import { makeReport } from '../../../support/attestation/made-snp-reports.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import {
   certificates,
