@@ -14,7 +14,7 @@ const ways: readonly (readonly [string, readonly number[], StudyChanges])[] = [
   ['rounds', seedsOf(25), {}],
   ['steps', seedsOf(47), { steps: { fitted: [] } }],
   ...(isSoak ? [['steps with measured deadlines', seedsOf(47), measured] as const] : []),
-  // Every day, secure-study.test.ts stands for it.
+  // In `.ci/run`, secure-study.study.test.ts covers this.
   ...(isSoak
     ? [['rounds that hide each part', seedsOf(25), { aggregation: secure, minimumHospitals: 3 }] as const]
     : []),

@@ -39,7 +39,7 @@ describe.each([
   { together: 'rounds', aggregate: 'fedadam,fedprox,rolora,adjusted' },
   { together: 'steps', aggregate: 'mean' },
   { together: 'steps', aggregate: 'secure' },
-  // Every day, secure-study.test.ts stands for it.
+  // In `.ci/run`, secure-study.study.test.ts covers this.
   ...(isSoak ? [{ together: 'rounds', aggregate: 'secure' } as const] : []),
 ] as const)('a simulation on processes, trained in $together by $aggregate', ({ together, aggregate }) => {
   let folder = '';

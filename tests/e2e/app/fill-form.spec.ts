@@ -80,51 +80,55 @@ async function testRun(app: RunningApp): Promise<void> {
   await untilState(app, id, 'finished');
 }
 
-test('unlabelled letters lead to blank forms, which survive a crash and train a model', async () => {
-  test.setTimeout(300_000);
-  await withApp(async (app) => {
-    await see(app, 'Use my own file…');
-    await app.page.evaluate(() => window.addEventListener('pointerdown', () => performance.mark('click'), true));
-    await chooseLetters(app);
-    const before = await clicks(app);
-    await defineFields(app);
-    const defining = (await clicks(app)) - before;
-    await start(app);
-    await see(app, 'Letter 1 of 40');
-    expect((await clicks(app)) - defining).toBe(3);
-    await see(app, 'On the latest echo');
-    for (const label of [/^Ejection fraction/, /^Age/]) await expect(app.page.getByLabel(label)).toHaveValue('');
-    await expect(app.page.getByRole('button', { name: 'Start test run' })).toBeDisabled();
+test(
+  'unlabelled letters lead to blank forms, which survive a crash and train a model',
+  { tag: '@release' },
+  async () => {
+    test.setTimeout(300_000);
+    await withApp(async (app) => {
+      await see(app, 'Use my own file…');
+      await app.page.evaluate(() => window.addEventListener('pointerdown', () => performance.mark('click'), true));
+      await chooseLetters(app);
+      const before = await clicks(app);
+      await defineFields(app);
+      const defining = (await clicks(app)) - before;
+      await start(app);
+      await see(app, 'Letter 1 of 40');
+      expect((await clicks(app)) - defining).toBe(3);
+      await see(app, 'On the latest echo');
+      for (const label of [/^Ejection fraction/, /^Age/]) await expect(app.page.getByLabel(label)).toHaveValue('');
+      await expect(app.page.getByRole('button', { name: 'Start test run' })).toBeDisabled();
 
-    await fillForm(app, 2);
-    await app.page.getByLabel(/^Age/).fill('about 7');
-    const second = { filler: null, dataset: 'letters', version: 1, row: 1 };
-    await expect.poll(async () => (await app.api.models.showForm(second)).values[1]?.draft).toBe('about 7');
-    process.kill(await enclavePid(app), 'SIGKILL');
-    await app.relaunch();
-    await expect.poll(async () => (await app.api.enclave.status()).processId).not.toBeNull();
-    if ((await app.api.vault.status()).state === 'locked') await app.api.vault.unlock({ passphrase });
-    await app.page.evaluate(() => (window.location.hash = '#/data/letters'));
-    await press(app, 'Fill forms');
-    await see(app, 'Letter 1 of 39');
-    await expect(app.page.getByLabel(/^Age/)).toHaveValue('about 7');
+      await fillForm(app, 2);
+      await app.page.getByLabel(/^Age/).fill('about 7');
+      const second = { filler: null, dataset: 'letters', version: 1, row: 1 };
+      await expect.poll(async () => (await app.api.models.showForm(second)).values[1]?.draft).toBe('about 7');
+      process.kill(await enclavePid(app), 'SIGKILL');
+      await app.relaunch();
+      await expect.poll(async () => (await app.api.enclave.status()).processId).not.toBeNull();
+      if ((await app.api.vault.status()).state === 'locked') await app.api.vault.unlock({ passphrase });
+      await app.page.evaluate(() => (window.location.hash = '#/data/letters'));
+      await press(app, 'Fill forms');
+      await see(app, 'Letter 1 of 39');
+      await expect(app.page.getByLabel(/^Age/)).toHaveValue('about 7');
 
-    for (let next = 2; next <= 17; next++) await fillForm(app, next);
-    const position = await skipTestForms(app, 17);
-    await see(app, /\d+ of \d+ were right on filled forms/);
-    await expect(app.page.getByLabel(/^Age/)).toHaveValue(/^\d\d$/);
-    const text = await app.page.getByRole('document', { name: 'Redacted text' }).textContent();
-    await app.page.getByLabel(/^Age/).fill('11');
-    await press(app, 'Save and next');
-    await see(app, `Letter ${position + 1} of`);
-    await testRun(app);
-    expect(await app.api.datasets.list()).toMatchObject([{ card: { reviewed: { forms: 18 } }, permissions: [] }]);
-    await app.page.evaluate(() => (window.location.hash = '#/data/letters'));
-    await press(app, 'Open table');
-    const corrected = (await exportedTable(app)).filter(({ age }) => age === '11');
-    expect(corrected).toMatchObject([{ record_id: letters.find(({ letter }) => letter === text)?.record_id ?? '?' }]);
-  });
-});
+      for (let next = 2; next <= 17; next++) await fillForm(app, next);
+      const position = await skipTestForms(app, 17);
+      await see(app, /\d+ of \d+ were right on filled forms/);
+      await expect(app.page.getByLabel(/^Age/)).toHaveValue(/^\d\d$/);
+      const text = await app.page.getByRole('document', { name: 'Redacted text' }).textContent();
+      await app.page.getByLabel(/^Age/).fill('11');
+      await press(app, 'Save and next');
+      await see(app, `Letter ${position + 1} of`);
+      await testRun(app);
+      expect(await app.api.datasets.list()).toMatchObject([{ card: { reviewed: { forms: 18 } }, permissions: [] }]);
+      await app.page.evaluate(() => (window.location.hash = '#/data/letters'));
+      await press(app, 'Open table');
+      const corrected = (await exportedTable(app)).filter(({ age }) => age === '11');
+      expect(corrected).toMatchObject([{ record_id: letters.find(({ letter }) => letter === text)?.record_id ?? '?' }]);
+    });
+  },
+);
 
 test('the sample opens a blank form, and has enough filled ones for a test run', async () => {
   await withApp(async (app) => {

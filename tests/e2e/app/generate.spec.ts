@@ -170,43 +170,49 @@ test('a chat file leads to an exported model that gives the app’s responses', 
   await withApp(journey);
 });
 
-test('a wrong file and a failed download give the cause and a next step, and both samples start', async () => {
-  test.setTimeout(300_000);
-  await using hub = await tinyHub();
-  hub.behaviour.corrupts = new Set(['model.safetensors']);
-  const [line = ''] = (await readFile(join(folder, 'rows.jsonl'), 'utf8')).split('\n');
-  await writeFile(join(folder, 'few.jsonl'), `${line}\n${line}\n`);
-  await writeFile(
-    join(folder, 'letters.csv'),
-    'letter\nSent home after an uneventful night.\nReview in six weeks at the clinic.\n',
-  );
-  const journey = async (app: RunningApp): Promise<void> => {
-    const { page, api } = app;
-    await api.settings.change({ hubMirror: hub.url });
-    await chooseFile(app, 'letters.csv');
-    await page.getByText('Generate text', { exact: true }).click();
-    await expect(page.getByText('Each example needs an input and a response. Choose these two columns')).toBeVisible();
-    await chooseFile(app, 'few.jsonl');
-    await expect(page.getByText('at least 10 examples, but this file has 2. Add more examples.')).toBeVisible();
+test(
+  'a wrong file and a failed download give the cause and a next step, and both samples start',
+  { tag: '@release' },
+  async () => {
+    test.setTimeout(300_000);
+    await using hub = await tinyHub();
+    hub.behaviour.corrupts = new Set(['model.safetensors']);
+    const [line = ''] = (await readFile(join(folder, 'rows.jsonl'), 'utf8')).split('\n');
+    await writeFile(join(folder, 'few.jsonl'), `${line}\n${line}\n`);
+    await writeFile(
+      join(folder, 'letters.csv'),
+      'letter\nSent home after an uneventful night.\nReview in six weeks at the clinic.\n',
+    );
+    const journey = async (app: RunningApp): Promise<void> => {
+      const { page, api } = app;
+      await api.settings.change({ hubMirror: hub.url });
+      await chooseFile(app, 'letters.csv');
+      await page.getByText('Generate text', { exact: true }).click();
+      await expect(
+        page.getByText('Each example needs an input and a response. Choose these two columns'),
+      ).toBeVisible();
+      await chooseFile(app, 'few.jsonl');
+      await expect(page.getByText('at least 10 examples, but this file has 2. Add more examples.')).toBeVisible();
 
-    await press(app, 'Try a sample…');
-    await page.getByText('Generate text', { exact: true }).click();
-    await press(app, 'Use the sample');
-    await press(app, 'Download model');
-    await expect(page.getByRole('main').getByRole('alert')).toContainText(/checksum/);
-    hub.behaviour.corrupts = new Set();
-    await press(app, 'Try again');
-    const id = await startRun(app);
-    await expect(page.getByRole('heading', { name: 'Loss' })).toBeVisible({ timeout: 60_000 });
-    await api.runs.stop({ id });
+      await press(app, 'Try a sample…');
+      await page.getByText('Generate text', { exact: true }).click();
+      await press(app, 'Use the sample');
+      await press(app, 'Download model');
+      await expect(page.getByRole('main').getByRole('alert')).toContainText(/checksum/);
+      hub.behaviour.corrupts = new Set();
+      await press(app, 'Try again');
+      const id = await startRun(app);
+      await expect(page.getByRole('heading', { name: 'Loss' })).toBeVisible({ timeout: 60_000 });
+      await api.runs.stop({ id });
 
-    await page.evaluate(() => (window.location.hash = '#/trial'));
-    await press(app, 'Use the sample');
-    await press(app, 'Start test run');
-    await expect
-      .poll(async () => (await api.runs.list())[0], { timeout: 60_000 })
-      .toMatchObject({ task: 'classification', model: 'minilm-notes' });
-    await api.runs.stop({ id: (await api.runs.list())[0]?.id ?? '' });
-  };
-  await withApp(journey);
-});
+      await page.evaluate(() => (window.location.hash = '#/trial'));
+      await press(app, 'Use the sample');
+      await press(app, 'Start test run');
+      await expect
+        .poll(async () => (await api.runs.list())[0], { timeout: 60_000 })
+        .toMatchObject({ task: 'classification', model: 'minilm-notes' });
+      await api.runs.stop({ id: (await api.runs.list())[0]?.id ?? '' });
+    };
+    await withApp(journey);
+  },
+);
