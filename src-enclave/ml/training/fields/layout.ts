@@ -29,12 +29,13 @@ type Sentence = Omit<Statement, 'text'>;
 function sentencesIn(letter: string) {
   const sentences: Sentence[] = [];
   const interruptions: TextRange[] = [];
-  for (const statement of statementsOf(letter).toSorted((a, b) => a.start - b.start)) {
+  // The items of a check list on one line share their sentence.
+  const byStart = new Map(statementsOf(letter).map((statement) => [statement.start, statement]));
+  for (const statement of [...byStart.values()].toSorted((a, b) => a.start - b.start)) {
     const { start, end } = statement;
     const open = sentences.at(-1);
-    // The items of a check list share their sentence, and a value stays with an abbreviation such as "Wt." before it.
-    if (open && (start === open.start || /^ *\d$/.test(letter.slice(open.end, start + 1))))
-      sentences.splice(-1, 1, { ...open, end });
+    // A value stays with an abbreviation such as "Wt." before it.
+    if (open && /^ *\d$/.test(letter.slice(open.end, start + 1))) sentences.splice(-1, 1, { ...open, end });
     else if (open && start < open.end) interruptions.push(statement);
     else sentences.push(statement);
   }

@@ -25,6 +25,7 @@ it.each([
   ['Family history:\n- Asthma\nWeight: «80 kg»', 'Weight: «80 kg»'],
   ['Well.\n«Gout»:\nnever had it\n\nSeen.', '«Gout»: never had it'],
   ['Well. Wt. «80 kg». Seen.', 'Wt. «80 kg».'],
+  ['Seen. 2. «Gout»: yes, rash: no', 'Seen. 2. «Gout»: yes, rash: no'],
   ['Suspected «gout». This was ruled out.', 'Suspected «gout». This was ruled out.'],
 ])('finds the sentence in %j', (marked, wanted) => {
   const { text, mention: range } = withMention(marked);
@@ -39,6 +40,7 @@ it('keeps every word of a letter without page numbers at its offset', () => {
     fc.property(fc.string({ unit: fc.constantFrom(...pieces), size: 'medium' }), (letter) => {
       expect(spaced(layoutOf(letter, true).text)).toBe(spaced(letter));
     }),
+    { numRuns: 500 },
   );
 });
 
