@@ -8,8 +8,8 @@ import { maxSentenceReach, sentenceAround, type MarkedSentence } from '../assert
 export type Layout = {
   /** The text to read. It has the letter's offsets, so a quote points into the letter. */
   readonly text: string;
-  /** Returns true if a sentence ends at this offset within a line. A line break of `text` always ends one. */
-  readonly isSentenceEnd: (offset: number) => boolean;
+  /** Returns true if a sentence ends with this token within a line. A line break of `text` always ends one. */
+  readonly isSentenceEnd: (token: TextRange) => boolean;
   readonly sentenceAround: (mention: TextRange) => MarkedSentence;
   /** Returns a passage as the value of a text field. */
   readonly phraseAt: (range: TextRange) => string;
@@ -17,8 +17,9 @@ export type Layout = {
 
 const earlierLayout = (text: string): Layout => ({
   text,
-  isSentenceEnd: (offset) =>
-    /[.!?。]/.test(text.charAt(offset - 1)) && /^\s+\p{Lu}/u.test(text.slice(offset, offset + 4)),
+  // The point of a decimal number counts too.
+  isSentenceEnd: ({ start, end }) =>
+    /[.!?。]/.test(text.slice(start, end)) && /^\s+\p{Lu}/u.test(text.slice(end, end + 4)),
   sentenceAround: (mention) => sentenceAround(text, mention),
   phraseAt: ({ start, end }) => text.slice(start, end),
 });
@@ -67,7 +68,7 @@ function statementLayout(letter: string): Layout {
   const ends = new Set(sentences.map(({ end }) => end));
   return {
     text,
-    isSentenceEnd: (offset) => ends.has(offset) && !lineEnds.has(offset),
+    isSentenceEnd: ({ end }) => ends.has(end) && !lineEnds.has(end),
     sentenceAround: ({ start, end }) => {
       const at = sentences.findLastIndex((sentence) => sentence.start <= start);
       const own = sentences[at];

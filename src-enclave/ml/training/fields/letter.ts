@@ -53,7 +53,7 @@ function tokensOf({ text, isSentenceEnd }: Layout, hidden: readonly TextRange[])
     const stem = /^\d/.test(written) ? '#' : word.slice(0, stemLength);
     const token = { start, end, word, stem, isWord: /^\p{L}/u.test(written), sentence, isBracketed: depth > 0 };
     if (written === ')' || written === ']') depth = Math.max(0, depth - 1);
-    if (written === '\n' || isSentenceEnd(end)) [sentence, depth] = [sentence + 1, 0];
+    if (written === '\n' || isSentenceEnd(token)) [sentence, depth] = [sentence + 1, 0];
     return token;
   });
 }

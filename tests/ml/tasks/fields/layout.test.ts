@@ -33,6 +33,12 @@ it.each([
   expect(`${before}«${mention}»${after}`.replaceAll(/\s+/g, ' ').trim()).toBe(wanted);
 });
 
+it('ends a sentence after a decimal number only for an earlier extractor, which was fitted so', () => {
+  const [letter, number] = ['K 4.2 Na 140', { start: 2, end: 5 }];
+  expect(layoutOf(letter).isSentenceEnd(number)).toBe(true);
+  expect(layoutOf(letter, true).isSentenceEnd(number)).toBe(false);
+});
+
 it('keeps every word of a letter without page numbers at its offset', () => {
   const pieces = ['\n', '\r\n', ' ', '. ', ': ', 'no', 'Yes', 'Plan', '70', '- ', '[x]', '😀', 'This was ruled out'];
   const spaced = (text: string): string => text.replaceAll(/\s/g, ' ');
