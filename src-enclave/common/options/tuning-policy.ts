@@ -90,6 +90,8 @@ type TuningPolicy = {
   readonly keepsBest: readonly TuningMode[];
   /** The modes that shorten or extend their rounds according to the training loss. */
   readonly adaptsLength: readonly TuningMode[];
+  /** Fine-tuning after a linear stage begins no further epoch once it has taken this many steps, unless the user set the epochs. */
+  readonly ampleSteps?: number;
 };
 
 /** The policy of release 0.2.0 and earlier. */
@@ -114,6 +116,7 @@ const policy3: TuningPolicy = {
   checksMultiLabel: false,
   selectsOnStandIn: true,
   keepsBest: ['train', 'local-only', 'synchronous', 'rounds', 'split'],
+  ampleSteps: 2000,
 };
 
 /** New runs and studies record this number. The two earlier policies are told apart by the linear stage's `revision`. */

@@ -85,7 +85,7 @@ export async function planWithLinearStage(
 
   const layerSaving = config.layers / (config.layers - states.cut);
   const plan = planTuning({ ...linear, ...task, mode: 'split', layerSaving }, stage.facts);
-  const known = { rows, rounds, isLong: areLong(texts), maxEpochs: plan.maxEpochs };
+  const known = { ...plan, rows, rounds, isLong: areLong(texts) };
   const numbers = splitNumbers({ ...recipe, epochs: linear.epochs }, linear.fitted, known);
   const learningRate = numbers.learningRate / plan.rateDivisor;
   const perEpoch = Trainer.stepsPerEpoch(rows, numbers.batch);

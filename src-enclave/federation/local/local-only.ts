@@ -71,8 +71,9 @@ const fittedTo = (
   texts: readonly EncodedText[],
   given: TrainingNumbers,
   task: Task,
+  { ampleSteps }: TuningPlan,
   open = trainingNumberSchema.options,
-) => trainingRecipe(given, { rows: texts.length, task, open, isLong: areLong(texts) });
+) => trainingRecipe(given, { rows: texts.length, task, open, isLong: areLong(texts), ampleSteps });
 
 /**
  * Returns the recipe of a hospital's local-only model. After a linear stage, it is the default of `cloister train`. Otherwise, a study in
@@ -83,13 +84,14 @@ export function recipeInStudy(
   isHeadFirst: boolean,
 ): LocalRecipe {
   const { mode, recipe, rounds, totalEpochs, fitted, hospitals } = decodeTerms(terms);
-  const numbers: LocalRecipe['numbers'] = (texts, { maxEpochs, rateDivisor }) => {
+  const numbers: LocalRecipe['numbers'] = (texts, plan) => {
+    const { maxEpochs, rateDivisor } = plan;
     const rows = texts.length;
     const { task, batch, learningRate, headLearningRate } = recipe;
     if (isHeadFirst) {
       const usual = defaultHyperparameters(recipe);
       const factor = tuningFactor({ ...recipe, model: terms.model.name }) / rateDivisor;
-      const scaled = fittedTo(texts, { ...usual, learningRate: factor * usual.learningRate }, task);
+      const scaled = fittedTo(texts, { ...usual, learningRate: factor * usual.learningRate }, task, plan);
       return withTuningPlan(scaled, task, rows, { maxEpochs });
     }
     const rates = { learningRate, headLearningRate };
@@ -108,7 +110,7 @@ export function recipeInStudy(
 export function numbersInSimulation(
   options: SimulateOptions,
   { data, training, federation }: RunPlan,
-): { readonly numbers: (texts: readonly EncodedText[]) => TrainingNumbers; readonly isTuningAsked: boolean } {
+): Pick<LocalRecipe, 'numbers'> & { readonly isTuningAsked: boolean } {
   const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
   if (training.headFirst === undefined) return { numbers: () => ofFederation, isTuningAsked: true };
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
@@ -117,7 +119,7 @@ export function numbersInSimulation(
   const usual = withTuningRate(defaultHyperparameters(options), options);
   const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
   return {
-    numbers: (texts) => fittedTo(texts, given, data.task, open),
+    numbers: (texts, plan) => fittedTo(texts, given, data.task, plan, open),
     isTuningAsked: isTuningChosen({ ...options, open }),
   };
 }

@@ -25,7 +25,7 @@ import { maxExtractorBytes } from '../training/fields/fit-extractor.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { splitWithLinearStage } from './split.ts';
-import { currentTuningPolicy, tuningConstants } from '../../common/options/tuning-policy.ts';
+import { currentTuningPolicy, policyOf, tuningConstants } from '../../common/options/tuning-policy.ts';
 
 type Inputs = { readonly options: RecipeOptions; readonly model: ModelFacts; readonly data: DataFacts | null };
 
@@ -163,7 +163,8 @@ function centralised(recipe: Recipe, { options, model, data }: Inputs): Recipe {
   const isPublished = model.hasPublishedHead && open.includes('headLearningRate');
   const given = isPublished ? { ...recipe, headLearningRate: publishedHeadRate } : recipe;
   const isLong = recipe.headFirst !== null && data.isLong;
-  return { ...recipe, ...trainingRecipe(given, { rows: data.rows, task, open, isLong }) };
+  const ampleSteps = recipe.headFirst ? policyOf(recipe).ampleSteps : undefined;
+  return { ...recipe, ...trainingRecipe(given, { rows: data.rows, task, open, isLong, ampleSteps }) };
 }
 
 /** Returns the linear stage of training in rounds, or undefined if there can be none. */
@@ -253,9 +254,8 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
     batch: recipe.batch,
     // Under differential privacy, no hyperparameter is adapted to the row count.
     open: isPrivate ? [] : openNumbers(options),
-    isLong,
     usesSecureAggregation: isSecure(aggregation),
-  }).lengthFor(data.rows);
+  }).lengthFor(data.rows, { rounds, isLong, ampleSteps: linear && policyOf(recipe).ampleSteps });
   const isLengthOpen =
     open.includes('epochs') && (isLong ? linear !== undefined && !linear.isFinal : restarts !== null);
   return {
@@ -282,7 +282,7 @@ function proposalFor(recipe: Recipe, asked: FederationOptions, { model, data }: 
   );
   // The linear stage takes the first round and replaces the head-only steps. The estimate assumes that it fits well.
   const tuning = linear ? Math.max(1, rounds - 1) : rounds;
-  const settings = { ...plan, ...linear, mode: 'synchronous' } as const;
+  const settings = { ...plan, ...linear, tuningPolicy: recipe.tuningPolicy, mode: 'synchronous' } as const;
   const known = { ...planTuning(settings, linear && data ? { counts: data } : null), rounds: tuning };
   return proposeTogether({
     labelCounts: data && data.hospitals.map(({ labelCounts }) => labelCounts),

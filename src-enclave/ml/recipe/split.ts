@@ -2,6 +2,7 @@
 // size, epochs and learning rates of synchronous training.
 
 import { tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
+import { policyOf } from '../../common/options/tuning-policy.ts';
 import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { revisionFor } from '../../common/wire/linear-sums.ts';
 import { steppingPlan, type AfterLinearStage } from '../training/federated/stepping-plan.ts';
@@ -36,7 +37,8 @@ export function splitWithLinearStage(given: Recipe, options: RecipeOptions, data
   if (!split || !federation || !headFirst || privacy) return null;
   const { rounds, aggregation } = federation;
   const tuned = open.includes('learningRate') ? withTuningRate(recipe, options) : recipe;
-  const numbers = data && splitNumbers(tuned, open, { rows: data.rows, isLong: data.isLong, rounds });
+  const { ampleSteps } = policyOf(recipe);
+  const numbers = data && splitNumbers(tuned, open, { rows: data.rows, isLong: data.isLong, rounds, ampleSteps });
   const epochs = numbers ? numbers.epochs / rounds : recipe.epochs;
   const factor = tuningFactor(options);
   const linear = {

@@ -10,7 +10,7 @@ import type { TuningPlan } from './linear/tuning-plan.ts';
 /** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */
 export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
 
-type ToTrain = {
+type ToTrain = Partial<Pick<TuningPlan, 'ampleSteps'>> & {
   readonly rows: number;
   readonly task: Task;
   /** The settings that the user did not choose. Only these are adapted, to suit the rows and the fixed settings. */
@@ -48,12 +48,13 @@ export function withTuningPlan<Numbers extends TrainingNumbers>(
 const [smallBatch, smallestBatch] = [8, 4];
 
 /**
- * Returns the settings to train with. Small datasets get smaller batches and more epochs, until there are enough steps. Learning rates are
- * scaled down with the square root of the batch size, because small batches have noisier gradients (Malladi et al., arXiv 2205.10287).
+ * Returns the settings to train with. Small datasets get smaller batches and more epochs, until there are enough steps, and large ones get
+ * fewer epochs. Learning rates are scaled down with the square root of the batch size, because small batches have noisier gradients (Malladi
+ * et al., arXiv 2205.10287).
  */
 export function trainingRecipe(
   given: TrainingNumbers,
-  { rows, task, open, minBatchRows = smallestBatch, isLong = false }: ToTrain,
+  { rows, task, open, minBatchRows = smallestBatch, isLong = false, ampleSteps = Infinity }: ToTrain,
 ): TrainingNumbers {
   const { enoughSteps: enough, maxEpochs } = specOf(task).defaults;
   const isOpen = (name: TrainingNumber): boolean => open.includes(name);
@@ -65,7 +66,7 @@ export function trainingRecipe(
   const addPasses = (): void => {
     if (isOpen('epochs')) epochs = Math.max(epochs, Math.min(maxEpochs, Math.ceil(enough / Math.ceil(rows / batch))));
   };
-  if (isLong && isOpen('epochs')) epochs = 1;
+  if (isOpen('epochs')) epochs = isLong ? 1 : Math.min(epochs, Math.ceil(ampleSteps / Math.ceil(rows / batch)));
   halveTo(smallBatch);
   // Generative tasks try the smallest batches before adding epochs.
   const generates = isGenerative(task) || hasFields(task);

@@ -18,7 +18,7 @@ import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { fitAtSite } from '../../ml/training/fields/fit-at-site.ts';
 import { rowsForExtractor } from '../../ml/training/fields/extractor-rows.ts';
 import type { Trained } from './evaluation/run-evaluator.ts';
-import { withTuningPlan, type TrainingNumbers } from '../../ml/training/scale-to-dataset.ts';
+import { withTuningPlan } from '../../ml/training/scale-to-dataset.ts';
 import type { TuningSettings } from '../../ml/training/linear/tuning-plan.ts';
 import { initialSafeguards, trainWithSafeguards } from '../../ml/training/safeguards.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
@@ -76,7 +76,7 @@ type Training = {
   /** The name of the model in messages. */
   readonly title: string;
   readonly stream: number;
-  readonly numbers: (texts: readonly EncodedText[]) => TrainingNumbers;
+  readonly numbers: LocalRecipe['numbers'];
   /** Returns the event for a step, or null if the step should not be reported. */
   readonly toEvent: (step: TimedStep) => RunEvent | null;
 };
@@ -88,7 +88,7 @@ export function localTuning(context: RunContext, { name, title, stream, numbers,
   const recipe: LocalRecipe = {
     ...plannedRecipe(plan),
     stream,
-    numbers: (texts, tuning) => withTuningPlan(numbers(texts), plan.data.task, texts.length, tuning),
+    numbers: (texts, tuning) => withTuningPlan(numbers(texts, tuning), plan.data.task, texts.length, tuning),
   };
   return async function* (inputs) {
     const { train, start: initial } = inputs;

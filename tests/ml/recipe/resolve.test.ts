@@ -8,6 +8,8 @@ import type { DataFacts, FederationOptions, ModelFacts } from '../../../src-encl
 import { resolveRecipe } from '../../../src-enclave/ml/recipe/resolve.ts';
 import { steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';
 import { recipeOfTerms, termsOfRecipe } from '../../../src-enclave/ml/recipe/stored.ts';
+import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
+import type { RecordedPolicy } from '../../../src-enclave/common/options/tuning-policy.ts';
 import { lora, meanHead, tinySession } from '../training/tiny-models.ts';
 
 const headSteps = { steps: 60, rate: 1 / 32, penalty: 1, tensors: ['classifier.weight'] };
@@ -67,6 +69,36 @@ it('leaves the numbers open if the rows are unknown, and the server then fits th
   expect(known.federation?.steps?.fitted).toEqual([]);
   const [later, now] = [unknown, known].map((recipe) => steppingOf(recipe, () => 1)?.lengthFor(200));
   expect(later).toEqual({ ...now, rateShare: known.learningRate / unknown.learningRate });
+});
+
+describe('the epochs over many short texts', () => {
+  const split = { cut: 3, format: 'fp16', noise: 0 } as const;
+  const sizes = [15_000, 16_000, 32_000, 500_000];
+
+  it.each([
+    ['train', null],
+    ['synchronous training', { together: 'steps' }],
+    ['split training', { together: 'rounds', split }],
+  ] as const)('fall to one in %s', (_, federation) => {
+    const epochs = sizes.map((rows) => resolve(dataOf([rows / 2, rows / 2]), federation).recipe.epochs);
+    expect(epochs.map((each) => each * (federation ? 3 : 1))).toEqual([3, 2, 1, 1]);
+  });
+
+  it('fall once a server has counted the rows, except in a study of release 0.3.0', () => {
+    const { recipe } = resolve(null, { together: 'steps' });
+    const epochsUnder = (policy: RecordedPolicy) =>
+      sizes.map((rows) => {
+        const plan = planTuning({ ...policy, mode: 'synchronous' }, { counts: { rows, windows: rows } });
+        return steppingOf(recipe, () => 1)?.lengthFor(rows, { ...plan, rounds: 2 }).passes;
+      });
+    expect(epochsUnder(recipe)).toEqual([3, 2, 1, 1]);
+    expect(epochsUnder({ revision: 2 })).toEqual([3, 3, 3, 3]);
+  });
+
+  it('stay if the user set them, or if there is no linear stage', () => {
+    expect(resolve(dataOf([500_000]), null, { epochs: '4' }).recipe.epochs).toBe(4);
+    expect(resolve(dataOf([500_000]), null, { learningRate: '0.001' }).recipe.epochs).toBe(3);
+  });
 });
 
 it('chooses rounds on a slow connection, unless the user chose steps', () => {

@@ -3,6 +3,7 @@
 
 import type { Task, TrainingNumber } from '../../../common/schemas/results/run-events.ts';
 import { minRowsInSum } from '../../../common/wire/masked-steps.ts';
+import type { TuningPlan } from '../linear/tuning-plan.ts';
 import { trainingRecipe, warmupFraction, withTuningPlan } from '../scale-to-dataset.ts';
 
 /** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/explanations/security.md). */
@@ -18,8 +19,6 @@ type ToTrain = {
   readonly passes: number;
   readonly batch: number;
   readonly open: readonly TrainingNumber[];
-  /** True if the texts are long documents, which get fewer epochs (see `trainingRecipe`). A server does not know this in advance. */
-  readonly isLong?: boolean;
   readonly warmup?: number | undefined;
   /** True if the study uses secure aggregation. */
   readonly usesSecureAggregation?: boolean;
@@ -28,10 +27,9 @@ type ToTrain = {
 };
 
 /** What a server knows after the linear stage. `rounds` is the number of rounds that remain for fine-tuning. */
-export type AfterLinearStage = {
+export type AfterLinearStage = Partial<Pick<TuningPlan, 'maxEpochs' | 'ampleSteps'>> & {
   readonly rounds: number;
   readonly isLong: boolean;
-  readonly maxEpochs?: number | undefined;
 };
 
 type StepLength = {
@@ -50,7 +48,6 @@ export function steppingPlan({
   passes,
   batch: given,
   open,
-  isLong = false,
   usesSecureAggregation = false,
   noisySteps,
   warmup = warmupFraction,
@@ -61,13 +58,13 @@ export function steppingPlan({
     warmupFraction: warmup,
     usesSecureAggregation,
     hasNoise: noisySteps !== undefined,
-    lengthFor: (rows: number, known: AfterLinearStage = { rounds, isLong }): StepLength => {
+    lengthFor: (rows: number, known: AfterLinearStage = { rounds, isLong: false }): StepLength => {
       if (noisySteps !== undefined)
         return { batch: given, passes, steps: Math.floor(noisySteps / rounds), rateShare: 1 };
       const rates = { learningRate: 1, headLearningRate: 1 };
       const recipe = trainingRecipe(
         { batch: usesSecureAggregation ? Math.max(given, minBatchRows) : given, epochs: passes, ...rates },
-        { rows, task, open, isLong: known.isLong, minBatchRows },
+        { rows, task, open, isLong: known.isLong, ampleSteps: known.ampleSteps, minBatchRows },
       );
       const maxEpochs = open.includes('epochs') ? known.maxEpochs : undefined;
       const { batch, epochs } = withTuningPlan(recipe, task, rows, { maxEpochs });

@@ -39,6 +39,8 @@ export type TuningPlan = {
   readonly isLong: boolean;
   /** The maximum number of epochs over long texts. If it is undefined, the recipe's epochs apply. */
   readonly maxEpochs: number | undefined;
+  /** No further epoch begins after this many steps. It is undefined if there is no such limit. */
+  readonly ampleSteps: number | undefined;
   /** True if steps read only the key passages of a text (../head-first/key-passages.ts). */
   readonly readsKeyPassages: boolean;
   /** The adapter's learning rate is divided by this. The head's stays as it is. */
@@ -99,6 +101,7 @@ export function planTuning(settings: TuningSettings, facts: TuningFacts | null):
     skipsIfSolved: policy.skipsIfSolved.includes(mode) && facts !== null && !settings.isTuningAsked,
     isLong,
     maxEpochs: isLong && areEpochsOpen ? epochsOverLongTexts(settings, facts) : undefined,
+    ampleSteps: facts === null ? undefined : policy.ampleSteps,
     // A head that fits poorly, as it does when the label depends on word order, cannot point to the key passages.
     readsKeyPassages: policy.readsKeyPassages && isLong && !facts.isUnsolved && !hasRandomHead,
     rateDivisor: rateDivisorFor(settings, hasRandomHead),

@@ -5,7 +5,7 @@ import { defaultBatchSize } from '../../../common/options/default-hyperparameter
 import { areEpochsOpen, type RunPlan, type Task } from '../../../common/schemas/results/run-events.ts';
 import { planTuning } from '../../../ml/training/linear/tuning-plan.ts';
 import { trainingRecipe, withTuningPlan } from '../../../ml/training/scale-to-dataset.ts';
-import { recipeRevision } from '../../../common/wire/linear-sums.ts';
+import { currentTuningPolicy } from '../../../common/options/tuning-policy.ts';
 
 /** The stages in the order in which a run reaches them. */
 export const stages = ['reading', 'folds', 'training', 'localOnly', 'centralised'] as const;
@@ -59,9 +59,10 @@ const letterWindows = 12;
 /** Returns the recipe's default length of training, in passes over whole texts. It assumes that the linear stage finds the key passages. */
 function recipePasses({ task, isLong, isHeadFirst, windows = letterWindows }: RunShape, rows: number): number {
   const given = { batch: defaultBatchSize(task), epochs: 3, learningRate: 1, headLearningRate: 1 };
-  const numbers = trainingRecipe(given, { rows, task, open: ['batch', 'epochs'], isLong: isLong && isHeadFirst });
+  const facts = isHeadFirst ? { counts: { rows, windows: rows * windows } } : null;
+  const plan = planTuning({ mode: 'train', tuningPolicy: currentTuningPolicy }, facts);
+  const numbers = trainingRecipe(given, { ...plan, rows, task, open: ['batch', 'epochs'], isLong: isLong && isHeadFirst });
   if (!isLong || !isHeadFirst) return numbers.epochs;
-  const plan = planTuning({ mode: 'train', revision: recipeRevision }, { counts: { rows, windows: rows * windows } });
   return withTuningPlan(numbers, task, rows, plan).epochs * Math.min(1, keyWindows / windows);
 }
 
