@@ -13,7 +13,7 @@ export type ComputeModeResult = {
   readonly peakBytes: number;
 };
 
-export type PeerName = 'PyTorch' | 'torch.compile' | 'ONNX Runtime';
+export type PeerName = `${'PyTorch' | 'torch.compile'}${'' | ' in bfloat16'}` | 'ONNX Runtime';
 type PeerResult = { readonly name: PeerName; readonly seconds: number; readonly peakBytes: number };
 
 /**

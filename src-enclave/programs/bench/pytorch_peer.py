@@ -1,13 +1,14 @@
 """The PyTorch + PEFT side of the interleaved benchmark: one request per line on stdin, one JSON answer per line on stdout.
 
 It trains the adapter of a causal language model, or of the built-in encoder, on fixed token ids so that the product can time exactly the same step:
-fp32, dropout 0, AdamW on the adapter, attention as transformers chooses it. It reads local files only, never the network.
+dropout 0, AdamW on the adapter, attention as transformers chooses it. It reads local files only, never the network.
 
   {"op": "load", "model": "x.gguf or folder", "threads": 2, "case": {"adapter": "lora", "rank": 8, "alpha": 16,
    "targets": ["q_proj", "v_proj"], "virtual_tokens": 16, "batch": 4, "length": 128, "labelled": 1.0}}
   {"op": "step"} -> {"ok": true, "seconds": 0.9, "loss": 11.2}
   With "peer": "torch.compile" the model is compiled. A case with "reading" trains nothing: a step has "passages" to make vectors
   of, in PyTorch or, with "peer": "ONNX Runtime", there; its "loss" is their mean length.
+  A peer whose name ends with " in bfloat16" holds the frozen weights and the activations in that format, and the others in float32.
   {"op": "info"}, {"op": "gemm"}, {"op": "unload"}, {"op": "exit"}
 
 Token i of the flattened batch is ((i * 7919 + 13) % (vocab - 10)) + 5. Position t is labelled when t % k == k - 1 with
@@ -38,6 +39,13 @@ ANSWERS = os.fdopen(os.dup(1), "w", buffering=1)
 os.dup2(2, 1)
 
 transformers.utils.logging.disable_progress_bar()
+
+
+def has_bfloat16():
+    """Returns whether the processor multiplies in bfloat16. PyTorch's emulation is slower than float32."""
+    if hasattr(torch.cpu, "get_capabilities"):
+        return any(value for name, value in torch.cpu.get_capabilities().items() if "bf16" in name)
+    return torch.cpu._is_avx512_bf16_supported()
 
 
 def load_gguf(path):
@@ -171,17 +179,17 @@ def in_onnx_runtime(folder, threads):
 class Reader:
     """Embeds texts as sentence-transformers does: sorted by length, in padded batches of 32, with mean pooling."""
 
-    def __init__(self, folder, peer, threads):
+    def __init__(self, folder, peer, dtype, threads):
         self.tokenizer = tokenizers.Tokenizer.from_file(os.path.join(folder, "tokenizer.json"))
         self.tokenizer.no_padding()
         self.tokenizer.no_truncation()
         if peer == "ONNX Runtime":
             self.hidden = in_onnx_runtime(folder, threads)
             return
-        model = HiddenStates(load_encoder(folder)).eval()
+        model = HiddenStates(load_encoder(folder).to(dtype)).eval()
         if peer == "torch.compile":
             model = torch.compile(model, dynamic=True)
-        self.hidden = torch.inference_mode()(lambda *given: model(*map(torch.from_numpy, given)).numpy())
+        self.hidden = torch.inference_mode()(lambda *given: model(*map(torch.from_numpy, given)).float().numpy())
 
     def __call__(self, passages):
         texts = sorted((one.ids for one in self.tokenizer.encode_batch_fast(passages)), key=len)
@@ -199,9 +207,9 @@ class Reader:
 class PooledEncoder(torch.nn.Module):
     """The built-in encoder with a classifier over the mean of its output, as the product trains it."""
 
-    def __init__(self, folder, case):
+    def __init__(self, folder, case, dtype):
         super().__init__()
-        encoder = load_encoder(folder)
+        encoder = load_encoder(folder).to(dtype)
         self.config = encoder.config
         config = peft.LoraConfig(r=case["rank"], lora_alpha=case["alpha"], target_modules=case["targets"])
         self.encoder = peft.get_peft_model(encoder, config)
@@ -210,7 +218,7 @@ class PooledEncoder(torch.nn.Module):
     def forward(self, input_ids, attention_mask, labels):
         hidden = self.encoder(input_ids=input_ids, attention_mask=attention_mask).last_hidden_state
         mask = attention_mask.unsqueeze(-1)
-        logits = self.head((hidden * mask).sum(1) / mask.sum(1))
+        logits = self.head((hidden * mask).sum(1).float() / mask.sum(1))
         return types.SimpleNamespace(loss=torch.nn.functional.cross_entropy(logits, labels))
 
 
@@ -262,25 +270,30 @@ class Peer:
         torch.set_num_threads(request.get("threads", 2))
         torch.manual_seed(0)
         path, case = request["model"], request["case"]
+        peer, _, precision = request.get("peer", "PyTorch").partition(" in ")
+        dtype = getattr(torch, precision or "float32")
         if case.get("reading"):
-            self.reader = Reader(path, request.get("peer"), torch.get_num_threads())
+            self.reader = Reader(path, peer, dtype, torch.get_num_threads())
             gc.collect()
             reset_peak_memory()
             return {"trainable": 0}
         reader = "transformers"
         if case.get("encoder"):
-            model = PooledEncoder(path, case)
+            model = PooledEncoder(path, case, dtype)
         elif os.path.isdir(path):
-            model = transformers.AutoModelForCausalLM.from_pretrained(path, dtype=torch.float32, local_files_only=True)
+            model = transformers.AutoModelForCausalLM.from_pretrained(path, dtype=dtype, local_files_only=True)
         else:
             model, reader = load_gguf(path)
+            # `model.to` would also round the rotary frequencies, which `from_pretrained` keeps in float32.
+            for parameter in model.parameters():
+                parameter.data = parameter.data.to(dtype)
         model.config.use_cache = False
         vocabulary = model.config.vocab_size
         self.model = (model if case.get("encoder") else with_adapter(model, case)).train()
         trainable = [p for p in self.model.parameters() if p.requires_grad]
         self.optimizer = torch.optim.AdamW(trainable, lr=case.get("learning_rate", 1e-3), weight_decay=0.0)
         self.batch = make_batch(case, vocabulary)
-        if request.get("peer") == "torch.compile":
+        if peer == "torch.compile":
             self.model = torch.compile(self.model)
         gc.collect()
         reset_peak_memory()
@@ -349,4 +362,6 @@ def main():
 
 
 if __name__ == "__main__":
+    if "--has-bfloat16" in sys.argv:
+        sys.exit(not has_bfloat16())
     main()

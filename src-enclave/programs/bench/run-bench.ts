@@ -40,7 +40,7 @@ type BenchOptions = {
   readonly accuracy: ((way: 'float32' | ComputeMode) => Promise<number>) | null;
 };
 
-/** How far the first loss may differ from PyTorch's in each compute mode. Quantisation to integers shifts the loss. */
+/** How far the first loss may differ from PyTorch's in each compute mode. Integers shift the loss, and so does a peer's bfloat16. */
 const toleranceOf = (way: 'float32' | ComputeMode): number => (way === 'float32' ? 1e-3 : way === 'int8' ? 0.3 : 1e-2);
 
 /** For a language model with at least this many tokens per text, one warm-up step is enough. */
@@ -55,7 +55,9 @@ function computeModesOf({ arithmetic, graphics }: BenchOptions): readonly ('floa
   return [...(arithmetic === null ? arithmeticSchema.options : [arithmetic]), ...(graphics === null ? [] : [graphics])];
 }
 
-/** Returns the peers whose packages are installed in the chosen Python. */
+const peerScript = join(import.meta.dirname, 'pytorch_peer.py');
+
+/** Returns the peers whose packages are installed in the chosen Python, in each precision for which the processor has instructions. */
 function installedPeers({ python, compiles }: BenchOptions): readonly PeerName[] {
   const has = (...names: readonly string[]): boolean =>
     spawnSync(python, [
@@ -64,9 +66,11 @@ function installedPeers({ python, compiles }: BenchOptions): readonly PeerName[]
       ...names,
     ]).status === 0;
   if (!has('torch', 'transformers', 'peft')) return [];
+  const modes = ['PyTorch', ...(compiles ? ['torch.compile' as const] : [])] as const;
+  const hasBfloat16 = spawnSync(python, [peerScript, '--has-bfloat16']).status === 0;
   return [
-    'PyTorch',
-    ...(compiles ? ['torch.compile' as const] : []),
+    ...modes,
+    ...(hasBfloat16 ? modes.map((mode) => `${mode} in bfloat16` as const) : []),
     ...(has('onnx', 'onnxruntime') ? ['ONNX Runtime' as const] : []),
   ];
 }
@@ -93,7 +97,7 @@ async function measure(
     .filter((peer) => isReading || peer !== 'ONNX Runtime')
     .map((peer) => ({
       peer,
-      process: new LineProcess(options.python, [join(import.meta.dirname, 'pytorch_peer.py')]),
+      process: new LineProcess(options.python, [peerScript]),
       seconds: new Array<number>(),
     }));
   const expectSame = (what: string, own: number, peer: PeerName, other: number, tolerance: number): void => {
@@ -133,7 +137,7 @@ async function measure(
         await pause(peerSleepsAfterMs);
         const what = isReading ? 'the mean norm of the embeddings' : 'the loss of the first step';
         for (const [way, loss] of isKnown ? losses : [])
-          expectSame(`${what} (${way})`, loss, peer, their.loss, toleranceOf(way));
+          expectSame(`${what} (${way})`, loss, peer, their.loss, toleranceOf(peer.endsWith('bfloat16') ? 'int8' : way));
         if (lap >= warmUps) seconds.push(their.seconds);
       }
     }
