@@ -10,6 +10,11 @@ type Made = { readonly executor: Executor; readonly compiled: CompiledProgram };
 
 const hasFailed = (error: unknown): boolean => error instanceof Failure && error.code === 'engine-failed';
 
+const failedMark = ', which failed; then ';
+
+/** True if a fallback has taken over from this executor, or from one that it wraps. */
+export const hasFallenBack = ({ name }: Pick<Executor, 'name'>): boolean => name.includes(failedMark);
+
 export class FallbackExecutor implements Executor {
   #current: Executor;
   #openOther: (() => Executor) | null;
@@ -29,7 +34,7 @@ export class FallbackExecutor implements Executor {
     if (!hasFailed(error)) throw error;
     if (this.#current !== failed) return;
     if (this.#openOther === null) throw error;
-    this.#before = `${failed.name}, which failed; then `;
+    this.#before = `${failed.name}${failedMark}`;
     this.#current = this.#openOther();
     this.#openOther = null;
     await failed.dispose().catch(() => undefined);

@@ -30,6 +30,7 @@ import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { expectConnectable, hospitalLink, toHospitalEvent, verified, type Route } from './hospital-link.ts';
 import { HospitalConnection, type HospitalConnectionEvent } from './hospital-connection.ts';
 import { withinHours } from './within-hours.ts';
+import { FallbackWatch } from '../../workflows/runs/compute/fallback-warning.ts';
 import { HospitalStatusFile } from './hospital-status-file.ts';
 import { hospitalSite, linearHostOf } from './hospital-site.ts';
 import { keyExchanger, type Credentials, type KeyedLink } from './key-exchange.ts';
@@ -85,6 +86,7 @@ class HospitalRun {
   readonly #result: HospitalResult;
   readonly #gate: DisclosureGate;
   readonly #counts: HospitalCounts;
+  readonly #fallback = new FallbackWatch();
   readonly #exchangeKeys: ReturnType<typeof keyExchanger>;
   /** The last round whose result has been reported. The server sends a result again to a hospital that reconnects. */
   #lastPublished = 0;
@@ -386,6 +388,8 @@ class HospitalRun {
     this.#counts.hear(event);
     this.#show(event, atMs);
     if (event.kind === 'evaluation') for (const warning of this.#result.takeWarnings()) await this.#emit(warning);
+    const fallback = this.#fallback.check({ name: this.#model.engineName() }, this.#job.engine);
+    if (fallback !== null) await this.#emit(fallback);
   }
 
   /** Reports an event to the parent process and the status file, without storing it. */

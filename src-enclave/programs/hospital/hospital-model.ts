@@ -44,6 +44,8 @@ import { leakageOf, noLeakedRows, type LeakedRows } from '../../data/rows/leakag
 import { joinPatientExamples } from '../../data/rows/patient-examples.ts';
 
 export type HospitalModel = {
+  /** Returns the name of the engine in use, which is empty while none is open. */
+  readonly engineName: () => string;
   readonly definition: ModelDefinition;
   readonly train: readonly EncodedText[];
   readonly validation: readonly EncodedText[];
@@ -130,7 +132,10 @@ async function executorsOf(
 }
 
 /** A study's model without any data. */
-export type StudyModel = Pick<HospitalModel, 'definition' | 'initial' | 'session' | 'releaseEngine' | 'close'> & {
+export type StudyModel = Pick<
+  HospitalModel,
+  'definition' | 'initial' | 'session' | 'engineName' | 'releaseEngine' | 'close'
+> & {
   readonly checkpoint: Checkpoint;
   /** Returns the executor behind `session`. */
   readonly executor: () => Executor;
@@ -180,6 +185,7 @@ export async function openStudyModel(
       },
       session: () => opened().session,
       executor: () => opened().executor,
+      engineName: () => engine?.executor.name ?? '',
       releaseEngine,
       close: async () => {
         await releaseEngine();

@@ -35,6 +35,7 @@ import {
   warningsOf,
   type RunWarning,
 } from './plan/run-warnings.ts';
+import { FallbackWatch } from './compute/fallback-warning.ts';
 import { leakageWarnings } from './evaluation/leakage-result.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../../ml/training/resumable-training.ts';
 import { deleteNoiseKeys } from '../../data/registry/run-secrets.ts';
@@ -110,6 +111,7 @@ export class RunContext {
   readonly #pausePoint: PausePoint;
   readonly #evaluator: RunEvaluator;
   #pausedMs = 0;
+  readonly #fallback = new FallbackWatch();
   #isRemasked = false;
 
   private constructor(
@@ -242,6 +244,12 @@ export class RunContext {
   async *emit(event: RunEvent): AsyncGenerator<RunEvent, void, void> {
     await this.record(event);
     yield event;
+    yield* this.#warnOfFallback();
+  }
+
+  async *#warnOfFallback(): AsyncGenerator<RunEvent, void, void> {
+    const warning = this.#fallback.check(this.prepared.executor, this.options.engine);
+    if (warning !== null) yield* this.emit(warning);
   }
 
   /** Like `emit`, for an event that is shown but not written to the folder. */
@@ -297,11 +305,13 @@ export class RunContext {
       if (next !== 'stop' && !training.isRound) await this.pausePoint();
     };
     const [record, permit] = [this.record.bind(this), this.permit.bind(this)];
+    const warnOfFallback = this.#warnOfFallback.bind(this);
     const tell = async function* (step: TimedStep): AsyncGenerator<RunEvent, Next, void> {
       const event = toEvent(step);
       const learning = learningAfter(step.step);
       await (event ? record(event, learning) : permit(learning));
       if (event) yield event;
+      yield* warnOfFallback();
       return afterStep ? yield* afterStep(trainer, step) : 'continue';
     };
     yield* trainResumably(trainer, { isDue: journalPace(journalEvery), write }, tell, this.signal);

@@ -3,6 +3,9 @@ import { Failure } from '../../../src-enclave/common/base/failure.ts';
 import type { Executor, Program, RunInputs } from '../../../src-enclave/ml/engine/executor.ts';
 import { FallbackExecutor } from '../../../src-enclave/ml/engine/fallback-executor.ts';
 import { layOutParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
+import { noWeights } from '../../../src-enclave/ml/engine/self-test.ts';
+import { TfjsExecutor } from '../../../src-enclave/ml/engine/tfjs/tfjs-executor.ts';
+import { FallbackWatch } from '../../../src-enclave/workflows/runs/compute/fallback-warning.ts';
 import { Graph } from '../../../src-enclave/ml/tensor/graph.ts';
 
 const program: Program = { graph: new Graph(), outputs: new Map(), layout: layOutParameters([]), gradients: [] };
@@ -48,4 +51,18 @@ it('passes on what another engine would not mend, and what the other throws', as
   await expect(stopped.run(inputs)).rejects.toMatchObject({ code: 'cancelled' });
   const broken = await new FallbackExecutor(numbered(1, 0).executor, () => numbered(2, 0).executor).compile(program);
   await expect(broken.run(inputs)).rejects.toMatchObject({ code: 'engine-failed' });
+});
+
+it('warns once after a fallback, and of TensorFlow.js unless the user chose it', async () => {
+  const executor = new FallbackExecutor(numbered(1, 1).executor, () => numbered(2).executor);
+  const [step, watch] = [await executor.compile(program), new FallbackWatch()];
+  const codes: (string | undefined)[] = [];
+  for (let run = 0; run < 3; run++) {
+    await step.run(inputs);
+    codes.push(watch.check(executor)?.code);
+  }
+  expect(codes).toEqual([undefined, 'engine-fallback', undefined]);
+  const tensorFlow = new TfjsExecutor(noWeights, { threads: 1 });
+  expect(new FallbackWatch().check(tensorFlow, 'auto')?.message).toContain('TensorFlow.js');
+  expect(new FallbackWatch().check(tensorFlow, 'tfjs')).toBeNull();
 });

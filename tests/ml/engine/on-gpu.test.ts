@@ -1,7 +1,10 @@
 // Golden cases and steps on a graphics processor, where the environment names a driver: CI has one in software.
 
+import { spawnSync } from 'node:child_process';
 import { expect, it, onTestFinished } from 'vitest';
 import { OnnxExecutor } from '../../../src-enclave/ml/engine/onnx/onnx-executor.ts';
+import { emitOnnx } from '../../../src-enclave/ml/engine/onnx/emit.ts';
+import { writeOnnxModel } from '../../../src-enclave/ml/engine/onnx/model-writer.ts';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { layOutParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
 import { relativeDistance } from '../../../src-enclave/ml/engine/relative-distance.ts';
@@ -48,6 +51,31 @@ it.skipIf(!isThere).each([
     Math.abs(value - (found?.gradients[index] ?? Number.NaN)),
   );
   expect(Math.max(...far)).toBeLessThan(1e-4);
+});
+
+/** Returns the tensors that a training step copies from WebGPU for operators on the CPU. Only ONNX Runtime's native log lists them. */
+function copiedToCpu(definition: ModelDefinition, isQuantised: boolean): readonly string[] {
+  const program = definition.program({ batch: 2, tokens: 16, labelled: 2 }, 'train');
+  const options = { hasFixedSizes: false, largestStep: null, provider: 'webgpu' } as const;
+  const placement = (name: string) => (isQuantised && name.endsWith('_proj.weight') ? 'int8 groups' : null);
+  const script = `require('onnxruntime-node').InferenceSession.create(require('node:fs').readFileSync(0), {
+    executionProviders: ['webgpu', 'cpu'], graphOptimizationLevel: 'disabled', logSeverityLevel: 0 })`;
+  const input = writeOnnxModel(emitOnnx(program, placement, options).model);
+  const env = { ...process.env, ORT_DISABLE_TELEMETRY: '1' };
+  const { stderr } = spawnSync(process.execPath, ['--eval', script], { input, env, encoding: 'utf8', maxBuffer: 1e8 });
+  expect(stderr).toContain('placed on [WebGpuExecutionProvider]');
+  return stderr.match(/(?<=Add MemcpyToHost before )\w+/g) ?? [];
+}
+
+it.skipIf(!isThere).each([
+  ['bert', meanHead(), false],
+  ['smollm3', languageModel, false],
+  ['phi3', languageModel, true],
+] as const)('a step of %s copies only one list of indices to the CPU', (model, head, isQuantised) => {
+  const checkpoint = openGolden(model);
+  onTestFinished(() => checkpoint.close());
+  const definition = new ModelDefinition(checkpoint.config, { ...lora, dropout: 0.1 }, head);
+  expect(copiedToCpu(definition, isQuantised)).toEqual([expect.stringMatching(/_int64$/)]);
 });
 
 const ofEachFamily = new Map(goldenModels().map(({ modelType, name }) => [modelType, name]));

@@ -146,6 +146,8 @@ export const remarks = {
     'Epsilon gilt nur für dieses Training. Der neue Adapter kann auch verraten, was der frühere Adapter über einzelne Patienten gelernt hat.',
   'text-truncated_one': '{{count}} von {{all}} Texten ist länger als {{maxTokens}} Token und wurde gekürzt.',
   'text-truncated_other': '{{count}} von {{all}} Texten sind länger als {{maxTokens}} Token und wurden gekürzt.',
+  'engine-fallback':
+    'Die GPU oder die bevorzugte Rechen-Engine ist ausgefallen, daher hat eine langsamere Engine auf der CPU übernommen.',
   'long-run': 'Die geschätzte Trainingsdauer lag über einer halben Stunde.',
   'comparisons-skipped':
     'Die Vergleiche mit lokalem und zentralem Training wurden übersprungen. Sie trainieren ohne Differential Privacy, und dieser Datensatz hat ein Privacy-Budget.',

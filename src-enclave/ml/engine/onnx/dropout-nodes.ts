@@ -4,10 +4,20 @@
 import { dropoutScale, dropoutThreshold } from '../dropout.ts';
 import type { NodeWriter } from './node-writer.ts';
 
-export function addDropoutMask({ add, byte, float }: NodeWriter, rate: number, draws: string, output: string): void {
+export function addDropoutMask(
+  { add, byte, float, provider }: NodeWriter,
+  rate: number,
+  draws: string,
+  output: string,
+): void {
   const threshold = dropoutThreshold(rate);
   const kept = Math.max(1, threshold);
   const [none, scale] = [byte(kept - 1), float(dropoutScale(threshold))];
+  if (provider === 'webgpu') {
+    // WebGPU cannot clip bytes, so the two operators change places.
+    add('DequantizeLinear', [draws, scale, none], [`${output}_steps`]);
+    return add('Clip', [`${output}_steps`, threshold === 0 ? scale : float(0), scale], [output]);
+  }
   add('Clip', [draws, threshold === 0 ? byte(kept) : none, byte(kept)], [`${output}_kept`]);
   add('DequantizeLinear', [`${output}_kept`, scale, none], [output]);
 }

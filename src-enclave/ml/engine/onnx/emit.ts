@@ -38,14 +38,10 @@ function fusedKindsOf(program: Program, hasIntegers: boolean, provider: Provider
 }
 
 /** Lowers, fuses and emits a program. */
-export function emitOnnx(
-  program: Program,
-  placement: WeightPlacement,
-  { provider = 'cpu', ...options }: EmitOptions & { readonly provider?: Provider },
-): EmittedProgram {
+export function emitOnnx(program: Program, placement: WeightPlacement, options: EmitOptions): EmittedProgram {
   const named = [...program.outputs];
   const wanted = [...named.map(([, tensor]) => tensor), ...program.gradients];
-  const fused = fusedKindsOf(program, options.largestStep !== null, provider);
+  const fused = fusedKindsOf(program, options.largestStep !== null, options.provider ?? 'cpu');
   const { graph, outputs } = lowerGraph(program.graph, wanted, fused);
   const nodes = reachableNodes(graph, outputs);
   const emitter = new Emitter(graph, placement, options);

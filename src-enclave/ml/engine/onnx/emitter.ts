@@ -4,6 +4,8 @@
 import { isSameShape } from '../../tensor/shapes.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { Graph, GraphNode, Tensor } from '../../tensor/graph.ts';
+import { addBatchedProduct } from './batched-product.ts';
+import type { Provider } from './messages.ts';
 import { addDropoutMask } from './dropout-nodes.ts';
 import type { LeafInput, WeightPlacement } from './emitted-program.ts';
 import { GraphConstants } from './graph-constants.ts';
@@ -29,6 +31,7 @@ const elementwise: Readonly<Record<string, string>> = {
 };
 
 export type EmitOptions = {
+  readonly provider?: Provider;
   /** True to embed all dimensions in the model, for providers that compile it for fixed shapes. */
   readonly hasFixedSizes: boolean;
   /** The activation range for integer products with int8-row matrices. Null to dequantise those matrices to float32. */
@@ -73,7 +76,7 @@ export class Emitter {
   constructor(
     graph: Graph,
     placement: WeightPlacement,
-    { hasFixedSizes, largestStep, hasOwnIntegers = false }: EmitOptions,
+    { hasFixedSizes, largestStep, hasOwnIntegers = false, provider = 'cpu' }: EmitOptions,
   ) {
     this.#graph = graph;
     this.#placement = placement;
@@ -81,7 +84,7 @@ export class Emitter {
     this.#constants = new GraphConstants(hasFixedSizes, this.leaves);
     const { integers, sizes, byte, float, bytes } = this.#constants;
     const add: NodeWriter['add'] = (...node) => this.#add(...node);
-    this.#writer = { add, name: (tensor) => this.name(tensor), integers, sizes, byte, float, bytes };
+    this.#writer = { provider, add, name: (tensor) => this.name(tensor), integers, sizes, byte, float, bytes };
     this.#held = new QuantisedWeights(this.#writer, hasOwnIntegers);
     this.#scaled = new ScaledTensors(this.#writer);
     this.#integerProducts = largestStep === null ? null : new IntegerProducts(this.#writer, largestStep);
@@ -212,14 +215,14 @@ export class Emitter {
       const { transposeA, transposeB, alpha } = operation;
       if (node.outputs[0]?.shape.length === 2)
         this.#add('Gemm', inputs, [output], { transA: int(transposeA), transB: int(transposeB), alpha, beta: 1 });
-      else
-        this.#add(
-          'FusedMatMul',
-          inputs,
-          [output],
-          { transA: int(transposeA), transB: int(transposeB), alpha },
-          'com.microsoft',
-        );
+      else {
+        const factor = (at: number, isTransposed: boolean) => ({
+          name: expectDefined(inputs[at], 'factor'),
+          rank: expectDefined(node.inputs[at], 'factor').shape.length,
+          isTransposed,
+        });
+        addBatchedProduct(this.#writer, [factor(0, transposeA), factor(1, transposeB)], alpha, output);
+      }
     }
   }
 

@@ -104,7 +104,8 @@ export class QuantisedWeights {
     sizes: readonly number[],
     name: string,
   ): void {
-    const { add, byte } = this.#writer;
+    const { add, byte, provider } = this.#writer;
+    if (provider === 'cuda') return this.#scaleGroups([held, scales], sizes, name);
     const axis = { int: sizes.length - 1 };
     const grouped = { axis, block_size: { int: groupLength } };
     if (form !== 'int4 groups') return add('DequantizeLinear', [held, scales], [name], grouped);
@@ -113,6 +114,15 @@ export class QuantisedWeights {
     add('Concat', [`${name}_lower`, `${name}_upper`], [`${name}_steps`], { axis });
     add('Expand', [byte(8), this.#writer.sizes(sizes)], [`${name}_zero`]);
     add('DequantizeLinear', [`${name}_steps`, scales, `${name}_zero`], [name], grouped);
+  }
+
+  /** CUDA dequantises blocks only of 4-bit types (microsoft/onnxruntime#21846), so each group becomes a row with one scale. */
+  #scaleGroups([held, scales]: readonly [string, string], shape: readonly number[], name: string): void {
+    const { add, integers, sizes } = this.#writer;
+    add('Reshape', [held, integers([-1, groupLength])], [`${name}_groups`]);
+    add('Reshape', [scales, integers([-1])], [`${name}_each`]);
+    add('DequantizeLinear', [`${name}_groups`, `${name}_each`], [`${name}_flat`], { axis: { int: 0 } });
+    add('Reshape', [`${name}_flat`, sizes(shape.with(-1, groupLength * (shape.at(-1) ?? 0)))], [name]);
   }
 
   #delayed(input: string, shape: readonly number[], output: string, other: Tensor | undefined): string {

@@ -1,9 +1,11 @@
 // The interface through which helpers add nodes and constants to an ONNX model.
 
 import type { Tensor } from '../../tensor/graph.ts';
+import type { Provider } from './messages.ts';
 import type { OnnxAttribute, OnnxNode } from './model-writer.ts';
 
 export type NodeWriter = {
+  readonly provider: Provider;
   readonly add: (
     type: string,
     inputs: readonly string[],
