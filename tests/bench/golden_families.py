@@ -1,7 +1,8 @@
-"""Generates the golden values for Gemma 3 and Phi-3, and the checkpoints in PyTorch's format, in the layout that
-tests/fixtures/golden/README.md describes. Run it from the repository root, with torch, transformers and peft."""
+"""Generates the golden values for the decoders in MODELS, and the checkpoints in PyTorch's format, in the layout that
+tests/fixtures/golden/README.md describes. Run it from the repository root, with torch, transformers and peft.
+Names as arguments select only those decoders."""
 
-import copy, json, pathlib, platform
+import copy, json, pathlib, platform, sys
 
 import peft, torch, transformers
 from safetensors.torch import load_file, save_file
@@ -20,6 +21,11 @@ MODELS = {
         **SIZES, num_hidden_layers=2, max_position_embeddings=512, original_max_position_embeddings=128,
         rope_parameters={'rope_type': 'longrope', 'rope_theta': 10000.0, 'partial_rotary_factor': 0.75,
                          'short_factor': [1.0, 1.3, 2.0], 'long_factor': [2.0, 5.0, 9.0]}),
+    'smollm3': transformers.SmolLM3Config(**SIZES, num_hidden_layers=4, max_position_embeddings=128),
+    'granite': transformers.GraniteConfig(
+        **SIZES, num_hidden_layers=2, max_position_embeddings=128, tie_word_embeddings=True,
+        embedding_multiplier=3.0, attention_multiplier=0.6, residual_multiplier=0.7, logits_scaling=2.0),
+    'glm4': transformers.Glm4Config(**SIZES, num_hidden_layers=2, head_dim=12, max_position_embeddings=128),
 }
 
 
@@ -35,7 +41,7 @@ def golden_model(name, config):
     torch.manual_seed(7)
     model = transformers.AutoModelForCausalLM.from_config(config).eval()
     for key, tensor in model.named_parameters():
-        tensor.data.normal_(float('norm' in key and name == 'phi3'), 0.15)
+        tensor.data.normal_(float('norm' in key and name != 'gemma3'), 0.15)
     folder = ROOT / 'models' / name
     model.save_pretrained(folder)
     (folder / 'generation_config.json').unlink()
@@ -45,9 +51,10 @@ def golden_model(name, config):
     batch = dict(input_ids=ids, attention_mask=mask, labels=labels)
     io = dict(batch)
     keep = lambda key: lambda _module, _input, output: io.update({key: output})
-    modules = {'hidden_0': model.model.embed_tokens, 'final_norm': model.model.norm,
+    modules = {'final_norm': model.model.norm,
                **{f'hidden_{k + 1}': layer for k, layer in enumerate(model.model.layers)}}
     hooks = [module.register_forward_hook(keep(key)) for key, module in modules.items()]
+    hooks.append(model.model.layers[0].register_forward_pre_hook(lambda _module, inputs: io.update(hidden_0=inputs[0])))
     result = model(**batch)
     for hook in hooks:
         hook.remove()
@@ -108,6 +115,7 @@ def torch_files():
 
 
 torch.set_num_threads(1)
-for name, config in MODELS.items():
-    golden_lora(name, *golden_model(name, config))
-torch_files()
+for name in sys.argv[1:] or MODELS:
+    golden_lora(name, *golden_model(name, MODELS[name]))
+if not sys.argv[1:]:
+    torch_files()

@@ -156,8 +156,12 @@ export type LlamaConfig = SharedConfig & {
   readonly embeddingScale: number;
   /** The constant added to the weights of every norm. */
   readonly normOffset: 0 | 1;
-  /** True if the outputs of attention and the MLP are also normalised before they are added to the residual stream. */
-  readonly hasOutputNorms: boolean;
+  /** The names of a layer's later norms. Some families normalise the outputs of attention and the MLP before adding them. */
+  readonly norms: { readonly attentionOutput?: string; readonly mlpInput: string; readonly mlpOutput?: string };
+  /** The factors on the first layer's input (with a prompt's virtual tokens), on each addition to the residual stream, and on the logits. */
+  readonly multipliers?: Readonly<Record<'input' | 'residual' | 'logits', number>>;
+  /** Whether each layer uses rotary positions. By default, all do. */
+  readonly isRotated?: readonly boolean[];
   readonly sliding: SlidingLayers | null;
 };
 

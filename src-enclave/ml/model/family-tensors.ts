@@ -92,9 +92,7 @@ function* rotaryTensors(config: LlamaConfig): Generator<ExpectedTensor> {
   for (let layer = 0; layer < config.layers; layer += 1) {
     const at = `model.layers.${layer}`;
     yield required(`${at}.input_layernorm.weight`, hidden);
-    yield required(`${at}.post_attention_layernorm.weight`, hidden);
-    if (config.hasOutputNorms)
-      for (const side of ['pre', 'post']) yield required(`${at}.${side}_feedforward_layernorm.weight`, hidden);
+    for (const name of Object.values(config.norms)) yield required(`${at}.${name}.weight`, hidden);
     if (!config.hasHeadNorms) continue;
     yield required(`${at}.self_attn.q_norm.weight`, headDim);
     yield required(`${at}.self_attn.k_norm.weight`, headDim);

@@ -9,8 +9,9 @@ import { invalid, unsupported, type Family } from './families/config-fields.ts';
 import { debertaV2 } from './families/deberta.ts';
 import { distilbert } from './families/distilbert.ts';
 import { gemma3, gemma3Text } from './families/gemma3.ts';
-import { glm } from './families/glm.ts';
+import { glm, glm4 } from './families/glm.ts';
 import { gpt2 } from './families/gpt2.ts';
+import { granite } from './families/granite.ts';
 import { llama } from './families/llama.ts';
 import { mistral } from './families/mistral.ts';
 import { modernbert } from './families/modernbert.ts';
@@ -19,9 +20,10 @@ import { phi3 } from './families/phi3.ts';
 import { qwen2 } from './families/qwen2.ts';
 import { qwen3 } from './families/qwen3.ts';
 import { camembert, roberta, xlmRoberta } from './families/roberta.ts';
+import { smollm3 } from './families/smollm3.ts';
 
 const encoders = [bert, camembert, debertaV2, distilbert, modernbert, mpnet, roberta, xlmRoberta];
-const decoders = [gemma3, gemma3Text, glm, gpt2, llama, mistral, phi3, qwen2, qwen3];
+const decoders = [gemma3, gemma3Text, glm, glm4, gpt2, granite, llama, mistral, phi3, qwen2, qwen3, smollm3];
 
 const families: ReadonlyMap<string, Family> = new Map(
   [...encoders, ...decoders].map((family) => [family.modelType, family]),

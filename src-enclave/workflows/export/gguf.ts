@@ -108,6 +108,9 @@ function sizeKeys(config: LlamaConfig | Gpt2Config, architecture: string): GgufK
   };
   if (config.architecture === 'gpt2')
     return { ...common, 'attention.layer_norm_epsilon': { float: config.layerNormEpsilon } };
+  // GGUF has no key for this pattern, and llama.cpp always skips every fourth layer (src/models/smollm3.cpp).
+  if (config.isRotated?.some((is, layer) => is !== (layer % 4 !== 3)))
+    throw cannotHold('gguf', 'this model’s pattern of layers without rotary positions', 'safetensors');
   return {
     ...common,
     'attention.head_count_kv': config.keyValueHeads,
@@ -116,6 +119,12 @@ function sizeKeys(config: LlamaConfig | Gpt2Config, architecture: string): GgufK
     'attention.layer_norm_rms_epsilon': { float: config.rmsNormEpsilon },
     'rope.dimension_count': config.rotaryDim,
     'rope.freq_base': { float: config.ropeTheta },
+    ...(config.multipliers && {
+      'attention.scale': { float: config.attentionScale },
+      embedding_scale: { float: config.multipliers.input },
+      residual_scale: { float: config.multipliers.residual },
+      logit_scale: { float: 1 / config.multipliers.logits },
+    }),
     ...(['gemma3', 'phi3'].includes(architecture) && slidingKeys(config)),
   };
 }

@@ -35,6 +35,7 @@ const classNames: Readonly<Record<string, string>> = {
   gpt2: 'GPT2',
   modernbert: 'ModernBert',
   mpnet: 'MPNet',
+  smollm3: 'SmolLM3',
   'xlm-roberta': 'XLMRoberta',
 };
 
@@ -111,9 +112,10 @@ function classifier(trained: Trained): Kind {
   if (definition.words !== null && instead !== null)
     throw cannotHold('safetensors', 'a classification head with word features', instead);
   const isByToken = isTokenHead(head);
-  // ModernBERT's token classifier in transformers has an extra layer before the head, so it cannot hold ours.
+  // ModernBERT's token classifier in transformers has an extra layer before the head, so it cannot hold ours. Granite has no classifier.
   if (
     head.kind !== 'classification' ||
+    config.modelType === 'granite' ||
     (isByToken ? config.architecture !== 'encoder' : head.pooling !== publishedPooling(config))
   )
     throw cannotHold('safetensors', 'a classification head that has no equivalent in transformers', instead);

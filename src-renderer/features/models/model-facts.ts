@@ -18,7 +18,9 @@ const familyNames: Readonly<Record<string, string>> = {
   bert: 'BERT',
   distilbert: 'DistilBERT',
   glm: 'GLM',
+  glm4: 'GLM',
   gpt2: 'GPT-2',
+  granite: 'Granite',
   llama: 'Llama',
   mistral: 'Mistral',
   qwen2: 'Qwen2',
@@ -27,6 +29,7 @@ const familyNames: Readonly<Record<string, string>> = {
   gemma3_text: 'Gemma 3',
   phi3: 'Phi',
   roberta: 'RoBERTa',
+  smollm3: 'SmolLM3',
 };
 
 /** Returns the display name of a model family, or the raw `modelType` if it is not listed. */

@@ -158,7 +158,7 @@ export const errors: Texts<typeof english> = {
   },
   'model-unsupported': {
     title: 'Diese Modellarchitektur wird nicht unterstützt.',
-    todo: 'Wählen Sie ein unterstütztes Modell: BERT und seine Verwandten (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, Gemma 3, Phi-3 oder Phi-4, GLM oder GPT-2.',
+    todo: 'Wählen Sie ein unterstütztes Modell: BERT und seine Verwandten (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, SmolLM, Mistral, Qwen, Granite, Gemma 3, Phi-3 oder Phi-4, GLM oder GPT-2.',
   },
   'tokenizer-invalid': {
     title: 'Der Tokenizer dieses Modells ist nicht verwendbar.',

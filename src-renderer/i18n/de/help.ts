@@ -249,7 +249,7 @@ export const help: Texts<typeof english> = {
     models: {
       title: 'Modelle und Adapter',
       kinds:
-        'Cloister trainiert BERT und seine Verwandten (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, Gemma 3, Phi-3, Phi-4, GLM und GPT-2. Andere Architekturen werden abgelehnt.',
+        'Cloister trainiert BERT und seine Verwandten (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, SmolLM, Mistral, Qwen, Granite, Gemma 3, Phi-3, Phi-4, GLM und GPT-2. Andere Architekturen werden abgelehnt.',
       gguf: 'GGUF-Dateien können F32, F16, BF16, Q4_0 bis Q8_0 und K-Quants wie Q4_K_M verwenden. Mehrteilige GGUF-Dateien werden abgelehnt.',
       adapters:
         'Die App trainiert LoRA, P-Tuning v2 und Klassifikationsköpfe. Die Kommandozeile unterstützt auch Prompt-Tuning, DoRA und LoRA auf Embeddings.',

@@ -66,7 +66,7 @@ export const models: Texts<typeof english> = {
   },
   adding: {
     title: 'Modell hinzufügen',
-    help: 'Unterstützt werden die BERT-Familie (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, Gemma 3, Phi, GLM und GPT-2, generative Modelle auch als GGUF. Ein isolierter Prozess liest die Dateien offline.',
+    help: 'Unterstützt werden die BERT-Familie (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, SmolLM, Mistral, Qwen, Granite, Gemma 3, Phi, GLM und GPT-2, generative Modelle auch als GGUF. Ein isolierter Prozess liest die Dateien offline.',
     way: 'Quelle des Modells',
     folder: 'Ordner',
     folderHelp:

@@ -158,7 +158,7 @@ export const errors = defineTexts({
   },
   'model-unsupported': {
     title: 'This model architecture is not supported.',
-    todo: 'Choose a supported model: BERT and its relatives (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, Gemma 3, Phi-3 or Phi-4, GLM or GPT-2.',
+    todo: 'Choose a supported model: BERT and its relatives (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, SmolLM, Mistral, Qwen, Granite, Gemma 3, Phi-3 or Phi-4, GLM or GPT-2.',
   },
   'tokenizer-invalid': {
     title: 'This model’s tokenizer cannot be used.',

@@ -246,7 +246,7 @@ export const help = defineTexts({
     models: {
       title: 'Models and adapters',
       kinds:
-        'Cloister trains BERT and its relatives (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, Gemma 3, Phi-3, Phi-4, GLM and GPT-2. Other architectures are refused.',
+        'Cloister trains BERT and its relatives (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, SmolLM, Mistral, Qwen, Granite, Gemma 3, Phi-3, Phi-4, GLM and GPT-2. Other architectures are refused.',
       gguf: 'GGUF files can use F32, F16, BF16, Q4_0 to Q8_0, and K-quants such as Q4_K_M. Multi-part GGUF files are refused.',
       adapters:
         'The app trains LoRA, P-tuning v2 and classification heads. The command line also supports prompt tuning, DoRA and LoRA on embeddings.',

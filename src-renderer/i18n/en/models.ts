@@ -65,7 +65,7 @@ export const models = defineTexts({
   },
   adding: {
     title: 'Add a model',
-    help: 'Supports the BERT family (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, Mistral, Qwen, Gemma 3, Phi, GLM and GPT-2. Generative models can also be GGUF files. An isolated process reads the files offline.',
+    help: 'Supports the BERT family (RoBERTa, DistilBERT, MPNet, ModernBERT, DeBERTa), Llama, SmolLM, Mistral, Qwen, Granite, Gemma 3, Phi, GLM and GPT-2. Generative models can also be GGUF files. An isolated process reads the files offline.',
     way: 'Model source',
     folder: 'Folder',
     folderHelp:

@@ -50,7 +50,7 @@ async function written(
 }
 
 const decoders = goldenModels().filter(({ name }) =>
-  /^(gemma3|glm|gpt2|phi3|llama_gqa_untied|llama_rope3|qwen[23])$/.test(name),
+  /^(gemma3|glm4?|gpt2|granite|smollm3|phi3|llama_gqa_untied|llama_rope3|qwen[23])$/.test(name),
 );
 
 describe.each(decoders)('$name', ({ name }) => {

@@ -97,7 +97,10 @@ describe.runIf(llamaServer)('llama.cpp', () => {
       { template: chatTemplates.removesReasoning, sidecar: { task: 'chat', thinking: true, system: 'Think.' } },
     ],
     ['qwen2', { template: chatTemplates.dated, sidecar: { task: 'chat' } }],
-    ...['qwen3', 'gemma3', 'phi3', 'glm', 'gpt2'].map((family): [string, Training] => [family, {}]),
+    ...['qwen3', 'gemma3', 'phi3', 'glm', 'glm4', 'granite', 'smollm3', 'gpt2'].map((family): [string, Training] => [
+      family,
+      {},
+    ]),
   ];
 
   it.each(cases)(
@@ -182,7 +185,7 @@ async function inBoth(adapter: string, cases: readonly (readonly string[])[]) {
 
 describe.runIf(python)('Python', () => {
   it('transformers loads every family whole, and gives its logits and its prompt', async () => {
-    const writers = ['llama_rope3', 'qwen2', 'qwen3', 'gemma3', 'phi3', 'glm', 'gpt2'];
+    const writers = ['llama_rope3', 'qwen2', 'qwen3', 'gemma3', 'phi3', 'glm', 'glm4', 'granite', 'smollm3', 'gpt2'];
     const classifiers = ['bert', 'roberta', 'distilbert', 'mpnet', 'deberta', 'modernbert', 'llama_tied', 'gemma3'];
     const taggers = ['bert', 'distilbert', 'deberta'];
     const cases = [];

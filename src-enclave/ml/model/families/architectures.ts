@@ -57,7 +57,7 @@ export function vocabularyHead(
     case 'modernbert':
       return modernBertMaskedLmRows(graph, config, options, rows);
     case 'rotary':
-      return { rows, head: llamaHead(graph, config), bias: null };
+      return { ...llamaHead(graph, config, rows), bias: null };
     case 'gpt2':
       return { rows, head: graph.weight(config.embeddingName, [config.vocabSize, config.hiddenSize]), bias: null };
   }

@@ -71,7 +71,11 @@ function readText(modelType: string, json: unknown, fileName: string): LlamaConf
     attentionScale: 1 / Math.sqrt(fields.query_pre_attn_scalar),
     embeddingScale: Math.sqrt(config.hiddenSize),
     normOffset: 1,
-    hasOutputNorms: true,
+    norms: {
+      attentionOutput: 'post_attention_layernorm',
+      mlpInput: 'pre_feedforward_layernorm',
+      mlpOutput: 'post_feedforward_layernorm',
+    },
     sliding: window === null ? null : { isSliding, window, ropeTheta },
   };
 }

@@ -68,12 +68,12 @@ function hasBias(config: LlamaConfig, name: string): boolean {
   return name === 'self_attn.o_proj' ? config.hasAttentionOutputBias : config.hasQueryKeyValueBias;
 }
 
-/** Returns the output matrix [vocabulary, hidden] that turns hidden rows into logits. */
-export function llamaHead(graph: Graph, config: LlamaConfig): Tensor {
-  return graph.weight(config.isTied ? 'model.embed_tokens.weight' : 'lm_head.weight', [
-    config.vocabSize,
-    config.hiddenSize,
-  ]);
+/** Returns the rows and the output matrix [vocabulary, hidden] whose product gives the logits. */
+export function llamaHead(graph: Graph, { isTied, vocabSize, hiddenSize, multipliers }: LlamaConfig, rows: Tensor) {
+  return {
+    rows: multipliers ? operators(graph).mul(rows, multipliers.logits) : rows,
+    head: graph.weight(isTied ? 'model.embed_tokens.weight' : 'lm_head.weight', [vocabSize, hiddenSize]),
+  };
 }
 
 /**
@@ -98,7 +98,7 @@ function windowBias(graph: Graph, inputs: ForwardInputs, virtualTokens: number, 
 export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, options) => {
   const op = operators(graph);
   const { hooks } = options;
-  const { heads, keyValueHeads, headDim, hiddenSize, intermediateSize, sliding } = config;
+  const { heads, keyValueHeads, headDim, hiddenSize, intermediateSize, sliding, norms, multipliers } = config;
   const keyCount = hooks.virtualTokens + inputs.tokens;
   const unpadded = keyBias(graph, inputs, hooks.virtualTokens);
   const full = { ...ropeTables(graph, config, keyCount), bias: unpadded, band: earlierKeys };
@@ -121,6 +121,7 @@ export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, option
   };
   return {
     embed: () => {
+      if (multipliers) return op.mul(embedTokens(graph, config, inputs, hooks), multipliers.input);
       if (config.embeddingScale === 1) return embedTokens(graph, config, inputs, hooks);
       // LoRA's addition is scaled together with the embeddings, but a prompt's virtual tokens are not.
       return embedTokens(graph, config, inputs, {
@@ -145,7 +146,7 @@ export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, option
       };
       const rotated = (name: 'q' | 'k', count: number): Tensor => {
         const normed = headNorm(`${at}.self_attn.${name}_norm`, projected(name, count));
-        return rotate(graph, config, normed, inputs.positions, cos, sin);
+        return config.isRotated?.[layer] === false ? normed : rotate(graph, config, normed, inputs.positions, cos, sin);
       };
       const query = rotated('q', heads); // [batch, heads, tokens, head size]
       const [keys, values] = withPrefix(
@@ -157,9 +158,12 @@ export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, option
       );
       const mixed = op.attention(query, keys, values, bias, config.attentionScale, band);
       const attended = linear('self_attn.o_proj', joinHeads(graph, mixed, inputs, heads, headDim));
-      const { hasOutputNorms } = config;
-      const middle = op.add(x, hasOutputNorms ? norm(`${at}.post_attention_layernorm`, attended) : attended);
-      const normalMiddle = norm(`${at}.${hasOutputNorms ? 'pre_feedforward' : 'post_attention'}_layernorm`, middle);
+      const added = (stream: Tensor, output: Tensor, outputNorm: string | undefined): Tensor => {
+        const normed = outputNorm === undefined ? output : norm(`${at}.${outputNorm}`, output);
+        return op.add(stream, multipliers ? op.mul(normed, multipliers.residual) : normed);
+      };
+      const middle = added(x, attended, norms.attentionOutput);
+      const normalMiddle = norm(`${at}.${norms.mlpInput}`, middle);
       const fused = config.isGateUpFused ? linear('mlp.gate_up_proj', normalMiddle) : null;
       const gate = fused ? op.slice(fused, 1, 0, intermediateSize) : linear('mlp.gate_proj', normalMiddle);
       const up = fused
@@ -167,7 +171,7 @@ export const llamaForward: Forward<LlamaConfig> = (graph, config, inputs, option
         : linear('mlp.up_proj', normalMiddle);
       const gated = config.activation === 'silu' ? op.swiglu(gate, up) : op.mul(op.gelu(gate, 'tanh'), up);
       const narrowed = linear('mlp.down_proj', gated);
-      return op.add(middle, hasOutputNorms ? norm(`${at}.post_feedforward_layernorm`, narrowed) : narrowed);
+      return added(middle, narrowed, norms.mlpOutput);
     },
     final: (x) => norm('model.norm', x),
   };

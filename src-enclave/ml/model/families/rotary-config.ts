@@ -130,7 +130,7 @@ export function readRotaryConfig(
     attentionScale: 1 / Math.sqrt(headDim),
     embeddingScale: 1,
     normOffset: 0,
-    hasOutputNorms: false,
+    norms: { mlpInput: 'post_attention_layernorm' },
     sliding: null,
   };
 }

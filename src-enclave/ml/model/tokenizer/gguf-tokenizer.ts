@@ -189,6 +189,7 @@ function splittingRule(pre: string, fileName: string): SplittingRule {
     case 'gpt-2':
       return { preTokenizer: BYTE_LEVEL, isWholeWordFirst: false };
     case 'smollm':
+    case 'refact':
       return {
         preTokenizer: sequence({ type: 'Digits', individual_digits: true }, BYTE_LEVEL),
         isWholeWordFirst: false,
@@ -206,6 +207,7 @@ function splittingRule(pre: string, fileName: string): SplittingRule {
         isWholeWordFirst: false,
       };
     case 'dbrx':
+    case 'smaug-bpe':
     case 'glm4':
     case 'chatglm-bpe':
       return { preTokenizer: sequence(splitting('\\p{N}{1,3}'), joined), isWholeWordFirst: false };
@@ -220,7 +222,7 @@ function splittingRule(pre: string, fileName: string): SplittingRule {
       throw new Failure(
         'model-unsupported',
         `${fileName} uses the unsupported pre-tokenizer ${JSON.stringify(pre.slice(0, 60))}. The supported ` +
-          'pre-tokenizers are default, gpt-2, llama-bpe, smollm, qwen2, tekken, gpt-4o, dbrx and glm4.',
+          'pre-tokenizers are default, gpt-2, llama-bpe, smollm, refact, qwen2, tekken, gpt-4o, dbrx, smaug-bpe and glm4.',
       );
   }
 }

@@ -46,6 +46,8 @@ const rotary = {
 
 const architectures: ReadonlyMap<string, Architecture> = new Map<string, Architecture>([
   ['llama', { ...rotary, modelType: 'llama', hasPairedRows: true }],
+  ['granite', { ...rotary, modelType: 'granite', hasPairedRows: true }],
+  ['smollm3', { ...rotary, modelType: 'smollm3', hasPairedRows: true }],
   ['qwen2', { ...rotary, modelType: 'qwen2' }],
   [
     'qwen3',
@@ -78,6 +80,19 @@ const architectures: ReadonlyMap<string, Architecture> = new Map<string, Archite
     },
   ],
   ['chatglm', { ...rotary, modelType: 'glm', parts: { ...rotaryParts, ffn_up: 'mlp.gate_up_proj' } }],
+  [
+    'glm4',
+    {
+      ...rotary,
+      modelType: 'glm4',
+      parts: {
+        ...rotaryParts,
+        ffn_up: 'mlp.gate_up_proj',
+        post_attention_norm: 'post_self_attn_layernorm',
+        post_ffw_norm: 'post_mlp_layernorm',
+      },
+    },
+  ],
   [
     'gpt2',
     {
@@ -137,6 +152,12 @@ export function openGgufModel(file: GgufFile): GgufModel {
     );
   if (Number(file.metadata.get(`${name}.expert_count`) ?? 0) > 0)
     throw new Failure('model-unsupported', `${file.name} is a mixture of experts, which is not supported.`);
+  // These keys mark the multimodal RoPE of GLM-4V, and a Granite without RoPE.
+  if (
+    file.metadata.has('glm4.rope.dimension_sections') ||
+    file.metadata.get('granite.rope.scaling.finetuned') === false
+  )
+    throw new Failure('model-unsupported', `${file.name} has a kind of position encoding that is not supported.`);
   const config = withRotaryFactors(parseModelConfig(configFromMetadata(file, name, architecture), file.name), file);
   return { config, weights: makeStore(file, name, architecture, config) };
 }
@@ -206,6 +227,13 @@ function configFromMetadata(file: GgufFile, name: string, { modelType }: Archite
         Number(hidden) / Number(heads),
         Number(headDim),
       ),
+    }),
+    // For llama.cpp, a multiplier that is missing or zero has Llama's value (src/models/granite.cpp).
+    ...(modelType === 'granite' && {
+      embedding_multiplier: own('embedding_scale') || 1,
+      attention_multiplier: own('attention.scale') || 1 / Math.sqrt(Number(headDim)),
+      residual_multiplier: own('residual_scale') || 1,
+      logits_scaling: own('logit_scale'),
     }),
     // Zero means that there is no sliding window.
     ...(modelType === 'phi3' && { sliding_window: own('attention.sliding_window') || null }),
