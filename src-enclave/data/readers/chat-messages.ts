@@ -1,10 +1,10 @@
 // Converts the common formats of instruction data to one set of columns: `messages` (OpenAI, TRL), `conversations` (ShareGPT), `prompt` and
 // `completion` as lists of messages (TRL, "Dataset formats"), and `instruction`, `input` and `output` (Alpaca) with LLaMA-Factory's
-// `system` and `history`.
+// `system` and `history`. A single exchange may also have other usual names for these columns.
 
 import { conversationText, holdsRoleLine, responseText, type Message, type Role } from '../rows/conversation.ts';
 import { isMarkColumn, isTurnLearned } from './chat-marks.ts';
-import { isObject, listOf, member, parseJson, textAt } from './json-value.ts';
+import { isObject, jsonText, listOf, member, parseJson, textAt } from './json-value.ts';
 import { maximumMessages } from './limits.ts';
 import { selectedColumns, type ReadContext } from './read-context.ts';
 import type { ReadOptions } from './source-types.ts';
@@ -25,7 +25,13 @@ const reasoningNames = ['reasoning_content', 'reasoning', 'thinking'];
 /** The names of the row members that can hold lists of messages. */
 export const listsOfMessages = ['messages', 'conversations', 'conversation', 'prompt', 'completion'];
 const madeColumns = new Set([...listsOfMessages, 'system']);
-const sources = new Set([...madeColumns, 'instruction', 'input', 'output', 'history']);
+/** The columns of a single exchange. Alpaca has the first names, and databricks-dolly-15k has `context` and `response`. */
+const exchangeColumns = {
+  question: ['instruction', 'prompt', 'question'],
+  context: ['input', 'context'],
+  response: ['output', 'response', 'completion', 'answer'],
+};
+const sources = new Set([...madeColumns, ...Object.values(exchangeColumns).flat(), 'history']);
 
 /** True if a column of this name holds turns in a row that has a conversation. */
 export const holdsTurns = (column: string): boolean => sources.has(column);
@@ -35,7 +41,7 @@ export const isSourceOfChat = (column: string, wanted: readonly string[]): boole
   (sources.has(column) && wanted.some((name) => madeColumns.has(name))) || isMarkColumn(column, wanted);
 
 export const mayHoldChat = (fields: ReadonlyMap<string, string>): boolean =>
-  fields.has('instruction') || listsOfMessages.some((name) => fields.has(name));
+  [...exchangeColumns.question, ...listsOfMessages].some((name) => fields.has(name));
 
 type Chat = {
   /**
@@ -75,9 +81,13 @@ export function addChat(fields: Map<string, string>, chat: Chat): Map<string, st
   return fields;
 }
 
-function read(row: object, { isToAnswer = false, response }: ReadOptions): Chat | string | null {
+function read(row: object, options: ReadOptions): Chat | string | null {
+  const { isToAnswer = false, response } = options;
   const from = listsIn(row);
-  const entries = from.length > 0 ? from.flatMap((name) => entriesOf(row, name)) : alpacaEntries(row);
+  const entries =
+    from.length > 0
+      ? from.flatMap((name) => entriesOf(row, name))
+      : exchangeEntries(row, selectedColumns(options).includes('conversation'));
   if (entries === null) return null;
   if (from.length === 1 && (entries.length === 0 || !Array.isArray(listAt(row, from[0] ?? ''))))
     return 'the messages must be a non-empty list.';
@@ -136,11 +146,21 @@ function entriesOf(row: object, name: string): readonly unknown[] {
   return typeof value === 'string' ? [{ role: 'assistant', content: value }] : listOf(value);
 }
 
-function alpacaEntries(row: object): readonly unknown[] | null {
-  const [instruction, output] = [member(row, 'instruction'), member(row, 'output') ?? ''];
-  if (typeof instruction !== 'string' || typeof output !== 'string') return null;
-  if (member(row, 'output') === undefined && member(row, 'input') === undefined) return null;
-  const asked = [instruction, textAt(row, 'input')].filter((part) => part.trim() !== '').join('\n\n');
+/** @param isAsked True if the column `conversation` was requested. Otherwise only Alpaca's and Dolly's names show that a row is an exchange. */
+function exchangeEntries(row: object, isAsked: boolean): readonly unknown[] | null {
+  const has = (name: string): boolean => member(row, name) !== undefined;
+  const isAlpaca = has('instruction') && (has('output') || has('input'));
+  const isDolly = has('instruction') && has('context');
+  if (!isAlpaca && (has('conversation') || !(isDolly || isAsked))) return null;
+  const firstOf = (names: readonly string[]): unknown =>
+    names.map((name) => member(row, name)).find((value) => value !== undefined);
+  const instruction = firstOf(exchangeColumns.question);
+  const output = firstOf(exchangeColumns.response) ?? '';
+  if (typeof instruction !== 'string' || !(typeof output === 'string' || isObject(output))) return null;
+  const context = firstOf(exchangeColumns.context) ?? '';
+  const asked = [instruction, typeof context === 'string' ? context : jsonText(context)]
+    .filter((part) => part.trim() !== '')
+    .join('\n\n');
   const history = member(row, 'history');
   return [...(Array.isArray(history) ? listOf(history) : []), [asked, output]].flatMap((exchange) =>
     listOf(exchange).map((content, turn) => ({ role: turn % 2 === 0 ? 'user' : 'assistant', content })),
@@ -154,7 +174,8 @@ function messageOf(entry: unknown): Message | string {
     return 'the conversation contains a tool call or a tool result, which Cloister cannot train on. Remove such conversations.';
   const role = roles.get(speaker);
   if (role === undefined) return 'the role of a message is not system, user (human) or assistant (gpt).';
-  const given = member(entry, 'content') ?? member(entry, 'value');
+  const stored = member(entry, 'content') ?? member(entry, 'value');
+  const given = role === 'assistant' && isObject(stored) ? responseObject(stored) : stored;
   const isReasoning = (part: unknown): boolean => role === 'assistant' && reasoningNames.includes(textAt(part, 'type'));
   const content = contentOf(Array.isArray(given) ? listOf(given).filter((part) => !isReasoning(part)) : given);
   if (content === null) return 'a message has content that is not text. Images and audio are not supported.';
@@ -171,6 +192,12 @@ function messageOf(entry: unknown): Message | string {
   // Some servers write the same reasoning under two names.
   const reasoning = [...new Set(pieces.map((piece) => piece?.trim()))].filter(Boolean).join('\n');
   return { role, content, ...(!isLearned && { isContext: true }), ...(reasoning !== '' && { reasoning }) };
+}
+
+/** Returns an object as JSON text, unless it is a single content part of OpenAI's format, or a message of a ChatGPT export. */
+function responseObject(content: object): unknown {
+  const isPart = /^(?:input_|output_)?(?:text|image|audio|video|file)(?:_url)?$/.test(textAt(content, 'type'));
+  return isPart || member(content, 'content_type') !== undefined ? [content] : jsonText(content);
 }
 
 // Accepts a string or a list of text parts. Returns null for any other content.

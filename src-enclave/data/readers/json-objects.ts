@@ -4,7 +4,7 @@
 import { annotatedObjects } from './annotations/tool-exports.ts';
 import { addChat, chatOf } from './chat-messages.ts';
 import { findColumn } from './column-names.ts';
-import { isObject, member, parseJson } from './json-value.ts';
+import { isObject, jsonText, member, parseJson } from './json-value.ts';
 import { splitJsonList } from './json-list.ts';
 import { listUnder } from './json-nested.ts';
 import { maximumColumns } from './limits.ts';
@@ -72,6 +72,7 @@ type Refused = { readonly kind: RowErrorKind; readonly message: string };
 export function fieldsOfObject(value: object, context: ReadContext): Map<string, string> | Refused {
   const chat = chatOf(value, context);
   if (typeof chat === 'string') return { kind: 'messages', message: chat };
+  const { response } = context.options;
   const fields = new Map<string, string>();
   const add = (members: object, within: string): Refused | null => {
     for (const [name, entry] of Object.entries(members)) {
@@ -79,6 +80,8 @@ export function fieldsOfObject(value: object, context: ReadContext): Map<string,
       if (text !== null) fields.set(within + name, text);
       else if (chat?.from.includes(within + name)) continue;
       else if (isObject(entry)) {
+        if (response !== undefined && findColumn([within + name], response) !== undefined)
+          fields.set(within + name, jsonText(entry));
         // Label Studio's JSON-MIN has one choice as a string and several as {"choices": […]}, under the same name.
         const choices = member(entry, 'choices');
         if (
@@ -89,7 +92,7 @@ export function fieldsOfObject(value: object, context: ReadContext): Map<string,
           fields.set(within + name, JSON.stringify(choices));
         const refused = add(entry, `${within}${name}.`);
         if (refused !== null) return refused;
-      } else fields.set(within + name, JSON.stringify(entry, withoutBigInts) ?? '');
+      } else fields.set(within + name, jsonText(entry));
       if (fields.size > maximumColumns)
         return {
           kind: 'too-many-columns',
@@ -103,9 +106,6 @@ export function fieldsOfObject(value: object, context: ReadContext): Map<string,
   if (chat !== null) addChat(fields, chat);
   return holdsNul(fields) ? { kind: 'nul', message: nulRow } : fields;
 }
-
-const withoutBigInts = (_: string, value: unknown): unknown =>
-  typeof value !== 'bigint' ? value : Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
 
 function textOf(value: unknown): string | null {
   switch (typeof value) {

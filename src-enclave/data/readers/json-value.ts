@@ -99,3 +99,9 @@ function hasMoreThan(text: string, one: string, other: string, bound: number): b
     for (let at = text.indexOf(mark); at !== -1; at = text.indexOf(mark, at + 1)) if (++count > bound) return true;
   return false;
 }
+
+const withoutBigInts = (_: string, value: unknown): unknown =>
+  typeof value !== 'bigint' ? value : Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
+
+/** Writes a value of a JSON or Parquet row as JSON. */
+export const jsonText = (value: unknown): string => JSON.stringify(value, withoutBigInts) ?? '';

@@ -1,7 +1,7 @@
 // Finds the unused columns whose names say that they change what a row means. Most unused columns, such as IDs and dates, are left out on
 // purpose and are not reported.
 
-import { isGenerative, type Task } from '../../common/schemas/tasks/index.ts';
+import { isGenerative, responds, type Task } from '../../common/schemas/tasks/index.ts';
 
 /** Columns that mark a row as not to be used. */
 const exclusion =
@@ -32,6 +32,8 @@ export function ignoredFieldTest(task: Task, used: readonly string[]): (column: 
     if (exclusion.test(name) || (isGenerative(task) && attachments.has(name))) return true;
     // In TRL's preference format, the good response is in `chosen`.
     if (isGenerative(task) && name === 'chosen') return true;
+    // The column `conversation` is derived from the question and its context.
+    if (responds(task) && name === 'context' && !names.includes('conversation')) return true;
     if (names.includes('instruction') && promptParts.has(name)) return true;
     const { stem, place } = inSeries(name);
     return firsts.some((first) => first.stem === stem && place === first.place + 1);

@@ -11,6 +11,7 @@ import {
   hasTarget,
   specOf,
   isGenerative,
+  responds,
   type Task,
 } from '../../common/schemas/tasks/index.ts';
 import type { WordCuts } from '../../common/schemas/tasks/spans/span-cell.ts';
@@ -41,6 +42,9 @@ const oneNumber = /^\s*\d[\d.,:/-]*(?: \d\d:[\d:.]+)?\s*$/;
 const oneEntry = /^[[{][^,]*["'][\]}]+$/;
 /** What joins the parts of an ordinary name, as in "lung cancer", "L5-S1" or "amlodipine/valsartan". */
 const nameJoiner = /^(?:[ /+&_:>→\p{Pd}]+| (?:and|und) )$/u;
+/** The start of a prompt in the chat template of ChatML, Llama 2 and Mistral, Llama 3, Gemma, or Phi and Zephyr. */
+const templateStart =
+  /^(?:⟦user⟧|\s|<s>|<bos>|<\|begin_of_text\|>){0,9}(?:\[INST\]|<start_of_turn>|<\|(?:im_start|start_header_id|system|user)\|>)/u;
 const letter = /\p{L}/u;
 const emptyCell = /^\s*(?:\[\s*\]|\{\s*\}|false|falsch|no|nein|n|0(?:\.0+)?)?\s*$/i;
 
@@ -79,6 +83,7 @@ export class PlausibilityCheck {
     oneNumber: 0,
     series: 0,
     withRepeat: 0,
+    templated: 0,
   };
   /** The first line from which each label was split. It is null for a quoted entry of a list, which is delimited exactly. */
   readonly #splitAt = new Map<string, number | null>();
@@ -98,6 +103,7 @@ export class PlausibilityCheck {
   add({ first, second, outcome }: CheckedRow): void {
     const counts = this.#counts;
     counts.rows++;
+    if (responds(this.#task) && templateStart.test(first)) counts.templated++;
     const wordless = [first, second].find((text) => text !== null && !letter.test(text) && text.trim() !== '');
     if (wordless !== undefined && wordless !== null) {
       counts.withoutWords++;
@@ -183,6 +189,7 @@ export class PlausibilityCheck {
       ...(await this.#joinedNotes()),
       ...(await this.#constantNotes()),
       ...ignored.map((args) => finding('fields-ignored', false, args)),
+      ...this.#promptNotes(),
     ];
   }
 
@@ -194,6 +201,15 @@ export class PlausibilityCheck {
     // A prompt may be a calculation or a series of values, but not just an ID.
     const suspect = isGenerative(this.#task) && hasTarget(this.#task) ? single : unexplained;
     return [finding('texts-numbers', suspect >= nearlyAll * rows, { count, rows })];
+  }
+
+  #promptNotes(): readonly DataNote[] {
+    const { rows, templated: count } = this.#counts;
+    const hasContext = responds(this.#task) && this.#ignored.some((name) => name === 'context' || name === 'input');
+    return [
+      ...(count === 0 ? [] : [finding('prompts-templated', 2 * count > rows, { count, rows })]),
+      ...(hasContext ? [noteOf('context-unused', {}, 'Use --task chat without --text and --answer.')] : []),
+    ];
   }
 
   #positionNotes(): readonly DataNote[] {

@@ -131,3 +131,34 @@ it.each([
 ])('redacts %j and keeps its markup', (text, redacted) => {
   expect(defaultMasked(text)).toMatch(redacted);
 });
+
+it.each([
+  ['a.jsonl', lines({ instruction: 'Dose?', context: 'Ramipril 5 mg.', response: '5 mg' })],
+  ['a.jsonl', lines({ instruction: 'Dose?', input: 'Ramipril 5 mg.', response: '5 mg' })],
+  ['a.jsonl', lines({ prompt: 'Dose?\n\nRamipril 5 mg.', completion: '5 mg' })],
+  ['a.csv', 'question,context,answer\nDose?,Ramipril 5 mg.,5 mg\n'],
+])('reads one exchange with its context from %s: %s', async (name, text) => {
+  expect((await read(name, text)).first).toMatchObject({
+    conversation: '⟦user⟧\nDose?\n\nRamipril 5 mg.',
+    completion: '5 mg',
+  });
+});
+
+it('keeps a table’s own conversation column', async () => {
+  const { first } = await read('a.csv', 'conversation,question,answer\nDoctor: Hello.,Who?,Doctor\n', [
+    'conversation',
+    'answer',
+  ]);
+  expect(first?.['conversation']).toBe('Doctor: Hello.');
+});
+
+it('reads a response that is an object as JSON', async () => {
+  const output = { type: 'tablet', mg: 5 };
+  const shapes = [
+    await readTurn({ content: output }),
+    await read('a.jsonl', lines({ instruction: 'Dose?', output })),
+    await read('a.jsonl', lines({ input: 'Dose?', output }), ['input', 'output']),
+  ];
+  for (const { responses } of shapes) expect(responses).toEqual(['{"type":"tablet","mg":5}']);
+  expect((await readTurn({ content: { type: 'text', text: 'Rest.' } })).responses).toEqual(['Rest.']);
+});

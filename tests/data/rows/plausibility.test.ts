@@ -36,6 +36,11 @@ it.each<[string, Task, Rows, readonly string[]]>([
   ['IDs as documents', 'pretraining', { texts: ['4711'] }, ['strong texts-numbers']],
   ['IDs as prompts', 'generation', { texts: ['4711'] }, ['strong texts-numbers']],
   ['calculations as prompts', 'generation', { texts: ['125 * 4 ='] }, ['weak texts-numbers']],
+  ['prompts in ChatML', 'generation', { texts: ['<|im_start|>user\nDose?<|im_end|>'] }, ['strong prompts-templated']],
+  ['turns in Llama 2’s template', 'chat', { texts: ['⟦user⟧\n<s>[INST] Dose? [/INST]'] }, ['strong prompts-templated']],
+  ['a few templated prompts', 'generation', { texts: ['[INST] Dose?', 'Dose?', 'Why?'] }, ['weak prompts-templated']],
+  ['a question about markup', 'generation', { texts: ['What does [INST] mean?'] }, []],
+  ['templated documents', 'pretraining', { texts: ['[INST] Dose? [/INST] 5 mg'] }, []],
   ['series of codes', 'classification', { texts: ['496 311 401.9', '428.0'] }, ['weak texts-numbers']],
   ['codes with commas', 'classification', { texts: ['272.4,401.9'] }, ['weak texts-numbers']],
   ['token numbers as texts', 'classification', { texts: ['1 2 3 4'] }, ['strong texts-numbers']],
@@ -107,4 +112,13 @@ it.each<[Task, readonly string[], Record<string, string>, string | undefined]>([
   const check = new PlausibilityCheck(task, { used });
   for (let row = 0; row < 2; row++) check.addFields(new Map(Object.entries(fields)));
   expect((await check.notes())[0]?.args['columns']).toBe(columns);
+});
+
+it.each([
+  ['generation', 'question', ['fields-ignored', 'context-unused']],
+  ['chat', 'conversation', []],
+] as const)('reports a context column if %s leaves it out', async (task, text, codes) => {
+  const check = new PlausibilityCheck(task, { used: [text, 'answer'] });
+  check.addColumn('context');
+  expect((await check.notes()).map(({ code }) => code)).toEqual(codes);
 });

@@ -1,6 +1,10 @@
 // The German notes of the plausibility check, and those on datasets that an earlier release may have misread.
 
 export const plausibilityNotes = {
+  'prompts-templated':
+    'In {{count}} von {{rows}} Zeilen enthält die Eingabe bereits die Markierungen einer Chat-Vorlage, etwa [INST]. Cloister wendet die Vorlage des Modells an, sodass das Modell beide erhielte. Exportieren Sie Eingaben und Antworten als reinen Text oder als Nachrichten.',
+  'context-unused':
+    'Die Aufgabe Chat verbindet eine Spalte namens instruction, prompt oder question mit ihrem Kontext.',
   'texts-numbers':
     'In {{count}} von {{rows}} Zeilen besteht der Text nur aus Zahlen oder Satzzeichen. Prüfen Sie, ob die richtige Spalte als Text verwendet wird.',
   'labels-fragments':

@@ -2,6 +2,9 @@
 // may have misread (registry/misreadings.ts).
 
 export const plausibilityNotes = {
+  'prompts-templated':
+    'In {{count}} of {{rows}} rows, the prompt already has the markup of a chat template, such as [INST]. Cloister applies the model’s own template, so the model would get both. Export the prompts and responses as plain text or as messages.',
+  'context-unused': 'The chat task joins a column named instruction, prompt or question with its context.',
   'texts-numbers':
     'In {{count}} of {{rows}} rows, the text has only numbers or punctuation. Check that the right column is used as the text.',
   'labels-fragments':
