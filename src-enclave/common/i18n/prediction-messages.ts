@@ -15,7 +15,17 @@ type PredictionText = {
 };
 
 export function sayPredicted(summary: PredictionSummary, language: ResultLanguage): PredictionText {
-  const { labels, shift, isMasked, notes: _, toReview, unlikeTraining = 0, ...counts } = summary;
+  const {
+    labels,
+    shift,
+    isMasked,
+    notes: _,
+    toReview,
+    unlikeTraining = 0,
+    cutOff = 0,
+    looping = 0,
+    ...counts
+  } = summary;
   const { rows, withoutText, tooLong, truncated, unsure, unknownLabels } = counts;
   const { number, percent } = formatIn(language);
   const known = labels.reduce((sum, { truly }) => sum + truly, 0);
@@ -24,6 +34,8 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
   const values: Readonly<Record<string, string | number>> = {
     ...counts,
     unlikeTraining,
+    cutOff,
+    looping,
     known,
     given,
     answered,
@@ -40,6 +52,8 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
       ...when(shift?.hasOtherLength, 'otherLength'),
       ...when(tooLong > 0, 'tooLong'),
       ...when(truncated > 0, 'truncated'),
+      ...when(cutOff > 0, 'cutOff'),
+      ...when(looping > 0, 'looping'),
       ...when(withoutText > 0, 'withoutText'),
     ],
     remarks: [

@@ -30,6 +30,7 @@ const trainingRows = {
 };
 
 const { epochs, batch, maxTokens, seed, threads } = trainingOptions;
+const { maxNewTokens } = writingOptions;
 const { weights, arithmetic } = computeOptions;
 const words = toggle(
   'disable word and character n-gram features, so that predictions use only the base model and adapter',
@@ -171,10 +172,10 @@ export const commandOptions = {
       threads,
     },
   },
-  answer: { 'Model:': { ...trained, system, weights, arithmetic, threads } },
+  answer: { 'Model:': { ...trained, system, maxNewTokens, weights, arithmetic, threads } },
   generate: { 'Model:': { ...trained, system, weights, threads }, 'Generation:': writingOptions },
   predict: {
-    'Model:': { ...described, system, weights, arithmetic, threads },
+    'Model:': { ...described, system, maxNewTokens, weights, arithmetic, threads },
     'Input:': {
       ...sourceOptions,
       data: { ...sourceOptions.data, isNeeded: true },

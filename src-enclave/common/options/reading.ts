@@ -16,6 +16,8 @@ export const readingFields = {
    * response does not need.
    */
   whole: z.literal(true).optional(),
+  /** Set if a prompt that is too long loses its middle. Otherwise it loses its end. */
+  truncation: z.literal('middle').optional(),
   /** A text with more tokens than this is read in windows, whose logits are pooled. */
   window: z.int().min(8).max(8192).optional(),
   /** Set if a text is read as statements (../notes), each in a window of its own. With `joined-if-short`, a short text is one window. */
@@ -41,6 +43,7 @@ export const linearForm = ({ form, extractor }: Pick<Reading, 'form' | 'extracto
 export function readingOf({
   maxTokens,
   whole,
+  truncation,
   window,
   statements,
   patientLevel,
@@ -56,6 +59,7 @@ export function readingOf({
     ...(form && { form }),
     ...(extractor && { extractor }),
     ...(whole && { whole }),
+    ...(truncation && { truncation }),
     ...(window === undefined ? {} : { window }),
     ...(statements && { statements }),
     ...(patientLevel === true && { patientLevel }),

@@ -381,7 +381,9 @@ export const studyOptions = {
 };
 
 export const writingOptions = {
-  maxNewTokens: whole(4, 4096, 'maximum number of tokens to generate, not counting the prompt', { default: 256 }),
+  maxNewTokens: whole(4, 4096, 'maximum number of tokens to generate, not counting the prompt', {
+    otherwise: '256; up to 4096 for a saved adapter that was trained on responses',
+  }),
   temperature: real(0, 5, 'sampling temperature; 0 is greedy decoding, and higher values give more varied text', {
     value: '<t>',
     default: 0,

@@ -76,8 +76,10 @@ export function plainPrediction(prediction: Prediction, labels: readonly string[
         ...notes,
       };
     }
-    case 'written':
-      return { kind: prediction.kind, answer: prediction.answer, ...notes };
+    case 'written': {
+      const { kind, answer, unfinished } = prediction;
+      return { kind, answer, ...(unfinished && { unfinished }), ...notes };
+    }
   }
 }
 

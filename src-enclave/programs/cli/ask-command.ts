@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { Failure } from '../../common/base/failure.ts';
 import type { ServerAnswer } from '../../common/schemas/study/hospital-events.ts';
 import { formatPercent, plural } from '../../reports/format.ts';
-import { truncatedQuestionMessage } from '../../workflows/runs/plan/run-warnings.ts';
+import { defaultResponseTokens } from '../../ml/training/generation/response-length.ts';
+import { truncatedQuestionMessage, unfinishedWarnings } from '../../workflows/runs/plan/run-warnings.ts';
 import { printable, type Invocation } from './invocation.ts';
 import { optionalText } from './read-flags.ts';
 import { describeHospitalEvent } from './join-command.ts';
@@ -41,10 +42,8 @@ export async function askStudy(file: string, question: string, asked: Invocation
       context.stderr.write(`${who} also querying the model, so the response may be slower.\n`);
       return;
     }
-    if (answer.kind === 'cut') {
-      const warning = truncatedQuestionMessage(answer.tokens);
-      warnings.push(warning);
-      context.stderr.write(`warning: ${warning}\n`);
+    if (answer.kind === 'cut' || answer.kind === 'unfinished') {
+      warnings.push(answer.kind === 'cut' ? truncatedQuestionMessage(answer.tokens) : unfinishedWarnings[answer.why]);
       return;
     }
     if (answer.kind === 'classified') {
@@ -63,7 +62,7 @@ export async function askStudy(file: string, question: string, asked: Invocation
         storeRoot: context.storeRoot,
         question,
         pair: optionalText(given, 'pair'),
-        maxNewTokens,
+        maxNewTokens: maxNewTokens ?? defaultResponseTokens,
         temperature,
         topP,
         seed,
@@ -83,4 +82,5 @@ export async function askStudy(file: string, question: string, asked: Invocation
     { simulated: terms.isSimulated, answer: written, classes, ...(warnings.length === 0 ? {} : { warnings }) },
     written === '' ? null : '',
   );
+  for (const warning of warnings) context.stderr.write(`warning: ${warning}\n`);
 }

@@ -15,16 +15,14 @@ export async function runGenerate(question: string, { given, isJson, context, pr
   const watch = watchInterrupts(context, () => undefined);
   let answer = '';
   const warnings: string[] = [];
-  const warn = (message: string): void => {
-    warnings.push(message);
-    context.stderr.write(`warning: ${message}\n`);
-  };
+  const warn = (message: string): void => void warnings.push(message);
   try {
     for await (const piece of context.commands.generate(question, options, watch.signal, warn)) {
       answer += piece;
       if (!isJson) context.stdout.write(piece.split('\n').map(printable).join('\n'));
     }
     print({ answer, ...(warnings.length === 0 ? {} : { warnings }) }, '');
+    for (const message of warnings) context.stderr.write(`warning: ${message}\n`);
     return exitCodes.ok;
   } catch (error) {
     if (!isJson && answer !== '') context.stdout.write('\n');

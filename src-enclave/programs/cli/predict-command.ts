@@ -8,6 +8,7 @@ import { keepHeapFlat } from '../../common/base/source-program.ts';
 import { sayPredicted } from '../../common/i18n/prediction-messages.ts';
 import type { PredictionProgress, PredictionSummary } from '../../common/schemas/results/predictions.ts';
 import { formatCount } from '../../reports/format.ts';
+import { longerResponsesAdvice } from '../../workflows/runs/plan/run-warnings.ts';
 import { planPrediction, predictFile } from '../../workflows/runs/predict/predict-file.ts';
 import { openPredictor } from '../../workflows/runs/predict/predictor.ts';
 import { expectFreePlace, unfinishedFolder } from '../../workflows/runs/predict/unfinished-table.ts';
@@ -47,7 +48,16 @@ function summaryLines(summary: PredictionSummary, out: string): readonly string[
     return `  ${label.padEnd(width)}  ${formatCount(predicted).padStart(9)}${found}`;
   });
   const notes = summary.notes.map(({ message }) => `note: ${message}`);
-  return [done, ...labels, ...remarks, ...notes, ...cautions.map((line) => `warning: ${line}`), `Saved to ${out}.`];
+  const advice = summary.cutOff ? [longerResponsesAdvice] : [];
+  return [
+    done,
+    ...labels,
+    ...remarks,
+    ...notes,
+    ...cautions.map((line) => `warning: ${line}`),
+    ...advice,
+    `Saved to ${out}.`,
+  ];
 }
 
 /** @throws Failure option-invalid, run-exists before anything starts. */
@@ -85,6 +95,7 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
         format,
         language,
         patients,
+        maxNewTokens: options.maxNewTokens,
       },
       { signal, onProgress: (done, total) => reading.show('reading', done, total) },
     ).finally(reading.close);

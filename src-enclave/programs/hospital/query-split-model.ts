@@ -115,13 +115,15 @@ async function* answersOf(
   if (isGenerative(task)) {
     const writer = { session: front, tokenizer, parameters };
     const sampling = { temperature, topP };
-    for await (const text of streamAnswer(
+    const pieces = streamAnswer(
       writer,
       askedText(question, checkpoint, recipe),
       { maxNewTokens, sampling, seed },
       signal,
-    ))
-      yield { kind: 'wrote', text };
+    );
+    let piece = await pieces.next();
+    for (; !piece.done; piece = await pieces.next()) yield { kind: 'wrote', text: piece.value };
+    if (piece.value) yield { kind: 'unfinished', why: piece.value };
     return;
   }
   const isPair = hasPair(task);

@@ -240,7 +240,9 @@ async function prepareWith(
   const stated = { ...withPooling(checkpoint, options), task: dataset.task, classes: dataset.labels, federation };
   const asked = defineAskedModel(checkpoint, stated, published ?? undefined);
   const tokenizer = checkpoint.tokenizer();
-  let reading = chooseReading({ ...options, classes: dataset.labels, form: dataset.form }, asked);
+  const saved = await earlierPlan(options);
+  const truncatesEnd = saved !== null && saved.data.truncation === undefined;
+  let reading = chooseReading({ ...options, truncatesEnd, classes: dataset.labels, form: dataset.form }, asked);
   const leakage = new DatasetLeakage(dataset);
   let encoded = await encodeRows(dataset, tokenizer, config, reading, controls, leakage.add);
   // With differential privacy the rows must not choose the prompt, because the model would reveal that choice.
@@ -260,7 +262,6 @@ async function prepareWith(
   const textsByHospital = parts && new Map(sites.map(({ id, texts }) => [id, texts]));
 
   const { shielding } = options;
-  const saved = await earlierPlan(options);
   // An accelerator uses its own integer arithmetic, so a shielded run does not choose one here.
   const computing = await trainingComputing(
     checkpoint,

@@ -112,6 +112,8 @@ export function withAnswer(answer: StudyAnswer, told: ServerAnswer): StudyAnswer
       return { ...answer, cutAt: told.tokens };
     case 'wrote':
       return { ...answer, text: answer.text + told.text };
+    case 'unfinished':
+      return { ...answer, text: `${answer.text}…` };
     case 'classified':
       return { ...answer, classes: told.classes };
   }

@@ -43,7 +43,7 @@ export const generate: Texts<typeof english> = {
     read: 'Nach der Schwärzung:',
     waiting: 'Wartet …',
     writing: 'Schreibt …',
-    cut: 'An der Längengrenze abgeschnitten',
+    cut: 'Abgeschnitten: zu lang oder wiederholt sich',
     stopped: 'Vorzeitig gestoppt',
     tooLong: 'Das Gespräch ist für dieses Modell zu lang. Kürzen Sie die Nachricht oder beginnen Sie einen neuen Chat.',
   },

@@ -41,7 +41,7 @@ export const generate = defineTexts({
     read: 'After redaction:',
     waiting: 'Waiting…',
     writing: 'Writing…',
-    cut: 'Cut off at the length limit',
+    cut: 'Cut off: too long or repetitive',
     stopped: 'Stopped early',
     tooLong: 'The conversation is too long for this model. Shorten the message or start a new chat.',
   },

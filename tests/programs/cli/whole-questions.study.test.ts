@@ -78,6 +78,24 @@ it('reads the whole question however short the answer is to be', async () => {
   }
 });
 
+it('reports responses that reach the limit, in generate and in predict', async () => {
+  const { said, stderr } = await generate('Fever?', '--model tiny --max-new-tokens 4');
+  expect(said['warnings']).toEqual([expect.stringContaining('cut off at the token limit')]);
+  expect(stderr).toContain('--max-new-tokens');
+  const words = 'predict --model tiny --data letters.jsonl --text letter --max-new-tokens 4 --threads 1 --out cut.csv';
+  const { lines } = await cliHere(words.split(' '), folder, join(folder, 'store'));
+  expect(JSON.parse(lines.at(-1) ?? '')).toMatchObject({ rows: 16, cutOff: 16 });
+  expect(readFileSync(join(folder, 'cut.csv'), 'utf8').match(/cut off at the token limit/g)).toHaveLength(16);
+});
+
+it('keeps the end of a truncated prompt, so the response can still be learned', async () => {
+  const training = '--model tiny --targets all --epochs 40 --learning-rate 0.01 --dropout 0 --max-tokens 64 --out ends';
+  resultOf(await runHere(['train', ...data('letters.jsonl'), ...training.split(' ')], folder));
+  expect(planOf('ends')).toMatchObject({ truncation: 'middle', truncated: 16 });
+  const end = await runHere(['evaluate', ...data('letters.jsonl'), '--adapter', 'ends', '--part', 'all'], folder);
+  expect(resultOf(end).test).toMatchObject({ exactMatch: 1 });
+});
+
 it('refuses a question that the model has no room for', async () => {
   const { exitCode, said } = await generate(letter(100, 'fever'), '--adapter run');
   expect(exitCode).not.toBe(0);
@@ -103,14 +121,15 @@ it('fixes the limit in the terms of a study', async () => {
   const words = `study pilot ${about} --task generation --model tiny --licence MIT`.split(' ');
   expect((await cliHere(words, folder, join(folder, 'store'))).exitCode).toBe(0);
   const terms = termsSchema.parse(JSON.parse(readFileSync(join(folder, 'pilot', 'study.json'), 'utf8')));
-  expect(terms.recipe).toMatchObject({ maxTokens: positions, whole: true });
+  expect(terms.recipe).toMatchObject({ maxTokens: positions, whole: true, truncation: 'middle' });
 });
 
 it('refuses to learn from rows that would nearly all be cut, unless a person chose the length', async () => {
   writeLetters('long.jsonl', 100);
   const words = ['train', ...data('long.jsonl'), ...briefly, '--out', 'long'];
   expect(refusalOf(await runHere(words, folder), 'data-invalid')).toContain('longer than 384 tokens');
-  await runHere([...words, '--max-tokens', '64'], folder);
+  const { events } = await runHere([...words, '--max-tokens', '384'], folder);
+  expect(JSON.stringify(events)).toContain('choose a model with a longer context');
   expect(planOf('long')).toMatchObject({ truncated: 16 });
 });
 
@@ -118,7 +137,7 @@ it('reads an adapter of an earlier version as it was trained, with half of its t
   cpSync(join(folder, 'run', 'adapter'), join(folder, 'old'), { recursive: true });
   const card = join(folder, 'old', 'cloister.json');
   const now = z.record(z.string(), z.unknown()).parse(JSON.parse(readFileSync(card, 'utf8')));
-  writeFileSync(card, JSON.stringify({ ...now, whole: undefined, maxTokens: 128 }));
+  writeFileSync(card, JSON.stringify({ ...now, whole: undefined, truncation: undefined, maxTokens: 128 }));
   const end = await runHere(['evaluate', ...data('letters.jsonl'), '--adapter', 'old', '--part', 'all'], folder);
   expect(end.events).toContainEqual(expect.objectContaining({ kind: 'warning', code: 'text-truncated' }));
   expect(resultOf(end).test?.exactMatch).toBeLessThanOrEqual(0.5);

@@ -7,6 +7,7 @@ import {
   earlyWarning,
   warningsOf,
 } from '../../../src-enclave/workflows/runs/plan/run-warnings.ts';
+import { lora, meanHead, tinySession } from '../../ml/training/tiny-models.ts';
 import { planIn, simulateEvents } from '../../support/run-events.ts';
 
 const plan = planIn(simulateEvents());
@@ -15,7 +16,13 @@ const whole = { ...plan.data, truncated: 0 };
 
 function said(change: Partial<RunPlan>, batchSize: number): readonly string[] {
   const training = { ...plan.training, epochs: 1, batchSize };
-  const warnings = warningsOf({ plan: { ...plan, data: whole, training, ...change }, registered: null, dataNotes: [] });
+  const { definition } = tinySession('bert', meanHead(), lora);
+  const warnings = warningsOf({
+    plan: { ...plan, data: whole, training, ...change },
+    registered: null,
+    dataNotes: [],
+    definition,
+  });
   return warnings.map(({ message }) => message);
 }
 

@@ -128,6 +128,9 @@ export const predicted = {
   tooLong:
     'Übersprungene Texte, die das Limit des Modells von {{mostTokens}} Token überschreiten: {{tooLong}}. Sie sind in der Ausgabe markiert.',
   truncated: 'Texte, die auf das Limit des Modells von {{mostTokens}} Token gekürzt wurden: {{truncated}}.',
+  cutOff: 'Antworten, die am Token-Limit abgeschnitten wurden: {{cutOff}}. Sie sind in der Ausgabe markiert.',
+  looping:
+    'Antworten, die wegen ständiger Wiederholung abgebrochen wurden: {{looping}}. Sie sind in der Ausgabe markiert.',
   unlikeTraining:
     'Texte, die von den Trainingstexten abweichen, sodass ihre Vorhersagen unzuverlässig sein können: {{unlikeTraining}}.',
   otherWords:
@@ -150,6 +153,10 @@ export const table = {
   empty: 'nicht beantwortet: kein Text',
   'too-long': 'nicht beantwortet: länger, als das Modell lesen kann',
   truncated: 'nur der Anfang wurde gelesen',
+  unfinished: {
+    limit: 'die Antwort wurde am Token-Limit abgeschnitten',
+    loop: 'die Antwort wurde wegen ständiger Wiederholung abgebrochen',
+  },
   unlike: {
     shorter: 'viel kürzer als die Trainingstexte',
     longer: 'viel länger als die Trainingstexte',

@@ -128,6 +128,8 @@ export const predicted = {
   tooLong:
     'Texts skipped because they exceed the model’s limit of {{mostTokens}} tokens: {{tooLong}}. They are marked in the output.',
   truncated: 'Texts truncated to the model’s limit of {{mostTokens}} tokens: {{truncated}}.',
+  cutOff: 'Responses cut off at the token limit: {{cutOff}}. They are marked in the output.',
+  looping: 'Responses stopped because they kept repeating themselves: {{looping}}. They are marked in the output.',
   unlikeTraining:
     'Texts that are unlike the training texts, so that their predictions may be unreliable: {{unlikeTraining}}.',
   otherWords:
@@ -151,6 +153,10 @@ export const table = {
   empty: 'not answered: no text',
   'too-long': 'not answered: longer than the model can read',
   truncated: 'only the beginning was read',
+  unfinished: {
+    limit: 'the response was cut off at the token limit',
+    loop: 'the response was stopped because it kept repeating itself',
+  },
   unlike: {
     shorter: 'much shorter than the training texts',
     longer: 'much longer than the training texts',

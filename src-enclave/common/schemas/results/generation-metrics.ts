@@ -72,3 +72,7 @@ export function partsOf({
     { text: written.slice(unsupported.at(-1)?.end ?? 0) },
   ];
 }
+
+/** Why a generated response is unfinished: it reached its token limit, or it kept repeating itself. */
+export const unfinishedSchema = z.enum(['limit', 'loop']);
+export type Unfinished = z.infer<typeof unfinishedSchema>;

@@ -97,6 +97,9 @@ export const tallySchema = z.object({
   unsure: count,
   /** The number of rows that are marked as unlike the training texts. Absent if there are none. */
   unlikeTraining: count.optional(),
+  /** The numbers of generated responses that reached their token limit, and that kept repeating themselves. Absent if there are none. */
+  cutOff: count.optional(),
+  looping: count.optional(),
   /** For a form, the number of values that are marked for review. */
   toReview: count.optional(),
   /** For each label, `truly` counts the rows that have it as their true label, and `right` those of them predicted correctly. */

@@ -21,7 +21,7 @@ const detailsSchema = z.object({
   passage: z
     .object({ field: z.enum(['first', 'second']), start: z.int(), end: z.int(), textLength: z.int() })
     .optional(),
-  notes: z.array(z.enum(['empty', 'too-long', 'truncated', 'noSpan', 'shorter', 'longer', 'wording'])),
+  notes: z.array(z.enum(['empty', 'too-long', 'truncated', 'noSpan', 'shorter', 'longer', 'wording', 'limit', 'loop'])),
 });
 export type PredictionDetails = z.infer<typeof detailsSchema>;
 

@@ -12,10 +12,8 @@ import { withOpenReasoning } from '../../model/tokenizer/reasoning-format.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../../../common/options/reading.ts';
 import type { FreshText } from '../../training/batching/encode.ts';
+import { defaultResponseTokens } from '../../training/generation/response-length.ts';
 import { withReasoning, type PreparedTurns } from './reasoning.ts';
-
-/** The default token budget of a response whose length is neither known nor set by the user. */
-export const defaultResponseTokens = 256;
 
 /** `answer` is null if the response is still to be generated. */
 type Written = Pick<Example, 'first' | 'answer'> & Partial<Pick<Example, 'row'>>;
@@ -34,10 +32,19 @@ function encoded(ids: readonly number[], target: Omit<Completion, 'kind'>, unrea
   return { ids, typeIds: ids.map(() => 0), target: { kind: 'completion', ...target }, ...(unread > 0 && { unread }) };
 }
 
-/** Truncates the end of a question that is too long, but keeps the tokens that the chat template puts after it. */
-function cutQuestion(ids: readonly number[], tokenizer: TextTokenizer, room: number): readonly number[] {
+/**
+ * Truncates a prompt that is too long, and keeps the tokens that the chat template puts after it. An instruction may precede or follow its
+ * document, so new runs cut the middle.
+ */
+function cutQuestion(
+  ids: readonly number[],
+  tokenizer: TextTokenizer,
+  room: number,
+  { truncation }: Reading,
+): readonly number[] {
   if (ids.length <= room) return ids;
-  const keepStart = Math.max(0, room - plainIds(tokenizer.chat().between, tokenizer).length);
+  const free = Math.max(0, room - plainIds(tokenizer.chat().between, tokenizer).length);
+  const keepStart = truncation === 'middle' ? Math.ceil(free / 2) : free;
   return [...ids.slice(0, keepStart), ...ids.slice(ids.length - (room - keepStart))];
 }
 
@@ -70,7 +77,7 @@ function exchange(
   const end = tokenizer.chat().endId ?? config.eosTokenIds[0];
   const ended = [...(said ?? []), ...(end === undefined ? [] : [end])];
   const room = tokenBudgets(reading, config, { question: asked.length, answer: said === null ? null : ended.length });
-  const question = cutQuestion(asked, tokenizer, room.question);
+  const question = cutQuestion(asked, tokenizer, room.question, reading);
   const unread = asked.length - question.length + Math.max(0, (said?.length ?? 0) - room.answer);
   return encoded([...question, ...ended.slice(0, room.answer)], { start: question.length }, unread);
 }

@@ -6,8 +6,9 @@ import { isEncoder } from '../../model/config.ts';
 import { encoderRefusal } from '../../../common/schemas/results/unfit-model.ts';
 import { unreadOf } from '../../training/evaluation/evaluation.ts';
 import { writeAnswers } from '../../training/generation/answers.ts';
+import { defaultResponseTokens } from '../../training/generation/response-length.ts';
 import type { TaskKind } from '../task-kind.ts';
-import { encodeAnswer, encodeConversation, encodePlainText, defaultResponseTokens } from './encode.ts';
+import { encodeAnswer, encodeConversation, encodePlainText } from './encode.ts';
 
 const writing = (encode: TaskKind['encode']): TaskKind => ({
   encode: (example, tokenizer, config, options) => {
@@ -26,14 +27,14 @@ const writing = (encode: TaskKind['encode']): TaskKind => ({
   }),
   predict: async (model, batch, signal) => {
     const writer = { ...model, tokenizer: model.checkpoint.tokenizer() };
-    const room = model.whole ? defaultResponseTokens : Math.floor(model.maxTokens / 2);
+    const room = model.maxNewTokens ?? (model.whole ? defaultResponseTokens : Math.floor(model.maxTokens / 2));
     const written = await writeAnswers(
       writer,
       batch.map(({ encoded }) => encoded),
       room,
       signal,
     );
-    return written.map((answer) => ({ kind: 'written', answer }));
+    return written.map((response) => ({ kind: 'written', ...response }));
   },
 });
 

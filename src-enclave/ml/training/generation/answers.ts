@@ -3,6 +3,7 @@
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { Failure } from '../../../common/base/failure.ts';
+import type { Unfinished } from '../../../common/schemas/results/generation-metrics.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
@@ -11,6 +12,8 @@ import { planEvaluation } from '../batching/batches.ts';
 import { longestOf, maxStepBytes, planByMemory, stepMemoryBudget, tokensWithin } from '../batching/step-memory.ts';
 import type { Answered } from '../evaluation/generation-metrics.ts';
 import type { AnsweringModel } from '../model-session.ts';
+import { chooseFromLogits, type ChooseNext } from './generation.ts';
+import { defaultResponseTokens, endsInLoop, nextLoopCheck } from './response-length.ts';
 import { greedy, type Sampling } from './sampling.ts';
 
 export type Writer = {
@@ -50,8 +53,61 @@ function promptOf(writer: Writer, text: EncodedText): readonly number[] {
   return all.length > 1 && stopIdsOf(writer).has(all.at(-1) ?? -1) ? all.slice(0, -1) : all;
 }
 
+/** A response while it is generated. `limit` is the most tokens that it may have. */
+type Draft = {
+  readonly prompt: readonly number[];
+  readonly limit: number;
+  readonly ids: number[];
+  state: 'writing' | 'ended' | Unfinished;
+};
+
+function newDraft({ session: { definition } }: Writer, prompt: readonly number[], maxNewTokens: number): Draft {
+  const limit = Math.min(maxNewTokens, definition.config.maxPositions - definition.virtualTokens - prompt.length);
+  return { prompt, limit, ids: [], state: limit > 0 ? 'writing' : 'limit' };
+}
+
+const whyUnfinished = ({ state }: Draft): Unfinished | null => (state === 'limit' || state === 'loop' ? state : null);
+
+const tokensSoFar = ({ prompt, ids }: Draft): readonly number[] => [...prompt, ...ids];
+
 /**
- * Streams one response as it is generated. The pieces concatenate to the whole text. Returns false if a token limit cut it off.
+ * Returns the number of tokens in a draft's next part. Most responses end within the first part, so a high limit needs no large key-value
+ * cache. Each part reads the earlier ones again. There is only one part if that would not fit, or would cost a split study more messages.
+ */
+function nextPart({ session }: Writer, { prompt, limit, ids }: Draft): number {
+  const end = nextLoopCheck(ids.length);
+  const canContinue = !session.isCut && prompt.length + end <= maxPromptTokens(session.definition);
+  return (canContinue ? Math.min(limit, end) : limit) - ids.length;
+}
+
+/** Generates the next part of a batch of drafts in place, and yields after each token. */
+async function* extend(
+  writer: Writer,
+  drafts: readonly Draft[],
+  { sampling, seed }: { readonly sampling: Sampling; readonly seed: number },
+  signal?: AbortSignal,
+  choose?: ChooseNext,
+): AsyncGenerator<void, void, void> {
+  const maxNewTokens = Math.min(...drafts.map((draft) => nextPart(writer, draft)));
+  const options = { maxNewTokens, stopIds: stopIdsOf(writer), sampling, seed };
+  const before = drafts.map(({ ids }) => ids.length);
+  const prompts = drafts.map(tokensSoFar);
+  for await (const next of writer.session.generator.generate(prompts, writer.parameters, options, signal, choose)) {
+    for (const [row, id] of next.entries()) if (id !== null) drafts[row]?.ids.push(id);
+    yield;
+  }
+  for (const [row, draft] of drafts.entries()) {
+    const { ids, limit } = draft;
+    const start = before[row] ?? 0;
+    const isChecked = ids.length === limit || ids.length === nextLoopCheck(start);
+    if (ids.length < start + maxNewTokens) draft.state = 'ended';
+    else if (isChecked && endsInLoop(ids)) draft.state = 'loop';
+    else if (ids.length === limit) draft.state = 'limit';
+  }
+}
+
+/**
+ * Streams one response as it is generated. The pieces concatenate to the whole text. Returns why it is unfinished, or null if it ended.
  * @param asked The prompt, encoded without truncation.
  * @throws Failure data-invalid if the prompt leaves no room for a response in the model's positions or in memory; cancelled.
  */
@@ -60,29 +116,32 @@ export async function* streamAnswer(
   asked: EncodedText,
   how: { readonly maxNewTokens: number; readonly sampling: Sampling; readonly seed: number },
   signal?: AbortSignal,
-): AsyncGenerator<string, boolean, void> {
+): AsyncGenerator<string, Unfinished | null, void> {
   const { definition } = writer.session;
   const positions = definition.config.maxPositions - definition.virtualTokens;
-  const room = Math.min(positions - Math.min(how.maxNewTokens, Math.floor(positions / 4)), maxPromptTokens(definition));
+  const reserved = Math.min(how.maxNewTokens, defaultResponseTokens, Math.floor(positions / 4));
+  const room = Math.min(positions - reserved, maxPromptTokens(definition));
   const prompt = promptOf(writer, asked);
   if (prompt.length > room)
     throw new Failure(
       'data-invalid',
       `The prompt has ${prompt.length.toLocaleString('en')} tokens, but this model accepts at most ${room.toLocaleString('en')}, to leave room for the response. Shorten the prompt, or split it into parts.`,
     );
-  const written: number[] = [];
+  const draft = newDraft(writer, prompt, how.maxNewTokens);
+  const stopIds = stopIdsOf(writer);
+  // All parts draw from one stream of random numbers.
+  const choose = chooseFromLogits(1, definition.config.vocabSize, { ...how, stopIds });
   let shown = '';
-  const options = { ...how, stopIds: stopIdsOf(writer) };
-  for await (const [next] of writer.session.generator.generate([prompt], writer.parameters, options, signal)) {
-    if (next === undefined || next === null) return true;
-    written.push(next);
-    const text = writer.tokenizer.decode(written).trimStart();
-    // A character can span several tokens, and decodes as a replacement character until the last one arrives.
-    if (text.endsWith('\uFFFD') || !text.startsWith(shown)) continue;
-    if (text.length > shown.length) yield text.slice(shown.length);
-    shown = text;
+  while (draft.state === 'writing') {
+    for await (const _ of extend(writer, [draft], how, signal, choose)) {
+      const text = writer.tokenizer.decode(draft.ids).trimStart();
+      // A character can span several tokens, and decodes as a replacement character until the last one arrives.
+      if (text.endsWith('\uFFFD') || !text.startsWith(shown)) continue;
+      if (text.length > shown.length) yield text.slice(shown.length);
+      shown = text;
+    }
   }
-  return written.length < Math.min(how.maxNewTokens, positions - prompt.length);
+  return whyUnfinished(draft);
 }
 
 /**
@@ -113,42 +172,38 @@ export function batchesOf(
   });
 }
 
-/** Generates responses by greedy decoding, in batches as large as the memory allows. */
+/** Generates responses by greedy decoding, in batches as large as the memory allows. No response depends on another prompt. */
 async function answersTo(
   writer: Writer,
   prompts: readonly (readonly number[])[],
   mostTokens: number,
   { signal, onHeartbeat }: ProgressOptions,
-): Promise<readonly { readonly ids: readonly number[]; readonly hasEnded: boolean }[]> {
-  const { session, parameters } = writer;
-  const { config, virtualTokens } = session.definition;
-  const answers = prompts.map(() => ({ ids: Array<number>(), hasEnded: false }));
-  for (const places of batchesOf(session, prompts, mostTokens)) {
-    const some = places.map((place) => expectDefined(prompts[place], 'prompt'));
-    const own = places.map((place) => expectDefined(answers[place], 'answer'));
-    const left = config.maxPositions - virtualTokens - Math.max(...some.map(({ length }) => length));
-    const maxNewTokens = Math.min(mostTokens, left);
-    const options = { maxNewTokens, stopIds: stopIdsOf(writer), sampling: greedy, seed: 0 };
-    for await (const next of session.generator.generate(some, parameters, options, signal)) {
-      for (const [row, id] of next.entries()) if (id !== null) own[row]?.ids.push(id);
-      onHeartbeat?.();
+): Promise<readonly Draft[]> {
+  const drafts = prompts.map((prompt) => newDraft(writer, prompt, mostTokens));
+  for (;;) {
+    const open = drafts.filter(({ state }) => state === 'writing');
+    if (open.length === 0) return drafts;
+    const longestPart = open.reduce((most, draft) => Math.max(most, nextPart(writer, draft)), 0);
+    for (const places of batchesOf(writer.session, open.map(tokensSoFar), longestPart)) {
+      const batch = places.map((place) => expectDefined(open[place], 'draft'));
+      for await (const _ of extend(writer, batch, { sampling: greedy, seed: 0 }, signal)) onHeartbeat?.();
     }
-    for (const answer of own) answer.hasEnded = answer.ids.length < maxNewTokens;
   }
-  return answers;
 }
 
-/** Generates responses by greedy decoding. One that was cut off at the token limit ends in “…”. @throws Failure cancelled. */
+/** Generates responses by greedy decoding. An unfinished one ends in “…”. @throws Failure cancelled. */
 export async function writeAnswers(
   writer: Writer,
   asked: readonly EncodedText[],
   mostTokens: number,
   signal?: AbortSignal,
-): Promise<readonly string[]> {
+): Promise<readonly { readonly answer: string; readonly unfinished?: Unfinished }[]> {
   const prompts = asked.map((text) => promptOf(writer, text));
-  return (await answersTo(writer, prompts, mostTokens, { signal })).map(
-    ({ ids, hasEnded }) => `${writer.tokenizer.decode(ids).trim()}${hasEnded ? '' : '…'}`,
-  );
+  return (await answersTo(writer, prompts, mostTokens, { signal })).map((draft) => {
+    const answer = writer.tokenizer.decode(draft.ids).trim();
+    const unfinished = whyUnfinished(draft);
+    return unfinished === null ? { answer } : { answer: `${answer}…`, unfinished };
+  });
 }
 
 /** Regenerates the last response of each text, and returns it with its prompt and reference. @throws Failure cancelled. */

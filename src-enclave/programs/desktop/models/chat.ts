@@ -10,7 +10,7 @@ import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
 import type { ChatReply, ChatRequest } from '../../../common/ipc/generation-calls.ts';
 import { responds } from '../../../common/schemas/tasks/index.ts';
 import { askedText } from '../../../workflows/runs/predict/encode-prompt.ts';
-import { defaultResponseTokens } from '../../../ml/tasks/generation/encode.ts';
+import { defaultResponseTokens } from '../../../ml/training/generation/response-length.ts';
 import { streamAnswer } from '../../../ml/training/generation/answers.ts';
 import { greedy } from '../../../ml/training/generation/sampling.ts';
 import type { OpenedModel } from './opened-models.ts';
@@ -36,13 +36,14 @@ export async function chat(
   const pieces = streamAnswer(
     { session, parameters, tokenizer: checkpoint.tokenizer() },
     askedText(prompt, checkpoint, model),
-    { maxNewTokens: defaultResponseTokens, sampling: greedy, seed: 0 },
+    { maxNewTokens: model.maxNewTokens ?? defaultResponseTokens, sampling: greedy, seed: 0 },
     signal,
   );
   let response = '';
   for (;;) {
     const { done, value } = await pieces.next();
-    if (done) return { response: response.trimEnd(), isCut: !value, read: messagesIn(prompt).at(-1)?.content ?? '' };
+    if (done)
+      return { response: response.trimEnd(), isCut: value !== null, read: messagesIn(prompt).at(-1)?.content ?? '' };
     response += value;
     emit('models.writing', { request, response });
     // The engine may never yield to the event loop, which delivers notifications and the request to stop.

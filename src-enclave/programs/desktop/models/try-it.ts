@@ -39,7 +39,10 @@ type Labelled = Extract<Prediction, { kind: 'label' }>;
 export async function tryCase(model: OpenedModel, given: Case): Promise<TryItResult> {
   const adapter = await predicted(model, given);
   // Only a generative model is compared with its base model, because an untrained classifier's output is random.
-  const base = adapter.kind === 'written' ? await predicted({ ...model, parameters: model.initial }, given) : null;
+  const base =
+    adapter.kind === 'written'
+      ? await predicted({ ...model, parameters: model.initial, maxNewTokens: undefined }, given)
+      : null;
   const { encoded, isTruncated, unlikeTraining } = adapter.read;
   const { finding = null } = model.decision ?? {};
   return {

@@ -12,6 +12,7 @@ import {
   hasLabelSets,
   expectSupport,
   specOf,
+  responds,
   supports,
   isGenerative,
 } from '../../../common/schemas/tasks/index.ts';
@@ -28,6 +29,8 @@ type Chosen = {
   readonly maxTokens: number | null;
   /** False for runs of earlier releases, which truncated every text to a single sequence. */
   readonly readsWhole: boolean;
+  /** True for runs of releases up to 0.3.0, which truncated a prompt at its end. */
+  readonly truncatesEnd?: boolean;
   /** The memory available for one step, if training happens on another computer. */
   readonly stepBytes?: number;
   readonly system?: string | null | undefined;
@@ -91,10 +94,9 @@ export function windowFor(model: string, task: Task): number | null {
 }
 
 /** @throws Failure option-invalid if the token limit exceeds the model's context length. */
-export function chooseReading(
-  { task, model: name, classes = [], maxTokens, readsWhole, stepBytes, system, thinking, patientLevel, form }: Chosen,
-  model: Model,
-): Reading {
+export function chooseReading(chosen: Chosen, model: Model): Reading {
+  const { task, model: name, classes = [], maxTokens, readsWhole, truncatesEnd, stepBytes } = chosen;
+  const { system, thinking, patientLevel, form } = chosen;
   const window = windowFor(name ?? '', task);
   const reading: Reading =
     hasFields(task) && !isEncoder(model.config)
@@ -116,6 +118,7 @@ export function chooseReading(
       ...reading,
       ...(reading.window !== undefined &&
         readsStatements(name ?? '', task) && { statements: statementsFor(task, classes) }),
+      ...(reading.whole && responds(task) && !truncatesEnd && { truncation: 'middle' }),
       ...(thinking === true && { thinking }),
       ...(patientLevel === true && { patientLevel }),
       ...(form && { form }),

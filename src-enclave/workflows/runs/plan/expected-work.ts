@@ -61,7 +61,13 @@ function recipePasses({ task, isLong, isHeadFirst, windows = letterWindows }: Ru
   const given = { batch: defaultBatchSize(task), epochs: 3, learningRate: 1, headLearningRate: 1 };
   const facts = isHeadFirst ? { counts: { rows, windows: rows * windows } } : null;
   const plan = planTuning({ mode: 'train', tuningPolicy: currentTuningPolicy }, facts);
-  const numbers = trainingRecipe(given, { ...plan, rows, task, open: ['batch', 'epochs'], isLong: isLong && isHeadFirst });
+  const numbers = trainingRecipe(given, {
+    ...plan,
+    rows,
+    task,
+    open: ['batch', 'epochs'],
+    isLong: isLong && isHeadFirst,
+  });
   if (!isLong || !isHeadFirst) return numbers.epochs;
   return withTuningPlan(numbers, task, rows, plan).epochs * Math.min(1, keyWindows / windows);
 }

@@ -20,6 +20,8 @@ import { longRunMessage } from './resource-check.ts';
 import type { Computer } from '../compute/measure-pace.ts';
 import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
 import type { PreparedRun } from '../prepare-run.ts';
+import type { Unfinished } from '../../../common/schemas/results/generation-metrics.ts';
+import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { linearForm } from '../../../common/options/reading.ts';
 
 export type RunWarning = { readonly code: string; readonly message: string; readonly note?: CodedNote };
@@ -36,6 +38,27 @@ export const truncatedTextsMessage = (count: number, all: number, maxTokens: num
 /** Returns the warning that a single input text was truncated at inference. */
 export function truncatedQuestionMessage(maxTokens: number): string {
   return `The text was truncated to its first ${formatCount(maxTokens)} tokens, as in this model's training. The result ignores the rest.`;
+}
+
+export const longerResponsesAdvice = '--max-new-tokens raises the limit, as far as the model’s context length allows.';
+
+export const unfinishedWarnings: Readonly<Record<Unfinished, string>> = {
+  limit: `The response was cut off at the token limit. ${longerResponsesAdvice}`,
+  loop: 'The response was stopped because it kept repeating itself.',
+};
+
+/** @param positions The longest sequence that the model can read. */
+function truncationWarning({ data }: RunPlan, positions: number): RunWarning {
+  const { truncated, train, validation, test, maxTokens, truncation, task } = data;
+  const sentences = [
+    truncatedTextsMessage(truncated, train + validation + test, maxTokens),
+    truncation === 'middle' &&
+      'A prompt loses its middle. If the response depends on that part, the model learns to invent facts.',
+    isGenerative(task) && maxTokens >= positions
+      ? 'Shorten or remove these rows, or choose a model with a longer context.'
+      : 'Increase --max-tokens to keep more of each text.',
+  ];
+  return { code: 'text-truncated', message: sentences.filter(Boolean).join(' ') };
 }
 
 function stepsOfEach(plan: RunPlan): string {
@@ -96,8 +119,8 @@ export function warningsOf({
   plan,
   registered,
   dataNotes,
-}: Pick<PreparedRun, 'plan' | 'registered' | 'dataNotes'>): readonly RunWarning[] {
-  const { truncated, train, validation, test, maxTokens } = plan.data;
+  definition,
+}: Pick<PreparedRun, 'plan' | 'registered' | 'dataNotes' | 'definition'>): readonly RunWarning[] {
   const warnings: RunWarning[] = dataNotes.map(({ message, code, args }) => ({
     code: 'data-note',
     message,
@@ -105,11 +128,8 @@ export function warningsOf({
   }));
   if (plan.adapter.from !== undefined && plan.privacy !== undefined)
     warnings.push({ code: 'earlier-adapter', message: earlierAdapterPrivacyWarning });
-  if (truncated > 0)
-    warnings.push({
-      code: 'text-truncated',
-      message: `${truncatedTextsMessage(truncated, train + validation + test, maxTokens)} Increase --max-tokens to keep more of each text.`,
-    });
+  if (plan.data.truncated > 0)
+    warnings.push(truncationWarning(plan, definition.config.maxPositions - definition.virtualTokens));
   // This advice is omitted under differential privacy, where more or smaller steps cost privacy.
   if (
     plan.privacy === undefined &&

@@ -110,7 +110,12 @@ export function studyWork(terms: StudyTerms, size: HospitalSize, layers: number)
   }
   const counts = { rows: allRows, windows: allRows * windows };
   const tuning = planTuning(
-    { ...linear, tuningPolicy: recipeOfTerms(terms).tuningPolicy, mode: mode === 'steps' ? 'synchronous' : mode, usesSecureAggregation: isSecure },
+    {
+      ...linear,
+      tuningPolicy: recipeOfTerms(terms).tuningPolicy,
+      mode: mode === 'steps' ? 'synchronous' : mode,
+      usesSecureAggregation: isSecure,
+    },
     linear ? { counts } : null,
   );
   const course = courseOf(terms, size, tuning);

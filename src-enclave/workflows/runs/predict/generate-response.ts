@@ -8,6 +8,7 @@ import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { formatPercent } from '../../../reports/format.ts';
 import type { GenerateOptions } from '../../../common/options/run-options.ts';
 import { streamAnswer } from '../../../ml/training/generation/answers.ts';
+import { responseLimit } from '../../../ml/training/generation/response-length.ts';
 import { decide } from '../../../ml/tasks/single-label/decision.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
 import { chooseArithmetic } from '../compute/model-computing.ts';
@@ -15,7 +16,7 @@ import { readingForInference, withSystem } from '../plan/choose-reading.ts';
 import { openInferenceModel, type InferenceModel } from '../open-adapter.ts';
 import { plainReading } from '../../../common/options/reading.ts';
 import { askedText } from './encode-prompt.ts';
-import { truncatedQuestionMessage } from '../plan/run-warnings.ts';
+import { truncatedQuestionMessage, unfinishedWarnings } from '../plan/run-warnings.ts';
 import { markedUp } from '../../../common/schemas/tasks/spans/offsets.ts';
 import { foundSpans } from '../../../ml/tasks/spans/index.ts';
 import { hasOffsets, hasPair, hasLabelSets } from '../../../common/schemas/tasks/index.ts';
@@ -62,9 +63,12 @@ export async function* writeAnswer(
         return;
       }
       const writer = { session, tokenizer: checkpoint.tokenizer(), parameters: flat };
-      const { maxNewTokens, temperature, topP, seed } = options;
+      const { temperature, topP, seed } = options;
+      const maxNewTokens = options.maxNewTokens ?? responseLimit(answerer.sidecar);
       const asked = askedText(question, checkpoint, { task, system, thinking });
-      yield* streamAnswer(writer, asked, { maxNewTokens, sampling: { temperature, topP }, seed }, signal);
+      const how = { maxNewTokens, sampling: { temperature, topP }, seed };
+      const unfinished = yield* streamAnswer(writer, asked, how, signal);
+      if (unfinished) warn(unfinishedWarnings[unfinished]);
     } finally {
       await executor.dispose();
     }

@@ -44,7 +44,11 @@ const maxChunkCharacters = 64_000;
  */
 const tableRevision = '0.1.0';
 
-type TableRequest = Pick<PredictionRequest, 'format'> & TableOptions;
+type TableRequest = Pick<PredictionRequest, 'format'> &
+  TableOptions & {
+    /** The limit on responses, if the user set one. */
+    readonly maxNewTokens?: number | null;
+  };
 
 type PredictionJob = TableRequest & NewSource & { readonly model: Predictor; readonly survey: Survey };
 
@@ -88,7 +92,8 @@ export function identityOf(model: Predictor): readonly unknown[] {
   return [base, adapter, reading];
 }
 
-function fingerprintOf({ model, survey, format, language, isTestRun = false, patients }: PredictionJob): string {
+function fingerprintOf(job: PredictionJob): string {
+  const { model, survey, format, language, isTestRun = false, patients, maxNewTokens } = job;
   return sha256OfJson([
     tableRevision,
     ...identityOf(model),
@@ -98,6 +103,7 @@ function fingerprintOf({ model, survey, format, language, isTestRun = false, pat
     ...(isTestRun ? ['test run'] : []),
     ...(patients ? [patients] : []),
     ...(model.extractor ? [model.form] : []),
+    ...(maxNewTokens ? [maxNewTokens] : []),
   ]);
 }
 
@@ -128,6 +134,15 @@ async function* readPieces(job: PredictionJob, done: number, signal: AbortSignal
   }
 }
 
+type Answered = Extract<Prediction, { read: unknown }>;
+
+/** Release 0.3.0 wrote no note on an unfinished response, and those before it none on a text that is unlike the training texts. */
+const notesByRelease: readonly ((said: Answered) => Answered)[] = [
+  (said) => said,
+  (said) => ({ ...said, unfinished: undefined }),
+  (said) => ({ ...said, unfinished: undefined, read: { ...said.read, unlikeTraining: undefined } }),
+];
+
 /**
  * Returns the model in the arithmetic that reproduces the first saved predictions, so that a table does not mix the results of different
  * releases, computers or settings. Disposing of the result leaves the job's own model open.
@@ -148,26 +163,24 @@ async function modelToResume(
       rows += piece.length;
       if (read === null || rows > (table.counted?.tally.rows ?? 0)) break;
       const answers = await answerCases(model, read, signal);
-      // Earlier releases wrote no note on a text that is unlike the training texts.
-      const [computed = '', earlier = ''] = [{}, { unlikeTraining: undefined }].map((change) =>
+      const [computed = '', ...earlier] = notesByRelease.map((withNotes) =>
         answers
           .flatMap((said, at) =>
-            'read' in said
-              ? linesOf(expectDefined(piece[at], 'row'), { ...said, read: { ...said.read, ...change } }).map(
-                  writer.line,
-                )
-              : [],
+            'read' in said ? linesOf(expectDefined(piece[at], 'row'), withNotes(said)).map(writer.line) : [],
           )
           .join(''),
       );
       maxBytes += 2 * Buffer.byteLength(computed) + 1000 * piece.length;
       if (computed === '') continue;
       const saved = await table.beginning(maxBytes);
-      return containsLines(saved, computed, writer) || containsLines(saved, earlier, writer);
+      return [computed, ...earlier].some((lines) => containsLines(saved, lines, writer));
     }
     return true;
   };
   if (table.counted === null || (await reproduces(own))) return own;
+  // Release 0.3.0 gave an adapter's responses the limit of a base model's.
+  const shorter = { ...own, maxNewTokens: undefined };
+  if (isGenerative(own.task) && !job.maxNewTokens && (await reproduces(shorter))) return shorter;
   for (const open of own.alternatives ?? []) {
     const other = { ...own, ...open() };
     let isSame = false;
@@ -206,6 +219,10 @@ function count({ tally, sums }: Counted, prediction: Prediction, truth: number |
   addText(sums, prediction.read.encoded);
   if (prediction.read.isTruncated) tally.truncated += 1;
   if (prediction.read.unlikeTraining) tally.unlikeTraining = (tally.unlikeTraining ?? 0) + 1;
+  if (prediction.kind === 'written' && prediction.unfinished) {
+    const total = prediction.unfinished === 'limit' ? 'cutOff' : 'looping';
+    tally[total] = (tally[total] ?? 0) + 1;
+  }
   if (prediction.kind !== 'label') return;
   const said = expectDefined(tally.labels[prediction.label], 'label');
   said.predicted += 1;

@@ -11,6 +11,7 @@ import { readingOf, type Reading } from '../../../common/options/reading.ts';
 import { arithmeticSchema, type Task } from '../../../common/schemas/results/run-events.ts';
 import type { EvaluateOptions } from '../../../common/options/run-options.ts';
 import type { ModelFacts } from '../../../common/schemas/results/tried-models.ts';
+import { responseLimit } from '../../../ml/training/generation/response-length.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
 import { chooseReading, readingForInference, withSystem } from '../plan/choose-reading.ts';
 import { inferenceComputing } from '../compute/inference-computing.ts';
@@ -41,6 +42,7 @@ type PredictorChoice = Pick<
   readonly maskIdentifiers?: boolean;
   /** A system prompt that replaces the one used in training. */
   readonly system?: string | null;
+  readonly maxNewTokens?: number | null;
 };
 
 /**
@@ -63,6 +65,11 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
     // Earlier releases, which did not record their redaction settings, used the `padded` style.
     const style = sidecar !== null && sidecar.masking === undefined ? 'padded' : 'words';
     const task = sidecar?.task ?? (classes === 0 ? 'generation' : choice.hasPair === true ? 'pair' : 'classification');
+    if (choice.maxNewTokens && !isGenerative(task))
+      throw new Failure(
+        'option-invalid',
+        '--max-new-tokens needs a model that generates free text. Remove that option.',
+      );
     const profile = choice.adapter === null ? null : await readProfile(adapterFolder(choice.adapter));
     const computing = await inferenceComputing(checkpoint, choice);
     const executor = createExecutor(computing, weightSource(checkpoint.weights), choice.threads);
@@ -81,6 +88,7 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
       ...withSystem(askedReading(task, { sidecar, published, definition }), task, choice.system),
       masking: sidecar?.masking ?? (choice.maskIdentifiers === true ? maskingFor(sidecar?.form, { style }) : null),
       decision,
+      maxNewTokens: choice.maxNewTokens ?? (sidecar?.whole && responseLimit(sidecar)),
       profile,
       checkpoint,
       session: new ModelSession(definition, executor),

@@ -35,11 +35,12 @@ export function notesOn(prediction: Prediction): Notes {
   const { isTruncated, unlikeTraining } = prediction.read;
   const isEmpty = prediction.kind === 'spans' && prediction.spans.length === 0;
   const first: Notes = isTruncated ? ['truncated'] : isEmpty ? ['noSpan'] : [];
-  return unlikeTraining ? [...first, unlikeTraining] : first;
+  const unfinished = prediction.kind === 'written' ? prediction.unfinished : undefined;
+  return [...first, unfinished, unlikeTraining].filter((note) => note !== undefined);
 }
 
 export function noteText(notes: Notes, language: ResultLanguage): string {
-  const texts = { ...words[language], ...words[language].unlike };
+  const texts = { ...words[language], ...words[language].unlike, ...words[language].unfinished };
   return notes.map((note) => texts[note]).join(' / ');
 }
 
