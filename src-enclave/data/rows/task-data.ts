@@ -13,7 +13,7 @@ import { splitByHash } from './by-hash.ts';
 import { checkLabels, distinctLabels } from './check-labels.ts';
 import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import type { RowTarget, TargetSpec } from '../../common/schemas/tasks/spec.ts';
-import { hasLabelSets, hasPair, hasTarget, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
+import { hasLabelSets, hasPair, responds, hasTarget, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import { RowStore, withFields } from '../../security/storage/row-store.ts';
 import { identifierCheckVersion } from '../identifiers/identifier-class.ts';
 import { sha256OfSource } from '../readers/source-digest.ts';
@@ -257,7 +257,8 @@ function chooseColumns({ task, text, pair, label, answer, person }: DatasetOptio
     if (column !== undefined) return column;
     throw failureFor('option-invalid', 'columnNeeded', { task, option });
   };
-  if (!hasPair(task) && pair !== undefined) throw failureFor('option-invalid', 'pairNotUsed', { task });
+  if (!hasPair(task) && pair !== undefined)
+    throw failureFor('option-invalid', responds(task) ? 'contextNotUsed' : 'pairNotUsed', { task });
   return {
     first: text,
     second: hasPair(task) ? needs(pair, 'pair') : null,

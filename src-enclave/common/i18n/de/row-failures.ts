@@ -109,6 +109,8 @@ export const rowFailures = {
     'Die Zeilen {{row}} und {{other}} von {{name}} gehören zum selben Patienten, liegen aber in verschiedenen Teilen der Aufteilung. Ordnen Sie alle Zeilen eines Patienten demselben Teil zu, oder teilen Sie nach Anteilen auf.',
   noTrainingRows: '{{name}} hat keine nutzbaren Trainingszeilen. Prüfen Sie die Datei, die Spalten und die Aufteilung.',
   columnNeeded: 'Die Aufgabe {{task}} braucht die Angabe „{{option}}“. Wählen Sie für „{{option}}“ eine Spalte.',
+  contextNotUsed:
+    'Die Aufgabe {{task}} verwendet keinen zweiten Text. Die Aufgabe Chat verbindet eine Spalte namens context oder input mit der Spalte instruction, prompt oder question.',
   pairNotUsed:
     'Die Aufgabe {{task}} verwendet keinen zweiten Text. Wählen Sie die Spalte ab, oder wählen Sie die Aufgabe „Textpaare“.',
   hospitalWithoutRows:

@@ -99,6 +99,8 @@ export const rowFailures = {
     'Rows {{row}} and {{other}} of {{name}} belong to the same patient, but the split puts them into different sets. Keep all rows of a patient in one set, or split by ratio.',
   noTrainingRows: '{{name}} has no usable training rows. Check the file, the columns and the split.',
   columnNeeded: 'The task {{task}} needs a column for --{{option}}. Add --{{option}} COLUMN.',
+  contextNotUsed:
+    'The task {{task}} does not use --pair. With --task chat and no other column options, a column named context or input is joined to the one named instruction, prompt or question.',
   pairNotUsed: 'The task {{task}} does not use a second text. Omit --pair, or choose --task pair.',
   hospitalWithoutRows:
     'A hospital in the split file has no usable rows. Assign it rows that have both a text and a label.',
