@@ -4,6 +4,7 @@
 
 import { z } from 'zod';
 import type { NamedTensors } from '../base/named-tensors.ts';
+import { sumBy } from '../base/sums.ts';
 import { metricsWithConfusion, splitSchedule } from '../schemas/results/run-events.ts';
 import { decodeTensorFrame, encodeTensorFrame, FrameError } from './tensor-frame.ts';
 import { maxLabels } from '../schemas/tasks/max-labels.ts';
@@ -14,6 +15,15 @@ export const maxStateParts = 60_000;
 
 const round = z.int().positive().max(1e6);
 
+/** True if the ranges are in order, do not overlap, lie within `tokens` and together cover `covered` tokens. */
+function areSpansOf(spans: readonly (readonly [number, number])[], covered: number, tokens: number): boolean {
+  const bounds = [...spans.flat(), tokens];
+  return (
+    bounds.every((bound, at) => bound >= (bounds[at - 1] ?? 0)) &&
+    sumBy(spans, ([start, end]) => end - start) === covered
+  );
+}
+
 /** What the server's layers need to know about a text besides its hidden states. It never includes the input's tokens. */
 export const cutTextSchema = z
   .strictObject({
@@ -22,8 +32,13 @@ export const cutTextSchema = z
       .positive()
       .max(1 << 20),
     label: z.int().min(-1),
-    /** The token ids of the target response, which ends the text. Empty for classification. */
+    /** The token ids of the target response, which ends the text unless there are `spans`. Empty for classification. */
     answer: z.array(z.int().nonnegative()),
+    /** For a conversation: the token range [start, end) of each response, in order. `answer` then holds the tokens of all of them. */
+    spans: z
+      .array(z.tuple([z.int().positive(), z.int().positive()]).readonly())
+      .min(1)
+      .optional(),
     /** The label indices, for a multi-label task. */
     labels: z.array(z.int().nonnegative()).max(maxLabels).optional(),
     /** For entity recognition: the tag of each token, or −1 if it has none. */
@@ -39,7 +54,8 @@ export const cutTextSchema = z
   })
   .refine(({ tokens, windows = [tokens] }) => windows.reduce((sum, length) => sum + length, 0) === tokens)
   .refine(({ tokens, tags }) => tags === undefined || tags.length === tokens)
-  .refine(({ tokens, answer }) => answer.length <= tokens);
+  .refine(({ tokens, answer }) => answer.length <= tokens)
+  .refine(({ tokens, answer, spans }) => spans === undefined || areSpansOf(spans, answer.length, tokens));
 export type CutText = z.infer<typeof cutTextSchema>;
 
 const maxBatchSize = 64;

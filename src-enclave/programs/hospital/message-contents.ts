@@ -192,6 +192,7 @@ const textFields: Readonly<Record<keyof CutText, Content>> = {
   tokens: states,
   label: states,
   answer: states,
+  spans: states,
   labels: states,
   tags: states,
   windows: states,

@@ -21,7 +21,6 @@ it.each<[Partial<StudyForm>, string]>([
   [{ task: 'spans', labels: [] }, 'labels noLabel '],
   [{ task: 'generation' }, 'adapter combination noHead'],
   [{ method: split, serving: 'unattested' }, 'method combination unattestedStates'],
-  [{ method: split, task: 'chat', adapter: 'lora' }, 'method combination splitTask'],
   [{ method: split, epsilon: 3 }, 'epsilon combination dpGradients'],
   [{ channel: 'pad', task: 'fields', extracted: { form: surgeryForm } }, 'channel combination linearNeedsSums'],
   [{ licence: '' }, 'licence missing '],

@@ -19,6 +19,7 @@ import {
   writePassphrase,
 } from '../../support/steward.ts';
 import { first, last, writeChats } from '../../support/tiny-chats.ts';
+import { runRealStudy } from '../../support/real-study.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const computing = '--threads 1';
@@ -98,7 +99,6 @@ it.each([
 });
 
 it.each([
-  ['simulate --task chat --model tiny --method split', /--task chat cannot be combined with --method split/],
   ['train --task pretraining --model tiny --system Briefly.', /pretraining does not support --system/],
   ['train --task pretraining --model tiny --thinking', /pretraining does not support --thinking/],
   ['train --model tiny', /rows\.jsonl: --task chat --text conversation --answer completion/],
@@ -138,4 +138,21 @@ it.each(['chat', 'pretraining --max-tokens 24'])('counts the same tokens of %s b
     return events.find((event) => event.kind === 'step')?.loss ?? Number.NaN;
   };
   expect(await firstLoss('--cut 1 --out cut')).toBeCloseTo(await firstLoss('--out whole'), 2);
+});
+
+it('learns both responses of a conversation in a split study', async () => {
+  const { folder, run } = await setUp();
+  const model = join(folder, 'tiny');
+  const terms = `--task chat --model ${model} --licence MIT --cut 1 --spf 0.5 --targets all --rounds 1 --epochs 20 --learning-rate 0.02`;
+  const { saved } = await runRealStudy({
+    folder,
+    study: terms.split(' '),
+    hospitals: { ash: ['--data', 'rows.jsonl'] },
+  });
+  const { shown } = resultOf(await run(`evaluate --task chat --adapter ${saved.at(-1)} --answers 0 --show 1`));
+  expect(shown).toMatchObject([{ written: last }]);
+  const words = ['generate', 'Dr. Miller saw bed 12.', '--adapter', saved.at(-1) ?? ''];
+  expect(JSON.parse((await cliHere(words, folder, join(folder, 'store'))).lines[0] ?? '')).toMatchObject({
+    answer: first,
+  });
 });

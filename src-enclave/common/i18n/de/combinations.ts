@@ -34,8 +34,7 @@ export const combinations = {
   evidenceNeedsServer: 'Nur ein attestierter Server kann die Attestierung der Krankenhäuser verlässlich prüfen.',
   splitSendsText:
     'Beim fortgesetzten Vortraining ist der Text selbst das Ziel. Split-Training würde ihn daher an den Server senden.',
-  splitTask:
-    'Split-Training ist für Chat und strukturierte Extraktion nicht implementiert. Verwenden Sie föderiertes Training.',
+  splitTask: 'Split-Training ist für strukturierte Extraktion nicht implementiert. Verwenden Sie föderiertes Training.',
   splitHasNoUpdates:
     'Beim Split-Training trainiert nur der Server. Die Krankenhäuser haben daher keine Updates, die aggregiert werden könnten.',
   splitFreezes: 'Bei einem geteilten Modell sind die Schichten in den Krankenhäusern bereits eingefroren.',

@@ -29,7 +29,7 @@ export const combinations = {
   evidenceNeedsServer: 'Only an attested server can reliably check the hospitals’ attestation.',
   splitSendsText:
     'In continued pre-training the text itself is the target, so split training would send it to the server.',
-  splitTask: 'Split training is not implemented for chat and structured extraction. Use federated training instead.',
+  splitTask: 'Split training is not implemented for structured extraction. Use federated training instead.',
   splitHasNoUpdates: 'In split training only the server trains, so hospitals have no updates to aggregate.',
   splitFreezes: 'A split model already freezes the layers at the hospitals.',
   belowFrozen: 'This adapter trains values that lie below the last frozen layer’s output.',

@@ -55,7 +55,7 @@ export const rules: readonly Rule[] = [
 
   // Split training and frozen layers
   inherent('splitSendsText', ['pretraining'], ['split']),
-  notImplemented('splitTask', ['chat', 'fields'], ['split']),
+  notImplemented('splitTask', ['fields'], ['split']),
   inherent('splitHasNoUpdates', ['steps', 'aggregate'], ['split']),
   inherent('splitFreezes', ['frozenLayers'], ['split']),
   inherent('belowFrozen', ['prompt', 'projection', 'embeddings'], ['split', 'frozenLayers']),

@@ -8,8 +8,6 @@ export const chat: TaskSpec = {
   ...generation,
   input: 'conversation',
   usualColumns: { text: 'conversation', answer: 'completion' },
-  // Split training is not supported, because its server receives only one response per text.
-  lacks: [...generation.lacks, 'split'],
   summary: 'chat: responses in a conversation (messages, ShareGPT, Alpaca)',
   words: {
     en: {

@@ -8,7 +8,7 @@ import { cutTextSchema, type CutText } from '../../../common/wire/split-messages
 import type { EncodedText } from '../batching/encode.ts';
 import { targetKindOf, type ModelDefinition } from '../../model/model-definition.ts';
 import type { Reading } from '../../../common/options/reading.ts';
-import { classTarget, classOf, type Target } from '../../model/objectives/objective.ts';
+import { classTarget, classOf, type Completion, type Target } from '../../model/objectives/objective.ts';
 import { bytesPerToken, type StateFormat } from './state-bytes.ts';
 
 /** The target size in bytes of one chunk of hidden states. A chunk ends with the text that makes it reach this size. */
@@ -132,16 +132,39 @@ export function bytesOfStates(texts: readonly EncodedText[], width: number, form
   return texts.reduce((sum, { ids }) => sum + ids.length, 0) * bytesPerToken(format, width);
 }
 
+function responsesOf(ids: readonly number[], { start, learned }: Completion): Pick<CutText, 'answer' | 'spans'> {
+  if (learned === undefined) return { answer: ids.slice(start) };
+  return { answer: learned.flatMap((span) => ids.slice(...span)), spans: [...learned] };
+}
+
+/** The inverse of `responsesOf`, with zeros outside the responses. */
+function withResponses({ tokens, answer, spans }: CutText): {
+  readonly ids: number[];
+  readonly completion: Completion;
+} {
+  const ids = Array.from({ length: tokens }, () => 0);
+  const start = spans?.at(-1)?.[0] ?? tokens - answer.length;
+  let next = 0;
+  for (const [from, to] of spans ?? [[start, tokens]]) for (let at = from; at < to; at++) ids[at] = answer[next++] ?? 0;
+  return { ids, completion: { kind: 'completion', start, ...(spans && { learned: spans }) } };
+}
+
 /**
  * Returns what the server of a split model learns about a text besides its hidden states: its length, window lengths, labels and response
  * tokens, but not its input tokens.
  */
 export function withoutWords(text: EncodedText): CutText {
   const { ids, target, windows } = text;
-  const answer = target.kind === 'completion' ? Array.from(ids).slice(target.start) : [];
+  const responses = target.kind === 'completion' ? responsesOf(Array.from(ids), target) : { answer: [] };
   const several =
     target.kind === 'tokens' ? { tags: [...target.tags] } : target.kind === 'labels' && { labels: [...target.labels] };
-  return { tokens: ids.length, label: classOf(text), answer, ...several, ...(windows && { windows: [...windows] }) };
+  return {
+    tokens: ids.length,
+    label: classOf(text),
+    ...responses,
+    ...several,
+    ...(windows && { windows: [...windows] }),
+  };
 }
 
 /**
@@ -149,18 +172,19 @@ export function withoutWords(text: EncodedText): CutText {
  * @param sender The sender's name, which keeps its person numbers distinct from those of other senders.
  */
 export function textsBehindCut(texts: readonly CutText[], sender = ''): readonly EncodedText[] {
-  return texts.map(({ tokens, label, labels, answer, tags, windows, person, fold, words: bags }) => {
-    const words = Array.from({ length: tokens - answer.length }, () => 0);
+  return texts.map((text) => {
+    const { label, labels, tags, windows, person, fold, words: bags } = text;
+    const { ids, completion } = withResponses(text);
     const target: Target = tags
       ? { kind: 'tokens', tags: Int16Array.from(tags) }
       : labels
         ? { kind: 'labels', labels }
         : label < 0
-          ? { kind: 'completion', start: words.length }
+          ? completion
           : classTarget(label);
     const whose = person === undefined ? {} : { person: `${sender} ${person}` };
     return {
-      ids: [...words, ...answer],
+      ids,
       typeIds: [],
       target,
       ...(windows && { windows }),
