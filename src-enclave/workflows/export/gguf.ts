@@ -202,6 +202,9 @@ export function loraGguf({ trained, precision, nameOf }: ExportJob): Exported {
   const alpha = adapter.alpha || 1;
   const tensors = selectLoraTargets(adapter, definition.adaptable).flatMap(({ site, rank, scale }): LazyTensor[] => {
     if (site.isEmbedding) throw refuse('LoRA on the embeddings');
+    // llama.cpp raises the precision of these two products, and aborts if a LoRA has turned them into sums (src/llama-graph.cpp).
+    if (architecture === 'glm4' && /\.(?:o|down)_proj$/.test(site.path))
+      throw refuse('LoRA on o_proj or down_proj of glm4');
     const names = loraNames(site.path);
     const [a, b] = [expectDefined(parameters.get(names.a), names.a), expectDefined(parameters.get(names.b), names.b)];
     const weight = layout.nameOf(`${site.path}.weight`);

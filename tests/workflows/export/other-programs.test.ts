@@ -97,7 +97,8 @@ describe.runIf(llamaServer)('llama.cpp', () => {
       { template: chatTemplates.removesReasoning, sidecar: { task: 'chat', thinking: true, system: 'Think.' } },
     ],
     ['qwen2', { template: chatTemplates.dated, sidecar: { task: 'chat' } }],
-    ...['qwen3', 'gemma3', 'phi3', 'glm', 'glm4', 'granite', 'smollm3', 'gpt2'].map((family): [string, Training] => [
+    ['glm4', { adapter: { ...lora, targets: ['q_proj', 'v_proj', 'gate_up_proj'] } }],
+    ...['qwen3', 'gemma3', 'phi3', 'glm', 'granite', 'smollm3', 'gpt2'].map((family): [string, Training] => [
       family,
       {},
     ]),

@@ -32,6 +32,7 @@ it.each<[ExportFormat, RegExp, string, Training]>([
   ['gguf-lora', /biases.*as gguf instead/, 'qwen2', { adapter: { ...lora, trainsBiases: true } }],
   ['gguf-lora', /embeddings.*as gguf instead/, 'qwen2', { adapter: { ...lora, targets: ['embed_tokens'] } }],
   ['gguf-lora', /SPF.*as gguf instead/, 'qwen2', { sparse: new Map([['model.layers.1.self_attn.q_proj', [0]]]) }],
+  ['gguf-lora', /o_proj.*as gguf instead/, 'glm4', {}],
   ['gguf', /prefix.*with PEFT/, 'qwen2', { adapter: prefix }],
   ['gguf', /classifier.*as safetensors instead/, 'qwen2', { pooling: 'last' }],
   ['gguf', /encoder.*as onnx instead/, 'bert', { pooling: 'mean' }],
