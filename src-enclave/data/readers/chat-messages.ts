@@ -152,13 +152,14 @@ function exchangeEntries(row: object, isAsked: boolean): readonly unknown[] | nu
   const isAlpaca = has('instruction') && (has('output') || has('input'));
   const isDolly = has('instruction') && has('context');
   if (!isAlpaca && (has('conversation') || !(isDolly || isAsked))) return null;
-  const firstOf = (names: readonly string[]): unknown =>
-    names.map((name) => member(row, name)).find((value) => value !== undefined);
-  const instruction = firstOf(exchangeColumns.question);
-  const output = firstOf(exchangeColumns.response) ?? '';
-  if (typeof instruction !== 'string' || !(typeof output === 'string' || isObject(output))) return null;
-  const context = firstOf(exchangeColumns.context) ?? '';
-  const asked = [instruction, typeof context === 'string' ? context : jsonText(context)]
+  const valuesOf = (names: readonly string[]): unknown[] =>
+    names.map((name) => member(row, name)).filter((value) => value != null);
+  // Beside Alpaca's columns, `prompt` usually repeats them in a template.
+  const questions = valuesOf(isAlpaca ? ['instruction'] : exchangeColumns.question);
+  const [output = ''] = valuesOf(exchangeColumns.response);
+  if (typeof questions[0] !== 'string' || !(typeof output === 'string' || isObject(output))) return null;
+  const asked = [...questions, ...valuesOf(exchangeColumns.context)]
+    .map((part) => (typeof part === 'string' ? part : jsonText(part)))
     .filter((part) => part.trim() !== '')
     .join('\n\n');
   const history = member(row, 'history');

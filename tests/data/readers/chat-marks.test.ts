@@ -136,6 +136,8 @@ it.each([
   ['a.jsonl', lines({ instruction: 'Dose?', context: 'Ramipril 5 mg.', response: '5 mg' })],
   ['a.jsonl', lines({ instruction: 'Dose?', input: 'Ramipril 5 mg.', response: '5 mg' })],
   ['a.jsonl', lines({ prompt: 'Dose?\n\nRamipril 5 mg.', completion: '5 mg' })],
+  ['a.jsonl', lines({ instruction: 'Dose?', input: '', context: 'Ramipril 5 mg.', output: '5 mg' })],
+  ['a.jsonl', lines({ instruction: 'Dose?', question: 'Ramipril 5 mg.', answer: '5 mg' })],
   ['a.csv', 'question,context,answer\nDose?,Ramipril 5 mg.,5 mg\n'],
 ])('reads one exchange with its context from %s: %s', async (name, text) => {
   expect((await read(name, text)).first).toMatchObject({
