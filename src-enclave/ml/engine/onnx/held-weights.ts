@@ -122,7 +122,7 @@ export class QuantisedWeights {
     add('Reshape', [held, integers([-1, groupLength])], [`${name}_groups`]);
     add('Reshape', [scales, integers([-1])], [`${name}_each`]);
     add('DequantizeLinear', [`${name}_groups`, `${name}_each`], [`${name}_flat`], { axis: { int: 0 } });
-    add('Reshape', [`${name}_flat`, sizes(shape.with(-1, groupLength * (shape.at(-1) ?? 0)))], [name]);
+    add('Reshape', [`${name}_flat`, sizes([...shape.slice(0, -1), groupLength * (shape.at(-1) ?? 0)])], [name]);
   }
 
   #delayed(input: string, shape: readonly number[], output: string, other: Tensor | undefined): string {

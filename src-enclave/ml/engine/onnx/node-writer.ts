@@ -1,11 +1,11 @@
 // The interface through which helpers add nodes and constants to an ONNX model.
 
 import type { Tensor } from '../../tensor/graph.ts';
-import type { Provider } from './messages.ts';
+import type { GpuProvider } from '../../../common/options/gpu-providers.ts';
 import type { OnnxAttribute, OnnxNode } from './model-writer.ts';
 
 export type NodeWriter = {
-  readonly provider: Provider;
+  readonly provider: 'cpu' | GpuProvider;
   readonly add: (
     type: string,
     inputs: readonly string[],
