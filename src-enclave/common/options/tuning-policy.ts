@@ -22,8 +22,6 @@ export const tuningConstants = {
   },
   longTexts: {
     minEpochs: 2,
-    /** Secure aggregation doubles the smallest batch and so halves the steps of an epoch. A third epoch makes up for it. */
-    minSecureEpochs: 3,
     maxEpochs: 6,
     /** Texts of few windows are cheap to read, so they get as many epochs as it takes to pass over this many windows of each. */
     windowsPerText: 20,
@@ -76,6 +74,8 @@ type TuningPolicy = {
   readonly unsolvedLossShare: number;
   /** True if steps read only the key passages of long texts, which makes more epochs affordable. */
   readonly readsKeyPassages: boolean;
+  /** True if long texts get a third epoch under secure aggregation, whose larger batches halve the steps. */
+  readonly addsSecureEpoch: boolean;
   /** True if an adapter that is not clearly better than the linear stage is averaged with it. */
   readonly averagesModels: boolean;
   /** The modes that do not fine-tune if the linear stage leaves nothing to gain. */
@@ -98,6 +98,7 @@ type TuningPolicy = {
 const policy1: TuningPolicy = {
   unsolvedLossShare: 0.5,
   readsKeyPassages: false,
+  addsSecureEpoch: true,
   averagesModels: false,
   skipsIfSolved: ['train', 'local-only'],
   restarts: ['train', 'synchronous'],
@@ -112,6 +113,7 @@ const policy2: TuningPolicy = { ...policy1, unsolvedLossShare: 0.85, readsKeyPas
 
 const policy3: TuningPolicy = {
   ...policy2,
+  addsSecureEpoch: false,
   restarts: ['train', 'local-only', 'synchronous', 'split'],
   checksMultiLabel: false,
   selectsOnStandIn: true,

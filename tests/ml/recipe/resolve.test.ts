@@ -146,7 +146,7 @@ describe('the linear stage', () => {
     const letters = { ...dataOf([200, 200], true), windows: 8000 };
     expect(resolve(letters, {}).proposal).toMatchObject({ steps: 100, bytesEachWay: 15e6 });
     const aggregation = { rule: 'mean', secure: true } as const;
-    expect(resolve(letters, { aggregation }).proposal).toMatchObject({ steps: 76, bytesEachWay: 22.8e6 });
+    expect(resolve(letters, { aggregation }).proposal).toMatchObject({ steps: 50, bytesEachWay: 15e6 });
   });
 
   it('uses all rows of 500,000 letters', () => {

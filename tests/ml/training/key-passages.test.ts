@@ -62,7 +62,7 @@ it.each([
   [false, { batch: 8, passes: 2, steps: 50 }],
   [true, { batch: 16, passes: 3, steps: 38 }],
 ])(
-  'gives letters a third epoch only with the larger batches of secure aggregation (%s)',
+  'gives letters in a study of release 0.3.0 a third epoch with the larger batches of secure aggregation (%s)',
   (usesSecureAggregation, length) => {
     const plan = steppingPlan({
       task: 'classification',

@@ -40,3 +40,7 @@ it('adapts the epochs over long texts to the trained layers, unless the user has
   expect([1, 2, 6].map((layerSaving) => epochsWith({ layerSaving }))).toEqual([2, 4, 6]);
   expect(epochsWith({ hasFixedEpochs: true })).toBeUndefined();
 });
+
+it('gives letters the same epochs with and without secure aggregation', () => {
+  expect(planTuning({ ...current, mode: 'synchronous', usesSecureAggregation: true }, letters).maxEpochs).toBe(2);
+});

@@ -78,10 +78,10 @@ function epochsOverWholeModel(settings: TuningSettings, facts: TuningFacts): num
 }
 
 function epochsOverLongTexts(settings: TuningSettings, facts: TuningFacts): number | undefined {
-  const { minEpochs, minSecureEpochs, maxEpochs } = tuningConstants.longTexts;
+  const { minEpochs, maxEpochs } = tuningConstants.longTexts;
   const epochs = epochsOverWholeModel(settings, facts);
   if (epochs === undefined) return undefined;
-  if (settings.usesSecureAggregation && epochs === minEpochs) return minSecureEpochs;
+  if (policyOf(settings).addsSecureEpoch && settings.usesSecureAggregation && epochs === minEpochs) return epochs + 1;
   // Fewer trained layers make a step cheaper, and need more steps to learn as much.
   return Math.min(maxEpochs, Math.ceil(epochs * (settings.layerSaving ?? 1)));
 }
