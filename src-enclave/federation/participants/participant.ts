@@ -13,6 +13,7 @@ import {
   senderOf,
   type Sender,
 } from '../../common/wire/federation-messages.ts';
+import { capturing } from '../../common/base/capturing.ts';
 import { FrameError } from '../../common/wire/tensor-frame.ts';
 import { adapterHash } from '../shared/adapter-hash.ts';
 import { LinearParticipant, type LinearOptions } from './linear-participant.ts';
@@ -362,11 +363,3 @@ export class Participant<TrainingEvent> {
 }
 
 type Of<Kind extends FederationMessage['kind']> = Extract<FederationMessage, { kind: Kind }>;
-
-/** Forwards the events and stores the generator's return value in `outcome`, because a `for await` loop would discard it. */
-async function* capturing<TrainingEvent, Result>(
-  training: AsyncGenerator<TrainingEvent, Result, void>,
-  outcome: { result: Result | null },
-): AsyncGenerator<TrainingEvent, void, void> {
-  outcome.result = yield* training;
-}

@@ -11,6 +11,8 @@ import type { AskingJob } from '../../common/schemas/study/hospital-job.ts';
 import { encodeSplitMessage } from '../../common/wire/split-messages.ts';
 import { decodeTerms, type DecodedTerms, type StudyRecipe, type TermsIn } from '../../common/schemas/study/study.ts';
 import { askedText } from '../../workflows/runs/predict/encode-prompt.ts';
+import { capturing } from '../../common/base/capturing.ts';
+import type { Unfinished } from '../../common/schemas/results/generation-metrics.ts';
 import { streamAnswer } from '../../ml/training/generation/answers.ts';
 import type { AnsweringModel } from '../../ml/training/model-session.ts';
 import { frontModel, type Ask } from '../../ml/training/activations/front-model.ts';
@@ -121,9 +123,9 @@ async function* answersOf(
       { maxNewTokens, sampling, seed },
       signal,
     );
-    let piece = await pieces.next();
-    for (; !piece.done; piece = await pieces.next()) yield { kind: 'wrote', text: piece.value };
-    if (piece.value) yield { kind: 'unfinished', why: piece.value };
+    const outcome: { result: Unfinished | null } = { result: null };
+    for await (const text of capturing(pieces, outcome)) yield { kind: 'wrote', text };
+    if (outcome.result) yield { kind: 'unfinished', why: outcome.result };
     return;
   }
   const isPair = hasPair(task);

@@ -151,7 +151,7 @@ export async function* streamAnswer(
 export function batchesOf(
   { definition, isCut }: Pick<AnsweringModel, 'definition' | 'isCut'>,
   prompts: readonly (readonly number[])[],
-  mostTokens: number,
+  maxNewTokens: number,
 ) {
   const texts = prompts.map((ids) => ({
     ids,
@@ -164,7 +164,7 @@ export function batchesOf(
   const lengths = texts.map(({ ids }) => ids.length);
   return planEvaluation(lengths, generationBatchSize).flatMap((places) => {
     const longest = longestOf(places.flatMap((place) => texts[place] ?? []));
-    const tokens = Math.min(config.maxPositions, virtualTokens + longest + mostTokens);
+    const tokens = Math.min(config.maxPositions, virtualTokens + longest + maxNewTokens);
     const atOnce = Math.max(1, Math.floor(stepMemoryBudget(config) / (tokens * bytesPerToken)));
     return Array.from({ length: Math.ceil(places.length / atOnce) }, (_, part) =>
       places.slice(part * atOnce, (part + 1) * atOnce),
@@ -176,10 +176,10 @@ export function batchesOf(
 async function answersTo(
   writer: Writer,
   prompts: readonly (readonly number[])[],
-  mostTokens: number,
+  maxNewTokens: number,
   { signal, onHeartbeat }: ProgressOptions,
 ): Promise<readonly Draft[]> {
-  const drafts = prompts.map((prompt) => newDraft(writer, prompt, mostTokens));
+  const drafts = prompts.map((prompt) => newDraft(writer, prompt, maxNewTokens));
   for (;;) {
     const open = drafts.filter(({ state }) => state === 'writing');
     if (open.length === 0) return drafts;
@@ -195,11 +195,11 @@ async function answersTo(
 export async function writeAnswers(
   writer: Writer,
   asked: readonly EncodedText[],
-  mostTokens: number,
+  maxNewTokens: number,
   signal?: AbortSignal,
 ): Promise<readonly { readonly answer: string; readonly unfinished?: Unfinished }[]> {
   const prompts = asked.map((text) => promptOf(writer, text));
-  return (await answersTo(writer, prompts, mostTokens, { signal })).map((draft) => {
+  return (await answersTo(writer, prompts, maxNewTokens, { signal })).map((draft) => {
     const answer = writer.tokenizer.decode(draft.ids).trim();
     const unfinished = whyUnfinished(draft);
     return unfinished === null ? { answer } : { answer: `${answer}…`, unfinished };
