@@ -19,11 +19,12 @@ export type WeightSource = {
   /**
    * Like `read`, but returns unshared memory that the caller owns. Use it for values needed only once, because V8 is slow to free shared
    * memory.
+   * @param reused An array that receives the values if it is long enough.
    */
-  readonly readOwn?: (name: string) => Float32Array;
+  readonly readOwn?: (name: string, reused?: Float32Array) => Float32Array;
   /**
-   * Returns the integers and scales, in shared memory, of a matrix stored as int8 rows, or null for any other tensor. `read` returns the
-   * same matrix as float32.
+   * Returns the integers and scales of a matrix stored as int8 rows, or null for any other tensor. The caller owns them, unless they are in
+   * shared memory. `read` returns the same matrix as float32.
    */
   int8Rows(name: string): Int8Rows | null;
   /**

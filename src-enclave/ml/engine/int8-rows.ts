@@ -1,6 +1,8 @@
 // Quantises frozen matrices to 8-bit integers with one scale per output channel: W[o, i] = values[o, i] · scales[o]. The quantisation is
 // symmetric, so zero stays zero and integer products need no offsets (Jacob et al. 2018, section 2.1, with zero point 0).
 
+import { copyBytes, freeWhole } from './bulk-memory.ts';
+
 /** A matrix [rows, columns] whose rows are output channels. Both arrays may be in shared memory. */
 export type Int8Rows = {
   /** The quantised values, from −127 to 127. */
@@ -11,7 +13,7 @@ export type Int8Rows = {
 
 const LARGEST = 127;
 
-export const allocateInt8Rows = (rows: number, columns: number): Int8Rows => ({
+const allocateInt8Rows = (rows: number, columns: number): Int8Rows => ({
   values: new Int8Array(new SharedArrayBuffer(rows * columns)),
   scales: new Float32Array(new SharedArrayBuffer(rows * 4)),
 });
@@ -47,12 +49,39 @@ export function quantiseRows(matrix: Float32Array, rows: number, into?: Int8Rows
   return { values, scales };
 }
 
+/** Moves a matrix into shared memory, unless it is already there. */
+export function sharedRows(rows: Int8Rows): Int8Rows {
+  const { values, scales } = rows;
+  if (values.buffer instanceof SharedArrayBuffer) return rows;
+  const shared = allocateInt8Rows(scales.length, values.length / scales.length);
+  copyBytes(values, shared.values);
+  copyBytes(scales, shared.scales);
+  freeWhole(values);
+  return shared;
+}
+
+/** The number of rows that are transposed together, which is the length of a cache line. */
+const BAND_ROWS = 64;
+
+/** Writes each column of the integers into `target`, at intervals of `stride`. */
+export function transposeRows({ values, scales: { length: rows } }: Int8Rows, target: Int8Array, stride: number): void {
+  const columns = values.length / rows;
+  // The rows of a band are copied apart, because at a distance of a power of two they would all compete for one set of the cache.
+  const pitch = columns + BAND_ROWS;
+  const band = new Int8Array(BAND_ROWS * pitch);
+  for (let top = 0; top < rows; top += BAND_ROWS) {
+    const height = Math.min(BAND_ROWS, rows - top);
+    for (let row = 0; row < height; row++)
+      band.set(values.subarray((top + row) * columns, (top + row + 1) * columns), row * pitch);
+    for (let column = 0; column < columns; column++)
+      for (let row = 0, to = column * stride + top; row < height; row++) target[to++] = band[row * pitch + column] ?? 0;
+  }
+}
+
 /** Returns the integers in column-major order, which is how ONNX Runtime packs them. */
-export function columnsOfRows({ values, scales: { length: rows } }: Int8Rows): Int8Array {
-  const columns = rows === 0 ? 0 : values.length / rows;
-  const turned = new Int8Array(new SharedArrayBuffer(values.length));
-  for (let row = 0; row < rows; row++)
-    for (let column = 0; column < columns; column++) turned[column * rows + row] = values[row * columns + column] ?? 0;
+export function columnsOfRows(rows: Int8Rows): Int8Array {
+  const turned = new Int8Array(new SharedArrayBuffer(rows.values.length));
+  transposeRows(rows, turned, rows.scales.length);
   return turned;
 }
 

@@ -12,7 +12,7 @@ import {
   type ModelDefinition,
   type ProgramMode,
 } from '../model/model-definition.ts';
-import { fittingTexts, inParts, type StepResult } from './batching/step-memory.ts';
+import { fittingTexts, inParts, trainedAtOnce, type StepResult } from './batching/step-memory.ts';
 import { batchInputs, weightsByPerson, type BatchInputs, type BatchShape } from './batching/collate.ts';
 import { StateBatches, vectorCountInput, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
 import { wordSourcesOf } from '../model/heads/word-scopes.ts';
@@ -148,7 +148,7 @@ export class ModelSession {
       const loss = await addWindowGradients(this.#inWindows(parameters, signal), long, weighed, gradients);
       return { loss: loss + (ofShort?.loss ?? 0), gradients, tokens: tokensOf(texts) };
     }
-    const atOnce = Math.min(batchSize, fittingTexts(this.definition, texts));
+    const atOnce = Math.min(batchSize, trainedAtOnce(this.definition, texts, this.states?.cut));
     if (texts.length > atOnce)
       return await inParts(texts, atOnce, async (some, part) => {
         const drawn = { ...dropout, step: dropout.step + part };

@@ -19,7 +19,7 @@ import {
   type RunOutputs,
   type WeightSource,
 } from '../executor.ts';
-import { columnsOfRows, quantiseRows, type Int8Rows } from '../int8-rows.ts';
+import { columnsOfRows, quantiseRows, sharedRows, type Int8Rows } from '../int8-rows.ts';
 import { withWeightPieces } from '../weight-pieces.ts';
 import { emitOnnx } from './emit.ts';
 import { packGroups } from './held-weights.ts';
@@ -136,7 +136,8 @@ export class OnnxExecutor implements Executor {
     this.#integers.set(integersOf(name), () => values).set(scalesOf(name), () => scales);
   }
 
-  #holdRows(name: string, rows: Int8Rows): 'int8 rows' {
+  #holdRows(name: string, read: Int8Rows): 'int8 rows' {
+    const rows = sharedRows(read);
     this.#hold(name, rows);
     this.#integers.set(columnsOf(name), () => columnsOfRows(rows));
     this.#forms.set(name, 'int8 rows');

@@ -4,7 +4,8 @@
 import { randomFillSync } from 'node:crypto';
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { WeightSource } from '../executor.ts';
-import type { Int8Rows } from '../int8-rows.ts';
+import { freeWhole } from '../bulk-memory.ts';
+import { transposeRows, type Int8Rows } from '../int8-rows.ts';
 import type { Block } from '../block-heap.ts';
 import type { Kernels } from './kernels.ts';
 import type { RingMatrix } from './multiplier.ts';
@@ -48,13 +49,10 @@ function sideBySide(parts: readonly Int8Rows[], transposed: boolean): RingMatrix
   const target = new Int8Array(inner * outer);
   const all = new Float32Array(outer);
   let from = 0;
-  for (const { values, scales } of parts) {
-    const columns = values.length / scales.length;
-    for (let row = 0; row < scales.length; row++)
-      for (let column = 0; column < columns; column++)
-        target[column * outer + from + row] = values[row * columns + column] ?? 0;
-    all.set(scales, from);
-    from += padded(scales.length);
+  for (const part of parts) {
+    transposeRows(part, target.subarray(from), outer);
+    all.set(part.scales, from);
+    from += padded(part.scales.length);
   }
   return { values: target, inner, outer, scales: all };
 }
@@ -104,6 +102,7 @@ export function prepareMatrix(
 ): { readonly matrix: ShieldedMatrix; readonly ring: RingMatrix } {
   const parts = names.map((name) => expectDefined(weights.int8Rows(name), `int8 rows of ${name}`));
   const { scales, ...ring } = sideBySide(parts, transposed);
+  for (const { values } of parts) freeWhole(values);
   const { inner, outer } = ring;
   const checks: Checks = [randomFillSync(new Int32Array(outer)), randomFillSync(new Int32Array(outer))];
   const { halves, largestNorm } = summarise(ring, checks);

@@ -5,12 +5,15 @@ import { blocksOf, maxWeightNorm } from './sizes.ts';
 
 const largestInteger = 32_767;
 
-/**
- * Writes one scale per row into `scales`, and returns a function that writes a row's integers.
- * @throws RangeError if a value is not finite.
- */
-export function roundToInt16(matrix: Float32Array, scales: Float32Array): (row: number, integers: Int16Array) => void {
-  const rows = scales.length;
+/** A matrix that is ready for rounding. A row's integers are its floats times its factor, and its scale converts them back. */
+export type ScaledFloats = {
+  readonly floats: Float32Array;
+  readonly factors: Float64Array;
+  readonly scales: Float32Array;
+};
+
+/** Chooses the scale of each row. It is not finite if one of the row's values is not. */
+export function scaleToInt16(matrix: Float32Array, rows: number): ScaledFloats {
   const columns = matrix.length / rows;
   const { terms } = blocksOf(rows);
   const lengths = new Float64Array(rows);
@@ -19,18 +22,17 @@ export function roundToInt16(matrix: Float32Array, scales: Float32Array): (row: 
   for (let row = 0; row < rows; row++) {
     const values = matrix.subarray(row * columns, (row + 1) * columns);
     const square = squareOf(values);
-    if (!Number.isFinite(square)) throw new RangeError(`row ${row} has a value that is not finite`);
     lengths[row] = Math.sqrt(square);
-    if (square > 0) addSquares(values, 1 / square, columnSquares);
+    if (square > 0 && square < Infinity) addSquares(values, 1 / square, columnSquares);
     if ((row + 1) % terms > 0 && row + 1 < rows) continue;
     longestSquare = columnSquares.reduce((most, one) => Math.max(most, one), longestSquare);
     columnSquares.fill(0);
   }
   const wanted = Math.min(largestInteger, maxWeightNorm / Math.sqrt(longestSquare));
-  for (const [row, length] of lengths.entries()) scales[row] = length / wanted;
-  return (row, integers) => {
-    const length = lengths[row] ?? 0;
-    roundRow(matrix.subarray(row * columns, (row + 1) * columns), length > 0 ? wanted / length : 0, integers);
+  return {
+    floats: matrix,
+    factors: lengths.map((length) => (length > 0 ? wanted / length : 0)),
+    scales: new Float32Array(lengths.map((length) => length / wanted)),
   };
 }
 
@@ -50,7 +52,12 @@ function addSquares(values: Float32Array, factor: number, sums: Float64Array): v
   }
 }
 
-function roundRow(values: Float32Array, factor: number, integers: Int16Array): void {
+/** Writes a row's integers. @throws RangeError if one of its values is not finite. */
+export function roundRow({ floats, factors, scales }: ScaledFloats, row: number, integers: Int16Array): void {
+  if (!Number.isFinite(scales[row])) throw new RangeError(`row ${row} has a value that is not finite`);
+  const columns = floats.length / scales.length;
+  const values = floats.subarray(row * columns, (row + 1) * columns);
+  const factor = factors[row] ?? 0;
   // Math.round has a branch that the CPU mispredicts half of the time.
   for (let i = 0; i < values.length; i++) integers[i] = Math.floor((values[i] ?? 0) * factor + 0.5);
 }

@@ -3,11 +3,11 @@
 import { roundUp } from '../../../common/base/round-up.ts';
 import type { Int8Rows } from '../int8-rows.ts';
 import { bitsOfSteps, type WeightGroups } from '../weight-groups.ts';
-import { roundToInt16 } from './int16-rows.ts';
+import { roundRow, type ScaledFloats } from './int16-rows.ts';
 import { factorUnit, firstWordOf, offsetUnit, type PackedMatrix, type Packing } from './packed-matrix.ts';
 import { maxTerms, panelColumns, stretchColumns, maxWeightNorm } from './sizes.ts';
 
-export type FrozenMatrix = Float32Array | Int8Rows | WeightGroups;
+export type FrozenMatrix = ScaledFloats | Int8Rows | WeightGroups;
 
 /**
  * With integers up to this size, no row or column block has a norm above `maxWeightNorm`. A row's scale then follows from its group scales
@@ -16,7 +16,7 @@ export type FrozenMatrix = Float32Array | Int8Rows | WeightGroups;
 const largestInteger = Math.floor(maxWeightNorm / Math.sqrt(maxTerms)) - 1;
 
 export function packingOf(matrix: FrozenMatrix): Packing {
-  if (matrix instanceof Float32Array) return { bits: 16, groupLength: null };
+  if ('floats' in matrix) return { bits: 16, groupLength: null };
   if ('grouping' in matrix) return { bits: bitsOfSteps(matrix.grouping), groupLength: matrix.grouping.length };
   return { bits: 8, groupLength: null };
 }
@@ -24,7 +24,9 @@ export function packingOf(matrix: FrozenMatrix): Packing {
 /** Returns the unshared buffers of a matrix, which can be transferred to another thread. */
 export function ownBuffersOf(matrix: FrozenMatrix): readonly ArrayBuffer[] {
   const arrays =
-    'grouping' in matrix ? [matrix.steps, matrix.scales, matrix.minimums] : 'scales' in matrix ? [] : [matrix];
+    'grouping' in matrix
+      ? [matrix.steps, matrix.scales, matrix.minimums]
+      : ['floats' in matrix ? matrix.floats : matrix.values];
   return arrays.flatMap(({ buffer }) => (buffer instanceof ArrayBuffer ? [buffer] : []));
 }
 
@@ -90,15 +92,15 @@ export function pack(frozen: FrozenMatrix, matrix: PackedMatrix, words: Int32Arr
     for (let word = 0, to = firstWordOf(matrix, row); word < ofRow.length; word++, to += panelColumns)
       words[to] = packing.bits === 8 ? paired(ofRow[word] ?? 0) : (ofRow[word] ?? 0);
   };
-  if (frozen instanceof Float32Array) {
-    const [round, integers] = [roundToInt16(frozen, scales), new Int16Array(ofRow.buffer)];
+  scales.set(frozen.scales);
+  if ('floats' in frozen) {
+    const integers = new Int16Array(ofRow.buffer);
     for (let row = 0; row < rows; row++) {
-      round(row, integers);
+      roundRow(frozen, row, integers);
       put(row);
     }
     return;
   }
-  scales.set(frozen.scales);
   const bytes = new Int8Array(ofRow.buffer);
   for (let row = 0; row < rows; row++) {
     bytes.set(frozen.values.subarray(row * columns, (row + 1) * columns));

@@ -10,13 +10,11 @@ import { EngineThread } from '../engine-thread.ts';
 import { expectInputs, type CompiledProgram, type Executor, type Program, type WeightSource } from '../executor.ts';
 import { sharedFloats } from '../parameter-layout.ts';
 import { withWeightPieces } from '../weight-pieces.ts';
-import { ownBuffersOf } from './pack-matrix.ts';
-import type { BankedMatrix } from './packed-matrix.ts';
 import { fittingPlan, planWithin } from './plan/fitting-plan.ts';
 import { makePlan } from './plan/make-plan.ts';
 import { translate, type Translated } from './plan/translate.ts';
-import type { Source } from './plan/values.ts';
 import { encodeSteps } from './run/stored-plans.ts';
+import { WeightLoader } from './weight-loader.ts';
 import type { WasmAnswer, WasmOptions, WasmRequest } from './worker.ts';
 
 const workerFile = ownModule(import.meta.url, './worker.ts', 'wasm-worker');
@@ -32,8 +30,7 @@ export class WasmExecutor implements Executor {
   readonly #threads: number;
   readonly #stepBytes: number | undefined;
   readonly #thread: EngineThread<WasmRequest, WasmAnswer>;
-  readonly #sent = new Set<string>();
-  readonly #matrices = new Map<string, BankedMatrix>();
+  readonly #loader: WeightLoader;
   readonly #inTurn = createSerialQueue();
   #gradients = sharedFloats(0);
   #nextId = 0;
@@ -43,33 +40,16 @@ export class WasmExecutor implements Executor {
     this.#weights = weights;
     this.#threads = expectPositiveInteger(threads, 'threads');
     this.#thread = new EngineThread(workerFile, 'kernels', { threads, bankBytes });
-  }
-
-  async #send({ name, part }: Extract<Source, { kind: 'weight' }>, shape: Shape): Promise<void> {
-    const key = `${part} ${name}`;
-    // Scales are sent together with their integers.
-    if (part === 'scales' || this.#sent.has(key)) return;
-    const weights = this.#weights;
-    if (part === 'floats')
-      await this.#thread.ask({ kind: part, name, values: weights.readOwn?.(name) ?? weights.read(name) });
-    else {
-      const own = weights.groups?.(name) ?? weights.int8Rows(name) ?? weights.readOwn?.(name);
-      const request = { kind: 'matrix', name, shape, matrix: own ?? weights.read(name) } as const;
-      const { held } = await this.#thread.ask(request, undefined, own ? ownBuffersOf(own) : []);
-      this.#matrices.set(name, expectDefined(held, name));
-    }
-    this.#sent.add(key);
+    this.#loader = new WeightLoader(weights, this.#thread);
   }
 
   async compile(whole: Program): Promise<CompiledProgram> {
     const program = withWeightPieces(whole, (name) => this.#weights.pieces?.(name, true) ?? null);
     const translated = translate(program);
     const given = translated.values.all.filter((value) => value.kind === 'given');
-    await this.#inTurn(async () => {
-      for (const { source, shape } of given) if (source.kind === 'weight') await this.#send(source, shape);
-    });
+    await this.#inTurn(async () => await this.#loader.load(given));
     const id = this.#nextId++;
-    const planOf = ({ values, results }: Translated) => makePlan(values, results, this.#threads, this.#matrices);
+    const planOf = ({ values, results }: Translated) => makePlan(values, results, this.#threads, this.#loader.matrices);
     const plan =
       this.#stepBytes === undefined
         ? fittingPlan(program, planOf(translated), planOf)

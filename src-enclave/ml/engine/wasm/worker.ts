@@ -27,7 +27,12 @@ export type WasmRequest =
       /** The shared-memory array that receives the remaining results (the gradients), concatenated. */
       readonly gradients: Float32Array;
     };
-export type WasmAnswer = { readonly outputs?: readonly (Float32Array | null)[]; readonly held?: BankedMatrix };
+export type WasmAnswer = {
+  readonly outputs?: readonly (Float32Array | null)[];
+  readonly held?: BankedMatrix;
+  /** The buffer of a matrix's floats, which is handed back for reuse. */
+  readonly returned?: ArrayBuffer | undefined;
+};
 export type WasmOptions = {
   readonly threads: number;
   /** A smaller bank size, for tests. */ readonly bankBytes?: number | undefined;
@@ -51,7 +56,7 @@ function run({ id, given, targets, gradients }: Extract<WasmRequest, { kind: 'ru
   const results = machine.run(id, given);
   let offset = 0;
   for (const values of results.slice(targets.length)) {
-    gradients.set(values, offset);
+    copyBytes(values, gradients.subarray(offset));
     offset += values.length;
   }
   const outputs = targets.map((target, index) => {
@@ -78,9 +83,11 @@ function handleRequest(request: WasmRequest): WasmAnswer {
       const packed = { packing: packingOf(matrix), rows, columns };
       const { bank, words } = machine.keepMatrix(name, matrixBytesOf(packed), bankBytes);
       pack(matrix, packed, words, machine.keepFloats(name, 'scales', rows));
+      const held = { ...packed, bank };
+      if ('floats' in matrix) return { held, returned: ownBuffersOf(matrix)[0] };
       // Free the source now. Otherwise it would stay in memory alongside the next matrix until garbage collection.
       for (const buffer of ownBuffersOf(matrix)) buffer.transfer(0);
-      return { held: { ...packed, bank } };
+      return { held };
     }
     case 'load':
       machine.load(request.id, request.plan);
@@ -97,7 +104,8 @@ port.on('messageerror', (error) => {
 });
 port.on('message', ({ id, request }: ThreadRequest<WasmRequest>) => {
   try {
-    port.postMessage({ id, answer: handleRequest(request) } satisfies Reply<WasmAnswer>);
+    const answer = handleRequest(request);
+    port.postMessage({ id, answer } satisfies Reply<WasmAnswer>, answer.returned ? [answer.returned] : []);
   } catch (error) {
     port.postMessage({ id, error: asError(error).message } satisfies Reply<WasmAnswer>);
   }

@@ -10,6 +10,8 @@ import { bitsOf, bytesOf } from './float-buffer.ts';
 
 /** Reads are split into pieces of this size, because the operating system refuses single reads of 2 GiB or more. */
 const MAX_READ_BYTES = 1 << 28;
+/** Half-precision values are converted in pieces that fit in a core's cache. */
+const HALVES_AT_ONCE = 1 << 16;
 
 export interface ByteSource {
   readonly path: string;
@@ -65,9 +67,12 @@ export function filledFromHalves(
   format: string,
   values: Float32Array,
 ): Float32Array {
-  const halves = filled(source, offset, new Uint16Array(values.length));
-  if (format === 'F16') widenFloat16(halves, bitsOf(values));
-  else widenBfloat16(halves, bitsOf(values));
+  const widen = format === 'F16' ? widenFloat16 : widenBfloat16;
+  const piece = new Uint16Array(Math.min(values.length, HALVES_AT_ONCE));
+  for (let start = 0; start < values.length; start += piece.length) {
+    const halves = filled(source, offset + 2 * start, piece.subarray(0, values.length - start));
+    widen(halves, bitsOf(values.subarray(start)));
+  }
   return values;
 }
 

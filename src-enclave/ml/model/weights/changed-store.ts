@@ -12,10 +12,10 @@ export function withChangedTensors(store: WeightStore, changed: NamedTensors): W
       ...store.tensors,
       ...[...changed].map(([name, { shape }]) => [name, infoOf(name, shape)] as const),
     ]),
-    read: (name, shared = false, rows) => {
+    read: (name, memory = false, rows) => {
       const own = changed.get(name);
-      if (own === undefined) return store.read(name, shared, rows);
-      return copiedRows(own.values, own.shape, rows ?? { from: 0, to: own.shape[0] ?? 1 }, shared);
+      if (own === undefined) return store.read(name, memory, rows);
+      return copiedRows(own.values, own.shape, rows ?? { from: 0, to: own.shape[0] ?? 1 }, memory);
     },
     int8Rows: (name, rows) => (changed.has(name) ? null : store.int8Rows(name, rows)),
     groups: (name, rows) => (changed.has(name) ? null : (store.groups?.(name, rows) ?? null)),

@@ -5,17 +5,21 @@ import { Failure } from '../../../common/base/failure.ts';
 /** The length of the longest float32 array. Electron's allocator ends just below 2 GiB (electron/electron#52923). */
 export const maxFloats = process.versions['electron'] === undefined ? Infinity : 2 ** 29 - 2 ** 20;
 
+/** Where values are put: in a new buffer that threads share (true) or do not (false), or in this array if it is long enough. */
+export type FloatMemory = boolean | Float32Array;
+
 /**
- * Returns a zero-filled float32 array, backed by a SharedArrayBuffer if `shared`.
+ * Returns a float32 array, all of which the caller must fill.
  * @throws Failure model-unsupported if it would be longer than `maxFloats`.
  */
-export function allocateFloats(length: number, shared: boolean): Float32Array {
+export function allocateFloats(length: number, memory: FloatMemory): Float32Array {
   if (length > maxFloats)
     throw new Failure(
       'model-unsupported',
       'This operation needs a matrix of 2 GiB or more in one piece, which the app cannot allocate. Run it on the command line with Node.js.',
     );
-  return shared ? new Float32Array(new SharedArrayBuffer(length * 4)) : new Float32Array(length);
+  if (memory instanceof Float32Array && memory.length >= length) return memory.subarray(0, length);
+  return memory === true ? new Float32Array(new SharedArrayBuffer(length * 4)) : new Float32Array(length);
 }
 
 /** Returns a byte view of an array, without copying it. */

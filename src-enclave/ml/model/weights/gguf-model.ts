@@ -311,14 +311,14 @@ function makeStore(
   };
   return {
     tensors,
-    read(name, shared = false, rows) {
+    read(name, memory = false, rows) {
       const { source } = places.get(name) ?? { source: name };
       const shape = tensors.get(name)?.shape;
-      if (shape === undefined) return file.read(source, shared);
+      if (shape === undefined) return file.read(source, memory);
       const paired = pairedHeads(name);
-      const values = file.read(source, shared, rowsInFile(name, paired === null ? rows : undefined));
+      const values = file.read(source, memory, rowsInFile(name, paired === null ? rows : undefined));
       if (offsetOf(name) !== 0) values.set(values.map((value) => value - offsetOf(name)));
-      return paired === null ? values : copiedRows(deinterleaveRows(values, shape, paired), shape, rows, shared);
+      return paired === null ? values : copiedRows(deinterleaveRows(values, shape, paired), shape, rows, memory);
     },
     int8Rows: () => null,
     groups(name, rows) {

@@ -4,7 +4,7 @@
 import { Failure } from '../../../common/base/failure.ts';
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import { corrupt, filled, filledFromHalves, openByteSource, type ByteSource } from './byte-source.ts';
-import { allocateFloats } from './float-buffer.ts';
+import { allocateFloats, type FloatMemory } from './float-buffer.ts';
 import { dequantiseBlocks, isBlockFormat } from './gguf-blocks.ts';
 import { readGgufHeader, type GgufHeader, type GgufTensor } from './gguf-header.ts';
 import { storedRows } from './row-ranges.ts';
@@ -18,7 +18,7 @@ export type GgufFile = GgufHeader & {
   readonly path: string;
   readonly name: string;
   /** Reads a tensor as float32, in the file's order. @throws Failure model-unsupported for an unsupported type; model-corrupt. */
-  read(name: string, shared?: boolean, rows?: RowRange): Float32Array;
+  read(name: string, memory?: FloatMemory, rows?: RowRange): Float32Array;
   /** Reads a tensor's raw bytes. */
   readBytes(tensor: GgufTensor): Uint8Array;
   close(): void;
@@ -33,10 +33,10 @@ export function openGguf(path: string): GgufFile {
       ...header,
       path,
       name: source.name,
-      read(name, shared = false, rows) {
+      read(name, memory = false, rows) {
         const tensor = header.tensors.get(name);
         if (tensor === undefined) throw corrupt(source.name, `it has no tensor ${quote(name)}`);
-        return readTensor(source, storedRows(tensor, rows), shared);
+        return readTensor(source, storedRows(tensor, rows), memory);
       },
       readBytes(tensor) {
         const bytes = new Uint8Array(tensor.byteLength);
@@ -59,7 +59,7 @@ export function weightFormatOf(typeName: string): WeightFormat | null {
   return plainFormats.find((format) => format === typeName) ?? (isBlockFormat(typeName) ? typeName : null);
 }
 
-function readTensor(source: ByteSource, tensor: GgufTensor, shared: boolean): Float32Array {
+function readTensor(source: ByteSource, tensor: GgufTensor, memory: FloatMemory): Float32Array {
   const format = weightFormatOf(tensor.type.name);
   if (format === null)
     throw new Failure(
@@ -67,7 +67,7 @@ function readTensor(source: ByteSource, tensor: GgufTensor, shared: boolean): Fl
       `${source.name}: tensor ${quote(tensor.name)} is stored as ${tensor.type.name}, which Cloister does not ` +
         'support. Use a file in Q4_K_M, Q5_K_M, Q6_K, Q8_0 or F16.',
     );
-  const values = allocateFloats(elementCount(tensor.shape), shared);
+  const values = allocateFloats(elementCount(tensor.shape), memory);
   switch (format) {
     case 'F32':
       return filled(source, tensor.offset, values);

@@ -34,10 +34,10 @@ export function withInt4Groups(store: WeightStore, linears: ReadonlySet<string>)
     tensors,
     groups,
     int8Rows: (name, rows) => (isGrouped(name) ? null : others.int8Rows(name, rows)),
-    read(name, shared = false, rows) {
+    read(name, memory = false, rows) {
       const found = groups(name, rows);
-      if (found === null) return others.read(name, shared, rows);
-      const values = allocateFloats(found.steps.length, shared);
+      if (found === null) return others.read(name, memory, rows);
+      const values = allocateFloats(found.steps.length, memory);
       dequantiseGroups(found, values);
       return values;
     },

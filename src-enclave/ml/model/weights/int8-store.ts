@@ -2,17 +2,17 @@
 // that are already int8 rows are passed through unchanged.
 
 import { freeWhole } from '../../engine/bulk-memory.ts';
-import { allocateInt8Rows, dequantiseRows, quantiseRows, type Int8Rows } from '../../engine/int8-rows.ts';
+import { dequantiseRows, quantiseRows, type Int8Rows } from '../../engine/int8-rows.ts';
 import { allocateFloats } from './float-buffer.ts';
 import { rowRanges, shapeOfRows } from './row-ranges.ts';
 import type { RowRange, WeightInfo, WeightStore } from './weight-store.ts';
 
 /** At most this many values are held in float32 at once. */
-const pieceValues = 2 ** 23;
+const pieceValues = 2 ** 22;
 
 function quantiseInPieces(store: WeightStore, { name, shape }: WeightInfo, range: RowRange | undefined): Int8Rows {
   const [rows = 0, columns = 0] = shapeOfRows(shape, range);
-  const { values, scales } = allocateInt8Rows(rows, columns);
+  const [values, scales] = [new Int8Array(rows * columns), new Float32Array(rows)];
   const first = range?.from ?? 0;
   for (const { from, to } of rowRanges([rows, columns], pieceValues)) {
     const floats = store.read(name, false, { from: first + from, to: first + to });
@@ -37,11 +37,12 @@ export function withInt8Rows(store: WeightStore): WeightStore {
   return {
     tensors,
     int8Rows,
-    read(name, shared = false, range) {
+    read(name, memory = false, range) {
       const rows = int8Rows(name, range);
-      if (rows === null) return store.read(name, shared, range);
-      const values = allocateFloats(rows.values.length, shared);
+      if (rows === null) return store.read(name, memory, range);
+      const values = allocateFloats(rows.values.length, memory);
       dequantiseRows(rows, values);
+      freeWhole(rows.values);
       return values;
     },
     close: () => store.close(),

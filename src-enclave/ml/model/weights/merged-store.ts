@@ -16,8 +16,8 @@ export function withMergedLora(store: WeightStore, updates: ReadonlyMap<string, 
         updates.has(name) ? { ...info, format: 'F32', region: null } : info,
       ]),
     ),
-    read(name, shared = false, rows) {
-      const values = store.read(name, shared, rows);
+    read(name, memory = false, rows) {
+      const values = store.read(name, memory, rows);
       const update = updates.get(name);
       if (update !== undefined) addUpdate(values, update, rows?.from ?? 0);
       return values;

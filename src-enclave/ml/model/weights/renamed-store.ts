@@ -3,7 +3,7 @@
 
 import { Failure } from '../../../common/base/failure.ts';
 import type { ModelConfig, OwnClassifier } from '../config.ts';
-import { allocateFloats } from './float-buffer.ts';
+import { allocateFloats, type FloatMemory } from './float-buffer.ts';
 import { copiedRows } from './row-ranges.ts';
 import { quote } from './strict-json.ts';
 import type { WeightInfo, WeightStore } from './weight-store.ts';
@@ -40,11 +40,11 @@ export function withCanonicalNames(store: WeightStore, config: ModelConfig, isAs
     prefix,
     tensors,
     // An unlisted name is passed through, so that the underlying store can report what is wrong.
-    read: (name, shared = false, range) => {
+    read: (name, memory = false, range) => {
       const source = sourceNames.get(name) ?? name;
-      if (!isTurned(name)) return store.read(source, shared, range);
+      if (!isTurned(name)) return store.read(source, memory, range);
       const [columns = 0, rows = 0] = tensors.get(name)?.shape ?? [];
-      return copiedRows(transposeMatrix(store.read(source), rows, columns, shared), [columns, rows], range, shared);
+      return copiedRows(transposeMatrix(store.read(source), rows, columns, memory), [columns, rows], range, memory);
     },
     // The stored scales belong to the original rows, so they do not apply to a transposed matrix.
     int8Rows: (name, rows) => (isTurned(name) ? null : store.int8Rows(sourceNames.get(name) ?? name, rows)),
@@ -99,8 +99,13 @@ function isOfClassifier(name: string, classifier: OwnClassifier | null): boolean
   return classifier !== null && [classifier.dense, classifier.output].some((module) => name.startsWith(`${module}.`));
 }
 
-export function transposeMatrix(values: Float32Array, rows: number, columns: number, isShared: boolean): Float32Array {
-  const result = allocateFloats(values.length, isShared);
+export function transposeMatrix(
+  values: Float32Array,
+  rows: number,
+  columns: number,
+  memory: FloatMemory,
+): Float32Array {
+  const result = allocateFloats(values.length, memory);
   for (let row = 0; row < rows; row += 1)
     for (let column = 0; column < columns; column += 1)
       result[column * rows + row] = values[row * columns + column] ?? 0;

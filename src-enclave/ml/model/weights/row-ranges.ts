@@ -2,7 +2,7 @@
 
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import { roundUp } from '../../../common/base/round-up.ts';
-import { allocateFloats } from './float-buffer.ts';
+import { allocateFloats, type FloatMemory } from './float-buffer.ts';
 import type { RowRange, WeightStore } from './weight-store.ts';
 
 /** Returns ranges of about equal size and at most about `maxValues` values. They start at multiples of 32 rows, which suits every packing. */
@@ -33,11 +33,11 @@ export function copiedRows(
   values: Float32Array,
   shape: readonly number[],
   rows: RowRange | undefined,
-  isShared: boolean,
+  memory: FloatMemory,
 ): Float32Array {
   if (!rows) return values;
   const width = elementCount(shape.slice(1));
-  const part = allocateFloats((rows.to - rows.from) * width, isShared);
+  const part = allocateFloats((rows.to - rows.from) * width, memory);
   part.set(values.subarray(rows.from * width, rows.to * width));
   return part;
 }

@@ -10,7 +10,7 @@ import { elementCount } from '../../../common/base/named-tensors.ts';
 import { weightFilesAmong } from '../../../common/base/weight-files.ts';
 import { dequantiseRows, type Int8Rows } from '../../engine/int8-rows.ts';
 import { corrupt, filled, filledFromHalves, openByteSource, type ByteSource } from './byte-source.ts';
-import { allocateFloats } from './float-buffer.ts';
+import { allocateFloats, type FloatMemory } from './float-buffer.ts';
 import { copiedRows, storedRows } from './row-ranges.ts';
 import { readSafetensorsHeader, type SafetensorsEntry } from './safetensors-header.ts';
 import { quote } from './strict-json.ts';
@@ -136,15 +136,15 @@ function makeStore(stored: ReadonlyMap<string, Stored>, close: () => void): Weig
   }
   return {
     tensors,
-    read(name, shared = false, rows) {
+    read(name, memory = false, rows) {
       const found = stored.get(name);
       if (found === undefined)
         throw new Failure(
           'model-corrupt',
           `The model has no tensor ${quote(name)}. Download or copy the complete model again.`,
         );
-      if (found.entry.strides === undefined) return readFloats(narrowed(found, rows), shared);
-      return copiedRows(readFloats(found, shared), found.entry.shape, rows, shared);
+      if (found.entry.strides === undefined) return readFloats(narrowed(found, rows), memory);
+      return copiedRows(readFloats(found, memory), found.entry.shape, rows, memory);
     },
     int8Rows(name, rows) {
       const found = stored.get(name);
@@ -160,9 +160,9 @@ const narrowed = ({ source, entry, scale }: Stored, rows: RowRange | undefined):
   scale: scale && storedRows(scale, rows),
 });
 
-function readFloats(stored: Stored, shared: boolean): Float32Array {
+function readFloats(stored: Stored, memory: FloatMemory): Float32Array {
   const { source, entry, scale } = stored;
-  const values = allocateFloats(elementCount(entry.shape), shared);
+  const values = allocateFloats(elementCount(entry.shape), memory);
   if (entry.strides !== undefined) {
     const { strides: _, ...plain } = entry;
     const length = entry.byteLength / ({ F32: 4, F64: 8 }[entry.dtype] ?? 2);
@@ -176,8 +176,8 @@ function readFloats(stored: Stored, shared: boolean): Float32Array {
 
 function readInt8Rows({ source, entry }: Stored, scale: SafetensorsEntry): Int8Rows {
   return {
-    values: filled(source, entry.offset, new Int8Array(new SharedArrayBuffer(entry.byteLength))),
-    scales: filled(source, scale.offset, allocateFloats(scale.byteLength / 4, true)),
+    values: filled(source, entry.offset, new Int8Array(entry.byteLength)),
+    scales: filled(source, scale.offset, new Float32Array(scale.byteLength / 4)),
   };
 }
 

@@ -3,7 +3,7 @@
 
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import type { WeightSource } from '../../engine/executor.ts';
-import { maxFloats } from './float-buffer.ts';
+import { maxFloats, type FloatMemory } from './float-buffer.ts';
 import { isBlockFormat } from './gguf-blocks.ts';
 import { rowRanges, storedRows } from './row-ranges.ts';
 import type { RowRange, WeightStore } from './weight-store.ts';
@@ -16,9 +16,9 @@ function parsed(name: string): readonly [tensor: string, rows: RowRange | undefi
 
 /** @param maxValues A matrix with more values is offered in pieces of about half this size. */
 export function weightSource(store: WeightStore, maxValues = maxFloats): WeightSource {
-  const read = (name: string, isShared: boolean): Float32Array => {
+  const read = (name: string, memory: FloatMemory): Float32Array => {
     const [tensor, rows] = parsed(name);
-    return store.read(tensor, isShared, rows);
+    return store.read(tensor, memory, rows);
   };
   return {
     region: (name) => {
@@ -29,7 +29,7 @@ export function weightSource(store: WeightStore, maxValues = maxFloats): WeightS
       return { path: region.path, offset, byteLength };
     },
     read: (name) => read(name, true),
-    readOwn: (name) => read(name, false),
+    readOwn: (name, reused) => read(name, reused ?? false),
     int8Rows: (name) => store.int8Rows(...parsed(name)),
     groups: (name) => store.groups?.(...parsed(name)) ?? null,
     pieces: (name, keepsGroups) => {

@@ -2,6 +2,7 @@
 
 import type { Int8Rows } from '../../engine/int8-rows.ts';
 import type { WeightGroups } from '../../engine/weight-groups.ts';
+import type { FloatMemory } from './float-buffer.ts';
 import type { BlockFormat } from './gguf-blocks.ts';
 
 /** The location of a tensor stored as plain little-endian float32, which an executor can memory-map instead of reading. */
@@ -25,13 +26,12 @@ export interface WeightStore {
   /** All tensors under the names that transformers uses for the family, in file order. */
   readonly tensors: ReadonlyMap<string, WeightInfo>;
   /**
-   * Reads one tensor as float32 (dequantised where needed) into a fresh buffer.
-   * The buffer is a SharedArrayBuffer when `shared` is true, so that worker threads can use it without a copy.
+   * Reads one tensor as float32 (dequantised where needed).
    * With `rows`, this and the following methods return only those rows of a matrix.
    * @throws Failure model-corrupt when the tensor is not there or the file ends early.
    */
-  read(name: string, shared?: boolean, rows?: RowRange): Float32Array;
-  /** Returns the stored integers and scales of an INT8_ROWS tensor in shared memory, or null for other formats. */
+  read(name: string, memory?: FloatMemory, rows?: RowRange): Float32Array;
+  /** Returns the stored integers and scales of an INT8_ROWS tensor in memory that the caller owns, or null for other formats. */
   int8Rows(name: string, rows?: RowRange): Int8Rows | null;
   /**
    * Returns a group-quantised matrix in memory that the caller owns, or null for any other tensor. Absent if the store has no such

@@ -3,6 +3,7 @@
 // same way, and all computers with enough memory get bit-identical results.
 
 import { memoryBytes } from '../../../common/base/memory.ts';
+import { sumBy } from '../../../common/base/sums.ts';
 import type { ModelConfig } from '../../model/config.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { bytesPerParameter } from '../../../common/schemas/results/suggested-models.ts';
@@ -79,6 +80,23 @@ export function fittingTexts(
   room = stepMemoryBudget(model.config),
 ): number {
   return Math.max(1, Math.floor(room / largestBytes(model, texts)));
+}
+
+/** Returns the bytes of a token's activations that the int16 kernels keep in each layer for the backward pass. */
+export const keptTokenBytes = ({ hiddenSize, intermediateSize }: ModelConfig): number =>
+  Float32Array.BYTES_PER_ELEMENT * (6 * hiddenSize + 2 * intermediateSize);
+
+/** A batch is divided if its activations exceed this size. That saves as much memory as recomputing layers, and takes no extra pass. */
+const maxKeptBytes = 0.9e9;
+/** A batch of at most this many tokens is never divided, because reading the weights would then dominate. */
+const fewTokens = 256;
+
+/** Returns how many of these texts a training step computes at once. @param cut The number of layers that the step omits. */
+export function trainedAtOnce(model: Model, texts: readonly EncodedText[], cut = 0): number {
+  const { config } = model;
+  const maxTokens = Math.max(fewTokens, maxKeptBytes / ((config.layers - cut) * keptTokenBytes(config)));
+  const parts = Math.ceil(sumBy(texts, ({ ids }) => ids.length) / maxTokens);
+  return Math.min(fittingTexts(model, texts), parts > 1 ? Math.ceil(texts.length / parts) : Infinity);
 }
 
 /** Works like `planEvaluation`, but splits each batch further if it would not fit into memory. */
