@@ -88,7 +88,7 @@ const gradient = (participant: string, step: number, value = 1): Uint8Array => {
 function journalled(coordinator: CoordinatorSnapshot): CoordinatorSnapshot {
   const shared = { round: coordinator.state.round - 1, adapter: coordinator.adapter };
   const state = { ...initialRunState('0'.repeat(64)), shared, coordinator };
-  return expectDefined(decodeRunState(encodeRunState(state)).coordinator, 'coordinator');
+  return expectDefined(decodeRunState(Buffer.concat(encodeRunState(state))).coordinator, 'coordinator');
 }
 
 describe('training together step by step', () => {

@@ -1,6 +1,6 @@
 // A split study with the whole recipe of a classifier, as `cloister study --cut` creates it.
 
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
@@ -10,6 +10,8 @@ import { rowsUsed } from '../../src-enclave/common/schemas/study/rows-used.ts';
 import { openRecordedStudy, recordStudy } from '../support/federation/recorded-study.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { wardNotes } from '../support/ward-notes.ts';
+import { sumBy } from '../../src-enclave/common/base/sums.ts';
+import { floatTensors, readSafetensorsFile } from '../../src-enclave/ml/model/weights/safetensors-file.ts';
 
 const rowsOf = (hospital: string): string => wardNotes(hospital, 60);
 
@@ -31,6 +33,24 @@ it('publishes the linear stage first, and tells hospitals and office which model
     metrics: { accuracy: 1, keptModel: 'linear-stage', fineTuning: 'discarded' },
   });
   expect(officeNews.findLast(({ kind }) => kind === 'view')).toMatchObject({ view: { fineTuning: 'discarded' } });
+});
+
+it('keeps SPF’s deltas on the server until the end, and then gives the same ones to hospital, validator and office', async () => {
+  const folder = temporaryFolder();
+  const flags =
+    '--hospitals ash --validators birch --results by-hospital --cut 1 --spf 0.5 --rounds 2 --epochs 1 --learning-rate 0.002';
+  const { terms, hospitals, officeNews } = await recordStudy({ folder, flags, rowsOf });
+  const deltasIn = (adapter: string) => floatTensors(readSafetensorsFile(join(adapter, 'sparse_deltas.safetensors')));
+  const [first, last] = officeNews.flatMap((news) => (news.kind === 'saved' ? [deltasIn(news.folder)] : []));
+  const deltas = [...expectDefined(last, 'deltas').values()];
+  expect(deltas.every(({ values }) => values.some((value) => value !== 0))).toBe(true);
+  expect(first).not.toEqual(last);
+  expect(terms.deltaBytes).toBe(sumBy(deltas, ({ values }) => values.byteLength));
+  for (const [name, { events, frames }] of hospitals) {
+    expect(deltasIn(events.find((event) => event.kind === 'finished')?.folder ?? '')).toEqual(last);
+    expect(frames.filter((frame) => Buffer.from(frame).includes('"want-delta"'))).toHaveLength(deltas.length);
+    expect(existsSync(join(folder, name, 'sparse-deltas'))).toBe(false);
+  }
 });
 
 it('answers with the word features of a model that the server keeps, and logs the words of the query', async () => {

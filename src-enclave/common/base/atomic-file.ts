@@ -10,15 +10,20 @@ import { rename } from './rename.ts';
 
 /**
  * Replaces the file at `path`, whose folder must exist. If writing fails, the old file is kept and the temporary file is removed.
+ * @param content The content, or its parts in order.
  * @param mode The file's permissions from the moment it is created, subject to the umask. Use 0o600 for secrets.
  * @throws Failure `disk-full` or `no-permission`. Other file system errors pass through.
  */
-export async function writeFileAtomically(path: string, content: Uint8Array | string, mode = 0o666): Promise<void> {
+export async function writeFileAtomically(
+  path: string,
+  content: Uint8Array | string | readonly Uint8Array[],
+  mode = 0o666,
+): Promise<void> {
   const temporary = `${path}.${randomBytes(6).toString('hex')}.tmp`;
   try {
     const file = await open(temporary, 'wx', mode);
     try {
-      await file.writeFile(content);
+      for (const part of [content].flat()) await file.writeFile(part);
       await file.sync();
     } finally {
       await file.close();

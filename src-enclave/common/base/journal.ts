@@ -8,7 +8,7 @@ import { join } from 'node:path';
 
 import { syncFolder } from './atomic-file.ts';
 import { expectDefined } from './expect.ts';
-import { asFailure, Failure, whileDoing } from './failure.ts';
+import { asFailure, Failure, hasCode, whileDoing } from './failure.ts';
 import { readIfThere } from './read-if-exists.ts';
 
 export type JournalEntry = {
@@ -59,10 +59,14 @@ export async function openJournal(
     );
 
   const settle = async (): Promise<{ newest: Slot | null; sequence: number }> => {
-    const found = await Promise.all(slots.map(async (slot) => ({ slot, entry: await slot.read() })));
+    const whole: { slot: Slot; sequence: number }[] = [];
+    // The slots are read in turn, because each may take gigabytes.
+    for (const slot of slots) {
+      const found = (await slot.read())?.sequence;
+      if (found !== undefined) whole.push({ slot, sequence: found });
+    }
     // A process may have died after creating a slot but before its name was durable. After this sync, every slot that exists is durable.
     await fileSystem.syncFolder(folder);
-    const whole = found.flatMap(({ slot, entry }) => (entry === null ? [] : [{ slot, sequence: entry.sequence }]));
     const [newest] = whole.sort((left, right) => right.sequence - left.sequence);
     if (newest === undefined) {
       if (slots.every((slot) => slot.isPresent)) throw damaged();
@@ -171,14 +175,36 @@ class Slot {
   }
 }
 
+/** Node hashes and reads less than 2 GiB in one call (`kIoMaxLength` in lib/internal/fs/utils.js), and an entry can be larger. */
+const maxPieceBytes = 2 ** 30;
+
 function digest(start: Uint8Array, parts: readonly Uint8Array[]): Buffer {
   const hash = createHash('sha256').update(start);
-  for (const part of parts) hash.update(part);
+  for (const part of parts)
+    for (let at = 0; at < part.length; at += maxPieceBytes) hash.update(part.subarray(at, at + maxPieceBytes));
   return hash.digest();
 }
 
+async function readInPieces(path: string): Promise<Uint8Array> {
+  const file = await open(path, 'r');
+  try {
+    const bytes = new Uint8Array((await file.stat()).size);
+    for (let at = 0; ;) {
+      const { bytesRead } = await file.read(bytes.subarray(at, at + maxPieceBytes));
+      at += bytesRead;
+      if (bytesRead === 0 || at === bytes.length) return bytes.subarray(0, at);
+    }
+  } finally {
+    await file.close();
+  }
+}
+
 const nodeFileSystem: JournalFileSystem = {
-  read: readIfThere,
+  read: async (path) =>
+    await readIfThere(path).catch(async (error: unknown) => {
+      if (hasCode(error, 'ERR_FS_FILE_TOO_LARGE')) return await readInPieces(path);
+      throw error;
+    }),
   create: async (path) => {
     const file = await open(path, 'w');
     return {

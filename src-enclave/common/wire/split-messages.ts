@@ -109,6 +109,10 @@ export const splitMessageSchema = z.discriminatedUnion('kind', [
     loss: z.number(),
     evaluation: z.strictObject(metricsWithConfusion).nullable(),
   }),
+  /** Hospital → server, if the terms have `deltaBytes`: requests a delta that the final adapter refers to, by its index among them. */
+  z.strictObject({ kind: z.literal('want-delta'), index: z.int().nonnegative().max(1e4) }),
+  /** Server → hospital: the requested delta is attached. */
+  z.strictObject({ kind: z.literal('delta') }),
   /**
    * Hospital → server, if the server keeps the model: requests predictions for whole texts. The tensor `hidden` [tokens, width] is
    * attached.
@@ -141,7 +145,7 @@ export type SplitMessage = z.infer<typeof splitMessageSchema>;
 export type SplitQuestion = Extract<SplitMessage, { kind: 'predict' | 'write' | 'go-on' }>;
 
 /** The messages that must have tensors. A `result` may have them, and all others must not. */
-const withTensors: ReadonlySet<SplitMessage['kind']> = new Set(['predict', 'predicted', 'write', 'go-on']);
+const withTensors: ReadonlySet<SplitMessage['kind']> = new Set(['delta', 'predict', 'predicted', 'write', 'go-on']);
 
 export function encodeSplitMessage(message: SplitMessage, tensors: NamedTensors | null = null): Uint8Array {
   return encodeTensorFrame(message, tensors);

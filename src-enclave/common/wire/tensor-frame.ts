@@ -7,6 +7,7 @@ import { z } from 'zod';
 
 import { narrowFloat16, widenFloat16 } from '../base/half-floats.ts';
 import { elementCount, type NamedTensor, type NamedTensors } from '../base/named-tensors.ts';
+import { sumBy } from '../base/sums.ts';
 
 type FrameErrorCode =
   | 'too-short'
@@ -70,16 +71,48 @@ export function encodeTensorFrame(
   inHalves = false,
   maxHeaderBytes = largestHeaderBytes,
 ): Uint8Array {
-  if (inHalves && tensors !== null) return encodeHalves(message, tensors);
-  const described = tensors === null ? null : [...tensors].map(([name, { shape }]) => ({ name, shape: [...shape] }));
-  const payloads = [...(tensors ?? [])].map(([name, tensor]) => {
-    checkLength(name, tensor);
-    return tensor.values;
-  });
-  return frameOf(message, described, payloads, maxHeaderBytes);
+  const parts =
+    inHalves && tensors !== null ? partsInHalves(message, tensors) : partsInFloats(message, tensors, maxHeaderBytes);
+  expectFrameBytes(lengthOf(parts));
+  return joined(parts);
 }
 
-function encodeHalves(message: unknown, tensors: NamedTensors): Uint8Array {
+/**
+ * Encodes a frame of any size for a journal, as parts to write in order. A frame that is too large to send is not copied, so its tensors
+ * must not change until it has been written.
+ */
+export function encodeStoredFrame(message: unknown, tensors: NamedTensors): readonly Uint8Array[] {
+  const parts = partsInFloats(message, tensors, largestResultBytes);
+  return lengthOf(parts) > largestFrameBytes ? parts : [joined(parts)];
+}
+
+const lengthOf = (parts: readonly Uint8Array[]): number => sumBy(parts, ({ length }) => length);
+
+function joined(parts: readonly Uint8Array[]): Uint8Array {
+  const frame = new Uint8Array(lengthOf(parts));
+  let offset = 0;
+  for (const part of parts) {
+    frame.set(part, offset);
+    offset += part.length;
+  }
+  return frame;
+}
+
+function expectFrameBytes(length: number): void {
+  if (length > largestFrameBytes)
+    throw new FrameError('too-large', `a frame of ${length} bytes exceeds the size limit`);
+}
+
+function partsInFloats(message: unknown, tensors: NamedTensors | null, maxHeaderBytes: number): readonly Uint8Array[] {
+  const described = tensors === null ? null : [...tensors].map(([name, { shape }]) => ({ name, shape: [...shape] }));
+  const payloads = [...(tensors ?? [])].map(([name, { shape, values }]) => {
+    checkLength(name, { shape, values });
+    return values;
+  });
+  return partsOf(message, described, payloads, maxHeaderBytes);
+}
+
+function partsInHalves(message: unknown, tensors: NamedTensors): readonly Uint8Array[] {
   const described: NonNullable<Header['tensors']> = [];
   const payloads: Uint16Array[] = [];
   for (const [name, tensor] of tensors) {
@@ -94,7 +127,7 @@ function encodeHalves(message: unknown, tensors: NamedTensors): Uint8Array {
     narrowFloat16(new Uint32Array(scaled.buffer), halves);
     payloads.push(halves);
   }
-  return frameOf(message, described, payloads);
+  return partsOf(message, described, payloads);
 }
 
 /** Returns the smallest e for which all absolute values are below 2^e. Returns 0 if all values are zero or any is not finite. */
@@ -108,34 +141,24 @@ function exponentOf(values: Float32Array): number {
   return exponent;
 }
 
-function frameOf(
+function partsOf(
   message: unknown,
   described: Header['tensors'],
   payloads: readonly (Float32Array | Uint16Array)[],
   maxHeaderBytes = largestHeaderBytes,
-): Uint8Array {
+): readonly Uint8Array[] {
   if (!tensorListSchema.safeParse(described).success)
     throw new FrameError('tensors-invalid', 'a tensor has a name or a shape that the protocol does not allow');
   const header = new TextEncoder().encode(JSON.stringify({ message, tensors: described }));
-  const payloadBytes = payloads.reduce((sum, { byteLength }) => sum + byteLength, 0);
-  const frameBytes = lengthBytes + header.length + payloadBytes;
-  if (header.length > maxHeaderBytes || frameBytes > largestFrameBytes)
-    throw new FrameError('too-large', `a frame of ${frameBytes} bytes is larger than the protocol allows`);
-  const frame = new Uint8Array(frameBytes);
-  new DataView(frame.buffer).setUint32(0, header.length, true);
-  frame.set(header, lengthBytes);
-  let offset = lengthBytes + header.length;
-  for (const values of payloads) {
-    // Every supported platform is little-endian, so the bytes in memory can be copied to the wire unchanged.
-    frame.set(new Uint8Array(values.buffer, values.byteOffset, values.byteLength), offset);
-    offset += values.byteLength;
-  }
-  return frame;
+  if (header.length > maxHeaderBytes)
+    throw new FrameError('too-large', `a header of ${header.length} bytes is larger than the protocol allows`);
+  // Every supported platform is little-endian, so the bytes in memory can be copied to the wire unchanged.
+  return [Uint32Array.of(header.length), header, ...payloads].map(
+    ({ buffer, byteOffset, byteLength }) => new Uint8Array(buffer, byteOffset, byteLength),
+  );
 }
 
 function splitFrame(bytes: Uint8Array, maxHeaderBytes = largestHeaderBytes): Header & { readonly payload: Uint8Array } {
-  if (bytes.length > largestFrameBytes)
-    throw new FrameError('too-large', `a frame of ${bytes.length} bytes exceeds the size limit`);
   if (bytes.length < lengthBytes) throw new FrameError('too-short', `a frame of ${bytes.length} bytes is too short`);
   const headerBytes = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getUint32(0, true);
   if (headerBytes > maxHeaderBytes)
@@ -151,6 +174,7 @@ function splitFrame(bytes: Uint8Array, maxHeaderBytes = largestHeaderBytes): Hea
 /** Reads a frame's message without copying its values. Returns null if the bytes are not a valid frame. */
 export function readFrameHeader(bytes: Uint8Array): { readonly message: unknown; readonly hasTensors: boolean } | null {
   try {
+    expectFrameBytes(bytes.length);
     const { message, tensors } = splitFrame(bytes);
     return { message, hasTensors: tensors !== null };
   } catch (error) {
@@ -160,13 +184,15 @@ export function readFrameHeader(bytes: Uint8Array): { readonly message: unknown;
 }
 
 /** Decodes a frame into new arrays, which may contain NaN and infinities. Throws FrameError and nothing else. */
-export function decodeTensorFrame(
-  bytes: Uint8Array,
-  maxHeaderBytes = largestHeaderBytes,
-): {
-  readonly message: unknown;
-  readonly tensors: NamedTensors | null;
-} {
+export function decodeTensorFrame(bytes: Uint8Array, maxHeaderBytes = largestHeaderBytes): DecodedFrame {
+  expectFrameBytes(bytes.length);
+  return decodeStoredFrame(bytes, maxHeaderBytes);
+}
+
+type DecodedFrame = { readonly message: unknown; readonly tensors: NamedTensors | null };
+
+/** Works like `decodeTensorFrame`, for a frame of any size. */
+export function decodeStoredFrame(bytes: Uint8Array, maxHeaderBytes = largestResultBytes): DecodedFrame {
   const { message, tensors, payload } = splitFrame(bytes, maxHeaderBytes);
   return { message, tensors: tensors && readTensors(tensors, payload) };
 }

@@ -4,7 +4,7 @@
 
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { Executor } from '../../ml/engine/executor.ts';
-import { flatParameters, splitParameters } from '../../ml/engine/parameter-layout.ts';
+import { flatParameters, viewParameters } from '../../ml/engine/parameter-layout.ts';
 import type { TrainingResult } from '../participants/participant.ts';
 import type { ModelDefinition } from '../../ml/model/model-definition.ts';
 import { trainerNumbers, trainerOptions } from '../../ml/recipe/schedule.ts';
@@ -22,6 +22,7 @@ import { planWithLinearStage, type SplitPlan, type SplitInputs } from './linear-
 import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
 import { initialSafeguards, trainWithSafeguards } from '../../ml/training/safeguards.ts';
 import { countLabels, type WatchState } from '../../ml/training/collapse-detection.ts';
+import { initAdamW } from '../../ml/training/optimizer/adamw.ts';
 
 type SplitTraining = SplitInputs & {
   readonly definition: ModelDefinition;
@@ -42,6 +43,7 @@ type SavedTraining = {
 };
 
 type SplitJournal = {
+  /** The round changes its arrays. */
   readonly saved: SavedTraining | null;
   /** The maximum number of steps between two snapshots. */
   readonly every: number;
@@ -98,7 +100,7 @@ export class SplitTrainer {
   }
 
   /**
-   * Trains one round, and returns the model to publish.
+   * Trains one round, and returns the model to publish, which is valid until the next round.
    * @param published The result of the round before, or the initial adapter.
    * @param tell Reports a step, before it is journalled.
    * @throws Failure cancelled, engine-failed, data-empty.
@@ -144,7 +146,7 @@ export class SplitTrainer {
       attempt: async function* (withRates, afterStep) {
         const isRestart = state.watch.restarts > restartsBefore;
         const snapshot = isRestart ? await startOfRound() : first;
-        const current = new Trainer(session, examples.texts, withRates, { snapshot });
+        const current = new Trainer(session, examples.texts, withRates, { snapshot, inPlace: true });
         const report = async function* (step: TimedStep): AsyncGenerator<Event, Next, void> {
           yield* tell({
             ...step,
@@ -161,7 +163,7 @@ export class SplitTrainer {
       },
     });
     return {
-      adapter: await plan.publish(splitParameters(definition.layout, trainer.parameters), published, progress),
+      adapter: await plan.publish(viewParameters(definition.layout, trainer.parameters), published, progress),
       examples: examples.texts.length,
       loss: privacy ? 0 : trainer.snapshot().lossSum / (end - lossSince),
     };
@@ -190,7 +192,6 @@ export class SplitTrainer {
     // If hospitals joined or left, the optimiser keeps its moment estimates. With DP-SGD they are reset, because they would carry over
     // gradients of steps that are then repeated, which would cost privacy twice.
     const known = step === 0 || this.#training.privacy ? undefined : saved?.snapshot;
-    const none = new Float32Array(parameters.length);
-    return { firstMoment: none, secondMoment: none, ...known, step, lossSum: 0, parameters };
+    return { ...(known ?? initAdamW(parameters.length)), step, lossSum: 0, parameters };
   }
 }

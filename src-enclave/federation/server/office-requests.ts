@@ -21,11 +21,13 @@ import {
   largestResultBytes,
   FrameError,
 } from '../../common/wire/tensor-frame.ts';
+import type { DeltaFiles } from '../shared/sparse-deltas.ts';
 
 type OfficeDeskWork = {
   readonly view: () => OfficeView;
   /** Returns the adapter of a round, or null if the server has none. */
   readonly adapterOf: (round: number) => NamedTensors | null;
+  readonly deltas: DeltaFiles;
   /** @throws Failure for an order that cannot be carried out. */
   readonly applyOrder: (order: OfficeOrder) => void;
 };
@@ -58,7 +60,7 @@ const refused = (reason: string, code: FailureCode = 'option-invalid'): [OfficeA
 
 function answerTo(
   frame: Uint8Array,
-  { view, adapterOf, applyOrder }: OfficeDeskWork,
+  { view, adapterOf, deltas, applyOrder }: OfficeDeskWork,
 ): [OfficeAnswer, NamedTensors | null] {
   try {
     const parsed = officeQuestionSchema.safeParse(decodeTensorFrame(frame).message);
@@ -70,7 +72,7 @@ function answerTo(
     if (asked.kind === 'adapter') {
       const adapter = adapterOf(asked.round);
       if (adapter === null) return refused(`The server has no adapter for round ${asked.round}.`);
-      return [asked, adapter];
+      return [asked, asked.delta === undefined ? adapter : deltas.toSend(adapter, asked.delta)];
     }
     if (asked.kind === 'order') applyOrder(asked.order);
     return [{ kind: 'view', view: view() }, null];

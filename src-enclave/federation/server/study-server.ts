@@ -42,6 +42,8 @@ import { StudyPolicy } from './study-policy.ts';
 import { StudyCounts } from './study-counts.ts';
 import type { StudyServerOptions } from './study-server-options.ts';
 import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts';
+import { DeltaFiles } from '../shared/sparse-deltas.ts';
+import { deltaReply } from './delta-requests.ts';
 
 /** The maximum number of transfers held in memory at once, in each direction. */
 const transfersAtOnce = 8;
@@ -220,6 +222,7 @@ export class StudyServer {
         await serveOffice(connection, this.#transferOptions(session.peer), {
           view: () => this.view(),
           adapterOf: (round) => this.#database.history.adapterOf(round),
+          deltas: new DeltaFiles(this.#options.folder),
           applyOrder: (order) => this.#applyOrder(order),
         });
       else await this.#serveHospital(hospital, connection, session);
@@ -352,6 +355,8 @@ export class StudyServer {
   async #takeNext(hospital: string, transport: TransferTransport): Promise<void> {
     const frame = await transport.receive();
     this.#presence.hear(hospital);
+    const delta = deltaReply(frame, this.#options, this.isFinished ? this.#rounds.coordinator.adapter : null);
+    if (delta !== null) return this.#sendTo(hospital, delta);
     if (this.#keys.receive(hospital, frame) || this.#counts.receive(hospital, frame)) return;
     const check = releaseCheck(this.#options.terms, frame);
     if (check !== null) this.#sendTo(hospital, check);

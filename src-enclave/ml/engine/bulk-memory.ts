@@ -2,6 +2,8 @@
 // in V8's src/base/atomicops.h). `Buffer.fill` with a buffer as its value uses memcpy (`Fill` in Node's src/node_buffer.cc), which is
 // several times faster. No other thread may use the arrays meanwhile.
 
+import { collectGarbage } from '../../common/base/collect-garbage.ts';
+
 const zeros = new Uint8Array(4096);
 
 function repeatInto({ buffer, byteOffset }: ArrayBufferView, byteLength: number, pattern: Uint8Array): void {
@@ -24,4 +26,14 @@ export function eraseBytes(target: ArrayBufferView): void {
  */
 export function freeWhole({ buffer, byteLength }: ArrayBufferView): void {
   if (buffer instanceof ArrayBuffer && buffer.byteLength === byteLength) buffer.transfer(0);
+}
+
+const largeBytes = 2 ** 28;
+
+/**
+ * Lets an engine's thread release the parameters of its earlier runs, if they are large. Shared memory is freed only when every thread has
+ * collected its view of it, and V8 does not count that memory when it decides to collect.
+ */
+export function releaseEarlierParameters({ byteLength }: Float32Array): void {
+  if (byteLength >= largeBytes) collectGarbage();
 }

@@ -28,12 +28,20 @@ export function sharedFloats(length: number): Float32Array {
   return new Float32Array(new SharedArrayBuffer(length * 4));
 }
 
-export function splitParameters(layout: ParameterLayout, flat: Float32Array): NamedTensors {
+/** Returns the named tensors as views, which change with the flat array. */
+export function viewParameters(layout: ParameterLayout, flat: Float32Array): NamedTensors {
   return new Map(
     layout.entries.map(({ name, shape, offset, length }): [string, NamedTensor] => [
       name,
-      { shape, values: flat.slice(offset, offset + length) },
+      { shape, values: flat.subarray(offset, offset + length) },
     ]),
+  );
+}
+
+/** Returns copies of the named tensors. */
+export function splitParameters(layout: ParameterLayout, flat: Float32Array): NamedTensors {
+  return new Map(
+    [...viewParameters(layout, flat)].map(([name, { shape, values }]) => [name, { shape, values: values.slice() }]),
   );
 }
 

@@ -9,7 +9,7 @@ import { Graph, type Tensor } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
 import type { Adapter, AdapterParameter } from './adapters/adapter.ts';
 import { ia3Adapter, type Ia3Config } from './adapters/ia3.ts';
-import { loraAdapter, type LoraConfig } from './adapters/lora.ts';
+import { layerOf, loraAdapter, type LoraConfig } from './adapters/lora.ts';
 import { prefixAdapter, prefixTable, type KeyValueShape, type PrefixConfig } from './adapters/prefix.ts';
 import { promptAdapter, type PromptConfig } from './adapters/prompt.ts';
 import { sparseAdapter, type SparseRows } from './adapters/sparse.ts';
@@ -315,8 +315,15 @@ export class ModelDefinition {
     const inputs = this.#inputs(graph, { ...bucket, labelled: 0 });
     const parts = forwardParts(graph, this.config, inputs, this.#options(graph, false));
     const hidden = expectDefined(throughLayers(parts, parts.embed(), 0, cut).at(-1), 'hidden');
-    const whole: Program = { graph, outputs: new Map([['hidden', hidden]]), layout: this.layout, gradients: [] };
-    return withoutPadding(whole, bucket);
+    const layout = this.frontLayout(cut);
+    return withoutPadding({ graph, outputs: new Map([['hidden', hidden]]), layout, gradients: [] }, bucket);
+  }
+
+  /** Returns the start of the layout that `front` reads. It ends before SPF's deltas if they all come after the cut. */
+  frontLayout(cut: number): ParameterLayout {
+    const isBehind = this.sparseRows && [...this.sparseRows.keys()].every((path) => (layerOf(path) ?? 0) >= cut);
+    if (!isBehind) return this.layout;
+    return layOutParameters((this.#adapter?.parameters ?? []).map(({ name, shape }) => [name, shape]));
   }
 
   /**

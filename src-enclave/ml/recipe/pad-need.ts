@@ -32,8 +32,8 @@ export function padBytesNeeded(terms: StudyTerms, rowsPerHospital: number): numb
     tokens: Infinity,
     width: maxWidth,
   });
-  // A round's adapter may be sent again when the round is announced.
-  const repeated = (terms.rounds + 1) * terms.adapterBytes;
+  // A round's adapter may be sent again when the round is announced, and a download of SPF's deltas may be interrupted.
+  const repeated = (terms.rounds + 1) * terms.adapterBytes + (terms.deltaBytes ?? 0) / 2;
   const { mode, linear } = decodeTerms(terms);
   const turns = mode === 'rounds' && linear ? turnsBytes : 0;
   return 1e6 * Math.ceil((reserveBytes + Math.max(up, down) + repeated + turns) / 1e6);

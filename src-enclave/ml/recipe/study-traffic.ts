@@ -85,7 +85,7 @@ function linearTraffic(
 
 /** The hidden states of a split study and the final counts are not included. */
 export function studyTraffic(terms: StudyTerms, extent: Extent): Traffic {
-  const { mode, rounds, adapterBytes, isSecure, keepsModel } = decodeTerms(terms);
+  const { mode, rounds, adapterBytes, deltaBytes = 0, isSecure, keepsModel } = decodeTerms(terms);
   const stage = summedStageOf(terms);
   const linear = stage ? linearTraffic(terms, stage, extent) : { up: 0, down: 0, roundTrips: 0 };
   const [{ steps }, message] = [extent, messageBytes(terms)];
@@ -96,7 +96,7 @@ export function studyTraffic(terms: StudyTerms, extent: Extent): Traffic {
   const messages = (steps + 10 * (rounds + 1)) * message;
   return {
     up: linear.up + messages + { steps, rounds, split: 0 }[mode] * sent,
-    down: linear.down + messages + steps * received + (keepsModel ? 0 : rounds + 1) * adapterBytes,
+    down: linear.down + messages + steps * received + (keepsModel ? 0 : (rounds + 1) * adapterBytes + deltaBytes),
     roundTrips: linear.roundTrips + steps + rounds,
   };
 }

@@ -84,3 +84,8 @@ export function operators(graph: Graph) {
 }
 
 export type Operators = ReturnType<typeof operators>;
+
+/** Returns [n, width] with the columns of `x` [n, k] at the places `ids` [k], and zeros elsewhere. `packRows` recognises these nodes. */
+export function scatterColumns(op: Operators, ids: Tensor, x: Tensor, width: number): Tensor {
+  return op.transpose(op.scatterAddRows(ids, op.transpose(x, [1, 0]), width), [1, 0]);
+}

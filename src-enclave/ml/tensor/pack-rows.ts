@@ -6,7 +6,7 @@ import { expectDefined } from '../../common/base/expect.ts';
 import { Graph, reachableNodes, type GraphNode, type Tensor } from './graph.ts';
 import type { LoweredGraph } from './lowering.ts';
 import type { Operation } from './operation.ts';
-import { operators } from './operators.ts';
+import { operators, scatterColumns } from './operators.ts';
 
 type RowPacking = {
   readonly batch: number;
@@ -39,6 +39,15 @@ function isGridAsRows(node: GraphNode, { batch, tokens }: RowPacking): boolean {
     to?.length === 2 &&
     to[0] === batch * tokens
   );
+}
+
+/** Returns the arguments of the call to `scatterColumns` that ends with this node, or null if there is none. */
+function scatteredBy({ operation, inputs }: GraphNode) {
+  const scatter = inputs[0]?.node;
+  if (operation.kind !== 'transpose' || scatter?.operation.kind !== 'scatterAddRows') return null;
+  const [ids, turned] = scatter.inputs;
+  const x = turned?.node.operation.kind === 'transpose' ? turned.node.inputs[0] : undefined;
+  return ids && x ? { ids, x, width: scatter.operation.rows } : null;
 }
 
 /**
@@ -78,13 +87,21 @@ export function packRows(source: Graph, outputs: readonly Tensor[], packing: Row
     );
   };
 
+  /** Builds a node's outputs from packed rows. Returns null if it needs the whole grid. */
+  const onPackedRows = (node: GraphNode): readonly Tensor[] | null => {
+    const scattered = scatteredBy(node);
+    if (scattered && isRows.has(scattered.x))
+      return [scatterColumns(op, wholeOf(scattered.ids), packedOf(scattered.x), scattered.width)];
+    return isRowWise(node) ? graph.applyAll(node.operation, ...node.inputs.map(packedOf)) : null;
+  };
+
   for (const node of reachableNodes(source, outputs)) {
     const { operation } = node;
-    if (isRowWise(node)) {
-      const built = graph.applyAll(operation, ...node.inputs.map(packedOf));
+    const ofPacked = onPackedRows(node);
+    if (ofPacked) {
       for (const [index, output] of node.outputs.entries()) {
         isRows.add(output);
-        packed.set(output, expectDefined(built[index], operation.kind));
+        packed.set(output, expectDefined(ofPacked[index], operation.kind));
       }
       continue;
     }

@@ -112,7 +112,8 @@ export class ModelSession {
     const program = await this.#programs.compiled(`front ${cut} ${batch} ${tokens} ${packed}`, () =>
       this.definition.front(bucket, cut),
     );
-    const { outputs } = await program.run({ inputs, parameters, dropout: noDropout }, signal);
+    const read = parameters.subarray(0, this.definition.frontLayout(cut).length);
+    const { outputs } = await program.run({ inputs, parameters: read, dropout: noDropout }, signal);
     const hidden = expectDefined(outputs.get('hidden'), 'hidden');
     const { hiddenSize } = this.definition.config;
     return texts.map((text, row) =>

@@ -26,6 +26,10 @@ export function journalPace(every: number, nowMs = (): number => performance.now
   };
 }
 
+/** Snapshots of more parameters than this take seconds to write, so they are spaced by `msPerParameter`, which is about ten times as long. */
+const manyParameters = 25e6;
+const msPerParameter = maxUnsavedMs / manyParameters;
+
 export type TrainingJournal = {
   readonly isDue: (step: number) => boolean;
   readonly write: (snapshot: TrainerSnapshot, next: Next) => Promise<unknown>;
@@ -42,10 +46,16 @@ export async function* trainResumably<Event>(
   tell: (step: TimedStep) => AsyncGenerator<Event, Next, void> | Generator<Event, Next, void>,
   signal?: AbortSignal,
 ): AsyncGenerator<Event, void, void> {
+  const { length } = trainer.parameters;
+  const minIntervalMs = length > manyParameters ? length * msPerParameter : 0;
   let since = performance.now();
+  let savedMs = since;
   for await (const step of trainer.run(signal)) {
     const next = yield* tell({ ...step, seconds: (performance.now() - since) / 1000 });
-    if (next !== 'continue' || journal.isDue(step.step)) await journal.write(trainer.snapshot(), next);
+    if (next !== 'continue' || (performance.now() - savedMs >= minIntervalMs && journal.isDue(step.step))) {
+      await journal.write(trainer.snapshot(), next);
+      savedMs = performance.now();
+    }
     if (next === 'stop') return;
     since = performance.now();
   }

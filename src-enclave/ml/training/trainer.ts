@@ -87,6 +87,12 @@ export class Diverged extends Failure {
   }
 }
 
+function sharedCopy(values: Float32Array): Float32Array {
+  const copy = sharedFloats(values.length);
+  copy.set(values);
+  return copy;
+}
+
 export class Trainer {
   readonly parameters: Float32Array;
   readonly #session: ModelSession;
@@ -98,12 +104,15 @@ export class Trainer {
   readonly #dpSgd: DpSgdGradients | null;
   #lossSum = 0;
 
-  /** Starts from `initial` parameters, or resumes from the snapshot of a trainer with the same texts and options. */
+  /**
+   * Starts from `initial` parameters, or resumes from the snapshot of a trainer with the same texts and options. With `inPlace`, it takes over
+   * the snapshot's arrays instead of copying them.
+   */
   constructor(
     session: ModelSession,
     texts: readonly EncodedText[],
     options: TrainerOptions,
-    start: { readonly initial: Float32Array } | { readonly snapshot: TrainerSnapshot },
+    start: { readonly initial: Float32Array } | { readonly snapshot: TrainerSnapshot; readonly inPlace?: true },
   ) {
     if (texts.length === 0)
       throw new Failure('data-empty', 'There is nothing to train on. Check the data file and its split.');
@@ -112,20 +121,19 @@ export class Trainer {
     this.#options = options;
     this.#lengths = texts.map((text) => text.ids.length);
     const { length } = session.definition.layout;
-    this.parameters = sharedFloats(length);
     this.#sum = new Float32Array(length);
     this.#dpSgd = options.privacy ? new DpSgdGradients(texts, options.privacy) : null;
-    this.#adam = initAdamW(length);
     if ('initial' in start) {
-      this.parameters.set(start.initial);
-    } else {
-      const { snapshot } = start;
-      this.parameters.set(snapshot.parameters);
-      this.#adam.firstMoment.set(snapshot.firstMoment);
-      this.#adam.secondMoment.set(snapshot.secondMoment);
-      this.#adam.step = snapshot.step;
-      this.#lossSum = snapshot.lossSum;
+      this.parameters = sharedCopy(start.initial);
+      this.#adam = initAdamW(length);
+      return;
     }
+    const { step, lossSum, parameters, firstMoment, secondMoment } = start.snapshot;
+    const own = (values: Float32Array): Float32Array => (start.inPlace ? values : values.slice());
+    this.parameters =
+      start.inPlace && parameters.buffer instanceof SharedArrayBuffer ? parameters : sharedCopy(parameters);
+    this.#adam = { step, firstMoment: own(firstMoment), secondMoment: own(secondMoment) };
+    this.#lossSum = lossSum;
   }
 
   static stepsPerEpoch(examples: number, batchSize: number): number {

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure } from '../../common/base/failure.ts';
-import { decodeTensorFrame, encodeTensorFrame } from '../../common/wire/tensor-frame.ts';
+import { decodeStoredFrame, encodeStoredFrame } from '../../common/wire/tensor-frame.ts';
 import type { TrainerSnapshot } from './trainer.ts';
 import { safeguardFields, type SafeguardState } from './safeguards.ts';
 
@@ -19,7 +19,10 @@ const roundSchema = z.object({
 type TrainedRound = z.infer<typeof roundSchema>;
 const headerSchema = roundSchema.extend({ step: z.int().positive(), lossSum: z.number(), ...safeguardFields });
 
-type TrainingPosition = TrainedRound & { readonly snapshot: TrainerSnapshot; readonly safeguards: SafeguardState };
+export type TrainingPosition = TrainedRound & {
+  readonly snapshot: TrainerSnapshot;
+  readonly safeguards: SafeguardState;
+};
 
 const flat = (values: Float32Array) => ({ shape: [values.length], values });
 
@@ -27,7 +30,7 @@ export function writeTrainingPosition(
   round: TrainedRound,
   snapshot: TrainerSnapshot,
   { best, ...safeguards }: Partial<SafeguardState> = {},
-): Uint8Array {
+): readonly Uint8Array[] {
   const { step, lossSum, parameters, firstMoment, secondMoment } = snapshot;
   const tensors = new Map([
     ['parameters', flat(parameters)],
@@ -35,13 +38,13 @@ export function writeTrainingPosition(
     ['second', flat(secondMoment)],
   ]);
   if (best) tensors.set('best', flat(best));
-  return encodeTensorFrame({ ...round, step, lossSum, ...safeguards }, tensors);
+  return encodeStoredFrame({ ...round, step, lossSum, ...safeguards }, tensors);
 }
 
 /** @throws Failure run-invalid. */
 export function readTrainingPosition(bytes: Uint8Array): TrainingPosition {
   try {
-    const { message, tensors } = decodeTensorFrame(bytes);
+    const { message, tensors } = decodeStoredFrame(bytes);
     const { step, lossSum, watch, earlyStopping, ...round } = headerSchema.parse(message);
     const values = (name: string): Float32Array => expectDefined(tensors?.get(name), name).values;
     const [parameters, firstMoment, secondMoment] = [values('parameters'), values('first'), values('second')];

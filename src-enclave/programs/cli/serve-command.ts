@@ -15,6 +15,7 @@ import { requiredAddress, requiredText, optionalText } from './read-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { keepAwake } from './keep-awake.ts';
 import { withLocalTimes } from '../../reports/local-time.ts';
+import type { ChooseServerEngine } from '../../workflows/runs/split/server-layers-training.ts';
 
 /** The part of an invocation that serving needs. The server's image provides it without the rest of the command line. */
 export type ServeInvocation = Invocation<Pick<CliContext, 'stderr' | 'interrupts' | 'exitNow' | 'cores' | 'storeRoot'>>;
@@ -29,7 +30,11 @@ function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
  * @param file The file that the study office made for the operator. If null, `--study` names that file or the study's folder.
  * @throws Failure.
  */
-export async function serve(file: string | null, { given, context, tell, print }: ServeInvocation): Promise<void> {
+export async function serve(
+  file: string | null,
+  { given, context, tell, print }: ServeInvocation,
+  chooseEngine?: ChooseServerEngine,
+): Promise<void> {
   const study = file ?? requiredText(given, 'study');
   const files = readStudyFiles(study);
   const policy = optionalText(given, 'policy');
@@ -56,7 +61,7 @@ export async function serve(file: string | null, { given, context, tell, print }
       // Only the server of a split study needs to load the engines and the model code.
       const { openServerLayers } = await import('../../workflows/runs/split/server-layers-training.ts');
       const threads = usualThreads(context.cores);
-      return await openServerLayers(terms, { storeRoot: context.storeRoot, threads, folder });
+      return await openServerLayers(terms, { storeRoot: context.storeRoot, threads, folder, chooseEngine });
     },
   });
   const { terms, address } = serving;

@@ -52,7 +52,13 @@ export const studyCommands: readonly TopCommand[] = [
       'Runs a study’s server, which provides attestation evidence to the hospitals and aggregates their model updates.',
     flags: serveFlags,
     examples: serveExamples,
-    run: async (asked, file) => await (await import('./serve-command.ts')).serve(file ?? null, asked),
+    run: async (asked, file) => {
+      const { serve } = await import('./serve-command.ts');
+      await serve(file ?? null, asked, async (...model) => {
+        const { fastServerEngine } = await import('../../workflows/runs/compute/server-engine.ts');
+        return await fastServerEngine(...model);
+      });
+    },
   },
   {
     name: 'join',

@@ -39,7 +39,7 @@ import { checkPadSupply } from './pad-supply.ts';
 import { journalledRound } from './round-training.ts';
 import { HospitalCounts } from './hospital-counts.ts';
 import { HospitalResult } from './hospital-result.ts';
-import { takeBack, takeSplitPart, type SplitEvent } from './split-part.ts';
+import { takeBack, takeSplitPart, withDeltas, type SplitEvent } from './split-part.ts';
 import { stepAnswers } from './synchronous-training.ts';
 import { whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
 import { roundParts } from '../../federation/local/trainer.ts';
@@ -120,13 +120,19 @@ class HospitalRun {
       for (const event of [...describeRows(this.#opened), ...this.#counts.warnings()]) await this.#emit(event);
     for await (const event of checkPadSupply(this.#opened)) await this.#emit(event);
     if (validates) {
-      const { round, tensors } = await this.#runWithReconnect(modelToValidate);
-      this.#gate.published = { round, adapterHash: adapterHash(tensors) };
+      const { round, tensors } = await this.#runWithReconnect(this.#receiveModel.bind(this));
       return await this.#finish(tensors, round);
     }
     const final = await this.#runWithReconnect(this.#train.bind(this));
     // The study office may have ended the study before its last planned round.
     await this.#finish(final, this.#lastPublished || terms.rounds);
+  }
+
+  /** Waits for the final model, as a hospital that only validates. */
+  async *#receiveModel(transport: Transport, signal: AbortSignal) {
+    const { round, tensors } = yield* modelToValidate(transport, signal);
+    this.#gate.published = { round, adapterHash: adapterHash(tensors) };
+    return { round, tensors: yield* withDeltas(tensors, this.#result.deltas, transport, signal) };
   }
 
   async *#train(
@@ -272,6 +278,7 @@ class HospitalRun {
         transport,
         termsHash: hash,
         expectedShapes: adapterShapes(this.#model),
+        deltas: this.#result.deltas,
         rounds: terms.rounds,
         examples: train.length,
         key,
@@ -315,6 +322,7 @@ class HospitalRun {
       });
       await this.#result.deleteLocalOnlyModel();
     }
+    await this.#result.deltas.remove();
     const folder = adapter && this.#result.folder;
     await this.#gate.logResponses();
     await this.#emit({ kind: 'finished', adapterHash: hash, rounds, folder, ...this.#recorded });
@@ -358,7 +366,7 @@ class HospitalRun {
         const { round, hospitals, loss, adapter, adapterHash: hash } = event;
         if (adapter !== null) {
           await this.#keepRound(`${round}.adapter`, encodeTensorFrame(null, adapter));
-          await this.#result.save(adapter);
+          if (this.#invitation.terms.deltaBytes === undefined) await this.#result.save(adapter);
         }
         yield { kind: 'published', round, hospitals, loss, adapterHash: hash, ...this.#recorded };
         this.#lastPublished = round;

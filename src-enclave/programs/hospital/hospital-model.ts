@@ -24,7 +24,7 @@ import { expectRowSpace, sizesOf } from '../../workflows/runs/plan/row-space.ts'
 import { encodeRows } from '../../workflows/runs/encode-rows.ts';
 import { studyPasses } from '../../workflows/runs/plan/study-work.ts';
 import { truncatedTextsMessage, earlierAdapterPrivacyWarning } from '../../workflows/runs/plan/run-warnings.ts';
-import { expectMemory, longRunMessage } from '../../workflows/runs/plan/resource-check.ts';
+import { longRunMessage } from '../../workflows/runs/plan/long-run.ts';
 import { textsSha256, type EncodedText } from '../../ml/training/batching/encode.ts';
 import { openSession } from '../../ml/training/activations/activation-cache.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
@@ -42,6 +42,8 @@ import { linearForm } from '../../common/options/reading.ts';
 import { expectLabelMemory } from '../../workflows/runs/plan/label-memory.ts';
 import { leakageOf, noLeakedRows, type LeakedRows } from '../../data/rows/leakage/dataset-leakage.ts';
 import { joinPatientExamples } from '../../data/rows/patient-examples.ts';
+import { expectMemory } from '../../workflows/runs/plan/memory-check.ts';
+import { holdingOfHospital } from '../../workflows/runs/plan/memory-need.ts';
 
 export type HospitalModel = {
   /** Returns the name of the engine in use, which is empty while none is open. */
@@ -289,6 +291,8 @@ async function rowsFor(
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'), {
       rowBytes: space.memoryBytes,
       isStudy: true,
+      holding: holdingOfHospital(checkpoint, terms, job.accelerators?.length),
+      hasEngineFlags: job.accelerators === undefined,
     });
   const passes = studyPasses(terms, train, checkpoint.config.layers);
   expectLabelMemory(definition, [examples.validation, examples.test], null);

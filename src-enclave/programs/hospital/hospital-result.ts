@@ -43,6 +43,7 @@ import { linearForm } from '../../common/options/reading.ts';
 import { linearComparison, onFrozenModel } from '../../workflows/runs/evaluation/linear-comparison.ts';
 import { onePerPerson, swappedLabels } from '../../ml/training/evaluation/swapped-labels.ts';
 import { swapWarning } from './swap-warning.ts';
+import { DeltaFiles } from '../../federation/shared/sparse-deltas.ts';
 
 type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 
@@ -54,11 +55,14 @@ type TestedResult = {
 
 export class HospitalResult {
   readonly folder: string;
+  /** Holds the downloaded SPF deltas until the study has ended. */
+  readonly deltas: DeltaFiles;
   readonly #opened: Opened;
   readonly #surroundings: Surroundings;
   readonly #warnings: HospitalEvent[] = [];
 
   constructor(opened: Opened, surroundings: Surroundings) {
+    this.deltas = new DeltaFiles(opened.folder.path);
     this.#opened = opened;
     this.#surroundings = surroundings;
     this.folder = adapterFolderIn(opened.folder.path, opened.invitation.terms.isSimulated);
@@ -172,6 +176,8 @@ export class HospitalResult {
     const { counts } = invitation.terms;
     if (job.evaluatesShared) this.#begin('testing');
     if (counts?.given !== undefined) return await this.#testGiven(adapter);
+    // A simulation saves the model itself. Its hospitals' copies of the deltas would all be in memory at once.
+    if (!job.evaluatesShared && job.keepsRounds && invitation.terms.deltaBytes !== undefined) return null;
     const published = this.#unpack(adapter);
     const [{ parameters, decision: shared }, judge] = [published, this.#judgeOf(published)];
     const isFitted = shared === null && job.evaluatesShared && !this.#isPrivate;

@@ -26,7 +26,7 @@ export function journalledTuning(
     const found = entry && readTrainingPosition(entry.bytes);
     const saved = found?.base === base && found.inputs === position.inputs ? found : null;
     const state = { ...(saved?.safeguards ?? initialSafeguards()) };
-    const write = (snapshot: TrainerSnapshot) => journal.write([writeTrainingPosition(position, snapshot, state)]);
+    const write = (snapshot: TrainerSnapshot) => journal.write(writeTrainingPosition(position, snapshot, state));
     const { parameters } = yield* trainWithSafeguards<HospitalEvent>({
       ...localSafeguards(recipe, inputs, { session, evaluator: model.evaluator, signal }),
       state,

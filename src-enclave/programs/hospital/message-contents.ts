@@ -119,6 +119,7 @@ const offered = ({ key }: { readonly key: string }): Content =>
 const split: Declarations<SplitMessage> = {
   offer: { planHash: control, key: offered, parts: offered },
   withdraw: {},
+  'want-delta': { index: control },
   predict: {
     texts: ({ texts }) => (texts.some(({ words }) => words) ? clear('question-words') : question),
     tensors: question,
@@ -139,6 +140,7 @@ const split: Declarations<SplitMessage> = {
   step: 'from the server',
   failed: 'from the server',
   result: 'from the server',
+  delta: 'from the server',
   busy: 'from the server',
   predicted: 'from the server',
   next: 'from the server',

@@ -63,7 +63,7 @@ export function journalledRound<Event>(
     return yield* withSession(async function* (session) {
       const trainer = new Trainer(session, texts, chosen, isSame ? { snapshot: found.snapshot } : { initial });
       const write = (snapshot: TrainerSnapshot) =>
-        journal.write([writeTrainingPosition({ round, base, inputs: inputsSha256 }, snapshot)]);
+        journal.write(writeTrainingPosition({ round, base, inputs: inputsSha256 }, snapshot));
       const tell = function* (step: TimedStep): Generator<Event, Next, void> {
         yield events.step(round, step);
         return 'continue';

@@ -20,6 +20,8 @@ import { FrameError } from '../../common/wire/tensor-frame.ts';
 import type { CutFolder } from './cut-folder.ts';
 import { adapterIn } from '../../ml/training/linear/published-model.ts';
 import { splitRestartWarning } from '../../ml/training/collapse-detection.ts';
+import { countFrameBody } from '../../common/wire/count-messages.ts';
+import { referencesIn, type DeltaFiles } from '../../federation/shared/sparse-deltas.ts';
 
 export type SplitEvent = Extract<HospitalEvent, { kind: 'status' | 'states' | 'server-step' | 'evaluation' }>;
 
@@ -28,6 +30,7 @@ type SplitPartOptions = {
   readonly transport: Transport;
   readonly termsHash: string;
   readonly expectedShapes: ExpectedShapes;
+  readonly deltas: DeltaFiles;
   readonly rounds: number;
   /** True if the server keeps the model and sends no adapter. */
   readonly keepsModel: boolean;
@@ -84,7 +87,7 @@ export async function* takeSplitPart(
         break;
       }
       case 'result': {
-        const adapter = options.keepsModel ? null : checked(message, tensors, options.expectedShapes);
+        const adapter = options.keepsModel ? null : checked(message, tensors, options);
         const { round, loss, hospitals, evaluation } = message;
         if (hospitals.includes(hospital)) yield { kind: 'contributed', round, examples, loss };
         const counted = hospitals.length;
@@ -94,8 +97,10 @@ export async function* takeSplitPart(
           yield { kind: 'training', round, event: measured };
         }
         if (round === message.rounds) {
+          // The hidden states are kept until the download ends, or an interruption would have them computed again.
+          const whole = adapter && (yield* withDeltas(adapter, options.deltas, transport, signal));
           await folder.forget();
-          return adapter;
+          return whole;
         }
         break;
       }
@@ -105,6 +110,26 @@ export async function* takeSplitPart(
         throw invalid(`unexpected message type ${message.kind}`);
     }
   }
+}
+
+/** Downloads any SPF deltas that the final adapter refers to. @throws Failure message-invalid, transport-closed, disk-full. */
+export async function* withDeltas(
+  adapter: NamedTensors,
+  files: DeltaFiles,
+  transport: Transport,
+  signal?: AbortSignal,
+): AsyncGenerator<ParticipantEvent<never>, NamedTensors, void> {
+  if (referencesIn(adapter).size > 0)
+    yield { kind: 'notice', message: 'Downloading the weights that SPF has trained.' };
+  return await files.download(adapter, async (index) => {
+    await transport.send(encodeSplitMessage({ kind: 'want-delta', index }));
+    for (;;) {
+      // The server may meanwhile repeat the result, or report on the study's counts.
+      const frame = await transport.receive(signal);
+      const received = countFrameBody(frame) === null ? readSplitMessage(frame) : null;
+      if (received?.message.kind === 'delta') return received.tensors;
+    }
+  });
 }
 
 /**
@@ -163,9 +188,13 @@ export function readSplitMessage(bytes: Uint8Array): ReturnType<typeof decodeSpl
 function checked(
   message: Extract<SplitMessage, { kind: 'result' }>,
   tensors: NamedTensors | null,
-  expectedShapes: ExpectedShapes,
+  { expectedShapes, deltas }: SplitPartOptions,
 ): NamedTensors {
-  if (tensors === null || !hasShapes(adapterIn(tensors), expectedShapes) || !hasOnlyFiniteValues(tensors))
+  if (
+    tensors === null ||
+    !hasShapes(deltas.attach(adapterIn(tensors)), expectedShapes) ||
+    !hasOnlyFiniteValues(tensors)
+  )
     throw new Failure(
       'adapter-mismatch',
       'The server sent an adapter whose tensors do not match the approved terms. Check that this computer and the server run the same version of Cloister.',

@@ -31,8 +31,8 @@ const reattestEveryMs = 30 * 60_000;
 
 export type OfficeLink = {
   readonly view: () => Promise<OfficeView>;
-  /** @throws Failure option-invalid if the server has no adapter for that round. */
-  readonly adapterOf: (round: number) => Promise<NamedTensors>;
+  /** Returns a round's adapter, or one of the deltas that it refers to. @throws Failure option-invalid if the server has none. */
+  readonly adapterOf: (round: number, delta?: number) => Promise<NamedTensors>;
   /** @throws Failure option-invalid, policy-refused, disk-full or no-permission if the order cannot be carried out. */
   readonly order: (order: OfficeOrder) => Promise<OfficeView>;
   readonly close: () => void;
@@ -99,8 +99,8 @@ export async function openOfficeLink(
     return {
       view: async () => await viewAfter({ kind: 'view' }),
       order: async (order) => await viewAfter({ kind: 'order', order }),
-      adapterOf: async (round) => {
-        const { tensors } = await ask({ kind: 'adapter', round });
+      adapterOf: async (round, delta) => {
+        const { tensors } = await ask({ kind: 'adapter', round, delta });
         if (tensors !== null) return tensors;
         throw new Failure(
           'message-invalid',

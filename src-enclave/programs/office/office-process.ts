@@ -33,6 +33,7 @@ import { createStudy } from '../../workflows/studies/create-study.ts';
 import { issuePadBook, moveServerPads } from '../../workflows/studies/office-pads.ts';
 import { planStudy } from '../cli/study-choices.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
+import { fastServerEngine } from '../../workflows/runs/compute/server-engine.ts';
 
 type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
 
@@ -113,7 +114,12 @@ async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
       if (logLevels[event] === 'error') process.stderr.write(`${event}\n`);
     },
     openServerLayers: async (terms, state) =>
-      await openServerLayers(terms, { storeRoot, threads: usualThreads(cores), folder: state }),
+      await openServerLayers(terms, {
+        storeRoot,
+        threads: usualThreads(cores),
+        folder: state,
+        chooseEngine: fastServerEngine,
+      }),
   });
 }
 

@@ -23,6 +23,7 @@ import { readDecision } from '../../ml/model/adapters/decision-file.ts';
 import type { OfficeSource } from '../../reports/paper/facts-of-study.ts';
 import { wordColumns } from '../../ml/model/adapters/word-file.ts';
 import { withFineTuning } from '../../common/schemas/results/provenance.ts';
+import { DeltaFiles } from '../../federation/shared/sparse-deltas.ts';
 
 const endFile = 'study-ended.json';
 
@@ -54,7 +55,11 @@ export class OfficeResults {
    * Saves a round's adapter and returns its folder. Returns null if the round has no adapter or is already saved.
    * @throws Failure disk-full, no-permission, model-missing, model-corrupt.
    */
-  async save(round: OfficeRound, view: OfficeView, adapterOf: () => Promise<NamedTensors>): Promise<string | null> {
+  async save(
+    round: OfficeRound,
+    view: OfficeView,
+    adapterOf: (delta?: number) => Promise<NamedTensors>,
+  ): Promise<string | null> {
     const { terms } = this.#study;
     const folder = this.#folderOf(round);
     if (!round.hasAdapter || existsSync(folder)) return null;
@@ -64,6 +69,8 @@ export class OfficeResults {
         'message-invalid',
         `The adapter that the server sent does not match the hash recorded for round ${round.round}.`,
       );
+    const deltas = new DeltaFiles(this.#folder);
+    const whole = await deltas.download(adapter, adapterOf);
     const model = (this.#model ??= await openStudyModel(terms, { ...this.#place, weights: 'stored' }));
     const { definition } = model;
     const { isSimulated } = terms;
@@ -74,13 +81,14 @@ export class OfficeResults {
       await rm(part, { recursive: true, force: true });
       await mkdir(part, { mode: 0o700 });
       const trained = { definition, session: model.session(), baseModel: terms.model.name };
-      const published = unpackModel(adapter, wordColumns(terms.recipe));
+      const published = unpackModel(whole, wordColumns(terms.recipe));
       await savePublishedModel(part, trained, facts, published);
       const [content, saved] = [officeCardContent(terms, round, view), adapterFacts(part, lineage)];
       const card = modelCard(withPeftFiles(content, saved), { adapter: saved });
       await writeFileAtomically(join(part, 'README.md'), card);
       // Renaming makes the folder appear either complete or not at all.
       await rename(part, folder);
+      await deltas.remove();
     } catch (error) {
       throw asFailure(error, 'saving the study’s results', 'run the same command again');
     }

@@ -183,7 +183,7 @@ class Conversation {
       const answerMs = performance.now() - askedAtMs;
       this.#show(view);
       for (const round of view.completed) {
-        const saved = await this.#results?.save(round, view, async () => await this.#link.adapterOf(round.round));
+        const saved = await this.#results?.save(round, view, (delta) => this.#link.adapterOf(round.round, delta));
         if (saved !== undefined && saved !== null)
           this.#surroundings.tell({ kind: 'saved', round: round.round, folder: saved });
       }

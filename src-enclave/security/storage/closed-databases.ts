@@ -3,13 +3,11 @@
 // garbage-collected.
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
+import { collectGarbage } from '../../common/base/collect-garbage.ts';
 
 /** Call this before renaming or deleting a folder that holds a closed database. Windows allows neither while a file in it is open. */
 export async function releaseClosedDatabases(): Promise<void> {
-  setFlagsFromString('--expose-gc');
-  runInNewContext('gc()');
+  collectGarbage();
   // Node-API finalizers run after the collection, from the event loop.
   await nextTurn();
 }

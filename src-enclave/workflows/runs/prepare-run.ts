@@ -41,7 +41,7 @@ import { openPlainEngine, type OpenEngine } from './compute/run-engine.ts';
 import { initialParameters, openNamedModel, splitOf, startPrefix } from './run-model.ts';
 import { textsToAnswer } from './evaluation/score-generation.ts';
 import { beginFrom } from './plan/earlier-adapter.ts';
-import { expectMemory } from './plan/resource-check.ts';
+import { expectMemory } from './plan/memory-check.ts';
 import type { TextTokenizer } from '../../ml/model/tokenizer/text-tokenizer.ts';
 import { startingClassifier } from './plan/starting-classifier.ts';
 import { planOptions } from '../../common/options/recorded.ts';
@@ -59,6 +59,8 @@ import { expectLabelMemory } from './plan/label-memory.ts';
 import { DatasetLeakage } from '../../data/rows/leakage/dataset-leakage.ts';
 import { splitSha256 } from '../../data/rows/split.ts';
 import { patientLevelSuggestion } from '../../data/rows/patient-examples.ts';
+import { expectSendable } from './plan/sent-adapter.ts';
+import { holdingOfRun } from './plan/memory-need.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
@@ -276,6 +278,7 @@ async function prepareWith(
   if (folds !== null) expectFolds(resolved);
   const labelled = { ...resolved, labels: [...dataset.labels] };
   const definition = defineRecipeModel(checkpoint, labelled, published ?? undefined);
+  if (federation) expectSendable(definition, { split: federation.split, from: options.from });
   const initial = initialParameters(definition, options.seed, checkpoint);
   const from = options.from && beginFrom(options.from, checkpoint, { definition, labels: dataset.labels }, initial);
   expectLabelMemory(definition, [validation.texts, test.texts], resolved.headFirst);
@@ -290,7 +293,8 @@ async function prepareWith(
     sizesOf(all),
     recipe.headFirst && { ...recipe.headFirst, width: config.hiddenSize },
   );
-  expectMemory(checkpoint, definition, all, computing.arithmetic, { rowBytes: space.memoryBytes });
+  const needs = { rowBytes: space.memoryBytes, holding: holdingOfRun(checkpoint, options, recipe.split) };
+  expectMemory(checkpoint, definition, all, computing.arithmetic, { ...needs, hasEngineFlags: shielding === null });
   const toAnswer = await textsToAnswer(
     dataset,
     dataset.examples.test,

@@ -7,7 +7,7 @@ import { expectDefined } from '../../common/base/expect.ts';
 import { privacySummaryOf, type PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import type { Metrics, RunEvent, RunResult, Task } from '../../common/schemas/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../common/options/run-options.ts';
-import { splitParameters } from '../../ml/engine/parameter-layout.ts';
+import { viewParameters } from '../../ml/engine/parameter-layout.ts';
 import { sentencePoolingOf } from '../../ml/model/heads/classification-head.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
@@ -365,7 +365,7 @@ export class RunContext {
     await this.permit();
     await deleteNoiseKeys(this.folder.path);
     if (plan.federation === null)
-      registered?.roundTrained(1, adapterHash(splitParameters(definition.layout, parameters)));
+      registered?.roundTrained(1, adapterHash(viewParameters(definition.layout, parameters)));
     const adapter = join(this.folder.path, 'adapter');
     const lineage = withFineTuning(this.lineage, (results.federated ?? results.test)?.fineTuning);
     await saveRunAdapter(

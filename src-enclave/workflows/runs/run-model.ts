@@ -161,13 +161,16 @@ export function defineModel(
   const plain = new ModelDefinition(config, adapter, head);
   if (sparse === undefined) return plain;
   const behind = plain.linears.filter(({ path }) => (layerOf(path) ?? -1) >= cut);
-  const rows = selectSparseRows(sparse, behind, plain.keyValue.headDim, (name) => weights.read(name));
+  const reused = new Float32Array(config.intermediateSize * config.hiddenSize);
+  const rows = selectSparseRows(sparse, behind, plain.keyValue.headDim, (name) => weights.read(name, reused));
   return new ModelDefinition(config, adapter, head, rows);
 }
 
 export function initialParameters(definition: ModelDefinition, seed: number, { weights }: Checkpoint): Float32Array {
   const flat = sharedFloats(definition.layout.length);
   for (const [index, parameter] of definition.parameters.entries()) {
+    // Memory that is never written takes no space, and SPF's deltas can be gigabytes of zeros.
+    if (parameter.init.kind === 'zeros') continue;
     const { offset } = expectDefined(definition.layout.entries[index], 'entry');
     flat.set(
       initialValues(parameter, createRandom(seed, 'initial', parameter.name), (name) => weights.read(name)),

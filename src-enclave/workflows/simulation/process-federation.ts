@@ -19,6 +19,7 @@ import { ObservedProtections } from './observed-protections.ts';
 import type { OrderedTurns } from './ordered-turns.ts';
 import { simulatedServer, type Placement, type RunningHospital } from './placement.ts';
 import type { SimulatedStudy } from './simulated-study.ts';
+import { DeltaFiles } from '../../federation/shared/sparse-deltas.ts';
 
 type Of<Kind extends HospitalEvent['kind']> = Extract<HospitalEvent, { kind: Kind }>;
 
@@ -199,7 +200,8 @@ export class ProcessFederation {
       const { published } = this.#eventsOf(round, hospital);
       if (published !== null) {
         const bytes = await readFile(join(this.study.folder, hospital, 'rounds', `${round}.adapter`));
-        const adapter = expectDefined(decodeTensorFrame(bytes).tensors, 'adapter');
+        const sent = expectDefined(decodeTensorFrame(bytes).tensors, 'adapter');
+        const adapter = new DeltaFiles(this.study.serverState).attach(sent);
         // Wait until every hospital has the final adapter before any is stopped and before the traffic is reported.
         if (round === rounds) while (this.#finished.size < hospitals.length) await this.#waitForEvent();
         const exchange = hospitals.map((name) => this.#takeBytes(name));

@@ -5,7 +5,7 @@
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
-import { flatParameters, splitParameters } from '../../ml/engine/parameter-layout.ts';
+import { flatParameters, viewParameters } from '../../ml/engine/parameter-layout.ts';
 import { serialExecutor } from '../../ml/engine/serial-executor.ts';
 import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
@@ -115,7 +115,7 @@ class Simulation {
       yield* readOnce(this.#context, Object.values(prepared.texts).flat());
     if (state.shared === null) {
       if (!linearForm(prepared.plan.data)) yield* this.#evaluateShared(this.#untrained(), 0);
-      state.shared = { round: 0, adapter: splitParameters(layout, prepared.initial) };
+      state.shared = { round: 0, adapter: viewParameters(layout, prepared.initial) };
       await this.#context.journal();
       await this.#context.pausePoint();
     }

@@ -29,7 +29,12 @@ export class SimulatedPads {
     this.serverFolder = join(folder, 'server');
     this.#hospitals = terms.hospitals;
     // A book must hold several of the largest messages, or replacing it would not help.
-    const roomy = Math.max(usualBytes, 3 * (summedStageOf(terms)?.maxBytes ?? 0), 16 * terms.adapterBytes);
+    const roomy = Math.max(
+      usualBytes,
+      3 * (summedStageOf(terms)?.maxBytes ?? 0),
+      16 * terms.adapterBytes,
+      terms.deltaBytes ?? 0,
+    );
     const needed =
       decodeTerms(terms).mode === 'split' ? Infinity : padBytesNeeded(terms, rows / terms.hospitals.length);
     this.#halfBytes = Math.min(roomy, needed);

@@ -14,12 +14,9 @@ import {
   readTerms,
   termsHash,
 } from '../../security/channel/invitation.ts';
-import { splitParameters } from '../../ml/engine/parameter-layout.ts';
-import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import { fileChoicesOf, type HospitalJob } from '../../common/schemas/study/hospital-job.ts';
 import { isDemoDefault, type SimulateOptions } from '../../common/options/run-options.ts';
 import { decodeTerms, studyFiles, type StudyTerms } from '../../common/schemas/study/study.ts';
-import { encodeTensorFrame } from '../../common/wire/tensor-frame.ts';
 import { writeStudy } from '../studies/create-study.ts';
 import type { PreparedRun } from '../runs/prepare-run.ts';
 import { textsSha256 } from '../../ml/training/batching/encode.ts';
@@ -27,6 +24,7 @@ import { quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import type { Policy } from '../../security/attestation/context.ts';
 import { termsOfRecipe } from '../../ml/recipe/stored.ts';
 import { SimulatedPads } from './simulated-pads.ts';
+import { initialAdapterOf } from '../runs/plan/sent-adapter.ts';
 
 const dayMs = 86_400_000;
 /** Returns an unsigned policy that is valid for a year. */
@@ -41,11 +39,11 @@ export function simulatedPolicy(nowMs: number, accept: Policy): string {
   return JSON.stringify({ schema: 1, policy, signatures: [] });
 }
 
-function termsOf(prepared: PreparedRun, channel: StudyTerms['channel']): StudyTerms {
+function newStudy(prepared: PreparedRun, channel: StudyTerms['channel']) {
   const { plan, recipe, definition, initial, baseModel } = prepared;
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
-  const tensors = splitParameters(definition.layout, initial);
-  return {
+  const sent = initialAdapterOf(definition, initial, { ...recipe, from: plan.adapter.from });
+  const terms: StudyTerms = {
     schema: 1,
     id: 'simulation',
     title: 'SIMULATED run on this computer',
@@ -58,9 +56,9 @@ function termsOf(prepared: PreparedRun, channel: StudyTerms['channel']): StudyTe
     minimumHospitals: hospitals.size,
     deadlineSeconds: null,
     channel,
-    initialAdapter: adapterHash(tensors),
-    adapterBytes: encodeTensorFrame(null, tensors).length,
+    ...sent.terms,
   };
+  return { terms, adapter: sent.adapter };
 }
 
 export type SimulatedStudy = {
@@ -89,10 +87,10 @@ export async function openSimulatedStudy(
       policyFile,
       simulatedPolicy(Date.now(), { allowSimulated: true, measurement: [measurement] }),
     );
-    const asked = termsOf(prepared, options.channel);
+    const { terms: asked, adapter } = newStudy(prepared, options.channel);
     const givesWay = isDemoDefault(options, 'channel') && !(await padsFor(asked).fitsOnDisk());
     const terms: StudyTerms = givesWay ? { ...asked, channel: 'keystream' } : asked;
-    await writeStudy(folder, terms, splitParameters(prepared.definition.layout, prepared.initial));
+    await writeStudy(folder, terms, adapter);
   }
   const terms = readTerms(await readFile(join(folder, studyFiles.terms)));
   const policyText = await readFile(policyFile, 'utf8');

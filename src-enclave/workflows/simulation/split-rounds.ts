@@ -22,6 +22,7 @@ import { coordinatedRounds } from './coordinated-rounds.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { dpSgdOptions, privacySpent } from '../../federation/local/site-noise.ts';
 import { splitRestartWarning } from '../../ml/training/collapse-detection.ts';
+import { expectSendable } from '../runs/plan/sent-adapter.ts';
 
 /** The name of the server's training in the journal. It must match the journals of released versions. */
 const name = 'back half';
@@ -32,6 +33,8 @@ export const splitRounds: RunRounds = async function* (context, { batch, rounds 
   const split = expectDefined(plan.federation?.split, 'split');
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
   if (state.shared?.round === rounds) return;
+  // Here the deltas of SPF pass through the coordinator.
+  expectSendable(definition);
   const cache = new HiddenStates(join(folder.path, hiddenStatesFolder), cutLimits(definition, { ...plan.data, split }));
   try {
     const heldOutOf = (place: number) =>

@@ -5,16 +5,12 @@ import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { Failure } from '../../common/base/failure.ts';
-import { elementCount, type NamedTensors } from '../../common/base/named-tensors.ts';
+import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { devicePublicBytes } from '../../security/channel/device-evidence.ts';
 import { serverKeyOf } from '../../security/channel/server-identity.ts';
-import { splitParameters } from '../../ml/engine/parameter-layout.ts';
-import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import { writeSafetensorsFile } from '../../ml/model/weights/safetensors-file.ts';
 import { studyFiles, termsSchema, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { unattestedProblem } from '../../common/schemas/study/unattested.ts';
-import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../../common/wire/tensor-frame.ts';
-import type { ModelDefinition } from '../../ml/model/model-definition.ts';
 import { maxStepBytes } from '../../ml/training/batching/step-memory.ts';
 import { initialParameters, openNamedModel, startPrefix } from '../runs/run-model.ts';
 import { expectDpCompatible } from '../runs/plan/plan-dp-sgd.ts';
@@ -36,6 +32,7 @@ import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } 
 import { startFromDescriptions } from '../runs/label-descriptions.ts';
 import { withPlainSession } from '../../federation/local/open-model.ts';
 import { maxLabels } from '../../common/schemas/tasks/max-labels.ts';
+import { expectSendable, initialAdapterOf, sentWhole } from '../runs/plan/sent-adapter.ts';
 
 export type StudyChoices = Omit<
   StudyTerms,
@@ -105,13 +102,16 @@ export async function createStudy(
     const { steps, ...agreed } = termsOfRecipe(described?.recipe ?? recipe, definition);
     const given = await givenTerms(others.counts, agreed.recipe, choices);
     const validated = others.counts?.given?.name;
-    expectSendable(definition);
+    expectSendable(definition, { ...recipe, from });
     if (recipe.privacy !== undefined) expectDpCompatible(definition);
     if (from === undefined)
       await withPlainSession(checkpoint, definition, (session) =>
         startPrefix(session, checkpoint.tokenizer(), initial),
       );
-    const adapter = validated === undefined ? splitParameters(definition.layout, initial) : givenFiles(validated);
+    const { adapter, terms: ofAdapter } =
+      validated === undefined
+        ? initialAdapterOf(definition, initial, { ...recipe, from })
+        : sentWhole(givenFiles(validated));
     const settings: StudyTerms = {
       schema: 1,
       ...others,
@@ -126,8 +126,7 @@ export async function createStudy(
       // Simulated rounds stay open to PyTorch clients that have no invitation.
       ...(others.flower && (steps !== undefined || !others.isSimulated) && { flower: { ...others.flower, officeKey } }),
       model: { name, sha256: checkpoint.sha256(), licence },
-      initialAdapter: adapterHash(adapter),
-      adapterBytes: encodeTensorFrame(null, adapter).length,
+      ...ofAdapter,
     };
     const terms: StudyTerms = { ...settings, limits: responseLimitsOf(settings) };
     const problem = unattestedProblem(terms);
@@ -149,16 +148,6 @@ export async function createStudy(
   } finally {
     checkpoint.close();
   }
-}
-
-/** Checks the adapter's size before anything is computed. @throws Failure option-invalid if it is too large for a message. */
-export function expectSendable({ layout }: Pick<ModelDefinition, 'layout'>): void {
-  const bytes = layout.entries.reduce((sum, { shape }) => sum + 4 * elementCount(shape), 0);
-  if (bytes + largestHeaderBytes <= largestFrameBytes) return;
-  throw new Failure(
-    'option-invalid',
-    `This adapter is ${Math.round(bytes / 1e6)} MB, but a study can send at most 512 MiB. Choose a smaller --rank or fewer --targets.`,
-  );
 }
 
 /** Writes a study's files into a new folder. @throws Failure disk-full, no-permission. */

@@ -53,7 +53,12 @@ function sizeOf({ terms, own }: Request, name: 'rows' | 'tokens'): StudyCost['ro
 function trafficOf(terms: StudyTerms, size: HospitalSize, work: StudyWork, width: number): Traffic {
   const tokens = work.windows * work.sequence;
   // A validator receives one model and sends only counts.
-  if (size.validates) return { up: 2e4 * (1 + terms.recipe.labels.length), down: terms.adapterBytes, roundTrips: 10 };
+  if (size.validates)
+    return {
+      up: 2e4 * (1 + terms.recipe.labels.length),
+      down: terms.adapterBytes + (terms.deltaBytes ?? 0),
+      roundTrips: 10,
+    };
   const traffic = studyTraffic(terms, {
     steps: work.steps,
     rows: size.allRows,

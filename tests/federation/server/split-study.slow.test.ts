@@ -31,6 +31,9 @@ import {
   leaveToyStudy,
   type ToyJoin,
 } from './toy-study.ts';
+import { DeltaFiles } from '../../../src-enclave/federation/shared/sparse-deltas.ts';
+import { deltaReply } from '../../../src-enclave/federation/server/delta-requests.ts';
+import { ChannelError } from '../../../src-enclave/security/channel/errors.ts';
 
 const { signal } = new AbortController();
 const split = { cut: 2, format: 'fp32', noise: 0 } as const;
@@ -93,6 +96,7 @@ function splitHospital(
               transport,
               termsHash: termsHash(terms),
               expectedShapes: shapesOf(initialAdapter),
+              deltas: new DeltaFiles(temporaryFolder()),
               rounds: terms.rounds,
               examples: 6,
               key,
@@ -272,6 +276,17 @@ describe('a split study', () => {
     expect((await ask())?.tensors?.get('rowLosses')?.values[0]).toBe((initialAdapter.get('b')?.values[1] ?? 0) + sum);
     await ash.leave();
     expect(await ask()).toMatchObject({ message: { kind: 'failed', reason: expect.stringMatching(/has left/) } });
+  });
+
+  it('releases SPF’s deltas only after the last round, and never those of a model that it keeps', async () => {
+    const [folder, terms] = [temporaryFolder(), splitTerms({ deltaBytes: 8 })];
+    const whole = new Map([['q.delta', { shape: [1, 2], values: Float32Array.of(1, 2) }]]);
+    const final = await new DeltaFiles(folder).detach(whole);
+    const request = encodeSplitMessage({ kind: 'want-delta', index: 0 });
+    expect(deltaReply(request, { terms, folder }, final)).toEqual(encodeSplitMessage({ kind: 'delta' }, whole));
+    expect(() => deltaReply(request, { terms, folder }, null)).toThrow(ChannelError);
+    const kept = { ...terms, recipe: { ...terms.recipe, split: { ...split, keepsModel: true as const } } };
+    expect(() => deltaReply(request, { terms: kept, folder }, final)).toThrow(ChannelError);
   });
 
   it.each([

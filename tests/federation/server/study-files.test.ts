@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { layOutParameters } from '../../../src-enclave/ml/engine/parameter-layout.ts';
 import { readOfficeFolder, writeForOperator } from '../../../src-enclave/federation/server/office-folder.ts';
 import { readStudyFiles } from '../../../src-enclave/federation/server/study-files.ts';
-import { expectSendable } from '../../../src-enclave/workflows/studies/create-study.ts';
+import { expectSendable } from '../../../src-enclave/workflows/runs/plan/sent-adapter.ts';
 import { makeStudyOnDisk, simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -30,7 +30,14 @@ it('the operator’s one file has all that a server needs, also in a folder that
 });
 
 it('a study whose adapter no message can carry is refused before anything is computed', () => {
-  const layout = (rows: number) => layOutParameters([['a', [rows, 1024]]]);
-  expect(() => expectSendable({ layout: layout(190_000) })).toThrow(/778 MB.* at most 512 MiB/);
-  expect(() => expectSendable({ layout: layout(1000) })).not.toThrow();
+  const adapter = (rows: number, ...sparse: string[]) => ({
+    layout: layOutParameters([['a', [rows, 1024]]]),
+    sparseParameterNames: new Set(sparse),
+  });
+  expect(() => expectSendable(adapter(190_000))).toThrow(/778 MB.* at most 512 MiB.*--rank/);
+  expect(() => expectSendable(adapter(1000))).not.toThrow();
+  const spf = adapter(190_000, 'a');
+  expect(() => expectSendable(spf)).toThrow(/smaller --spf/);
+  expect(() => expectSendable(spf, { split: { cut: 1 } })).not.toThrow();
+  expect(() => expectSendable(spf, { split: { cut: 1 }, from: 'earlier' })).toThrow(/without --from/);
 });

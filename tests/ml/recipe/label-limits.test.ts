@@ -54,5 +54,5 @@ it('journals the results of forty hospitals for 2,000 labels', () => {
   }));
   const localOnly = Array.from({ length: 40 }, () => ({ examples: 100, loss: 1, byLabel }));
   const state = { ...initialRunState('0'.repeat(64)), results: { federated: null, centralised: null, localOnly } };
-  expect(decodeRunState(encodeRunState(state)).results.localOnly[39]).toEqual(localOnly[39]);
+  expect(decodeRunState(Buffer.concat(encodeRunState(state))).results.localOnly[39]).toEqual(localOnly[39]);
 });

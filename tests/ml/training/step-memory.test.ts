@@ -5,13 +5,17 @@ import {
   maxStepBytes,
   stepMemoryBudget,
   tokensWithin,
+  trainedAtOnce,
 } from '../../../src-enclave/ml/training/batching/step-memory.ts';
 import { labelledCount } from '../../../src-enclave/ml/training/batching/collate.ts';
-import type { HeadConfig } from '../../../src-enclave/ml/model/model-definition.ts';
+import { ModelDefinition, type HeadConfig } from '../../../src-enclave/ml/model/model-definition.ts';
 import { expectRowSpace } from '../../../src-enclave/workflows/runs/plan/row-space.ts';
-import { expectMemory, longRunMessage } from '../../../src-enclave/workflows/runs/plan/resource-check.ts';
+import { longRunMessage } from '../../../src-enclave/workflows/runs/plan/long-run.ts';
 import { openGolden } from '../../support/golden-models.ts';
 import { languageModel, meanHead, someParameters, tinySession, tinyTexts } from './tiny-models.ts';
+import { expectMemory } from '../../../src-enclave/workflows/runs/plan/memory-check.ts';
+import { layerOf } from '../../../src-enclave/ml/model/adapters/lora.ts';
+import { holdingOfRun, splitHolding } from '../../../src-enclave/workflows/runs/plan/memory-need.ts';
 
 const smolLm2 = { layers: 30, heads: 9, hiddenSize: 576, intermediateSize: 1536, vocabSize: 49_152 };
 const textOf = (tokens: number, start: number) =>
@@ -93,6 +97,64 @@ it('refuses what the memory cannot hold, with what would fit', () => {
   expect(fit(128, 8e9)).toThrow(/It would fit with --weights int4,/);
   expect(fit(128, 4e9)).toThrow(/It would fit with a smaller model/);
   expect(fit(60_000, 40e9)).toThrow(/It would fit with --max-tokens \d+,/);
+});
+
+const smolLm2Large = {
+  layers: 24,
+  heads: 32,
+  keyValueHeads: 32,
+  headDim: 64,
+  hiddenSize: 2048,
+  intermediateSize: 8192,
+  vocabSize: 49_152,
+};
+
+it('divides a large model’s batch evenly, so that no layer needs recomputing', () => {
+  const config = { ...tinySession('llama_tied', languageModel).definition.config, ...smolLm2Large };
+  const atOnce = (texts: number, tokens: number, cut = 0): number =>
+    Math.min(
+      texts,
+      trainedAtOnce(
+        { config, head: languageModel },
+        Array.from({ length: texts }, () => textOf(tokens, tokens - 9)),
+        cut,
+      ),
+    );
+  expect([atOnce(4, 80), atOnce(4, 100), atOnce(4, 400)]).toEqual([4, 2, 1]);
+  expect(atOnce(4, 100, 12)).toBe(4);
+});
+
+it('counts only what each party of the paper’s methods holds, and names the ratio of SPF that would fit', () => {
+  const tiny = tinySession('llama_tied', languageModel).definition;
+  const config = { ...tiny.config, ...smolLm2Large };
+  const plain = new ModelDefinition(config, tiny.adapterConfig, languageModel);
+  const withRatio = (ratio: number) => {
+    const sites = plain.linears.filter(({ path }) => (layerOf(path) ?? 0) >= 12 && !/(o|down)_proj/.test(path));
+    const rows = sites.map(
+      ({ path, outputSize }) => [path, Array.from({ length: ratio * outputSize }, (_, row) => row)] as const,
+    );
+    return new ModelDefinition(config, tiny.adapterConfig, languageModel, new Map(rows));
+  };
+  const golden = openGolden('llama_tied');
+  golden.close();
+  const stored = (format: 'BF16' | 'INT8_ROWS') => {
+    const tensors = new Map([['all', { name: 'all', shape: [17_000, 100_000], format, region: null }]]);
+    return { ...golden, config, parameters: 1.7e9, weights: { ...golden.weights, tensors } };
+  };
+  const split = (party: 'server' | 'sender', ratio: number, memory: number) => () =>
+    expectMemory(stored('BF16'), withRatio(ratio), [], 'int16', { memory, holding: splitHolding(party, config, 12) });
+  expect(split('server', 0.5, 8e9)).toThrow(/It would fit with --spf 0\.3,/);
+  expect(split('server', 0.3, 8e9)).not.toThrow();
+  expect(split('sender', 0.5, 2.5e9)).not.toThrow();
+
+  const shielded =
+    (...accelerator: string[]) =>
+    () => {
+      const holding = holdingOfRun(stored('INT8_ROWS'), { shielding: 'two-accelerators', accelerator }, undefined);
+      expectMemory(stored('INT8_ROWS'), plain, [], 'float32', { memory: 1.5e9, holding });
+    };
+  expect(shielded('127.0.0.1:1', '127.0.0.1:2')).not.toThrow();
+  expect(shielded()).toThrow(/needs at least [67]\.\d GB/);
 });
 
 it('counts the rows against the heap and the temporary folder', async () => {

@@ -7,7 +7,7 @@ import { expectGenerative, tuningEstimate } from '../../../src-enclave/programs/
 import { LossCurve } from '../../../src-enclave/programs/desktop/runs/loss-curve.ts';
 import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
 import { unfitModelOf } from '../../../src-enclave/common/schemas/results/unfit-model.ts';
-import { expectMemory } from '../../../src-enclave/workflows/runs/plan/resource-check.ts';
+import { expectMemory } from '../../../src-enclave/workflows/runs/plan/memory-check.ts';
 import { openPredictor } from '../../../src-enclave/workflows/runs/predict/predictor.ts';
 import { trainEvents } from '../../support/run-events.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -122,6 +122,7 @@ export const terms = {
   keptModel:
     'das Modell bleibt auf dem Server, der Ihre Anfragen zu denselben Bedingungen beantwortet; kein Krankenhaus erhält den Adapter',
   sharedModel: 'jedes Krankenhaus bekommt nach jeder Runde den Adapter ({{size, bytes}})',
+  finalModel: 'jedes Krankenhaus bekommt nach der letzten Runde den Adapter ({{size, bytes}})',
   officeGets: 'bekommt den gemeinsamen Adapter jeder Runde und erfährt, {{whose}} und auf wen gewartet wird',
   officeCounts: 'erfährt, {{whose}} und auf wen gewartet wird',
   allGave: 'mit wie vielen Zeilen alle Krankenhäuser zusammen trainiert haben,',

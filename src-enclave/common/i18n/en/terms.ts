@@ -119,6 +119,7 @@ export const terms = {
   keptModel:
     'the model stays on the server, which answers your queries under the same terms; no hospital receives the adapter',
   sharedModel: 'every hospital receives the adapter after each round ({{size, bytes}})',
+  finalModel: 'every hospital receives the adapter after the last round ({{size, bytes}})',
   officeGets:
     'receives the combined adapter of each round, and sees {{whose}} and which hospitals the study is waiting for',
   officeCounts: 'sees {{whose}} and which hospitals the study is waiting for',

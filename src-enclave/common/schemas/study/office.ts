@@ -107,7 +107,8 @@ export type OfficeView = z.infer<typeof officeViewSchema>;
 
 export const officeQuestionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('view') }),
-  z.strictObject({ kind: z.literal('adapter'), round }),
+  /** With `delta`, it asks instead for one of the SPF deltas that the adapter refers to, by its index among them. */
+  z.strictObject({ kind: z.literal('adapter'), round, delta: z.int().nonnegative().optional() }),
   z.strictObject({ kind: z.literal('order'), order: officeOrderSchema }),
 ]);
 export type OfficeQuestion = z.infer<typeof officeQuestionSchema>;

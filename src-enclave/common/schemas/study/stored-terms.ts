@@ -165,5 +165,7 @@ export const termFieldsSchema = z.strictObject({
   initialAdapter: hash,
   /** The size of an adapter on the wire, for the reader of the terms. */
   adapterBytes: z.int().positive(),
+  /** The size of SPF's deltas, if they stay on the server between rounds. The adapters of the rounds then only refer to them. */
+  deltaBytes: z.int().positive().optional(),
 });
 export type StudyTerms = z.infer<typeof termFieldsSchema>;

@@ -322,7 +322,14 @@ function splitRows(terms: TermsIn<'split'>): Rows {
     ],
     ['begins', time === null ? sentence('terms.beginsWithAll') : sentence('terms.beginsAt', { time, minimum })],
     ['leaving', leavingSentence(terms)],
-    ['result', keepsModel ? sentence('terms.keptModel') : sentence('terms.sharedModel', { size: terms.adapterBytes })],
+    [
+      'result',
+      keepsModel
+        ? sentence('terms.keptModel')
+        : sentence(terms.deltaBytes ? 'terms.finalModel' : 'terms.sharedModel', {
+            size: terms.adapterBytes + (terms.deltaBytes ?? 0),
+          }),
+    ],
   ];
 }
 

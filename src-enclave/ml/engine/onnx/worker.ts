@@ -6,6 +6,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { InferenceSession, Tensor } from 'onnxruntime-node';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { elementCount } from '../../../common/base/named-tensors.ts';
+import { releaseEarlierParameters } from '../bulk-memory.ts';
 import { dropoutDraws } from '../dropout.ts';
 import type { ThreadRequest, Reply } from '../engine-thread.ts';
 import { inRuntime, leaveRuntime } from '../runtime-thread.ts';
@@ -148,6 +149,7 @@ function tensorOf(values: Values, shape: readonly number[]): Tensor {
 
 async function run(request: RunRequest): Promise<WorkerAnswer> {
   const { request: program, shared } = expectDefined(programs.get(request.program), `program ${request.program}`);
+  releaseEarlierParameters(request.parameters);
   const feeds: Record<string, Tensor> = {};
   for (const leaf of program.leaves) {
     feeds[leaf.onnxName] = tensorOf(leafValues(leaf, request, program), leaf.shape);

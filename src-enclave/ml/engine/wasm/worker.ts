@@ -4,7 +4,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { expectDefined } from '../../../common/base/expect.ts';
 import { asError } from '../../../common/base/failure.ts';
 import type { Shape } from '../../tensor/operation.ts';
-import { copyBytes } from '../bulk-memory.ts';
+import { copyBytes, releaseEarlierParameters } from '../bulk-memory.ts';
 import type { ThreadRequest, Reply } from '../engine-thread.ts';
 import type { RunInputs } from '../executor.ts';
 import { leaveRuntime } from '../runtime-thread.ts';
@@ -53,6 +53,7 @@ const awake = setInterval(() => {}, 100);
 const machine = await Machine.open(threads).finally(() => clearInterval(awake));
 
 function run({ id, given, targets, gradients }: Extract<WasmRequest, { kind: 'run' }>): WasmAnswer {
+  releaseEarlierParameters(given.parameters);
   const results = machine.run(id, given);
   let offset = 0;
   for (const values of results.slice(targets.length)) {

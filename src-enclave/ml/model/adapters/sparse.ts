@@ -3,7 +3,7 @@
 // starts at zero, so no base weights are copied.
 
 import { Failure } from '../../../common/base/failure.ts';
-import { operators } from '../../tensor/operators.ts';
+import { operators, scatterColumns } from '../../tensor/operators.ts';
 import type { LinearSite } from '../families/forward.ts';
 import type { Adapter, AdapterParameter } from './adapter.ts';
 import { layerOf } from './lora.ts';
@@ -26,12 +26,12 @@ const isOneOf = (names: readonly string[], path: string): boolean => names.some(
 
 /** Returns the L1 norm of each group of `rows` consecutive rows, in float64. */
 function groupNorms(weight: Float32Array, rowLength: number, rows: number): Float64Array {
-  const norms = new Float64Array(weight.length / (rowLength * rows));
-  for (const [index, value] of weight.entries()) {
-    const group = Math.floor(index / (rowLength * rows));
-    norms[group] = (norms[group] ?? 0) + Math.abs(value);
-  }
-  return norms;
+  const size = rowLength * rows;
+  return Float64Array.from({ length: weight.length / size }, (_, group) => {
+    let sum = 0;
+    for (let at = group * size, end = at + size; at < end; at++) sum += Math.abs(weight[at] ?? 0);
+    return sum;
+  });
 }
 
 /** Returns the indices of the top `ratio` of the scores (at least one), in ascending order. Ties go to the lower index. */
@@ -55,6 +55,7 @@ const rowsOfGroups = (groups: readonly number[], size: number): readonly number[
  * Selects the rows to train by ranking the pretrained weights of each layer. With grouped-query attention, `separate` ranks the key and
  * value heads among themselves, and `joint` selects a key-value head together with all its query heads.
  * @param sites The linear layers of the trained part of the model, in forward order.
+ * @param readWeight Its result is used only until its next call.
  * @throws Failure adapter-invalid if the family fuses query, key and value into one matrix, or has module names that are not listed above.
  */
 export function selectSparseRows(
@@ -113,15 +114,12 @@ export function sparseAdapter(
       linear: (site, input, baseOutput) => {
         const chosen = rows.get(site.path);
         if (!chosen) return baseOutput;
-        const { operation, inputs } = baseOutput.node;
-        const [, weight, bias] = inputs;
-        if (operation.kind !== 'frozenLinear' || operation.transposed || !weight)
-          throw new TypeError(`SPF needs a plain linear layer, and ${site.path} is not one`);
         const op = operators(graph);
         const indices = graph.constant(`rows of ${site.path}`, [chosen.length], Int32Array.from(chosen));
         const delta = graph.parameter(sparseName(moduleName(site.path)), [chosen.length, site.inputSize]);
-        const trained = op.add(weight, op.scatterAddRows(indices, delta, site.outputSize));
-        return op.matmul(input, trained, { transposeB: true }, bias ?? null);
+        // Adding the delta to the matrix instead would keep a float32 copy of every changed matrix until the backward pass.
+        const change = op.matmul(input, delta, { transposeB: true });
+        return op.add(baseOutput, scatterColumns(op, indices, change, site.outputSize));
       },
     }),
   };

@@ -87,7 +87,7 @@ export async function writeSafetensorsFile(
   const lengthField = Buffer.alloc(8);
   lengthField.writeBigUInt64LE(BigInt(paddedBytes));
   const padding = Buffer.alloc(paddedBytes - header.length, ' ');
-  await writeFileAtomically(path, Buffer.concat([lengthField, header, padding, ...pieces]), mode);
+  await writeFileAtomically(path, [lengthField, header, padding, ...pieces], mode);
 }
 
 function readValues(source: ByteSource, entry: SafetensorsEntry): SafetensorsValues {

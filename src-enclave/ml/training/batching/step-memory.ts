@@ -91,11 +91,13 @@ const maxKeptBytes = 0.9e9;
 /** A batch of at most this many tokens is never divided, because reading the weights would then dominate. */
 const fewTokens = 256;
 
-/** Returns how many of these texts a training step computes at once. @param cut The number of layers that the step omits. */
+/** Returns the number of tokens above which a batch is divided. @param cut The number of layers that the step omits. */
+export const maxKeptTokens = (config: ModelConfig, cut = 0): number =>
+  Math.max(fewTokens, maxKeptBytes / ((config.layers - cut) * keptTokenBytes(config)));
+
+/** Returns how many of these texts a training step computes at once. */
 export function trainedAtOnce(model: Model, texts: readonly EncodedText[], cut = 0): number {
-  const { config } = model;
-  const maxTokens = Math.max(fewTokens, maxKeptBytes / ((config.layers - cut) * keptTokenBytes(config)));
-  const parts = Math.ceil(sumBy(texts, ({ ids }) => ids.length) / maxTokens);
+  const parts = Math.ceil(sumBy(texts, ({ ids }) => ids.length) / maxKeptTokens(model.config, cut));
   return Math.min(fittingTexts(model, texts), parts > 1 ? Math.ceil(texts.length / parts) : Infinity);
 }
 

@@ -1,7 +1,7 @@
 // Saves a run's adapter as a folder in PEFT's layout. This is the final adapter, or that of the last completed round if the run is
 // unfinished.
 
-import { flatParameters, splitParameters } from '../../../ml/engine/parameter-layout.ts';
+import { flatParameters, viewParameters } from '../../../ml/engine/parameter-layout.ts';
 import { saveAdapter } from '../../../ml/model/adapters/adapter-files.ts';
 import { hasEmbeddings, provenanceOf } from '../../../ml/model/adapters/revealing-files.ts';
 import type { Lineage } from '../../../common/schemas/results/provenance.ts';
@@ -79,7 +79,7 @@ export async function saveTrainedAdapter(
   };
   await saveAdapter(folder, {
     definition,
-    parameters: splitParameters(layout, parameters),
+    parameters: viewParameters(layout, parameters),
     prefixTable: await session.prefixTable(parameters),
     baseModel,
     omitsPlaceholder,

@@ -158,7 +158,7 @@ export class RunFolder {
     state.eventsBytes = this.#eventsBytes;
     await asRunFailure(
       this.path,
-      this.#metrics.sync().then(async () => await this.#journal.write([encodeRunState(state)])),
+      this.#metrics.sync().then(async () => await this.#journal.write(encodeRunState(state))),
     );
   }
 

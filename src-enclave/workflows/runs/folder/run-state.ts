@@ -10,7 +10,7 @@ import {
 } from '../../../federation/coordinators/coordinator-snapshot.ts';
 import { decisionSchema, type Decision } from '../../../common/schemas/results/decision.ts';
 import { metricsSchema } from '../../../common/schemas/results/metrics.ts';
-import { decodeTensorFrame, encodeTensorFrame, largestResultBytes } from '../../../common/wire/tensor-frame.ts';
+import { decodeStoredFrame, encodeStoredFrame } from '../../../common/wire/tensor-frame.ts';
 import type { TrainerSnapshot } from '../../../ml/training/trainer.ts';
 import { initialSafeguards, safeguardFields, type SafeguardState } from '../../../ml/training/safeguards.ts';
 
@@ -87,8 +87,8 @@ const headerSchema = z.object({
 
 const flat = (values: Float32Array): NamedTensor => ({ shape: [values.length], values });
 
-/** Serialises a state. The returned bytes share no memory with it. */
-export function encodeRunState(state: RunState): Uint8Array {
+/** Serialises a state, as the parts of a journal entry. */
+export function encodeRunState(state: RunState): readonly Uint8Array[] {
   const { shared, coordinator, progress } = state;
   const tensors = new Map<string, NamedTensor>();
   const put = (prefix: string, named: NamedTensors): void => {
@@ -135,13 +135,13 @@ export function encodeRunState(state: RunState): Uint8Array {
       ? { party: progress.party, step: progress.snapshot.step, lossSum: progress.snapshot.lossSum }
       : null,
   };
-  return encodeTensorFrame(header, tensors, false, largestResultBytes);
+  return encodeStoredFrame(header, tensors);
 }
 
 /** @throws Failure run-invalid if the bytes are not a state that this version can read. */
 export function decodeRunState(bytes: Uint8Array): RunState {
   try {
-    const { message, tensors } = decodeTensorFrame(bytes, largestResultBytes);
+    const { message, tensors } = decodeStoredFrame(bytes);
     const header = headerSchema.parse(message);
     const take = (prefix: string): NamedTensors =>
       new Map(

@@ -28,6 +28,7 @@ export const serverParty = 'server';
 export function expectDpCompatible(definition: ModelDefinition): void {
   const labelled = definition.head.kind === 'classification' ? 4 : 32;
   try {
+    if (definition.sparseRows) throw new TypeError('each text would need its own copy of SPF’s gradients');
     definition.program({ batch: 4, tokens: 32, labelled }, 'train-by-person');
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;

@@ -16,7 +16,7 @@ import { Trainer } from '../../../ml/training/trainer.ts';
 import { countLabels } from '../../../ml/training/collapse-detection.ts';
 import { stepsOf, trainingHospitals } from './planned-steps.ts';
 import { expectedWork, shapeOfPlan } from './expected-work.ts';
-import { longRunMessage } from './resource-check.ts';
+import { longRunMessage } from './long-run.ts';
 import type { Computer } from '../compute/measure-pace.ts';
 import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
 import type { PreparedRun } from '../prepare-run.ts';

@@ -4,7 +4,12 @@
 import { arenaBudget } from '../../../ml/engine/wasm/plan/fitting-plan.ts';
 import type { ModelConfig } from '../../../ml/model/config.ts';
 import type { Arithmetic } from '../../../common/schemas/results/run-events.ts';
-import { stepBytes, stepMemoryBudget } from '../../../ml/training/batching/step-memory.ts';
+import {
+  keptTokenBytes,
+  maxKeptTokens,
+  stepBytes,
+  stepMemoryBudget,
+} from '../../../ml/training/batching/step-memory.ts';
 import type { StudyWork } from './study-work.ts';
 
 /** The memory of the study process and of the process that holds the connection, without model and rows. */
@@ -16,14 +21,20 @@ type Step = { readonly config: ModelConfig; readonly arithmetic: Arithmetic; rea
 
 /** Returns the memory of the activations, and the share of the layers that are computed twice because theirs do not fit. */
 export function activationsOf({ config, arithmetic, isGenerative }: Step, work: StudyWork, availableBytes: number) {
-  const { layers, hiddenSize, intermediateSize } = config;
   const ofOne = stepBytes(config, work.sequence, isGenerative ? undefined : 0);
-  const atOnce = Math.max(1, Math.min(work.atOnce, Math.floor(stepMemoryBudget(config, availableBytes) / ofOne)));
+  const atOnce = Math.max(
+    1,
+    Math.min(
+      work.atOnce,
+      Math.floor(maxKeptTokens(config) / work.sequence),
+      Math.floor(stepMemoryBudget(config, availableBytes) / ofOne),
+    ),
+  );
   const least = atOnce * ofOne;
   if (work.trained === 0) return { bytes: least, recomputed: 0 };
   // ONNX Runtime stores about twice as many intermediate values as the int16 kernels.
-  const ofLayer = (arithmetic === 'int16' ? 4 : 8) * (6 * hiddenSize + 2 * intermediateSize);
-  const kept = atOnce * work.sequence * layers * ofLayer;
+  const ofLayer = (arithmetic === 'int16' ? 1 : 2) * keptTokenBytes(config);
+  const kept = atOnce * work.sequence * config.layers * ofLayer;
   const room = Math.min(kept, Math.max(0, arenaBudget(availableBytes) - least));
   return { bytes: least + room, recomputed: 1 - room / kept };
 }

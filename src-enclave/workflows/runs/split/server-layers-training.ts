@@ -2,8 +2,7 @@
 
 import { Failure } from '../../../common/base/failure.ts';
 import { openJournal } from '../../../common/base/journal.ts';
-import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
-import { flatParameters } from '../../../ml/engine/parameter-layout.ts';
+import { flatParameters, joinParameters, sharedFloats } from '../../../ml/engine/parameter-layout.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { planNoise } from '../../../security/privacy/plan-noise.ts';
 import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
@@ -13,30 +12,86 @@ import { cutLimits } from '../../../ml/training/activations/cut-parts.ts';
 import { textsSha256 } from '../../../ml/training/batching/encode.ts';
 import { BackModel } from '../../../ml/training/activations/split-answers.ts';
 import { unpackModel } from '../../../ml/training/linear/published-model.ts';
-import { readTrainingPosition, writeTrainingPosition } from '../../../ml/training/training-position.ts';
+import {
+  readTrainingPosition,
+  writeTrainingPosition,
+  type TrainingPosition,
+} from '../../../ml/training/training-position.ts';
 import { recipeOfTerms } from '../../../ml/recipe/stored.ts';
 import { defineModel, openNamedModel } from '../run-model.ts';
 import { SplitTrainer } from '../../../federation/local/split-trainer.ts';
+import type { NamedTensors } from '../../../common/base/named-tensors.ts';
+import { DeltaFiles, referencesIn } from '../../../federation/shared/sparse-deltas.ts';
+import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
+import { initialSafeguards } from '../../../ml/training/safeguards.ts';
+import { memoryShortage, splitHolding } from '../plan/memory-need.ts';
+import { formatBytes } from '../../../reports/format.ts';
+import type { Arithmetic } from '../../../common/schemas/results/run-events.ts';
+import type { Executor, WeightSource } from '../../../ml/engine/executor.ts';
+import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
 
-type BackSurroundings = { readonly storeRoot: string; readonly threads: number; readonly folder: string };
+type ServerEngine = {
+  readonly arithmetic: Arithmetic;
+  readonly open: (weights: WeightSource, threads: number) => Executor;
+};
+export type ChooseServerEngine = (checkpoint: Checkpoint, storeRoot: string) => Promise<ServerEngine>;
 
-/** @throws Failure model-missing or model-corrupt if the server does not have the model that the terms name. */
-export async function openServerLayers(
-  terms: StudyTerms,
-  { storeRoot, threads, folder }: BackSurroundings,
-): Promise<OpenServerLayers> {
-  const { recipe, rounds, model } = terms;
-  const checkpoint = await openNamedModel(storeRoot, model.name);
-  if (checkpoint.sha256() !== model.sha256) {
-    checkpoint.close();
+const float32Engine: ServerEngine = {
+  arithmetic: 'float32',
+  open: (weights, threads) => new OnnxExecutor(weights, { threads }),
+};
+
+type BackSurroundings = {
+  readonly storeRoot: string;
+  readonly threads: number;
+  readonly folder: string;
+  /** The default is ONNX Runtime in float32. */
+  readonly chooseEngine?: ChooseServerEngine | undefined;
+};
+
+/** The engine reads only the weights that its programs use, which are those after the cut. */
+async function openUpperLayers(
+  checkpoint: Checkpoint,
+  { recipe, model }: StudyTerms,
+  { storeRoot, threads, chooseEngine }: Omit<BackSurroundings, 'folder'>,
+) {
+  if (checkpoint.sha256() !== model.sha256)
     throw new Failure(
       'model-corrupt',
       `The model ${model.name} on this server differs from the base model in the study’s terms. Add the correct model with cloister model add.`,
     );
-  }
   const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });
+  const { arithmetic, open } = (await chooseEngine?.(checkpoint, storeRoot)) ?? float32Engine;
+  const holding = splitHolding('server', checkpoint.config, recipe.split?.cut ?? 0);
+  const shortage = memoryShortage(checkpoint, definition, [], arithmetic, {
+    holding,
+    isStudy: true,
+    hasEngineFlags: false,
+  });
+  if (shortage)
+    throw new Failure(
+      'option-invalid',
+      `The layers after the cut need at least ${formatBytes(shortage.needed)} of memory, but this server has ${formatBytes(shortage.memory)}. They would fit with ${shortage.ways}.`,
+    );
+  return { definition, executor: open(weightSource(checkpoint.weights), threads) };
+}
+
+/**
+ * @throws Failure model-missing or model-corrupt if the server does not have the model that the terms name; option-invalid if it has too
+ * little memory.
+ */
+export async function openServerLayers(
+  terms: StudyTerms,
+  { folder, ...computer }: BackSurroundings,
+): Promise<OpenServerLayers> {
+  const { recipe, rounds, model } = terms;
+  const checkpoint = await openNamedModel(computer.storeRoot, model.name);
+  const { definition, executor } = await openUpperLayers(checkpoint, terms, computer).catch((error: unknown) => {
+    checkpoint.close();
+    throw error;
+  });
   const { layout } = definition;
-  const executor = new OnnxExecutor(weightSource(checkpoint.weights), { threads });
+  const deltas = new DeltaFiles(folder);
   const journal = await openJournal(folder, 'back-half');
   const { split, linear, privacy } = decodeTerms(terms);
   const { dpSgd } = recipe;
@@ -46,8 +101,20 @@ export async function openServerLayers(
   const untold = noise && { loss: 0, gradientNorm: 0, tokens: 0 };
   let open: { readonly examples: CutExamples; readonly trainer: SplitTrainer; readonly inputs: string } | null = null;
 
-  const trainerFor = async (examples: CutExamples, initial: Float32Array) => {
+  /** The journal's last entry, kept between two rounds because it may take gigabytes to read. */
+  let afterRound: TrainingPosition | null = null;
+  const takePosition = async (): Promise<TrainingPosition | null> => {
+    const kept = afterRound;
+    afterRound = null;
+    const entry = kept ? null : await journal.read();
+    return entry ? readTrainingPosition(entry.bytes) : kept;
+  };
+
+  const trainerFor = async (examples: CutExamples, first: NamedTensors) => {
     await open?.trainer.dispose();
+    // The deltas that the first adapter refers to are zero, and take no memory unless they are written.
+    const [initial, references] = [sharedFloats(layout.length), referencesIn(first)];
+    joinParameters({ ...layout, entries: layout.entries.filter(({ name }) => !references.has(name)) }, first, initial);
     const training = { definition, executor, recipe: recipeOfTerms(terms), rounds, initial, examples };
     const trainer = new SplitTrainer({ ...training, privacy: noise ? { ...noise, key: examples.secret } : null });
     return { examples, trainer, inputs: await textsSha256(examples.texts) };
@@ -57,12 +124,12 @@ export async function openServerLayers(
   return {
     limits,
     train: async function* (examples, round, { published, initial }, signal) {
-      if (open?.examples !== examples) open = await trainerFor(examples, flatParameters(layout, initial));
+      if (open?.examples !== examples) open = await trainerFor(examples, initial);
       const { trainer, inputs } = open;
-      const entry = await journal.read();
-      const found = entry && readTrainingPosition(entry.bytes);
+      const found = await takePosition();
+      let written: TrainingPosition | null = null;
       const result = yield* trainer.round(
-        { round, published },
+        { round, published: deltas.attach(published) },
         {
           saved: found && {
             snapshot: found.snapshot,
@@ -71,10 +138,11 @@ export async function openServerLayers(
             isStale: found.inputs !== inputs,
           },
           every: 20,
-          write: (snapshot, lossSince, watch) =>
-            journal.write([
-              writeTrainingPosition({ round, base: terms.initialAdapter, inputs, lossSince }, snapshot, { watch }),
-            ]),
+          write: (snapshot, lossSince, watch) => {
+            const place = { round, base: terms.initialAdapter, inputs, lossSince };
+            written = { ...place, snapshot, safeguards: { ...initialSafeguards(), watch } };
+            return journal.write(writeTrainingPosition(place, snapshot, { watch }));
+          },
         },
         // Without a linear stage, hospitals may run an earlier release, which rejects the additional fields.
         ({ before, ahead, roundPasses, ...step }) => [
@@ -82,10 +150,12 @@ export async function openServerLayers(
         ],
         { signal },
       );
-      return { ...result, evaluation: await trainer.evaluate(result.adapter, { signal }) };
+      afterRound = written;
+      const adapter = terms.deltaBytes === undefined ? result.adapter : await deltas.detach(result.adapter);
+      return { ...result, adapter, evaluation: await trainer.evaluate(result.adapter, { signal }) };
     },
     model: (published) => {
-      const { adapter, words, decision } = unpackModel(published, recipe.labels.length);
+      const { adapter, words, decision } = unpackModel(deltas.attach(published), recipe.labels.length);
       const parameters = flatParameters(layout, adapter);
       return new BackModel(definition.withWords(words), executor, split?.cut ?? 0, parameters, limits, decision);
     },

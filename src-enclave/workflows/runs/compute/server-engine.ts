@@ -1,0 +1,14 @@
+// Chooses the engine of a split study's server. The minimal server image does not import this module, so that its measured code stays small.
+
+import { createExecutor } from '../../../ml/engine/choose-engine.ts';
+import type { ChooseServerEngine } from '../split/server-layers-training.ts';
+import { chooseArithmetic } from './model-computing.ts';
+
+/** Smaller models take float32, as they do in the minimal image. */
+const minInt16Parameters = 1e8;
+
+export const fastServerEngine: ChooseServerEngine = async (checkpoint, storeRoot) => {
+  const isLarge = checkpoint.parameters >= minInt16Parameters;
+  const arithmetic = isLarge ? await chooseArithmetic(checkpoint, { storeRoot }, ['int16']) : 'float32';
+  return { arithmetic, open: (weights, threads) => createExecutor({ engine: 'onnx', arithmetic }, weights, threads) };
+};

@@ -1,0 +1,62 @@
+// Decides in which form a study's adapter is sent, and refuses one that no message can hold.
+
+import { Failure } from '../../../common/base/failure.ts';
+import type { NamedTensors } from '../../../common/base/named-tensors.ts';
+import { sumBy } from '../../../common/base/sums.ts';
+import type { StudyTerms } from '../../../common/schemas/study/study.ts';
+import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../../../common/wire/tensor-frame.ts';
+import { adapterHash } from '../../../federation/shared/adapter-hash.ts';
+import { referenceTo } from '../../../federation/shared/sparse-deltas.ts';
+import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
+
+type Trained = Pick<ModelDefinition, 'layout' | 'sparseParameterNames'>;
+
+/** `from` is present if training continues from an earlier adapter, whose deltas are not zero and must be sent to the server. */
+type Start = { readonly split?: unknown; readonly from?: unknown };
+
+/** Returns the names of the tensors that stay on the server between rounds. */
+const detachedNames = ({ sparseParameterNames }: Trained, { split, from }: Start): ReadonlySet<string> =>
+  split && !from ? sparseParameterNames : new Set();
+
+const bytesOf = ({ layout }: Trained, isCounted: (name: string) => boolean): number =>
+  sumBy(layout.entries, ({ name, length }) => (isCounted(name) ? Float32Array.BYTES_PER_ELEMENT * length : 0));
+
+/** Checks the adapter's size before anything is computed. @throws Failure option-invalid if it is too large for a message. */
+export function expectSendable(definition: Trained, start: Start = {}): void {
+  const detached = detachedNames(definition, start);
+  const bytes = bytesOf(definition, (name) => !detached.has(name));
+  if (bytes + largestHeaderBytes <= largestFrameBytes) return;
+  const remedy =
+    definition.sparseParameterNames.size > detached.size
+      ? 'Choose a smaller --spf, or start a split study or simulation on the command line, without --from.'
+      : 'Choose a smaller --rank or fewer --targets.';
+  throw new Failure(
+    'option-invalid',
+    `This adapter is ${Math.round(bytes / 1e6)} MB, but a study can send at most 512 MiB. ${remedy}`,
+  );
+}
+
+type SentAdapter = {
+  readonly adapter: NamedTensors;
+  readonly terms: Pick<StudyTerms, 'initialAdapter' | 'adapterBytes' | 'deltaBytes'>;
+};
+
+export const sentWhole = (adapter: NamedTensors): SentAdapter => ({
+  adapter,
+  terms: { initialAdapter: adapterHash(adapter), adapterBytes: encodeTensorFrame(null, adapter).length },
+});
+
+/** Returns the adapter that round 1 starts from, and what the terms say about it. */
+export function initialAdapterOf(definition: Trained, initial: Float32Array, start: Start): SentAdapter {
+  const detached = detachedNames(definition, start);
+  const { adapter, terms } = sentWhole(
+    new Map(
+      definition.layout.entries.map(({ name, shape, offset, length }) => [
+        name,
+        detached.has(name) ? referenceTo(shape) : { shape, values: initial.slice(offset, offset + length) },
+      ]),
+    ),
+  );
+  const deltaBytes = bytesOf(definition, (name) => detached.has(name));
+  return { adapter, terms: { ...terms, ...(deltaBytes > 0 && { deltaBytes }) } };
+}
