@@ -199,3 +199,4 @@ export { countsAlone } from '../../src-enclave/common/schemas/study/count-terms.
 export { latenessPhrase, ownLatenessSentence } from '../../src-enclave/common/schemas/study/lateness.ts';
 export { shortageSentences, type Shortage } from '../../src-enclave/common/schemas/study/shortage.ts';
 export { countsOutsideOwnEpsilon, hospitalWarnings } from '../../src-enclave/common/schemas/study/sum-cautions.ts';
+export { askedLayers, maxQuestionLength } from '../../src-enclave/common/options/reading.ts';

@@ -1,4 +1,4 @@
-// ROUGE-1 of PyTorch + PEFT before and after one pass, from the first values and in the order of batches that `cloister train --task chat
+// ROUGE of PyTorch + PEFT before and after one pass, from the first values and in the order of batches that `cloister train --task chat
 // --epochs 1 --batch 16 --learning-rate 0.005 --warmup 0 --dropout 0` has. Each row of ROWS has `messages` with one answer.
 // Usage: node tests/bench/chat-peer.ts PYTHON MODEL_FOLDER ROWS.jsonl SPLIT.json
 

@@ -20,6 +20,7 @@ import { epsilonSchema } from '../schemas/dp/dp-plan.ts';
 import { formRanges } from '../options/table.ts';
 import { defaultModel, generalModel } from '../options/built-in-models.ts';
 import type { Task } from '../schemas/tasks/index.ts';
+import { readingFields } from '../options/reading.ts';
 
 const id = z.object({ id: runIdSchema });
 const within = ({ min, max }: { readonly min: number; readonly max: number }) => z.int().min(min).max(max);
@@ -69,6 +70,7 @@ export const simulationChoiceSchema = z.strictObject({
   meanings: z.string().min(1).optional(),
   /** True to join the notes of each patient into one example. */
   patientLevel: z.boolean().optional(),
+  question: readingFields.question,
   maxTokens: lengthLimitSchema,
   budgetSeconds: z.number().positive().nullable().default(null),
   /** The ε for differential privacy, or null to train without it. */

@@ -19,6 +19,15 @@ export function defaultHyperparameters({ adapter, task }: { readonly adapter: Ad
   return { batch: defaultBatchSize(task), epochs: isHead ? 5 : 3, learningRate, headLearningRate };
 }
 
+/** A user who gives one of these options has chosen an adapter. */
+const adapterChoices: ReadonlySet<string> = new Set(
+  'adapter rank alpha dropout targets rslora dora biases spf learningRate'.split(' '),
+);
+
+/** Returns true if the user has left the adapter at its default. @param options `given` names the options that the user gave. */
+export const isAdapterOpen = (options: { readonly adapter: AdapterKind; readonly given: readonly string[] }): boolean =>
+  options.adapter === 'lora' && !options.given.some((name) => adapterChoices.has(name));
+
 type Tuned = { readonly model: string; readonly adapter: AdapterKind; readonly task: Task };
 
 export const tuningFactor = ({ model, adapter, task }: Tuned): number =>

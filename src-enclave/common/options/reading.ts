@@ -8,6 +8,11 @@ import { formSchema } from '../schemas/tasks/fields/form.ts';
 /** The maximum number of tokens in a text that is read in full, which is roughly a hundred pages. Longer texts are rejected. */
 export const maxTextTokens = trainingOptions.maxTokens.max;
 
+export const maxQuestionLength = 400;
+
+/** Returns how many layers a classifier with a question computes. The last third mostly prepares the next token, which a head does not need. */
+export const askedLayers = (layers: number): number => Math.ceil((2 * layers) / 3);
+
 export const readingFields = {
   /** The maximum number of tokens in one text, including the model's special tokens. */
   maxTokens: z.int().min(1).max(maxTextTokens),
@@ -24,6 +29,8 @@ export const readingFields = {
   statements: z.enum(['separate', 'joined-if-short']).optional(),
   /** True if all notes of a patient are joined into one text, which has one label. */
   patientLevel: z.boolean().optional(),
+  /** The question that a generative model is asked about each window, to classify it (ml/model/asked-model.ts). */
+  question: z.string().min(1).max(maxQuestionLength).optional(),
   /** The system prompt for questions, and for conversations that have none of their own. */
   system: z.string().min(1).max(20_000).optional(),
   /** True if the model writes a reasoning block before each response. Otherwise, a template's empty block is part of the prompt. */
@@ -47,6 +54,7 @@ export function readingOf({
   window,
   statements,
   patientLevel,
+  question,
   system,
   thinking,
   form,
@@ -63,6 +71,7 @@ export function readingOf({
     ...(window === undefined ? {} : { window }),
     ...(statements && { statements }),
     ...(patientLevel === true && { patientLevel }),
+    ...(question === undefined ? {} : { question }),
   };
 }
 

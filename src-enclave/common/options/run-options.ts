@@ -8,7 +8,7 @@ import type { DpSchedule } from '../schemas/dp/dp-plan.ts';
 import { checkData, columnsOf, partitionOf, type DataChoice } from './data-options.ts';
 import type { MaskStyle } from '../schemas/datasets/masking.ts';
 import { complainTo, type DataSplit } from './option-values.ts';
-import { defaultBatchSize, defaultHyperparameters } from './default-hyperparameters.ts';
+import { defaultBatchSize, defaultHyperparameters, isAdapterOpen } from './default-hyperparameters.ts';
 import type { Retraining } from '../schemas/datasets/records.ts';
 import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } from '../schemas/results/run-events.ts';
 import { samples } from '../schemas/datasets/samples.ts';
@@ -141,11 +141,15 @@ export function resolveRunOptions(
 export function resolveRunOptions(kind: 'train', choices: TrainChoices, surroundings: RunSurroundings): TrainOptions;
 export function resolveRunOptions(
   kind: 'simulate' | 'train',
-  choices: SimulateChoices | TrainChoices,
+  stated: SimulateChoices | TrainChoices,
   surroundings: RunSurroundings,
 ): SimulateOptions | TrainOptions {
+  // Fine-tuning a large model takes many times as long as asking it, so it must be chosen.
+  const isOnlyAsked = stated.question !== null && isAdapterOpen({ ...stated, given: surroundings.given });
+  const choices = isOnlyAsked ? { ...stated, adapter: 'head' as const } : stated;
   const isHead = choices.adapter === 'head';
   const shared = resolveShared(choices, surroundings);
+  if (isOnlyAsked) expectCombination({ command: kind, task: shared.task, question: stated.question });
   expectCombinable(choices, shared.task, surroundings.given);
   // If the user sets either learning rate, neither rate is adjusted automatically.
   const hasRates = choices.learningRate !== null || choices.headLearningRate !== null;

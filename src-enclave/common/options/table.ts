@@ -164,6 +164,11 @@ export const trainingOptions = {
     'join all notes of each patient (--person) into one example with one label (docs/guides/patient-labels.md)',
     { recorded: 'if-chosen' },
   ),
+  question: text(
+    '<text>',
+    'classify by asking a generative model this question about each text; the default adapter is then head (docs/guides/asked-classifier.md)',
+    { recorded: 'apart' },
+  ),
   system: text('<prompt>', 'system prompt for questions, and for conversations that do not have one', {
     recorded: 'apart',
   }),

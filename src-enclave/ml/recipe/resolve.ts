@@ -4,7 +4,7 @@
 import { expectDefined } from '../../common/base/expect.ts';
 import { deltaFor } from '../../security/privacy/plan-noise.ts';
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
-import { tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
+import { isAdapterOpen, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { supports } from '../../common/schemas/tasks/index.ts';
 import { isRobust, isSecure } from '../../common/wire/aggregation-rule.ts';
@@ -112,11 +112,6 @@ function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
   };
 }
 
-/** A user who gives one of these options has chosen an adapter. */
-const adapterChoices: ReadonlySet<string> = new Set(
-  'adapter rank alpha dropout targets rslora dora biases spf learningRate'.split(' '),
-);
-
 /** DP-SGD takes few steps and clipping shortens them, so the head's learning rate is higher than without differential privacy. */
 const privateHeadRateFactor = 2;
 
@@ -131,9 +126,8 @@ function privateSettings(inputs: Inputs): Partial<Recipe> {
   const privacy = { epsilon, delta: options.delta ?? defaultDelta(inputs) };
   if (options.resume.kind !== 'no') return { privacy };
   const rounds = options.federation?.rounds ?? 1;
-  const isAdapterOpen =
-    adapter === 'lora' && !options.given.some((name) => adapterChoices.has(name)) && !askedFrozenLayers(options);
-  const head = isAdapterOpen || adapter === 'head' ? model.headSteps : null;
+  const isOpen = isAdapterOpen(options) && !askedFrozenLayers(options);
+  const head = isOpen || adapter === 'head' ? model.headSteps : null;
   const isHeadOnly = head !== null;
   const rate = head && open.includes('headLearningRate') ? privateHeadRateFactor * head.rate : options.headLearningRate;
   const epochs = open.includes('epochs') ? Math.ceil(dpPasses(isHeadOnly) / rounds) : options.epochs;

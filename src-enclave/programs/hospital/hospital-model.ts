@@ -44,6 +44,7 @@ import { leakageOf, noLeakedRows, type LeakedRows } from '../../data/rows/leakag
 import { joinPatientExamples } from '../../data/rows/patient-examples.ts';
 import { expectMemory } from '../../workflows/runs/plan/memory-check.ts';
 import { holdingOfHospital } from '../../workflows/runs/plan/memory-need.ts';
+import { forQuestion } from '../../ml/model/asked-model.ts';
 
 export type HospitalModel = {
   /** Returns the name of the engine in use, which is empty while none is open. */
@@ -154,7 +155,7 @@ export async function openStudyModel(
   texts: () => readonly (readonly EncodedText[])[] = () => [],
 ): Promise<StudyModel> {
   const { recipe, model, frozenLayers } = decodeTerms(terms);
-  const checkpoint = await openNamedModel(place.storeRoot, model.name, weights);
+  const checkpoint = forQuestion(await openNamedModel(place.storeRoot, model.name, weights), recipe);
   try {
     if (checkpoint.sha256() !== model.sha256)
       throw new Failure(

@@ -16,7 +16,14 @@ import {
   type OfficeReply,
   type OfficeWork,
 } from '../../common/schemas/study/office-work.ts';
-import { flagsOfForm, labelsOfForm, problemsOfForm, type StudyDraft } from '../../common/schemas/study/study-form.ts';
+import {
+  choicesOfForm,
+  flagsOfForm,
+  labelsOfForm,
+  problemsOfForm,
+  type StudyDraft,
+  type StudyForm,
+} from '../../common/schemas/study/study-form.ts';
 import { defaultCut, openNamedModel } from '../../workflows/runs/run-model.ts';
 import { openServerLayers } from '../../workflows/runs/split/server-layers-training.ts';
 import { defaultTsmFolder } from '../../federation/server/evidence/provider.ts';
@@ -34,6 +41,7 @@ import { issuePadBook, moveServerPads } from '../../workflows/studies/office-pad
 import { planStudy } from '../cli/study-choices.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
 import { fastServerEngine } from '../../workflows/runs/compute/server-engine.ts';
+import { forQuestion } from '../../ml/model/asked-model.ts';
 
 type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
 
@@ -50,8 +58,8 @@ async function canListen(server: string): Promise<boolean> {
   });
 }
 
-async function defaultCutOf(storeRoot: string, model: string): Promise<number> {
-  const checkpoint = await openNamedModel(storeRoot, model);
+async function defaultCutOf(storeRoot: string, form: StudyForm): Promise<number> {
+  const checkpoint = forQuestion(await openNamedModel(storeRoot, form.model), choicesOfForm(form));
   checkpoint.close();
   return defaultCut(checkpoint.config.layers);
 }
@@ -65,12 +73,22 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
     return { problem: { field: 'server', code: 'portTaken', what: '' } };
   const labels = labelsOfForm(form);
   // A field that the form leaves empty must not be inherited from the simulation on which the study is based.
-  const shown = ['maxTokens', 'patientLevel', 'epsilon', 'secureAggregation', 'meanings', 'channel', 'cut', 'spf'];
+  const shown = [
+    'maxTokens',
+    'patientLevel',
+    'question',
+    'epsilon',
+    'secureAggregation',
+    'meanings',
+    'channel',
+    'cut',
+    'spf',
+  ];
   const isSplit = form.method.kind === 'split';
   const cleared = Object.fromEntries(
     [...shown, ...(isSplit ? [] : ['states', 'noise'])].map((name) => [name, undefined]),
   );
-  const split = isSplit && { cut: String(await defaultCutOf(storeRoot, form.model)) };
+  const split = isSplit && { cut: String(await defaultCutOf(storeRoot, form)) };
   const { choices, like } = await planStudy(
     { ...(form.like !== null && { ...cleared, like: join(runsRoot, form.like) }), ...split, ...flagsOfForm(form) },
     { cores, storeRoot },

@@ -162,6 +162,7 @@ function model(facts: PaperFacts, wording: Wording): string {
   return paragraphOf(
     methods.baseModel({ name: baseModel.name, hash: baseModel.sha256.slice(0, 12) }),
     reading.patientLevel && methods.patientLevel,
+    reading.question !== undefined && methods.asked({ question: reading.question }),
     reading.statements !== undefined && methods.statements,
     reading.form
       ? `${words.generative({ fields: reading.form.fields.map(fieldSentence) })} ${words.tolerance}`

@@ -8,6 +8,7 @@ import { isEncoder, type ModelConfig } from '../../ml/model/config.ts';
 import { gemma3TextFields } from '../../ml/model/families/gemma3.ts';
 import { isTokenHead } from '../../ml/model/model-definition.ts';
 import { isStoredTransposed, transposeMatrix } from '../../ml/model/weights/renamed-store.ts';
+import { askedFields } from './asked-files.ts';
 import { baseJson, licenceFiles, tokenizerJson } from './base-files.ts';
 import { classifierFiles, isMultiLabel, labelsOf, stepsOutsideNetwork } from './classifier-files.ts';
 import {
@@ -186,17 +187,19 @@ export function mergedSafetensors({ trained, precision }: ExportJob): Exported {
   // Remove the fields that describe the publisher's custom code and weight storage, because the export contains neither.
   const gone = { auto_map: undefined, quantization: undefined, num_labels: undefined, _name_or_path: undefined };
   const dtype = { dtype: dtypes[precision], torch_dtype: dtypes[precision] };
-  const tokenizer = tokenizerJson(checkpoint);
+  const asked = askedFields(trained, text);
+  const tokenizer = { ...tokenizerJson(checkpoint), ...asked.tokenizer };
   const tokenizerConfig = {
     ...baseJson(checkpoint, 'tokenizer_config.json'),
     auto_map: undefined,
     ...(template && { chat_template: template }),
+    ...asked.tokenizerConfig,
   };
   return {
     ...said,
     files: [
       safetensorsFile('model.safetensors', tensors.map(asStored)),
-      jsonFile('config.json', { ...text, ...gone, ...dtype, ...fields }),
+      jsonFile('config.json', { ...text, ...gone, ...dtype, ...fields, ...asked.config }),
       fileOf('tokenizer.json', JSON.stringify(trained.sidecar === null ? tokenizer : withNfc(tokenizer))),
       jsonFile('tokenizer_config.json', tokenizerConfig),
       ...files,

@@ -19,6 +19,7 @@ import { hasFields, isGenerative, supports } from '../../common/schemas/tasks/in
 import { initialParameters, openNamedModel } from './run-model.ts';
 import { describedSidecar } from './fields/described-form.ts';
 import { generalModel, isBuiltInModel } from '../../common/options/built-in-models.ts';
+import { forQuestion } from '../../ml/model/asked-model.ts';
 
 type ModelChoice = Pick<EvaluateOptions, 'adapter' | 'model' | 'weights' | 'storeRoot'>;
 type EvaluateChoice = ModelChoice & Partial<Pick<EvaluateOptions, 'task' | 'schema' | 'label'>>;
@@ -149,7 +150,7 @@ export async function openAdapter(
       `${options.adapter} is a study folder without an adapter: either no round is complete yet, or the server keeps the model. A model on the server cannot process files. Query it one text at a time with cloister ask.`,
     );
   const model = await baseModelOf(folder, options.model, options.storeRoot);
-  const checkpoint = await openNamedModel(options.storeRoot, model, options.weights);
+  const checkpoint = forQuestion(await openNamedModel(options.storeRoot, model, options.weights), readSidecar(folder));
   const loaded = loadAdapter(folder, checkpoint.config, checkpoint.weights);
   if (loaded.sidecar && loaded.sidecar.baseModelSha256 !== checkpoint.sha256()) {
     throw new Failure(

@@ -61,6 +61,7 @@ import { splitSha256 } from '../../data/rows/split.ts';
 import { patientLevelSuggestion } from '../../data/rows/patient-examples.ts';
 import { expectSendable } from './plan/sent-adapter.ts';
 import { holdingOfRun } from './plan/memory-need.ts';
+import { forQuestion } from '../../ml/model/asked-model.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
@@ -168,7 +169,7 @@ export async function prepareRun(
   controls: DataControls = {},
 ): Promise<PreparedRun> {
   workerPool.threads = options.threads;
-  const checkpoint = await openNamedModel(options.storeRoot, options.model, options.weights);
+  const checkpoint = forQuestion(await openNamedModel(options.storeRoot, options.model, options.weights), options);
   let engine: Awaited<ReturnType<OpenEngine>> | undefined;
   const dispose = async (): Promise<void> => {
     await engine?.dispose();
@@ -237,7 +238,7 @@ async function prepareWith(
   const { dataset, published, note } = startingClassifier(
     checkpoint,
     await withMaskedSpansNoted(chosen),
-    !isAlone || options.newHead,
+    !isAlone || options.newHead || options.question !== null,
   );
   const stated = { ...withPooling(checkpoint, options), task: dataset.task, classes: dataset.labels, federation };
   const asked = defineAskedModel(checkpoint, stated, published ?? undefined);
@@ -278,7 +279,7 @@ async function prepareWith(
   if (folds !== null) expectFolds(resolved);
   const labelled = { ...resolved, labels: [...dataset.labels] };
   const definition = defineRecipeModel(checkpoint, labelled, published ?? undefined);
-  if (federation) expectSendable(definition, { split: federation.split, from: options.from });
+  if (federation) expectSendable(definition, federation);
   const initial = initialParameters(definition, options.seed, checkpoint);
   const from = options.from && beginFrom(options.from, checkpoint, { definition, labels: dataset.labels }, initial);
   expectLabelMemory(definition, [validation.texts, test.texts], resolved.headFirst);

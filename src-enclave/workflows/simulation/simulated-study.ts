@@ -42,7 +42,7 @@ export function simulatedPolicy(nowMs: number, accept: Policy): string {
 function newStudy(prepared: PreparedRun, channel: StudyTerms['channel']) {
   const { plan, recipe, definition, initial, baseModel } = prepared;
   const hospitals = expectDefined(prepared.hospitals, 'hospitals');
-  const sent = initialAdapterOf(definition, initial, { ...recipe, from: plan.adapter.from });
+  const sent = initialAdapterOf(definition, initial, recipe);
   const terms: StudyTerms = {
     schema: 1,
     id: 'simulation',

@@ -33,6 +33,7 @@ import { startFromDescriptions } from '../runs/label-descriptions.ts';
 import { withPlainSession } from '../../federation/local/open-model.ts';
 import { maxLabels } from '../../common/schemas/tasks/max-labels.ts';
 import { expectSendable, initialAdapterOf, sentWhole } from '../runs/plan/sent-adapter.ts';
+import { expectRoomForText, forQuestion } from '../../ml/model/asked-model.ts';
 
 export type StudyChoices = Omit<
   StudyTerms,
@@ -65,13 +66,14 @@ export async function resolveStudyRecipe(
       'option-invalid',
       `A study can have at most ${maxLabels} labels, and this one has ${classes.length}. Leave out the rarest, or shorten the codes to their categories.`,
     );
-  const checkpoint = await openNamedModel(asked.storeRoot, asked.model);
+  const checkpoint = forQuestion(await openNamedModel(asked.storeRoot, asked.model), asked);
   try {
     expectAskedLayers(asked, checkpoint.config.layers);
     // Older versions reject this field, so it is only set for models where it makes a difference.
     const stated = { ...withPooling(checkpoint, asked), readsMean: asked.readsMean && prefersMeanPooling(checkpoint) };
     const definition = defineAskedModel(checkpoint, stated);
     const options = { ...stated, reading: chooseReading({ ...stated, stepBytes: maxStepBytes }, definition) };
+    if (options.reading.question !== undefined) expectRoomForText(checkpoint.tokenizer(), options.reading);
     return resolveRecipe(options, await modelFactsOf(checkpoint, options, definition), null);
   } finally {
     checkpoint.close();
@@ -91,7 +93,7 @@ export async function createStudy(
   const { model: name, licence, storeRoot, recipe, from: earlier, startSeconds, unattested, ...others } = choices;
   const [secret, office] = [randomBytes(32), generateKeyPairSync('ed25519')];
   const officeKey = Buffer.from(devicePublicBytes(office.publicKey)).toString('hex');
-  const checkpoint = await openNamedModel(storeRoot, name);
+  const checkpoint = forQuestion(await openNamedModel(storeRoot, name), recipe);
   try {
     const definition = defineRecipeModel(checkpoint, recipe);
     const initial = initialParameters(definition, recipe.seed, checkpoint);
@@ -102,16 +104,14 @@ export async function createStudy(
     const { steps, ...agreed } = termsOfRecipe(described?.recipe ?? recipe, definition);
     const given = await givenTerms(others.counts, agreed.recipe, choices);
     const validated = others.counts?.given?.name;
-    expectSendable(definition, { ...recipe, from });
+    expectSendable(definition, recipe);
     if (recipe.privacy !== undefined) expectDpCompatible(definition);
     if (from === undefined)
       await withPlainSession(checkpoint, definition, (session) =>
         startPrefix(session, checkpoint.tokenizer(), initial),
       );
     const { adapter, terms: ofAdapter } =
-      validated === undefined
-        ? initialAdapterOf(definition, initial, { ...recipe, from })
-        : sentWhole(givenFiles(validated));
+      validated === undefined ? initialAdapterOf(definition, initial, recipe) : sentWhole(givenFiles(validated));
     const settings: StudyTerms = {
       schema: 1,
       ...others,

@@ -25,6 +25,7 @@ import { openNamedModel } from '../runs/run-model.ts';
 import { bytesPerToken } from '../../ml/training/activations/state-bytes.ts';
 import { stepBytes, tokensWithin } from '../../ml/training/batching/step-memory.ts';
 import { transferSeconds } from '../../ml/training/federated/recommend-mode.ts';
+import { forQuestion } from '../../ml/model/asked-model.ts';
 
 type Request = CostRequest & { readonly shielded?: boolean; readonly megabitsPerSecond?: number };
 
@@ -135,7 +136,7 @@ export function studyCost(request: Request, machine: Machine): StudyCost {
 
 /** @throws Failure model-missing, model-corrupt, model-unsupported, engine-failed. */
 export async function estimateCost(request: Request, computer: Computer, paceOf = measurePace): Promise<StudyCost> {
-  const stored = await openNamedModel(computer.storeRoot, request.terms.model.name);
+  const stored = forQuestion(await openNamedModel(computer.storeRoot, request.terms.model.name), request.terms.recipe);
   try {
     const formats = { stored, int8: withInt8Weights(stored), int4: withInt4Weights(stored) };
     const computing = await trainingComputing(formats[request.weights ?? 'stored'], computer);

@@ -46,7 +46,14 @@ type GivenTerms = { readonly counts: CountTerms; readonly recipe: StudyRecipe };
  */
 export async function givenTerms(
   counts: CountTerms | undefined,
-  { whole: _whole, window: _window, statements: _statements, system: _system, ...recipe }: StudyRecipe,
+  {
+    whole: _whole,
+    window: _window,
+    statements: _statements,
+    system: _system,
+    question: _question,
+    ...recipe
+  }: StudyRecipe,
   { model, storeRoot }: { readonly model: string; readonly storeRoot: string },
 ): Promise<GivenTerms | null> {
   if (counts?.given === undefined) return null;

@@ -67,6 +67,7 @@ function modelFlags({ plan, options }: EarlierRun): Flags {
     task,
     maxTokens: maxTokens ?? (plan.data.whole ? null : plan.data.maxTokens),
     system,
+    question: plan.data.question,
     thinking: plan.data.thinking,
     patientLevel: plan.data.patientLevel,
     seed,
@@ -203,8 +204,21 @@ const countsWords = ({ federation, headFirst }: Recipe): boolean =>
 
 /** Groups the settings of a recipe by topic. A field that is not named here is compared as `other`. */
 function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
-  const { task, labels, maxTokens, whole, window, statements, system, frozenLayers, split, privacy, dpSgd, ...rest } =
-    recipe;
+  const {
+    task,
+    labels,
+    maxTokens,
+    whole,
+    window,
+    statements,
+    system,
+    question,
+    frozenLayers,
+    split,
+    privacy,
+    dpSgd,
+    ...rest
+  } = recipe;
   const { adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse, ...more } =
     rest;
   const { batch, hasSmallerBatches, learningRate, headLearningRate, headFirst, restarts, federation, ...last } = more;
@@ -222,7 +236,7 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
   return {
     task,
     labels,
-    reading: [maxTokens, whole, window, statements, system],
+    reading: [maxTokens, whole, window, statements, system, question],
     adapter: [adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse],
     frozenLayers,
     mode: [federation === null, isSynchronous(recipe), split && { ...split, linear: split.linear !== undefined }],

@@ -5,6 +5,7 @@ import { useEffect, useState, type ReactElement } from 'react';
 import { zodResolver } from '@hookform/resolvers/zod';
 import { useForm } from 'react-hook-form';
 import {
+  askedLayers,
   choicesOfRun,
   classifiesOneText,
   isActivelySampled,
@@ -51,6 +52,7 @@ import { TimeAhead } from './duration-estimate.tsx';
 import { useTextLengths } from './use-text-lengths.ts';
 import { LabelDescriptionFields, useKnownDescriptions, useLabelDescriptions } from '../privacy/label-descriptions.tsx';
 import { PatientLevelChoice } from './patient-level-choice.tsx';
+import { canAsk, QuestionField } from './question-field.tsx';
 import './new-simulation.css';
 
 /** The settings that are hidden for structured extraction. */
@@ -78,6 +80,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     model = initial.model,
   } = fields;
   const [patientLevel, setPatientLevel] = useState(false);
+  const [question, setQuestion] = useState('');
   const [ownKind, setOwnKind] = useState<RunKind>('train');
   // The sample dataset is always used for a simulation, because its purpose is to demonstrate training across hospitals.
   const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
@@ -85,7 +88,12 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   const runOf = (typed: SimulationChoice): ChosenRun => {
     const asked = isForm
       ? { ...typed, ...ofForms, ...(isLinear && withoutTuning) }
-      : { ...typed, ...descriptions.choice, ...(canJoinNotes && patientLevel && { patientLevel }) };
+      : {
+          ...typed,
+          ...descriptions.choice,
+          ...(canJoinNotes && patientLevel && { patientLevel }),
+          ...(isAsked && { question }),
+        };
     return isSimulation
       ? { ...asked, usesProtocol: usesProtocol && !isForm }
       : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train', crossValidates: folds.crossValidates });
@@ -114,7 +122,9 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     () => setValue('model', fittingModel(task, getValues('model') ?? initial.model, models ?? [])),
     [task, models?.length, getValues, setValue],
   );
-  const record = models?.find(({ name }) => name === model) ?? null;
+  const stored = models?.find(({ name }) => name === model) ?? null;
+  const isAsked = canAsk(task, stored) && question.trim() !== '';
+  const record = isAsked && stored?.layers ? { ...stored, layers: askedLayers(stored.layers) } : stored;
   const known = useKnownDescriptions(data.dataset);
   // Only an encoder can start from descriptions.
   const describable = record?.isGenerative ? [] : (own?.labels ?? []);
@@ -160,9 +170,21 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   };
   // For the hospital's own data, these two cards are shown prominently rather than under "More options".
   const basics = (
-    <BasicFields control={control} isSimulation={isSimulation} hasRounds={!isLinear}>
-      <ModelSelect choices={choices} onChange={(name) => setValue('model', name)} />
-    </BasicFields>
+    <>
+      <BasicFields control={control} isSimulation={isSimulation} hasRounds={!isLinear}>
+        <ModelSelect choices={choices} onChange={(name) => setValue('model', name)} />
+      </BasicFields>
+      {canAsk(task, stored) && (
+        <QuestionField
+          question={question}
+          adapter={adapter}
+          onChange={(asked) => {
+            setQuestion(asked.question);
+            setValue('adapter', asked.adapter ?? adapter);
+          }}
+        />
+      )}
+    </>
   );
   const people = (
     <DifferentialPrivacyCard
@@ -172,6 +194,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       method={isSimulation ? method : null}
       value={fields.epsilon ?? null}
       onChange={setEpsilon}
+      isAsked={isAsked}
       isDescribed={descriptions.choice.meanings !== undefined}
     />
   );

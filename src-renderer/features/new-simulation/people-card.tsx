@@ -21,6 +21,7 @@ type DifferentialPrivacyCardProps = {
   readonly onChange: (epsilon: number | null) => void;
   /** True if the user has described a label. */
   readonly isDescribed: boolean;
+  readonly isAsked: boolean;
 };
 
 export function DifferentialPrivacyCard({
@@ -31,6 +32,7 @@ export function DifferentialPrivacyCard({
   value,
   onChange,
   isDescribed,
+  isAsked,
 }: DifferentialPrivacyCardProps): ReactElement {
   const { t, format } = useTexts();
   const { dataset } = data;
@@ -50,7 +52,7 @@ export function DifferentialPrivacyCard({
           value={value}
           onChange={onChange}
           people={entry?.filled?.trainingPeople ?? people}
-          trained={{ task, labels: labels.length, adapter, noise, hospitals }}
+          trained={{ task, labels: labels.length, adapter, isAsked, noise, hospitals }}
           isDescribed={(dataset === null && 'meanings' in samples[data.sample ?? 'letters']) || isDescribed}
         />
         {account === null || account.budget === null ? null : (

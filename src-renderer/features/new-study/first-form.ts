@@ -66,6 +66,7 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
     purpose: study?.purpose ?? finding?.purpose ?? '',
     task,
     ...(plan?.data.patientLevel && { patientLevel: true }),
+    ...(plan?.data.question !== undefined && { question: plan.data.question }),
     labels: (labels.length === 0 ? ['', ''] : labels).map((name) => ({
       name,
       meaning: described.get(name) ?? (/^(?:yes|ja)$/i.test(name) ? sought : ''),

@@ -41,6 +41,7 @@ import { ModelSelect } from '../new-simulation/model-select.tsx';
 import { addressHere, licenceOf } from './first-form.ts';
 import { Labels } from './label-list.tsx';
 import { PatientLevelChoice } from '../new-simulation/patient-level-choice.tsx';
+import { canAsk, QuestionField } from '../new-simulation/question-field.tsx';
 
 type FieldsProps = {
   readonly form: StudyForm;
@@ -86,7 +87,16 @@ export function LearnedCard(props: FieldsProps): ReactElement {
   const field = useField(props);
   const models = useApp((state) => state.models) ?? [];
   const isForm = hasFields(form.task);
-  const withModel = (model: string) => ({ model, licence: model === form.model ? form.licence : licenceOf(model) });
+  const isAskable = (model: string, task = form.task): boolean =>
+    canAsk(
+      task,
+      models.find(({ name }) => name === model),
+    );
+  const withModel = (model: string, task = form.task) => ({
+    model,
+    licence: model === form.model ? form.licence : licenceOf(model),
+    ...(!isAskable(model, task) && { question: '' }),
+  });
   return (
     <Card title={t('newStudy.learned')}>
       <div className="stack loose">
@@ -96,7 +106,7 @@ export function LearnedCard(props: FieldsProps): ReactElement {
           onChange={(task) =>
             onChange({
               task,
-              ...withModel(fittingModel(task, form.model, models)),
+              ...withModel(fittingModel(task, form.model, models), task),
               ...(hasFields(task) && withoutTuning),
             })
           }
@@ -129,6 +139,9 @@ export function LearnedCard(props: FieldsProps): ReactElement {
           />
           {form.licence === null ? null : <TextField {...field('licence')} />}
         </div>
+        {isAskable(form.model) && (
+          <QuestionField question={form.question ?? ''} adapter={form.adapter} onChange={onChange} />
+        )}
         {isForm ? null : (
           <Disclosure title={t('newStudy.more')}>
             {form.method.kind !== 'split' && (
@@ -279,6 +292,7 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
               task,
               labels: labelsOfForm(form).length,
               adapter,
+              isAsked: choicesOfForm(form).question !== undefined,
               noise: isSplit ? 'once' : together === 'steps' ? 'shares' : 'each',
               hospitals,
             }}

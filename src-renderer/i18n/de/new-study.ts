@@ -35,6 +35,7 @@ export const newStudy: Texts<typeof english> = {
     jsonFields: 'Auszuwertende JSON-Felder (optional)',
     compareAlone: 'Mit rein lokalem Training jedes Krankenhauses vergleichen',
     together: 'Trainingsmodus',
+    question: 'Frage zu jedem Text (optional)',
     patientLevel: 'Labels auf Patientenebene',
     hasMasks: 'Was der Server sieht',
     epsilon: 'Differential Privacy',

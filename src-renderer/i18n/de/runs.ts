@@ -238,6 +238,8 @@ export const runs: Texts<typeof english> = {
     about: 'Das Training dauert auf diesem Computer etwa {{time}}.',
     between: 'Das Training dauert hier etwa {{least}} bis {{most}}.',
   },
+  questionHelp:
+    'Ein großes Modell braucht weniger Labels, wenn es gefragt wird, zum Beispiel: „Liegt eine Thrombose vor? Antworte mit Ja oder Nein.“',
   patientLevelHelp:
     'Das Modell liest alle Texte eines Patienten gemeinsam, etwa für eine Registerdiagnose. Jeder Text braucht die Kennung und das Label des Patienten.',
   folds: {

@@ -34,6 +34,7 @@ export const newStudy = defineTexts({
     jsonFields: 'JSON fields to score (optional)',
     compareAlone: 'Compare with each hospital training on its own data only',
     together: 'Training mode',
+    question: 'Question about each text (optional)',
     patientLevel: 'Patient-level labels',
     hasMasks: 'What the server sees',
     epsilon: 'Differential privacy',

@@ -238,6 +238,8 @@ export const runs = defineTexts({
     about: 'Training takes about {{time}} on this computer.',
     between: 'Training takes about {{least}} to {{most}} here.',
   },
+  questionHelp:
+    'A large model needs fewer labels if it is asked, for example: “Does the patient have a thrombosis? Answer Yes or No.”',
   patientLevelHelp:
     'The model reads all notes of a patient together, as for a registry’s diagnosis. Every note needs the patient’s ID and label.',
   folds: {

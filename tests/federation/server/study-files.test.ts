@@ -39,5 +39,4 @@ it('a study whose adapter no message can carry is refused before anything is com
   const spf = adapter(190_000, 'a');
   expect(() => expectSendable(spf)).toThrow(/smaller --spf/);
   expect(() => expectSendable(spf, { split: { cut: 1 } })).not.toThrow();
-  expect(() => expectSendable(spf, { split: { cut: 1 }, from: 'earlier' })).toThrow(/without --from/);
 });

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { adapterHash } from '../../../src-enclave/federation/shared/adapter-hash.ts';
 import { FedAvgCoordinator } from '../../../src-enclave/federation/coordinators/fedavg-coordinator.ts';
-import { collectGarbage } from '../../support/collect-garbage.ts';
 import { simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fakeClock } from '../toy-federation.ts';
@@ -22,6 +21,7 @@ import {
   toyTerms,
   toyTrain,
 } from './toy-study.ts';
+import { collectGarbage } from '../../../src-enclave/common/base/collect-garbage.ts';
 
 const { signal } = new AbortController();
 const policyOf = (version: number): Buffer =>

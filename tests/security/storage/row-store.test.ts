@@ -5,8 +5,8 @@ import { createRandom } from '../../../src-enclave/common/base/random.ts';
 import { isStored, RowStore, withFields } from '../../../src-enclave/security/storage/row-store.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import { windowsOf } from '../../../src-enclave/ml/training/batching/windows.ts';
-import { collectGarbage } from '../../support/collect-garbage.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { collectGarbage } from '../../../src-enclave/common/base/collect-garbage.ts';
 
 const rowOf = (row: number) => ({
   row,

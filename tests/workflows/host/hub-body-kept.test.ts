@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createHubClient } from '../../../src-enclave/workflows/host/hub/hub-client.ts';
-import { collectGarbage } from '../../support/collect-garbage.ts';
 import { startTestHub } from '../../support/hub-server.ts';
+import { collectGarbage } from '../../../src-enclave/common/base/collect-garbage.ts';
 
 it('a body that is read late is whole, however often memory was tidied meanwhile', async () => {
   const hub = await startTestHub({ 'model.safetensors': Buffer.alloc(300_000, 7) });

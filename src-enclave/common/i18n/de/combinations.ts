@@ -14,6 +14,7 @@ export const combinations = {
   noHead: 'Ein generatives Modell hat keinen Klassifikationskopf, der trainiert werden könnte.',
   foldsNeedHead: 'Kreuzvalidierung ist nur für Aufgaben implementiert, die ganze Texte klassifizieren.',
   patientTask: 'Labels auf Patientenebene sind nur für Klassifikation und Multi-Label-Klassifikation implementiert.',
+  questionNeedsLabels: 'Eine Frage kann nur bei einer Aufgabe gestellt werden, die ganzen Texten Labels zuordnet.',
   adjustedNeedsLabel:
     'Der Verlust lässt sich nur an die Label-Verteilung anpassen, wenn jede Zeile genau ein Label hat.',
   unattestedIsReal: 'Eine nicht attestierte Studie ist eine echte Studie auf Cloisters eigenem Server.',

@@ -2,6 +2,7 @@
 
 export const options = {
   from: 'Ausgangsadapter',
+  question: 'Frage zu jedem Text',
   system: 'Systemanweisung',
   thinking: 'Reasoning wird trainiert',
   patientLevel: 'Labels auf Patientenebene',

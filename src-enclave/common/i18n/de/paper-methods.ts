@@ -107,6 +107,8 @@ export const methods = {
   moved:
     'Die Schwelle wurde von Hand geändert, als die Testergebnisse bekannt waren. Die Ergebnisse bei dieser Schwelle können daher zu optimistisch sein.',
   decoding: 'Für die Auswertung wurden die Antworten mit Greedy Decoding erzeugt (Temperatur 0).',
+  asked:
+    'Auf jeden Text folgte die Frage „{{question}}“. Der Klassifikationskopf las den Beginn der Antwort nach zwei Dritteln der Schichten des Modells.',
   system: 'Der vorgegebene System-Prompt lautete „{{prompt}}“.',
   compute: 'Training und Auswertung dauerten {{time}} auf einem Computer ({{machine}}; Threads: {{threads}}).',
   wilson: 'Anteile werden mit 95-%-Score-Intervallen angegeben (Wilson 1927).',

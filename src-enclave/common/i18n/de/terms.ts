@@ -41,6 +41,7 @@ export const terms = {
   model: '{{name}}, Lizenz {{licence}}, SHA-256 {{sha256}}',
   labels: '{{labels}}. Ihre Zeilen müssen diese Labels verwenden, aber nicht alle enthalten',
   meaning: '„{{label}}“: {{meaning}}',
+  question: 'dem Modell wird zu jedem Text diese Frage gestellt: „{{question}}“',
   patientLevel:
     'die Labels gelten für Patienten. Alle Texte eines Patienten werden zusammengefügt und zählen als eine Zeile, daher brauchen Ihre Daten Patientenkennungen',
   whole: 'jeder Text wird vollständig gelesen',

@@ -12,6 +12,7 @@ export const combinations = {
   noHead: 'A generative model has no classification head to train.',
   foldsNeedHead: 'Cross-validation is implemented only for tasks that classify whole texts.',
   patientTask: 'Patient-level labels are implemented only for classification and multi-label classification.',
+  questionNeedsLabels: 'A question can be asked only in a task that labels whole texts.',
   adjustedNeedsLabel: 'Losses can be adjusted to the label distribution only if each row has one label.',
   unattestedIsReal: 'An unattested study is a real study on Cloister’s own server.',
   unattestedStates: 'In split training, an unattested server could recover texts from their hidden states.',

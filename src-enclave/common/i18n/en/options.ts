@@ -2,6 +2,7 @@
 
 export const options = {
   from: 'Initial adapter',
+  question: 'Question about each text',
   system: 'System prompt',
   thinking: 'Reasoning is trained',
   patientLevel: 'Patient-level labels',

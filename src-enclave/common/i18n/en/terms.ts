@@ -42,6 +42,7 @@ export const terms = {
   model: '{{name}}, licence {{licence}}, SHA-256 {{sha256}}',
   labels: '{{labels}}. Your rows must use these labels, but need not have all of them',
   meaning: '“{{label}}”: {{meaning}}',
+  question: 'the model is asked this question about each text: “{{question}}”',
   patientLevel:
     'labels apply to patients. All notes of a patient are joined into one text and count as one row, so your data needs patient IDs',
   whole: 'each text is read in full',

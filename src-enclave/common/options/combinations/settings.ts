@@ -9,6 +9,7 @@ import { minHospitalsInSum, needsRounds, type AggregationRule } from '../../wire
 type Values = {
   task: Task;
   patientLevel: boolean;
+  question: string;
   model: string;
   adapter: string;
   dora: boolean;
@@ -101,6 +102,7 @@ const definitions = {
     chosenBy: ({ given }) => tuningOptions.filter((name) => given?.includes(name)).map(flagOf)[0],
   },
   patientLevel: flag('--patient-level', ({ patientLevel }) => patientLevel),
+  question: flag('--question', ({ question }) => question),
   noWords: flag('--no-words', ({ given }) => given?.includes('words')),
   maxTokens: flag('--max-tokens', ({ given }) => given?.includes('maxTokens')),
 

@@ -39,6 +39,7 @@ export const rules: readonly Rule[] = [
     taskNames.filter((task) => !classifiesOneText(task)),
     ['patientLevel'],
   ),
+  inherent('questionNeedsLabels', tasksWithout('head-first'), ['question']),
   inherent('adjustedNeedsLabel', tasksWithout('label-counts'), ['adjusted']),
 
   // An unattested server

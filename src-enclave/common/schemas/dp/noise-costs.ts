@@ -34,6 +34,8 @@ export type NoisyRun = {
   readonly task: Task;
   readonly labels: number;
   readonly adapter: string;
+  /** True for a generative model with `--question`, which takes no descriptions and to which the measured costs do not apply. */
+  readonly isAsked?: boolean;
   /** How the noise is added: `once` by a single party, in `shares` by all hospitals, or in full by `each` hospital. */
   readonly noise: 'once' | 'shares' | 'each';
   readonly hospitals: number;
@@ -68,7 +70,7 @@ function costOn({ people, commonest, plain, noisy }: (typeof measured)[number], 
  * not measured.
  */
 export function noiseCost(run: NoisyRun, people: number): number | null {
-  if (run.adapter !== 'head' || specOf(run.task).target.kind !== 'class') return null;
+  if (run.isAsked || run.adapter !== 'head' || specOf(run.task).target.kind !== 'class') return null;
   const alike = measured.filter(({ isPair }) => isPair === hasPair(run.task));
   const distance = ({ labels }: (typeof measured)[number]): number =>
     Math.abs(Math.log(labels / Math.max(2, run.labels)));
@@ -91,10 +93,11 @@ export function minPositives(run: NoisyRun): number | null {
 
 /** True if training can start from descriptions of the labels (`--meanings`). @param isPrivate True with differential privacy. */
 export function acceptsDescriptions(
-  { task, adapter, labels }: Pick<NoisyRun, 'task' | 'adapter' | 'labels'>,
+  { task, adapter, labels, isAsked }: Pick<NoisyRun, 'task' | 'adapter' | 'labels' | 'isAsked'>,
   isPrivate = true,
 ): boolean {
   return (
+    !isAsked &&
     (isPrivate ? adapter === 'head' : labels <= maxDenseLabels) &&
     specOf(task).input === 'text' &&
     labelsWholeTexts(task)
@@ -157,7 +160,15 @@ export function plannedNoise({ privacy, data, adapter, federation }: RunPlan): [
   const noise = parties.length <= 1 ? 'once' : federation?.together === 'steps' ? 'shares' : 'each';
   const { task, labels } = data;
   return [
-    { epsilon: privacy.epsilon, task, labels: labels.length, adapter: adapter.kind, noise, hospitals: parties.length },
+    {
+      epsilon: privacy.epsilon,
+      task,
+      labels: labels.length,
+      adapter: adapter.kind,
+      isAsked: data.question !== undefined,
+      noise,
+      hospitals: parties.length,
+    },
     parties.reduce((sum, { people }) => sum + people, 0),
   ];
 }

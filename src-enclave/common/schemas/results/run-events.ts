@@ -217,7 +217,16 @@ export type RunPlan = z.infer<typeof planSchema>;
 /** Returns a plan's training settings under the option names, as a study's recipe has them. */
 export function plannedRecipe({ seed, data, adapter, training }: RunPlan) {
   const { batchSize: batch, warmupFraction: warmup } = training;
-  return { ...adapter, ...training, adapter: adapter.kind, system: data.system, seed, batch, warmup };
+  return {
+    ...adapter,
+    ...training,
+    adapter: adapter.kind,
+    system: data.system,
+    question: data.question,
+    seed,
+    batch,
+    warmup,
+  };
 }
 
 /** Returns true if the linear stage decides the main model's epochs, so that `training.epochs` is only their minimum. */

@@ -19,6 +19,7 @@ import { likeTopicSchema } from './like-topics.ts';
 import { nameProblem, tidyName } from './real-names.ts';
 import { recommendedEpsilon } from './unattested.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
+import { maxQuestionLength } from '../../options/reading.ts';
 
 const line = z.string().max(400);
 
@@ -35,6 +36,8 @@ export const studyFormSchema = z.strictObject({
   extracted: z.union([z.strictObject({ schema: schemaFileSchema }), z.strictObject({ form: formSchema })]).optional(),
   /** True to join the notes of each patient into one example. */
   patientLevel: z.boolean().optional(),
+  /** The question with which a generative model classifies. A blank one is ignored. */
+  question: z.string().max(maxQuestionLength).optional(),
   model: modelNameSchema,
   /** The model's licence. Null for a model that ships with Cloister. */
   licence: line.nullable(),
@@ -123,9 +126,10 @@ export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =
     .filter(({ name, meaning }) => name !== '' || meaning !== '');
 
 /** Returns those of the training settings that apply to the chosen task, model and method. The form hides the others. */
-function trainingOf({ task, model, adapter, together, method, patientLevel }: StudyForm) {
+function trainingOf({ task, model, adapter, together, method, patientLevel, question = '' }: StudyForm) {
   return {
     ...(patientLevel === true && classifiesOneText(task) && { patientLevel }),
+    ...(question.trim() !== '' && { question }),
     ...(!isLinearExtractor({ task, model }) && { adapter }),
     ...(!hasFields(task) && method.kind !== 'split' && { together }),
   };

@@ -94,6 +94,7 @@ export function termRows(
       isReadWhole(recipe) || recipe.form ? sentence('terms.whole') : sentence('terms.cut', { count: recipe.maxTokens }),
     ],
     ['texts', recipe.patientLevel && sentence('terms.patientLevel')],
+    ['texts', recipe.question !== undefined && sentence('terms.question', { question: recipe.question })],
     ['texts', hasDates(recipe.form) && sentence(recipe.extractor ? 'forms.terms.datesLearned' : 'forms.terms.dates')],
     ...training(decoded),
     ['training', terms.shielded && sentence('terms.shielded')],
@@ -229,13 +230,14 @@ function training(terms: DecodedTerms): Rows {
           }),
     ],
     ['adapter', optionClauses('adapter', recipe)],
-    // The batch size is stated together with the passes, and patient-level labels with the texts.
+    // The batch size is stated together with the passes, and patient-level labels and a question with the texts.
     [
       'training',
       optionClauses('training', {
         ...recipe,
         batch: null,
         patientLevel: null,
+        question: null,
         frozenLayers: terms.frozenLayers || undefined,
       }),
     ],
@@ -342,9 +344,16 @@ const noiseIn = {
 
 /** Returns the settings for estimating the cost of differential privacy, as far as the terms determine them. */
 export function noisyStudy(terms: StudyTerms): Omit<NoisyRun, 'epsilon'> {
-  const { task, labels, adapter } = terms.recipe;
+  const { task, labels, adapter, question } = terms.recipe;
   const { noise } = noiseIn[decodeTerms(terms).mode];
-  return { task, labels: labels.length, adapter, noise, hospitals: terms.hospitals.length };
+  return {
+    task,
+    labels: labels.length,
+    adapter,
+    isAsked: question !== undefined,
+    noise,
+    hospitals: terms.hospitals.length,
+  };
 }
 
 function privacyRows(terms: StudyTerms, { epsilon, delta }: WantedPrivacy): Rows {

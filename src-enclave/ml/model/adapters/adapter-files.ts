@@ -88,6 +88,15 @@ const storedSidecarSchema = z.union([
       maxTokens: maxTextTokens,
       window: maxStatementTokens,
     })),
+  sidecarSchema
+    .omit({ maxTokens: true })
+    .required({ question: true })
+    .extend({ maxTextTokens: tokenLimit, maxAskedTokens: readingFields.window })
+    .transform(({ maxTextTokens, maxAskedTokens, ...sidecar }): AdapterSidecar => ({
+      ...sidecar,
+      maxTokens: maxTextTokens,
+      ...(maxAskedTokens !== undefined && { window: maxAskedTokens }),
+    })),
 ]);
 
 /**
@@ -101,7 +110,11 @@ export function storedForStatements({ maxTokens, window, ...others }: Reading): 
 /** Caps the stored `maxTokens` at the model's context length, because programs that do not support windows pass it to their tokenizer. */
 function storedSidecar(sidecar: AdapterSidecar, { config, virtualTokens }: ModelDefinition): object {
   if (sidecar.statements) return storedForStatements(sidecar);
-  const { maxTokens, window, pooling } = sidecar;
+  const { maxTokens, window, ...others } = sidecar;
+  const { question, pooling } = others;
+  // The released loaders would omit the question, so here too the limits get other names.
+  if (question !== undefined)
+    return { ...others, schema: 3, layers: config.layers, maxTextTokens: maxTokens, maxAskedTokens: window };
   const room = config.maxPositions - virtualTokens;
   const isPooled = window !== undefined && pooling !== null && pooling !== 'tokens';
   return isPooled && maxTokens > room ? { ...sidecar, maxTokens: room, maxTextTokens: maxTokens } : sidecar;

@@ -11,10 +11,12 @@ const steps = 24;
 
 const blanks = ['[MASK]', '<mask>', '[PAD]', '<pad>', '[UNK]', '<unk>'] as const;
 
-function blanked(text: EncodedText, tokenizer: TextTokenizer, padTokenId: number): EncodedText {
+type Range = readonly [start: number, end: number];
+
+function blanked(text: EncodedText, tokenizer: TextTokenizer, padTokenId: number, [start, end]: Range): EncodedText {
   const special = new Set(tokenizer.specialIds);
   const blank = blanks.map((token) => tokenizer.tokenId(token)).find((id) => id !== null) ?? padTokenId;
-  return { ...text, ids: Array.from(text.ids, (id) => (special.has(id) ? id : blank)) };
+  return { ...text, ids: Array.from(text.ids, (id, at) => (special.has(id) || at < start || at >= end ? id : blank)) };
 }
 
 /** Returns the weights that turn logits into the top label's margin over the runner-up. */
@@ -26,6 +28,7 @@ export function contrastOf(logits: Float32Array): Float32Array {
 /**
  * Returns each token's contribution to the logit margin that `contrast` defines. Positive values support the prediction, and negative ones
  * oppose it. Returns null for a prompt-tuning adapter, which sits between the tokens and the model.
+ * @param range The tokens to blank. The others, such as those of a question, stay in the baseline.
  */
 export async function tokenAttributions(
   session: ModelSession,
@@ -33,10 +36,11 @@ export async function tokenAttributions(
   text: EncodedText,
   contrast: Float32Array,
   parameters: Float32Array,
+  range: Range = [0, text.ids.length],
 ): Promise<Float64Array | null> {
   const { adapterConfig, config } = session.definition;
   if (adapterConfig.kind === 'prompt') return null;
-  const both = [text, blanked(text, tokenizer, config.padTokenId ?? 0)];
+  const both = [text, blanked(text, tokenizer, config.padTokenId ?? 0, range)];
   const [own, blank] = await session.hiddenStates(both, both.length, 0, parameters);
   const [to, from] = [expectDefined(own, 'text'), expectDefined(blank, 'blanked text')];
   const way = Array.from({ length: steps }, (_, step) =>

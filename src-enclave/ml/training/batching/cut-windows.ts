@@ -10,6 +10,7 @@ import { specOf, type Task } from '../../../common/schemas/tasks/index.ts';
 import type { Reading } from '../../../common/options/reading.ts';
 import { passagesOf, type Passage } from './passages.ts';
 import { joinedIfShort, statementPassages } from './statement-passages.ts';
+import { expectRoomForText, withQuestion } from '../../model/asked-model.ts';
 
 type Texts = Pick<Example, 'first' | 'second'>;
 
@@ -23,10 +24,13 @@ export type Window = Pick<EncodedPair, 'ids' | 'typeIds'> & {
 /** Returns the windows of an example in order, and the number of tokens that `maxTokens` cuts off. */
 export function cutIntoWindows(
   texts: Texts,
-  tokenizer: TextTokenizer,
+  plain: TextTokenizer,
   config: ModelConfig,
-  { task, maxTokens, window = maxTokens, whole, statements }: Reading & { readonly task: Task },
+  reading: Reading & { readonly task: Task },
 ): { readonly windows: readonly Window[]; readonly unread: number } {
+  const { task, maxTokens, window = maxTokens, whole, statements } = reading;
+  expectRoomForText(plain, reading);
+  const tokenizer = withQuestion(plain, reading);
   const isJoined = texts.second !== null && !isEncoder(config);
   const { first, second } = isJoined ? { first: `${texts.first}\n${texts.second}`, second: null } : texts;
   const tokenize = (text: string): readonly number[] => tokenizer.encode(text, { addSpecialTokens: false }).ids;

@@ -15,6 +15,7 @@ import { windowsOf } from '../../../ml/training/batching/windows.ts';
 import type { Case } from '../../../ml/tasks/task-kind.ts';
 import { thresholdOf } from '../../../ml/tasks/multi-label/decision.ts';
 import type { OpenedModel } from './opened-models.ts';
+import { textRange } from '../../../ml/model/asked-model.ts';
 
 async function predicted(model: Predictor, given: Case): Promise<Extract<Prediction, { read: unknown }>> {
   expectTexts(model, given.pair !== null, 'the second text');
@@ -87,15 +88,16 @@ export async function wordsOfCase(model: OpenedModel, given: Case): Promise<Deci
   const windows = windowsOf(read.encoded);
   const window = expectDefined(windows[passage.window], 'window');
   const contrast = contrastOf(Float32Array.from(probabilities, (share, index) => (index === label ? 2 : share)));
-  const shares = await tokenAttributions(session, tokenizer, window, contrast, parameters);
-  if (shares === null) return null;
+  const range = textRange(tokenizer, model, window.ids.length);
+  const shares = (await tokenAttributions(session, tokenizer, window, contrast, parameters, range))?.subarray(...range);
+  if (shares === undefined) return null;
   const { wording } =
     cutIntoWindows({ first: read.text, second: read.pair }, tokenizer, checkpoint.config, model).windows[
       passage.window
     ] ?? {};
   const found = wordsIn(
     wording === undefined ? textsOfPassage(prediction) : [wording],
-    Array.from(window.ids),
+    Array.from(window.ids).slice(...range),
     tokenizer,
   );
   const head = session.definition.words;

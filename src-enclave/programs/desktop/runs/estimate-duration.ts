@@ -6,10 +6,11 @@ import type { RunEstimateRequest, TimeEstimate } from '../../../common/ipc/run-c
 import { isGenerative, supports } from '../../../common/schemas/tasks/index.ts';
 import { paceMeter, tokenProducts, usualComputer } from '../../../workflows/runs/compute/measure-pace.ts';
 import { trainingComputing } from '../../../workflows/runs/compute/model-computing.ts';
-import { readsStatements, windowFor } from '../../../workflows/runs/plan/choose-reading.ts';
+import { askedWindow, readsStatements, windowFor } from '../../../workflows/runs/plan/choose-reading.ts';
 import {
   expectedWork,
   defaultFolds,
+  promptTokens,
   shieldedFactor,
   statementTokens,
   windowFill,
@@ -17,6 +18,7 @@ import {
 } from '../../../workflows/runs/plan/expected-work.ts';
 import { openNamedModel } from '../../../workflows/runs/run-model.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
+import { forQuestion } from '../../../ml/model/asked-model.ts';
 
 /** The number of tokens above which a text is read in several windows. */
 const longTokens = 128;
@@ -31,10 +33,13 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, c
   const isHeadFirst = supports(task, 'head-first') && (isSimulated || choice.epsilon === null);
   const isInOnePiece = choice.maxTokens !== null && choice.maxTokens <= config.maxPositions;
   const hasStatements = readsStatements(choice.model, task);
-  const passage = hasStatements ? statementTokens : windowFill * (windowFor(choice.model, task) ?? longTokens);
-  const isLong = !isGenerative(task) && !isInOnePiece && tokens > (hasStatements ? 2 * passage : longTokens);
+  const isAsked = choice.question !== undefined;
+  const window = isAsked ? askedWindow : (windowFor(choice.model, task) ?? longTokens);
+  const passage = hasStatements ? statementTokens : windowFill * window;
+  const isLong =
+    !isGenerative(task) && !isInOnePiece && tokens > (hasStatements ? 2 * passage : isAsked ? window : longTokens);
   const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : 1;
-  const isReadOnce = choice.epsilon === null ? isHeadFirst && isPlain : isEncoder(config);
+  const isReadOnce = choice.epsilon === null ? isHeadFirst && isPlain : isEncoder(config) || isAsked;
   return {
     task,
     train,
@@ -54,7 +59,8 @@ export function timeAhead(run: RunEstimateRequest, config: ModelConfig, pace: nu
   const isShielded = run.choice.kind === 'simulate' && run.choice.method.kind === 'shielded';
   const shape = shapeOf(run, config);
   const sequence = shape.isLong ? longTokens / 2 : Math.min(run.tokens, config.maxPositions);
-  const secondsPerRow = run.tokens * tokenProducts(config, sequence) * pace * (isShielded ? shieldedFactor : 1);
+  const tokens = run.tokens + promptTokens(run.choice.question) * (shape.isLong ? (shape.windows ?? 1) : 1);
+  const secondsPerRow = tokens * tokenProducts(config, sequence) * pace * (isShielded ? shieldedFactor : 1);
   const work = Object.values(expectedWork(shape));
   const secondsOf = (end: 'least' | 'most'): number =>
     overheadSeconds + secondsPerRow * work.reduce((sum, stage) => sum + stage[end], 0);
@@ -66,7 +72,7 @@ export function timeEstimator(surroundings: ChoiceSurroundings): (run: RunEstima
   const paceOf = paceMeter();
   const computer = usualComputer(surroundings.modelsFolder, surroundings.cores);
   return async (run) => {
-    const checkpoint = await openNamedModel(surroundings.modelsFolder, run.choice.model);
+    const checkpoint = forQuestion(await openNamedModel(surroundings.modelsFolder, run.choice.model), run.choice);
     const computing = await trainingComputing(checkpoint, computer).finally(() => checkpoint.close());
     return timeAhead(run, checkpoint.config, await paceOf({ ...computer, ...computing }));
   };

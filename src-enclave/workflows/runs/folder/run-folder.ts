@@ -270,6 +270,7 @@ export async function readRunOptions(
     linearStage: false,
     keepsPeople: false,
     patientLevel: false,
+    question: null,
     maskStyle: 'padded',
     meanings: null,
     arithmetic: 'float32',

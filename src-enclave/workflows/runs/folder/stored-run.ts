@@ -27,6 +27,7 @@ import { defineModel, initialParameters, openNamedModel, startPrefix } from '../
 import { decodeRunState } from './run-state.ts';
 import { sparseOf } from '../../../ml/recipe/recipe.ts';
 import { wordColumns } from '../../../ml/model/adapters/word-file.ts';
+import { forQuestion } from '../../../ml/model/asked-model.ts';
 
 export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {
   readonly checkpoint: Checkpoint;
@@ -70,7 +71,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
   const { options } = await chosenOptions(given);
   const masking = saved.data.masking ?? maskingOfEarlierRun(options);
   const plan = masking === null ? saved : { ...saved, data: { ...saved.data, masking } };
-  const checkpoint = await openNamedModel(options.storeRoot, options.model, options.weights);
+  const checkpoint = forQuestion(await openNamedModel(options.storeRoot, options.model, options.weights), options);
   let executor: Executor | null = null;
   const dispose = async (): Promise<void> => {
     await executor?.dispose();

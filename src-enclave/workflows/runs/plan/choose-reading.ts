@@ -4,7 +4,13 @@ import { Failure } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { distilledModelOf, isClinicalClassifier, notesModel } from '../../../common/options/built-in-models.ts';
-import { maxTextTokens, plainReading, readingOf, type Reading } from '../../../common/options/reading.ts';
+import {
+  maxQuestionLength,
+  maxTextTokens,
+  plainReading,
+  readingOf,
+  type Reading,
+} from '../../../common/options/reading.ts';
 import type { Task } from '../../../common/schemas/results/run-events.ts';
 import { stepMemoryBudget, tokensWithin } from '../../../ml/training/batching/step-memory.ts';
 import {
@@ -34,6 +40,7 @@ type Chosen = {
   /** The memory available for one step, if training happens on another computer. */
   readonly stepBytes?: number;
   readonly system?: string | null | undefined;
+  readonly question?: string | null | undefined;
   readonly thinking?: boolean | undefined;
   readonly patientLevel?: boolean | undefined;
   readonly form?: Reading['form'];
@@ -78,6 +85,9 @@ const sentenceWindow = 64;
 /** A statement is cut only if it is longer than this. */
 const statementWindow = 128;
 
+/** A question is repeated in every window, so windows are long. */
+export const askedWindow = 384;
+
 export const readsStatements = (model: string, task: Task): boolean =>
   isClinicalClassifier(model, task) && distilledModelOf(model) === notesModel;
 
@@ -97,7 +107,10 @@ export function windowFor(model: string, task: Task): number | null {
 export function chooseReading(chosen: Chosen, model: Model): Reading {
   const { task, model: name, classes = [], maxTokens, readsWhole, truncatesEnd, stepBytes } = chosen;
   const { system, thinking, patientLevel, form } = chosen;
-  const window = windowFor(name ?? '', task);
+  const question = chosen.question?.trim();
+  if (question === '' || (question?.length ?? 0) > maxQuestionLength)
+    throw new Failure('option-invalid', `--question must have 1 to ${maxQuestionLength} characters.`);
+  const window = question === undefined ? windowFor(name ?? '', task) : askedWindow;
   const reading: Reading =
     hasFields(task) && !isEncoder(model.config)
       ? {
@@ -121,6 +134,7 @@ export function chooseReading(chosen: Chosen, model: Model): Reading {
       ...(reading.whole && responds(task) && !truncatesEnd && { truncation: 'middle' }),
       ...(thinking === true && { thinking }),
       ...(patientLevel === true && { patientLevel }),
+      ...(question !== undefined && { question }),
       ...(form && { form }),
     },
     task,

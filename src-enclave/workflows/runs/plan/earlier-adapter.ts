@@ -22,16 +22,20 @@ export async function flagsOfAdapter(
   defaultModel: string | null = null,
 ): Promise<Readonly<Record<string, string | boolean>>> {
   const model = chosen ?? (readSidecar(adapterFolder(from)) === null ? defaultModel : null);
-  const { checkpoint, definition } = await openAdapter({ adapter: from, model, weights: 'stored', storeRoot });
+  const { checkpoint, definition, sidecar } = await openAdapter({ adapter: from, model, weights: 'stored', storeRoot });
   checkpoint.close();
-  const baseModel = await baseModelOf(adapterFolder(from), model, storeRoot);
+  const question = sidecar?.question;
+  const base = {
+    model: await baseModelOf(adapterFolder(from), model, storeRoot),
+    ...(question !== undefined && { question }),
+  };
   const made = definition.adapterConfig;
   if (made.kind === 'ia3')
     throw new Failure('adapter-mismatch', 'Cloister can run IA3 adapters but cannot train them. Remove --from.');
-  if (made.kind === 'head') return { model: baseModel, adapter: made.kind };
-  if (made.kind !== 'lora') return { model: baseModel, adapter: made.kind, virtualTokens: String(made.virtualTokens) };
+  if (made.kind === 'head') return { ...base, adapter: made.kind };
+  if (made.kind !== 'lora') return { ...base, adapter: made.kind, virtualTokens: String(made.virtualTokens) };
   return {
-    model: baseModel,
+    ...base,
     adapter: made.kind,
     rank: String(made.rank),
     alpha: String(made.alpha),

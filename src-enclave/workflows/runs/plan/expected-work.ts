@@ -49,6 +49,10 @@ export const windowFill = 0.4;
 /** The assumed tokens of a statement with its heading. The sample letters average 15, and CodiEsp's case reports 29. */
 export const statementTokens = 20;
 
+/** Returns the assumed tokens that a question adds to each window: twelve of the chat template, and one for every four characters. */
+export const promptTokens = (question: string | undefined): number =>
+  question === undefined ? 0 : 12 + Math.ceil(question.length / 4);
+
 const exactWork = (rows: number): Work[Stage] => ({ least: rows, most: rows });
 
 /** The windows that a step usually reads of a text. */

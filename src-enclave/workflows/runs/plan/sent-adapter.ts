@@ -11,12 +11,11 @@ import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
 
 type Trained = Pick<ModelDefinition, 'layout' | 'sparseParameterNames'>;
 
-/** `from` is present if training continues from an earlier adapter, whose deltas are not zero and must be sent to the server. */
-type Start = { readonly split?: unknown; readonly from?: unknown };
+type Start = { readonly split?: unknown };
 
-/** Returns the names of the tensors that stay on the server between rounds. */
-const detachedNames = ({ sparseParameterNames }: Trained, { split, from }: Start): ReadonlySet<string> =>
-  split && !from ? sparseParameterNames : new Set();
+/** Returns the names of the tensors that stay on the server between rounds. They start at zero, also with `--from`. */
+const detachedNames = ({ sparseParameterNames }: Trained, { split }: Start): ReadonlySet<string> =>
+  split ? sparseParameterNames : new Set();
 
 const bytesOf = ({ layout }: Trained, isCounted: (name: string) => boolean): number =>
   sumBy(layout.entries, ({ name, length }) => (isCounted(name) ? Float32Array.BYTES_PER_ELEMENT * length : 0));
@@ -28,7 +27,7 @@ export function expectSendable(definition: Trained, start: Start = {}): void {
   if (bytes + largestHeaderBytes <= largestFrameBytes) return;
   const remedy =
     definition.sparseParameterNames.size > detached.size
-      ? 'Choose a smaller --spf, or start a split study or simulation on the command line, without --from.'
+      ? 'Choose a smaller --spf, or start a split study or simulation on the command line.'
       : 'Choose a smaller --rank or fewer --targets.';
   throw new Failure(
     'option-invalid',

@@ -14,7 +14,7 @@ import { windowsAtOnce } from '../../../ml/training/batching/window-steps.ts';
 import { planTuning, type TuningPlan } from '../../../ml/training/linear/tuning-plan.ts';
 import { quickCheckRows } from '../evaluation/evaluated-rows.ts';
 import { evaluationBatch } from '../../../ml/training/evaluation/evaluation.ts';
-import { keyWindows, responseCost, stepCost, statementTokens, windowFill } from './expected-work.ts';
+import { keyWindows, promptTokens, responseCost, stepCost, statementTokens, windowFill } from './expected-work.ts';
 
 export type HospitalSize = {
   /** This hospital's training rows, or all of its rows if it only validates. */
@@ -45,7 +45,10 @@ export const heldOutShare = 1 / 8;
 /** The share of a text's windows whose gradient is large enough for a backward pass (training/batching/window-steps.ts). */
 const slopedShare = 0.6;
 
-function readingOf({ recipe: { task, maxTokens, window, statements, extractor, form } }: StudyTerms, tokens: number) {
+function readingOf(
+  { recipe: { task, maxTokens, window, statements, extractor, form, question } }: StudyTerms,
+  tokens: number,
+) {
   const isContinued = extractor !== undefined || (isGenerative(task) && specOf(task).window !== null);
   const read = isContinued ? tokens : Math.min(tokens, maxTokens);
   const longest = window ?? maxTokens;
@@ -56,7 +59,7 @@ function readingOf({ recipe: { task, maxTokens, window, statements, extractor, f
   return {
     isPooled,
     isTruncated: read < tokens && !form,
-    sequence,
+    sequence: sequence + promptTokens(question),
     windows: read / (isPooled ? sequence - 2 : sequence),
   };
 }

@@ -29,6 +29,7 @@ import { formatBytes } from '../../../reports/format.ts';
 import type { Arithmetic } from '../../../common/schemas/results/run-events.ts';
 import type { Executor, WeightSource } from '../../../ml/engine/executor.ts';
 import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
+import { forQuestion } from '../../../ml/model/asked-model.ts';
 
 type ServerEngine = {
   readonly arithmetic: Arithmetic;
@@ -85,7 +86,7 @@ export async function openServerLayers(
   { folder, ...computer }: BackSurroundings,
 ): Promise<OpenServerLayers> {
   const { recipe, rounds, model } = terms;
-  const checkpoint = await openNamedModel(computer.storeRoot, model.name);
+  const checkpoint = forQuestion(await openNamedModel(computer.storeRoot, model.name), recipe);
   const { definition, executor } = await openUpperLayers(checkpoint, terms, computer).catch((error: unknown) => {
     checkpoint.close();
     throw error;
