@@ -17,7 +17,7 @@ export function widenFloat16(source: Uint16Array, target: Uint32Array): void {
 }
 
 export function widenBfloat16(source: Uint16Array, target: Uint32Array): void {
-  for (let i = 0; i < source.length; i += 1) target[i] = (source[i] ?? 0) << 16;
+  for (let i = 0, { length } = source; i < length; i += 1) target[i] = (source[i] ?? 0) << 16;
 }
 
 /**
