@@ -26,6 +26,8 @@ import { initAdamW } from '../../ml/training/optimizer/adamw.ts';
 
 type SplitTraining = SplitInputs & {
   readonly definition: ModelDefinition;
+  /** If true, the SPF deltas in a round's result are not copied, and the next round overwrites them. */
+  readonly lendsDeltas?: boolean;
   readonly executor: Executor;
   /** The parameters before the first round. */
   readonly initial: Float32Array;
@@ -100,7 +102,7 @@ export class SplitTrainer {
   }
 
   /**
-   * Trains one round, and returns the model to publish, which is valid until the next round.
+   * Trains one round, and returns the model to publish.
    * @param published The result of the round before, or the initial adapter.
    * @param tell Reports a step, before it is journalled.
    * @throws Failure cancelled, engine-failed, data-empty.
@@ -111,7 +113,7 @@ export class SplitTrainer {
     tell: (step: SplitStep) => AsyncIterable<Event> | Iterable<Event>,
     progress: ProgressOptions,
   ): AsyncGenerator<Event, TrainingResult, void> {
-    const { definition, recipe, rounds, privacy, examples } = this.#training;
+    const { recipe, rounds, privacy, examples } = this.#training;
     const plan = await this.#planFor(progress);
     const { linearRound, steps, options, tuning } = plan;
     if (linearRound && round === 1) return linearRound;
@@ -163,7 +165,7 @@ export class SplitTrainer {
       },
     });
     return {
-      adapter: await plan.publish(viewParameters(definition.layout, trainer.parameters), published, progress),
+      adapter: await plan.publish(this.#tensorsOf(trainer.parameters), published, progress),
       examples: examples.texts.length,
       loss: privacy ? 0 : trainer.snapshot().lossSum / (end - lossSince),
     };
@@ -186,6 +188,16 @@ export class SplitTrainer {
     return (this.#plan ??= linear
       ? await planWithLinearStage(new FrozenModel(this.#session, initial), { ...this.#training, linear }, progress)
       : plainPlan(this.#session, this.#training));
+  }
+
+  #tensorsOf(parameters: Float32Array): NamedTensors {
+    const { definition, lendsDeltas } = this.#training;
+    return new Map(
+      [...viewParameters(definition.layout, parameters)].map(([name, { shape, values }]) => {
+        const isLent = lendsDeltas && definition.sparseParameterNames.has(name);
+        return [name, { shape, values: isLent ? values : values.slice() }];
+      }),
+    );
   }
 
   #snapshotAt(step: number, parameters: Float32Array, saved: SavedTraining | null): TrainerSnapshot {

@@ -53,9 +53,10 @@ type BackSurroundings = {
 /** The engine reads only the weights that its programs use, which are those after the cut. */
 async function openUpperLayers(
   checkpoint: Checkpoint,
-  { recipe, model }: StudyTerms,
+  terms: StudyTerms,
   { storeRoot, threads, chooseEngine }: Omit<BackSurroundings, 'folder'>,
 ) {
+  const { recipe, model } = terms;
   if (checkpoint.sha256() !== model.sha256)
     throw new Failure(
       'model-corrupt',
@@ -63,7 +64,7 @@ async function openUpperLayers(
     );
   const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });
   const { arithmetic, open } = (await chooseEngine?.(checkpoint, storeRoot)) ?? float32Engine;
-  const holding = splitHolding('server', checkpoint.config, recipe.split?.cut ?? 0);
+  const holding = splitHolding('server', checkpoint.config, decodeTerms(terms).split?.cut ?? 0);
   const shortage = memoryShortage(checkpoint, definition, [], arithmetic, {
     holding,
     isStudy: true,
@@ -117,7 +118,11 @@ export async function openServerLayers(
     const [initial, references] = [sharedFloats(layout.length), referencesIn(first)];
     joinParameters({ ...layout, entries: layout.entries.filter(({ name }) => !references.has(name)) }, first, initial);
     const training = { definition, executor, recipe: recipeOfTerms(terms), rounds, initial, examples };
-    const trainer = new SplitTrainer({ ...training, privacy: noise ? { ...noise, key: examples.secret } : null });
+    const trainer = new SplitTrainer({
+      ...training,
+      lendsDeltas: terms.deltaBytes !== undefined,
+      privacy: noise ? { ...noise, key: examples.secret } : null,
+    });
     return { examples, trainer, inputs: await textsSha256(examples.texts) };
   };
 
