@@ -14,7 +14,7 @@ const [data = '', model = '', out = '', python] = process.argv.slice(2);
 const folder = resolve(out);
 const hospitals = ['ash', 'birch', 'cedar'];
 /** The subset is the first rows of each part whose conversation and section together have at most `maxCharacters`. */
-const [maxCharacters, trainingRows, testRows, batch] = [500, 120, 60, 12];
+const [maxCharacters, trainingRows, testRows, batch] = [500, 120, 60, 16];
 
 const [train, test] = [
   noteConversations(data, 'train', trainingRows, maxCharacters),
@@ -54,7 +54,7 @@ function runPeer(program: string): number {
     model,
     learningRate: terms.recipe.learningRate,
     initial: Object.fromEntries([...initialAdapter].map(([name, { values }]) => [name, [...values]])),
-    batches: Array.from({ length: train.length / batch }, (_, step) =>
+    batches: Array.from({ length: Math.ceil(train.length / batch) }, (_, step) =>
       shuffled.slice(step * batch, (step + 1) * batch),
     ),
     test,

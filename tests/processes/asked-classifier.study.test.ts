@@ -17,6 +17,7 @@ import { tinyQwen2 } from '../support/tiny-chats.ts';
 import { wardNotes } from '../support/ward-notes.ts';
 import { runEventSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { readSidecar } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
+import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
 
 const question = 'Left?';
 const columns = '--text note --label ward --person patient --split 50/20/30 --threads 1';
@@ -111,9 +112,9 @@ it.each(['', '--epsilon 8'])('trains in a study with secure aggregation %s', asy
     study: `${terms} --secure-aggregation --together steps --results pooled --rounds 1 ${privacy}`.trim().split(' '),
     hospitals: { ash: own, birch: own, cedar: own },
   });
-  expect(view.counts?.[0]?.pooled?.model).toMatchObject(
-    privacy === '' ? { accuracy: 1 } : { examples: expect.any(Number) },
-  );
+  expect(view.counts?.[0]?.pooled?.model).toMatchObject(privacy === '' ? { accuracy: 1 } : {});
+  const { dpSgd } = readStudyFiles(resolve(folder, 'study')).terms.recipe;
+  expect(Math.hypot(...(dpSgd?.sharedDirection ?? []))).toBeCloseTo(privacy === '' ? 0 : 1, 2);
   expect(readSidecar(resolve(folder, saved.at(-1) ?? ''))).toMatchObject({ question, adapter: 'head' });
 });
 

@@ -18,6 +18,6 @@ export function privacySpent(noise: Omit<SiteNoise, 'clipNorm' | 'key'>, steps: 
 
 /** Returns the options of a trainer that takes `steps` of the planned DP-SGD steps. */
 export async function dpSgdOptions(noise: SiteNoise, steps: number): Promise<DpSgdOptions> {
-  const { noiseMultiplier, sampleRate, clipNorm, fixedLabel } = noise;
-  return { noiseMultiplier, sampleRate, steps, clipNorm, fixedLabel, key: await noise.key() };
+  const { noiseMultiplier, sampleRate, clipNorm, fixedLabel, sharedDirection } = noise;
+  return { noiseMultiplier, sampleRate, steps, clipNorm, fixedLabel, sharedDirection, key: await noise.key() };
 }

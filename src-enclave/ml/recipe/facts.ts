@@ -44,6 +44,8 @@ export type ModelFacts = {
    * that scale was not measured.
    */
   readonly headSteps: HeadSteps | null;
+  /** It is measured only for an asked model whose head is trained with DP-SGD (training/dp/shared-direction.ts). */
+  readonly sharedDirection?: number[];
   /** Returns the size of the trained tensors in float32. */
   readonly adapterBytes: (frozenLayers: number) => number;
 };

@@ -131,11 +131,16 @@ function privateSettings(inputs: Inputs): Partial<Recipe> {
   const isHeadOnly = head !== null;
   const rate = head && open.includes('headLearningRate') ? privateHeadRateFactor * head.rate : options.headLearningRate;
   const epochs = open.includes('epochs') ? Math.ceil(dpPasses(isHeadOnly) / rounds) : options.epochs;
+  const { sharedDirection } = model;
+  const dpSgd = {
+    ...dpRecipe({ isHeadOnly, passes: rounds * epochs, rounds }),
+    ...(sharedDirection && { sharedDirection }),
+  };
   return {
     privacy,
     ...(isHeadOnly && { adapter: 'head', learningRate: rate, headLearningRate: rate }),
     epochs,
-    ...(open.includes('batch') && { dpSgd: dpRecipe({ isHeadOnly, passes: rounds * epochs, rounds }) }),
+    ...(open.includes('batch') && { dpSgd }),
     // Monitoring the loss and keeping the best checkpoint would use the data without differential privacy.
     restarts: null,
   };

@@ -145,7 +145,7 @@ function headOf(classifier: 'new' | 'published', labels: number): string {
     : `the model’s pre-trained classifier for ${plural(labels, 'label', 'labels')}`;
 }
 
-function describeRecipe({ training, data }: RunPlan): string {
+function describeRecipe({ training, data, adapter }: RunPlan): string {
   const { headFirst, folds } = training;
   const maxEpochs = headFirst?.canExtend && tuningConstants.longTexts.maxEpochs;
   const standIn = data.validation > 0 ? 0 : Math.ceil(data.train / tuningConstants.selection.standInFolds);
@@ -153,7 +153,8 @@ function describeRecipe({ training, data }: RunPlan): string {
   const { epochs } = withTuningPlan(numbers, data.task, data.train - standIn, { maxEpochs });
   const passes = plural(epochs, 'epoch', 'epochs');
   if (headFirst === undefined) return passes;
-  const head = `linear stage (${headFirst.words ? 'head and word features' : 'head'}), then up to ${passes} of fine-tuning`;
+  const tuning = adapter.kind === 'head' ? '' : `, then up to ${passes} of fine-tuning`;
+  const head = `linear stage (${headFirst.words ? 'head and word features' : 'head'})${tuning}`;
   return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;
 }
 
@@ -219,7 +220,7 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
       '         with this many labels, each gets weights only for its most informative words, also in the TF-IDF baseline',
     );
   if (hasSkewedRounds(plan)) lines.push(`         ${costOfRounds}`);
-  if (!federation && plan.training.headFirst !== undefined)
+  if (!federation && plan.training.headFirst !== undefined && adapter.kind !== 'head')
     lines.push(
       `         the fine-tuned adapter${plan.training.headFirst.words ? ', combined with the word features,' : ''} is kept unless the validation set favours the linear model`,
     );

@@ -80,6 +80,7 @@ export function hospitalSite({ invitation: { terms, hospital }, job, model, fold
     ...planNoise(schedule, wanted.epsilon, wanted.delta),
     clipNorm: schedule.clipNorm,
     fixedLabel: schedule.fixedLabel,
+    sharedDirection: schedule.sharedDirection,
     key: () => noiseKeyIn(folder),
     party: hospital,
     sharesPeople: isByPerson(texts),

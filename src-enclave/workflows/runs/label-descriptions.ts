@@ -62,7 +62,7 @@ export async function startFromDescriptions(
   isEarlier = false,
 ): Promise<Described | null> {
   const { task, labels, dpSgd, privacy } = recipe;
-  const fitsModel = privacy ? isLinearProbe(definition) : hasLinearHead(definition) && isEncoder(definition.config);
+  const fitsModel = isEncoder(definition.config) && (privacy ? isLinearProbe(definition) : hasLinearHead(definition));
   const run = { task, adapter: definition.adapterConfig.kind, labels: labels.length };
   if (!fitsModel || !acceptsDescriptions(run, privacy !== undefined)) return null;
   const usable = describableLabels(task, labels);

@@ -240,7 +240,8 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
     adapter: [adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse],
     frozenLayers,
     mode: [federation === null, isSynchronous(recipe), split && { ...split, linear: split.linear !== undefined }],
-    privacy: [privacy, dpSgd],
+    // The shared direction follows from the model and the question, but its rounding depends on the computer.
+    privacy: [privacy, dpSgd && { ...dpSgd, sharedDirection: undefined }],
     batch: [batch, hasSmallerBatches, fitted.includes('batch')],
     passes: [
       passesOf(recipe),

@@ -38,6 +38,7 @@ const examples = (command: Command): Partial<Record<Setting, string>> => ({
   tuning: '--epochs 2',
   maxTokens: '--max-tokens 16',
   projection: '--adapter prefix --projection',
+  question: '--question Why?',
   spf: '--spf 0.5',
   frozenLayers: '--frozen-layers 1',
   steps: '--together steps',

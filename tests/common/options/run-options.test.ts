@@ -32,6 +32,7 @@ describe('defaults', () => {
   it('are the reference recipe for a bare simulation', () => {
     expect(simulate({})).toEqual({
       demo: false,
+      question: null,
       secureAggregation: false,
       channel: 'keystream',
       shielded: false,

@@ -64,7 +64,7 @@ describe('int8 rows', () => {
       to: 2200,
     });
     const whole = quantiseRows(all.subarray(64 * 4096), 2200 - 64);
-    expect(read).toHaveBeenCalledTimes(2);
+    expect(read).toHaveBeenCalledTimes(3);
     expect(pieces?.scales).toEqual(whole.scales);
     expect(pieces?.values.findIndex((value, i) => value !== whole.values[i])).toBe(-1);
   });

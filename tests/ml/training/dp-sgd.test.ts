@@ -108,6 +108,34 @@ describe.each([
   });
 });
 
+describe('the clipped sum of a decoder’s head, which has no bias,', () => {
+  const head = { kind: 'classification', pooling: 'last', classes: 3, module: 'score', dropout: 0 } as const;
+  const sampling = { sampleRate: 1, clipNorm: 0.01, key };
+
+  it('is the engine’s', async () => {
+    const session = tinySession('llama_tied', head, { kind: 'head' });
+    const [texts, parameters] = [tinyTexts(head, 3), someParameters(session.definition)];
+    const { sum } = await new ClippedSums(texts, sampling).of(session, '1', parameters);
+    const wanted = await session.stepByPerson(texts, [0, 1, 2], { batchSize: 8, clipNorm: 0.01 }, parameters);
+    expect(largestDifference(sum, wanted.gradients)).toBeLessThan(1e-4 * gradientNorm(sum));
+  });
+
+  it('spends the clipping norm outside the shared direction, and never exceeds it', async () => {
+    const session = tinySession('llama_tied', head, { kind: 'head' });
+    const [texts, parameters] = [tinyTexts(head, 1), someParameters(session.definition)];
+    const width = session.definition.config.hiddenSize;
+    const sumWith = async (sharedDirection: number[]) =>
+      (await new ClippedSums(texts, { ...sampling, sharedDirection }).of(session, '1', parameters)).sum;
+    const sum = await sumWith([0.6, 0.8]);
+    const plain = await sumWith([]);
+    const along = ([first = 0, second = 0, other = 0]: Float32Array) => (0.6 * first + 0.8 * second) / other;
+    for (const at of [0, width, 2 * width])
+      expect(along(sum.subarray(at)) / along(plain.subarray(at))).toBeCloseTo(0.05, 4);
+    expect(gradientNorm(sum)).toBeCloseTo(0.01, 6);
+    expect(gradientNorm(await sumWith(Array.from({ length: 999 }, () => 1)))).toBeCloseTo(0.01, 6);
+  });
+});
+
 it.each([0, 1])(
   'with label %i fixed, the other gets the whole clipping norm and noise on every value',
   async (fixedLabel) => {

@@ -23,6 +23,8 @@ export const dpScheduleSchema = z.strictObject({
   clipNorm: z.number().positive(),
   /** The index of the label whose weights stay zero, in a head with two labels (fixed-label.ts). */
   fixedLabel: z.int().min(0).max(1).optional(),
+  /** A unit vector that is mostly removed from a head's gradients before clipping (ml/training/dp/shared-direction.ts). */
+  sharedDirection: z.array(z.number().min(-1).max(1)).max(65_536).optional(),
 });
 export type DpSchedule = z.infer<typeof dpScheduleSchema>;
 
@@ -45,6 +47,7 @@ export const plannedPrivacySchema = z.strictObject({
   /** The clipping norm of one person's gradient. */
   mostLength: z.number().positive(),
   fixedLabel: dpScheduleSchema.shape.fixedLabel,
+  sharedDirection: dpScheduleSchema.shape.sharedDirection,
   /** The descriptions that the initial head was computed from, by label. Runs of release 0.2.0 have them only in their options. */
   descriptions: z.record(z.string(), z.string()).optional(),
   /**

@@ -73,6 +73,7 @@ const generativeModels = [
   { repo: 'Qwen/Qwen2.5-0.5B-Instruct', parameters: 494e6, isGated: false, isTried: false },
   { repo: 'google/gemma-3-1b-it', parameters: 1e9, isGated: true, isTried: false },
   { repo: 'Qwen/Qwen2.5-1.5B-Instruct', parameters: 1.5e9, isGated: false, isTried: false },
+  { repo: 'HuggingFaceTB/SmolLM2-1.7B-Instruct', parameters: 1.7e9, isGated: false, isTried: true },
   { repo: 'microsoft/Phi-4-mini-instruct', parameters: 3.8e9, isGated: false, isTried: false },
   { repo: 'google/medgemma-4b-it', parameters: 3.9e9, isGated: true, isTried: false },
   { repo: 'meta-llama/Llama-3.1-8B-Instruct', parameters: 8e9, isGated: true, isTried: false },

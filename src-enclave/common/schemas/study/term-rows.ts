@@ -205,7 +205,7 @@ function training(terms: DecodedTerms): Rows {
   const { dpSgd, epochs } = recipe;
   const batch = recipe.hasSmallerBatches ? sentence('terms.upTo', { batch: recipe.batch }) : recipe.batch;
   const drawn = dpSgd
-    ? sentence('terms.dpSchedule', dpSgd)
+    ? sentence('terms.dpSchedule', { sampleRate: dpSgd.sampleRate, steps: dpSgd.steps })
     : mode === 'split' && linear
       ? splitPasses(terms)
       : privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });

@@ -3,7 +3,6 @@
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { flatParameters } from '../../engine/parameter-layout.ts';
-import { isEncoder } from '../../model/config.ts';
 import { poolWindows } from '../../model/heads/window-pooling.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import type { DpSchedule } from '../../../common/schemas/dp/dp-plan.ts';
@@ -21,19 +20,28 @@ export function hasLinearHead({ head }: Pick<ModelDefinition, 'head'>): boolean 
   return head.kind === 'classification' && head.pooling !== 'own' && head.pooling !== 'tokens' && !head.isPublished;
 }
 
-/** Returns true if an encoder's linear head is the only trained part of the model. */
+/** Returns true if a linear head is the only trained part of the model. */
 export function isLinearProbe(definition: ModelDefinition): boolean {
-  return (
-    hasLinearHead(definition) &&
-    isEncoder(definition.config) &&
-    definition.parameters.length === definition.headParameterNames.size
-  );
+  return hasLinearHead(definition) && definition.parameters.length === definition.headParameterNames.size;
 }
 
 /** Returns a copy of a head with `by` added to its bias. */
 export function shifted(head: Float64Array, by: ArrayLike<number>): Float64Array {
   const bias = head.length - by.length;
   return head.map((value, at) => (at < bias ? value : value + (by[at - bias] ?? 0)));
+}
+
+/** The rest of the shared direction is kept, because it stands in for the bias that a decoder's head lacks. */
+const removedShare = 0.95;
+
+/** Subtracts from each label's weights most of their component along a unit vector. */
+function removeDirection(head: Float64Array, { width, classes }: HeadShape, direction: readonly number[]): void {
+  for (let label = 0; label < classes; label++) {
+    const weights = head.subarray(label * width, (label + 1) * width);
+    let along = 0;
+    for (let at = 0; at < width; at++) along += (weights[at] ?? 0) * (direction[at] ?? 0);
+    for (let at = 0; at < width; at++) weights[at] = (weights[at] ?? 0) - removedShare * along * (direction[at] ?? 0);
+  }
 }
 
 const textsAtOnce = 64;
@@ -186,22 +194,24 @@ export class FrozenModel {
   /** For each group of cached texts, clips the head's mean gradient and adds it to `sum`. Returns the sum of the groups' mean losses. */
   addClippedGradients(
     groups: readonly (readonly EncodedText[])[],
-    { clipNorm, fixedLabel }: Pick<DpSchedule, 'clipNorm' | 'fixedLabel'>,
+    { clipNorm, fixedLabel, sharedDirection }: Omit<DpSchedule, 'sampleRate' | 'steps'>,
     parameters: Float32Array,
     sum: Float32Array,
   ): number {
     const head = this.headOf(parameters);
     const weights = Array.from({ length: this.features.classes }, () => 1);
-    const [own, all] = [new Float64Array(head.length), new Float64Array(head.length)];
+    const [own, all] = [new Float64Array(head.length), new Float64Array(sum.length - this.#headStart)];
     let loss = 0;
     for (const texts of groups) {
       const rows = texts.map((text) => ({ row: this.vectorsOf(text), target: text.target }));
       loss += addLossGradient(this.features, rows, weights, head, own.fill(0)) / texts.length;
       clearLabel(own, fixedLabel);
+      if (sharedDirection) removeDirection(own, this.features, sharedDirection);
       let squares = 0;
-      for (let at = 0; at < own.length; at++) squares += (own[at] ?? 0) * (own[at] ?? 0);
+      // A head without a bias is shorter than `own`, and the rest must not count towards the norm.
+      for (let at = 0; at < all.length; at++) squares += (own[at] ?? 0) * (own[at] ?? 0);
       const factor = Math.min(1 / texts.length, clipNorm / Math.sqrt(squares));
-      for (let at = 0; at < own.length; at++) all[at] = (all[at] ?? 0) + factor * (own[at] ?? 0);
+      for (let at = 0; at < all.length; at++) all[at] = (all[at] ?? 0) + factor * (own[at] ?? 0);
     }
     for (const [at, value] of all.entries()) sum[this.#headStart + at] = (sum[this.#headStart + at] ?? 0) + value;
     return loss;

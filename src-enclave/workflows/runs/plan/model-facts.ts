@@ -14,7 +14,8 @@ import { Failure } from '../../../common/base/failure.ts';
 import { createExecutor, type Computing } from '../../../ml/engine/choose-engine.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { withSession } from '../../../federation/local/open-model.ts';
-import type { HeadSteps } from '../../../common/schemas/results/run-events.ts';
+import { withQuestion } from '../../../ml/model/asked-model.ts';
+import { measureSharedDirection } from '../../../ml/training/dp/shared-direction.ts';
 
 type Shape = ReturnType<typeof statedSettings> | Recipe;
 type Layout = Pick<Recipe, 'frozenLayers' | 'split'> & { readonly labels: readonly string[] };
@@ -57,17 +58,22 @@ export function defineAskedModel(
  * rounding boundary. It is therefore always measured in float32 on the stored weights, so that a run's arithmetic cannot change the recipe.
  */
 async function measureHeadSteps(
-  { storeRoot, model, task, seed }: RecipeOptions,
+  { storeRoot, model, task, seed, question, epsilon }: RecipeOptions,
   asked: ModelDefinition,
   engine: Computing['engine'],
-): Promise<HeadSteps> {
+): Promise<Pick<ModelFacts, 'headSteps' | 'sharedDirection'>> {
   // A distilled encoder has nearly the general one's vectors, but its measurement can fall on the other side of that boundary.
   const stored = await openNamedModel(storeRoot, isClinicalClassifier(model, task) ? generalModel : model);
   try {
     const initial = initialParameters(asked, seed, stored);
     const computing = { engine: engine === 'tfjs' ? engine : 'onnx', arithmetic: 'float32' } as const;
     const executor = createExecutor(computing, weightSource(stored.weights), 1);
-    return await withSession(asked, executor, (session) => planHeadSteps(session, initial));
+    return await withSession(asked, executor, async (session) => {
+      const headSteps = await planHeadSteps(session, initial);
+      if (typeof question !== 'string' || epsilon === null) return { headSteps };
+      const tokenizer = withQuestion(stored.tokenizer(), { question });
+      return { headSteps, sharedDirection: await measureSharedDirection(session, tokenizer, initial) };
+    });
   } finally {
     stored.close();
   }
@@ -82,16 +88,17 @@ export async function modelFactsOf(
 ): Promise<ModelFacts> {
   const { task, epsilon, federation } = options;
   const { config, head } = asked;
-  // The head-only recipe of DP-SGD was tuned on encoders, so a decoder keeps its adapter.
+  // Without a question, a decoder's last position says little about the label, so it keeps its adapter under DP-SGD.
+  const suitsHeadAlone = isEncoder(config) || (typeof options.question === 'string' && options.adapter === 'head');
   const mayTakeHeadSteps =
-    epsilon === null ? federation !== null && federation.together !== 'rounds' && options.headFirst : isEncoder(config);
+    epsilon === null ? federation !== null && federation.together !== 'rounds' && options.headFirst : suitsHeadAlone;
   const isMeasured = mayTakeHeadSteps && supports(task, 'head-first') && hasLinearHead(asked);
   return {
     hiddenSize: config.hiddenSize,
     hasLinearHead: hasLinearHead(asked),
     headTensors: [...asked.headParameterNames],
     hasPublishedHead: head.kind === 'classification' && head.isPublished === true,
-    headSteps: isMeasured ? await measureHeadSteps(options, asked, engine) : null,
+    ...(isMeasured ? await measureHeadSteps(options, asked, engine) : { headSteps: null }),
     adapterBytes: (frozenLayers) => {
       const recipe = { ...statedSettings(options), labels: options.classes, frozenLayers };
       return defineRecipeModel(checkpoint, recipe).layout.length * Float32Array.BYTES_PER_ELEMENT;

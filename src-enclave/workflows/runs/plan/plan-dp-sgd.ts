@@ -90,6 +90,7 @@ export function planPrivacy(
     isByPerson: [...parties.values()].some(isByPerson),
     mostLength: scheduleOf(recipe, most, rounds).clipNorm,
     ...(recipe.dpSgd?.fixedLabel !== undefined && { fixedLabel: recipe.dpSgd.fixedLabel }),
+    ...(recipe.dpSgd?.sharedDirection && { sharedDirection: recipe.dpSgd.sharedDirection }),
     rightGuesses: Math.max(...[...known.values()].map((noise) => bestAttackAccuracy([noise]))),
     parties: Object.fromEntries(ofEach),
   };
@@ -119,6 +120,13 @@ export function plannedNoise(plan: RunPlan, party: string, folder: string): Site
   const { privacy } = plan;
   const noise = privacy?.parties[party];
   if (privacy === undefined || noise === undefined) return null;
-  const { mostLength: clipNorm, fixedLabel } = privacy;
-  return { ...noise, ...accountingParty(plan, party), clipNorm, fixedLabel, key: () => noiseKeyIn(folder) };
+  const { mostLength: clipNorm, fixedLabel, sharedDirection } = privacy;
+  return {
+    ...noise,
+    ...accountingParty(plan, party),
+    clipNorm,
+    fixedLabel,
+    sharedDirection,
+    key: () => noiseKeyIn(folder),
+  };
 }

@@ -23,6 +23,7 @@ import type { PreparedRun } from '../prepare-run.ts';
 import type { Unfinished } from '../../../common/schemas/results/generation-metrics.ts';
 import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { linearForm } from '../../../common/options/reading.ts';
+import { isLinearProbe } from '../../../ml/training/head-first/frozen-model.ts';
 
 export type RunWarning = { readonly code: string; readonly message: string; readonly note?: CodedNote };
 
@@ -109,7 +110,9 @@ export async function longRunWarnings(
 ): Promise<readonly RunWarning[]> {
   if (linearForm(plan.data)) return [];
   const windows = windowCount(texts.train) / texts.train.length;
-  const work = Object.values(expectedWork({ ...shapeOfPlan(plan, options.local ?? false), windows }));
+  const shape = { ...shapeOfPlan(plan, options.local ?? false), windows };
+  const isReadOnce = isLinearProbe(definition) && (shape.isHeadFirst || plan.privacy !== undefined);
+  const work = Object.values(expectedWork(isReadOnce ? { ...shape, trainedShare: 0 } : shape));
   const passes = work.reduce((sum, { most }) => sum + most, 0) / plan.data.train;
   const message = await longRunMessage(definition, texts.train, passes, { ...options, ...computing });
   return message === null ? [] : [{ code: 'long-run', message }];
