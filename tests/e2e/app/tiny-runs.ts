@@ -17,10 +17,14 @@ const run = promisify(execFile);
 export const tinyModel = 'tiny-bert';
 
 /** Adds the tiny model with the command line, before the app starts. */
-export async function addTinyModel(home: string): Promise<void> {
+export async function addTinyModel(
+  home: string,
+  write: (path: string) => Promise<unknown> = writeTinyModel,
+): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'cloister-tiny-'));
   try {
-    const path = await writeTinyModel(join(folder, tinyModel));
+    const path = join(folder, tinyModel);
+    await write(path);
     await run(process.execPath, [builtProgram('cloister'), 'model', 'add', path], {
       env: { ...process.env, CLOISTER_HOME: home },
     });

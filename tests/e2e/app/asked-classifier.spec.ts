@@ -1,0 +1,58 @@
+// A classifier with a question in the app: a run on a dataset, and a study that inherits its question.
+
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { patientTables } from '../../support/patient-notes.ts';
+import {
+  importFile,
+  openStewardData,
+  passphrase,
+  pilotApproval,
+  pilotStudy,
+  questionAnswers,
+} from '../../support/steward.ts';
+import { expect, test, withApp } from './app-fixture.ts';
+import { choose } from './permission-form.ts';
+import { addTinyModel, tinyModel, untilState } from './tiny-runs.ts';
+import { goldenJson } from '../../support/golden.ts';
+import { writeRandomModel } from '../../support/random-model.ts';
+import { tinyQwen2 } from '../../support/tiny-chats.ts';
+
+async function prepare(home: string): Promise<void> {
+  await addTinyModel(home, (path) =>
+    writeRandomModel(path, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json')),
+  );
+  const data = await openStewardData(home);
+  for (const record of [pilotStudy, pilotApproval]) data.records.add(record, Date.now());
+  const path = join(home, 'notes.csv');
+  await writeFile(path, patientTables(40).notes);
+  const answers = questionAnswers({
+    task: { task: 'classification', dataset: 'wards', title: 'Wards', noun: 'letter', description: '', licence: '' },
+    fields: { columns: { patient: 'person', note: 'text', ward: 'answer' } },
+  });
+  await importFile(data, path, answers);
+  data.close();
+}
+
+test('a generative model is asked a question, which a study inherits', { tag: '@release' }, async () => {
+  await withApp(
+    async (app) => {
+      const { page, api } = app;
+      page.setDefaultTimeout(30_000);
+      const question = page.getByLabel('Question about each text');
+      await api.vault.unlock({ passphrase });
+      await page.evaluate(() => (window.location.hash = '#/new-simulation/wards'));
+      await choose(page, /Base model/, tinyModel);
+      await question.fill('Left?');
+      await page.getByRole('button', { name: 'Start training' }).click();
+      await expect.poll(async () => (await api.runs.list()).length).toBe(1);
+      const id = (await api.runs.list())[0]?.id ?? '';
+      await untilState(app, id, 'finished');
+
+      await page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
+      await page.getByRole('button', { name: 'Create study from this run…' }).first().click();
+      await expect(question).toHaveValue('Left?');
+    },
+    { prepare },
+  );
+});
