@@ -1,5 +1,6 @@
-// Times `cloister train` and PyTorch + PEFT in turn on the first rows of MTS-Dialog, in batches of four with LoRA on q and v. The peer
-// computes each row without padding, and logits only for responses. Each side's first step is left out, because it loads the weights.
+// Times `cloister train` and PyTorch + PEFT in turn on the first rows of MTS-Dialog with at most 1,200 characters, in batches of four with
+// LoRA on q and v. The peer computes each row without padding, and logits only for responses.
+// Cloister's first step loads the weights, so only its second epoch is timed.
 // Usage: node tests/bench/note-speed.ts DATA_FOLDER MODEL_FOLDER PYTHON [float32|bfloat16] [PAIRS]
 
 import { execFileSync, spawn } from 'node:child_process';
@@ -13,8 +14,8 @@ import { runEventSchema } from '../../src-enclave/common/schemas/results/run-eve
 import { noteConversations } from './note-conversations.ts';
 
 const [data = '', model = '', python = '', dtype = 'float32', pairs = '2'] = process.argv.slice(2);
-const [rows, batch] = [12, 4];
-const train = noteConversations(data, 'train', rows);
+const [rows, batch] = [8, 4];
+const train = noteConversations(data, 'train', rows, 1200);
 const folder = mkdtempSync(join(tmpdir(), 'cloister-speed-'));
 const all = [...train, ...noteConversations(data, 'test', 1, 200)];
 writeFileSync(join(folder, 'rows.jsonl'), all.map((messages) => `${JSON.stringify({ messages })}\n`).join(''));
@@ -27,11 +28,12 @@ const timedSchema = z.object({
 type Timed = z.infer<typeof timedSchema>;
 
 const secondsPerToken = ({ steps }: Timed): number =>
-  sumBy(steps.slice(1), ({ seconds }) => seconds) / sumBy(steps.slice(1), ({ tokens }) => tokens);
+  sumBy(steps.slice(-rows / batch), ({ seconds }) => seconds) /
+  sumBy(steps.slice(-rows / batch), ({ tokens }) => tokens);
 
 async function ofCloister(pair: number) {
   const main = join(import.meta.dirname, '../../src-enclave/programs/cli/main.ts');
-  const flags = `--task chat --data rows.jsonl --split split.json --epochs 1 --batch ${batch} --answers 0 --json --out run${pair}`;
+  const flags = `--task chat --data rows.jsonl --split split.json --epochs 2 --batch ${batch} --answers 0 --json --out run${pair}`;
   const startMs = performance.now();
   const child = spawn(process.execPath, [main, 'train', '--model', resolve(model), ...flags.split(' ')], {
     cwd: folder,
