@@ -119,7 +119,8 @@ export class ModelDefinition {
     }
     this.#adapter = this.#makeAdapter();
     this.sparseRows = sparseRows;
-    this.#sparse = sparseRows && sparseAdapter(sparseRows, this.linears, (path) => this.moduleName(path));
+    const hasDora = this.adapterConfig.kind === 'lora' && this.adapterConfig.trainsLengths === true;
+    this.#sparse = sparseRows && sparseAdapter(sparseRows, this.linears, (path) => this.moduleName(path), hasDora);
     this.#headParameters =
       head.kind === 'classification' ? headParameters(head, config, isPromptMethod(adapterConfig)) : [];
     this.parameters = [

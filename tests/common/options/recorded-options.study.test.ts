@@ -16,6 +16,9 @@ import { prepareRun } from '../../../src-enclave/workflows/runs/prepare-run.ts';
 import { createStudy } from '../../../src-enclave/workflows/studies/create-study.ts';
 import { fakeContext } from '../../programs/cli/support/fake-context.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { goldenJson } from '../../support/golden.ts';
+import { writeRandomModel } from '../../support/random-model.ts';
+import { tinyQwen2 } from '../../support/tiny-chats.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { describeTerms } from '../../../src-enclave/programs/cli/describe-terms.ts';
 import { termRows } from '../../../src-enclave/common/schemas/study/term-rows.ts';
@@ -71,10 +74,16 @@ async function recordsOf(flags: GivenFlags) {
   };
 }
 
+async function writeDecoder(): Promise<string> {
+  const folder = join(root, 'decoder');
+  await writeRandomModel(folder, tinyQwen2, goldenJson('tokenizers', 'tiny_qwen_style.tokenizer.json'));
+  return folder;
+}
+
 let plain: ReturnType<typeof recordsOf> | null = null;
 
 it.each(recorded)('the option %s changes plan, report and terms', async (name, option) => {
-  const usual = beside[name];
+  const usual = name === 'question' ? { model: await writeDecoder(), adapter: 'head' } : beside[name];
   const before = new Map(Object.entries(await (usual ? recordsOf(usual) : (plain ??= recordsOf({})))));
   const after = await recordsOf({ ...usual, [name]: name === 'frozenLayers' ? '1' : otherValue(option) });
   expect(Object.entries(after).filter(([record, value]) => isDeepStrictEqual(value, before.get(record)))).toEqual([]);

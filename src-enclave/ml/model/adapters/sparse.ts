@@ -7,6 +7,7 @@ import { operators, scatterColumns } from '../../tensor/operators.ts';
 import type { LinearSite } from '../families/forward.ts';
 import type { Adapter, AdapterParameter } from './adapter.ts';
 import { layerOf } from './lora.ts';
+import { expectDefined } from '../../../common/base/expect.ts';
 
 export type SparseConfig = {
   /** The fraction of each layer's heads and FFN rows to train. At least one of each is trained. */
@@ -98,6 +99,7 @@ export function sparseAdapter(
   rows: SparseRows,
   sites: readonly LinearSite[],
   moduleName: (path: string) => string,
+  isUnderDora = false,
 ): Adapter {
   const parameters = sites.flatMap(({ path, inputSize }): AdapterParameter[] => {
     const chosen = rows.get(path);
@@ -117,7 +119,13 @@ export function sparseAdapter(
         const op = operators(graph);
         const indices = graph.constant(`rows of ${site.path}`, [chosen.length], Int32Array.from(chosen));
         const delta = graph.parameter(sparseName(moduleName(site.path)), [chosen.length, site.inputSize]);
-        // Adding the delta to the matrix instead would keep a float32 copy of every changed matrix until the backward pass.
+        // DoRA takes the norms of the matrix in this product, so that matrix must include the delta.
+        if (isUnderDora) {
+          const [, weight, bias] = baseOutput.node.inputs;
+          const trained = op.add(expectDefined(weight, 'weight'), op.scatterAddRows(indices, delta, site.outputSize));
+          return op.matmul(input, trained, { transposeB: true }, bias ?? null);
+        }
+        // A separate product avoids keeping a float32 copy of every changed matrix until the backward pass.
         const change = op.matmul(input, delta, { transposeB: true });
         return op.add(baseOutput, scatterColumns(op, indices, change, site.outputSize));
       },
