@@ -20,11 +20,11 @@ describe('half-precision floats', () => {
     expect(FLOAT32_OF_FLOAT16).toEqual(widened);
   });
 
-  it('bfloat16 is the upper half of a float32', () => {
+  it.each([ArrayBuffer, SharedArrayBuffer])('bfloat16 is the upper half of a float32, in a %o', (Memory) => {
     const values = Float32Array.of(1, -2.5, 0, Number.NEGATIVE_INFINITY, 2 ** -130);
     const upper = Uint16Array.from(new Uint32Array(values.buffer), (bits) => bits >>> 16);
-    const widened = new Float32Array(values.length);
-    widenBfloat16(upper, new Uint32Array(widened.buffer));
-    expect(widened).toEqual(values);
+    const widened = new Float32Array(new Memory(4 * (values.length + 2))).fill(0.1);
+    widenBfloat16(upper, new Uint32Array(widened.buffer, 4));
+    expect(widened).toEqual(Float32Array.of(0.1, ...values, 0.1));
   });
 });

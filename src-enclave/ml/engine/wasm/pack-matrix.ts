@@ -3,11 +3,10 @@
 import { roundUp } from '../../../common/base/round-up.ts';
 import type { Int8Rows } from '../int8-rows.ts';
 import { bitsOfSteps, type WeightGroups } from '../weight-groups.ts';
-import { roundRow, type ScaledFloats } from './int16-rows.ts';
 import { factorUnit, firstWordOf, offsetUnit, type PackedMatrix, type Packing } from './packed-matrix.ts';
 import { maxTerms, panelColumns, stretchColumns, maxWeightNorm } from './sizes.ts';
 
-export type FrozenMatrix = ScaledFloats | Int8Rows | WeightGroups;
+export type FrozenMatrix = { readonly floats: Float32Array } | Int8Rows | WeightGroups;
 
 /**
  * With integers up to this size, no row or column block has a norm above `maxWeightNorm`. A row's scale then follows from its group scales
@@ -80,30 +79,24 @@ function packGroups(groups: WeightGroups, matrix: PackedMatrix, words: Int32Arra
 }
 
 /**
- * Packs a matrix into `words` and `scales`.
+ * Packs a matrix that is already quantised into `words` and `scales`.
  * @param words Must be zero-filled.
  * @throws RangeError if a value is not finite.
  */
-export function pack(frozen: FrozenMatrix, matrix: PackedMatrix, words: Int32Array, scales: Float32Array): void {
+export function packQuantised(
+  frozen: Int8Rows | WeightGroups,
+  matrix: PackedMatrix,
+  words: Int32Array,
+  scales: Float32Array,
+): void {
   if ('grouping' in frozen) return packGroups(frozen, matrix, words, scales);
-  const { rows, columns, packing } = matrix;
-  const ofRow = new Int32Array((roundUp(columns, stretchColumns) * packing.bits) / 32);
-  const put = (row: number): void => {
-    for (let word = 0, to = firstWordOf(matrix, row); word < ofRow.length; word++, to += panelColumns)
-      words[to] = packing.bits === 8 ? paired(ofRow[word] ?? 0) : (ofRow[word] ?? 0);
-  };
+  const { rows, columns } = matrix;
+  const bytes = new Int8Array(roundUp(columns, stretchColumns));
+  const ofRow = new Int32Array(bytes.buffer);
   scales.set(frozen.scales);
-  if ('floats' in frozen) {
-    const integers = new Int16Array(ofRow.buffer);
-    for (let row = 0; row < rows; row++) {
-      roundRow(frozen, row, integers);
-      put(row);
-    }
-    return;
-  }
-  const bytes = new Int8Array(ofRow.buffer);
   for (let row = 0; row < rows; row++) {
     bytes.set(frozen.values.subarray(row * columns, (row + 1) * columns));
-    put(row);
+    for (let word = 0, to = firstWordOf(matrix, row); word < ofRow.length; word++, to += panelColumns)
+      words[to] = paired(ofRow[word] ?? 0);
   }
 }

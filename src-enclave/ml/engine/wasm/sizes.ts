@@ -12,6 +12,8 @@ export const vectorBytes = 4 * lanes;
 /** A product's right operand is copied into panels of this many columns. A panel has one line for each word along the summed axis. */
 export const panelColumns = 2 * lanes;
 export const lineBytes = 4 * panelColumns;
+/** WebAssembly's memory grows in pages of this size. */
+export const pageBytes = 65_536;
 /** Memory starts with a line of zeros, which serves as the addend for products that have none. */
 export const zerosAddress = 0;
 

@@ -6,7 +6,6 @@ import type { Shape } from '../../tensor/operation.ts';
 import { freeWhole } from '../bulk-memory.ts';
 import type { EngineThread } from '../engine-thread.ts';
 import type { WeightSource } from '../executor.ts';
-import { scaleToInt16 } from './int16-rows.ts';
 import { ownBuffersOf, type FrozenMatrix } from './pack-matrix.ts';
 import type { BankedMatrix } from './packed-matrix.ts';
 import type { Source } from './plan/values.ts';
@@ -52,10 +51,8 @@ export class WeightLoader {
   async #sendMatrices(queue: Iterable<readonly [string, Shape]>): Promise<void> {
     let reused: Float32Array = new Float32Array();
     for (const [name, shape] of queue) {
-      const matrix: FrozenMatrix =
-        this.#weights.groups?.(name) ??
-        this.#weights.int8Rows(name) ??
-        scaleToInt16(this.#read(name, reused), shape[0] ?? 0);
+      const matrix: FrozenMatrix = this.#weights.groups?.(name) ??
+        this.#weights.int8Rows(name) ?? { floats: this.#read(name, reused) };
       const answer = await this.#thread.ask({ kind: 'matrix', name, shape, matrix }, undefined, ownBuffersOf(matrix));
       this.matrices.set(name, expectDefined(answer.held, name));
       reused = answer.returned ? new Float32Array(answer.returned) : reused;

@@ -8,7 +8,8 @@ import { copyBytes, releaseEarlierParameters } from '../bulk-memory.ts';
 import type { ThreadRequest, Reply } from '../engine-thread.ts';
 import type { RunInputs } from '../executor.ts';
 import { leaveRuntime } from '../runtime-thread.ts';
-import { ownBuffersOf, pack, packingOf, type FrozenMatrix } from './pack-matrix.ts';
+import { Int16Packer } from './int16-rows.ts';
+import { ownBuffersOf, packQuantised, packingOf, type FrozenMatrix } from './pack-matrix.ts';
 import { matrixBytesOf, type BankedMatrix } from './packed-matrix.ts';
 import { Machine } from './run/machine.ts';
 import type { EncodedPlan } from './run/stored-plans.ts';
@@ -51,6 +52,7 @@ const port = expectDefined(parentPort, 'parent port');
 // There is no listener yet. Without a timer, the event loop would be empty while V8 compiles, and the thread might never wake up.
 const awake = setInterval(() => {}, 100);
 const machine = await Machine.open(threads).finally(() => clearInterval(awake));
+const packer = new Int16Packer(machine.assemble);
 
 function run({ id, given, targets, gradients }: Extract<WasmRequest, { kind: 'run' }>): WasmAnswer {
   releaseEarlierParameters(given.parameters);
@@ -83,9 +85,13 @@ function handleRequest(request: WasmRequest): WasmAnswer {
       } = request;
       const packed = { packing: packingOf(matrix), rows, columns };
       const { bank, words } = machine.keepMatrix(name, matrixBytesOf(packed), bankBytes);
-      pack(matrix, packed, words, machine.keepFloats(name, 'scales', rows));
+      const scales = machine.keepFloats(name, 'scales', rows);
       const held = { ...packed, bank };
-      if ('floats' in matrix) return { held, returned: ownBuffersOf(matrix)[0] };
+      if ('floats' in matrix) {
+        packer.pack(matrix.floats, packed, words, scales);
+        return { held, returned: ownBuffersOf(matrix)[0] };
+      }
+      packQuantised(matrix, packed, words, scales);
       // Free the source now. Otherwise it would stay in memory alongside the next matrix until garbage collection.
       for (const buffer of ownBuffersOf(matrix)) buffer.transfer(0);
       return { held };

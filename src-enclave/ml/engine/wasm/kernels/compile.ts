@@ -11,7 +11,7 @@ import { softmaxKernel, type TileSoftmax } from './softmax-kernel.ts';
 import { wideningKernel, type Widening } from './widening-kernel.ts';
 
 export type KernelDesign = RowFormula | PanelProduct | PanelCopy | Widening | DirectProduct | TileSoftmax;
-export type CompileKernel = (design: KernelDesign) => WebAssembly.Module;
+export type Assemble = (name: string, text: string) => WebAssembly.Module;
 
 /**
  * Enables V8's revectorisation for the whole process, which merges pairs of 128-bit vectors on CPUs with AVX2
@@ -36,11 +36,11 @@ function textOf(design: KernelDesign): string {
 /** wabt supports `multi_memory`, although its type declarations omit it. */
 const features = { threads: true, relaxed_simd: true, multi_memory: true };
 
-export async function openCompiler(): Promise<CompileKernel> {
+export async function openAssembler(): Promise<Assemble> {
   const assembler = await wabt();
   enableRevectorisation();
-  return (design) => {
-    const parsed = assembler.parseWat(design.kind, textOf(design), features);
+  return (name, text) => {
+    const parsed = assembler.parseWat(name, text, features);
     try {
       return new WebAssembly.Module(parsed.toBinary({}).buffer.slice());
     } finally {
@@ -48,3 +48,6 @@ export async function openCompiler(): Promise<CompileKernel> {
     }
   };
 }
+
+export const compileKernel = (assemble: Assemble, design: KernelDesign): WebAssembly.Module =>
+  assemble(design.kind, textOf(design));

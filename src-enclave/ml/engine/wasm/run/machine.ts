@@ -9,13 +9,12 @@ import { ownModule, sourceOptions } from '../../../../common/base/source-program
 import { roundUp } from '../../../../common/base/round-up.ts';
 import { copyBytes } from '../../bulk-memory.ts';
 import type { IncrementalInputs, RunInputs } from '../../executor.ts';
-import { openCompiler, type CompileKernel, type KernelDesign } from '../kernels/compile.ts';
+import { compileKernel, openAssembler, type Assemble, type KernelDesign } from '../kernels/compile.ts';
 import type { Plan } from '../plan/steps.ts';
-import { lineBytes, zerosAddress } from '../sizes.ts';
+import { lineBytes, pageBytes, zerosAddress } from '../sizes.ts';
 import { hasFailed, Runner, startProgress, type Command } from './runner.ts';
 import type { EncodedPlan } from './stored-plans.ts';
 
-const pageBytes = 65_536;
 /** One page less than the maximum, so that no address reaches 2³². */
 const maxPages = 65_535;
 const helperFile = ownModule(import.meta.url, './helper.ts', 'wasm-helper');
@@ -44,10 +43,10 @@ async function startHelper(memory: WebAssembly.Memory, thread: number): Promise<
 }
 
 export class Machine {
+  readonly assemble: Assemble;
   readonly #memory: WebAssembly.Memory;
   readonly #runner: Runner;
   readonly #helpers: readonly Worker[];
-  readonly #compile: CompileKernel;
   readonly #kernels = new Map<string, number>();
   readonly #weights = new Map<string, number>();
   readonly #plans = new Map<number, Omit<Plan, 'kernels' | 'steps'>>();
@@ -57,18 +56,18 @@ export class Machine {
     null;
   #arena = zerosAddress + lineBytes;
 
-  private constructor(memory: WebAssembly.Memory, helpers: readonly Worker[], compile: CompileKernel) {
+  private constructor(memory: WebAssembly.Memory, helpers: readonly Worker[], assemble: Assemble) {
     this.#memory = memory;
     this.#runner = new Runner(memory, 0);
     this.#helpers = helpers;
-    this.#compile = compile;
+    this.assemble = assemble;
   }
 
   static async open(threads: number): Promise<Machine> {
     const memory = newMemory();
     const starting = Array.from({ length: threads - 1 }, async (_, index) => await startHelper(memory, index + 1));
-    const [compile, ...helpers] = await Promise.all([openCompiler(), ...starting]);
-    return new Machine(memory, helpers, compile);
+    const [assemble, ...helpers] = await Promise.all([openAssembler(), ...starting]);
+    return new Machine(memory, helpers, assemble);
   }
 
   #order(order: Command): void {
@@ -106,7 +105,11 @@ export class Machine {
     const key = JSON.stringify(design);
     const known = this.#kernels.get(key);
     if (known !== undefined) return known;
-    this.#order({ kind: 'kernel', module: this.#compile(design), bank: 'bank' in design ? design.bank : 0 });
+    this.#order({
+      kind: 'kernel',
+      module: compileKernel(this.assemble, design),
+      bank: 'bank' in design ? design.bank : 0,
+    });
     return this.#kernels.set(key, this.#kernels.size).size - 1;
   }
 
