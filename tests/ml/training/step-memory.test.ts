@@ -122,6 +122,8 @@ it('divides a large model’s batch evenly, so that no layer needs recomputing',
     );
   expect([atOnce(4, 80), atOnce(4, 100), atOnce(4, 400)]).toEqual([4, 2, 1]);
   expect(atOnce(4, 100, 12)).toBe(4);
+  const uneven = [50, 50, 200, 300].map((tokens) => textOf(tokens, 9));
+  expect(trainedAtOnce({ config, head: languageModel }, uneven)).toBe(1);
 });
 
 it('counts only what each party of the paper’s methods holds, and names the ratio of SPF that would fit', () => {

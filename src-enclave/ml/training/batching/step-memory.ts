@@ -3,7 +3,7 @@
 // same way, and all computers with enough memory get bit-identical results.
 
 import { memoryBytes } from '../../../common/base/memory.ts';
-import { sumBy } from '../../../common/base/sums.ts';
+import { sumOf } from '../../../common/base/sums.ts';
 import type { ModelConfig } from '../../model/config.ts';
 import type { ModelDefinition } from '../../model/model-definition.ts';
 import { bytesPerParameter } from '../../../common/schemas/results/suggested-models.ts';
@@ -97,7 +97,11 @@ export const maxKeptTokens = (config: ModelConfig, cut = 0): number =>
 
 /** Returns how many of these texts a training step computes at once. */
 export function trainedAtOnce(model: Model, texts: readonly EncodedText[], cut = 0): number {
-  const parts = Math.ceil(sumBy(texts, ({ ids }) => ids.length) / maxKeptTokens(model.config, cut));
+  const lengths = texts.map(({ ids }) => ids.length).toSorted((a, b) => b - a);
+  // Any part may get the longest texts.
+  const fits = (count: number): boolean => sumOf(lengths.slice(0, count)) <= maxKeptTokens(model.config, cut);
+  let parts = 1;
+  while (parts < texts.length && !fits(Math.ceil(texts.length / parts))) parts++;
   return Math.min(fittingTexts(model, texts), parts > 1 ? Math.ceil(texts.length / parts) : Infinity);
 }
 
