@@ -73,7 +73,7 @@ export async function startFromDescriptions(
   const schedule = dpSgd && isOneOfTwo && !isEarlier ? { ...dpSgd, fixedLabel: byIndex.has(0) ? 1 : 0 } : null;
   const kind = !privacy ? 'unprotected' : isEarlier ? 'earlier' : schedule ? 'oneLabel' : 'allLabels';
   await withPlainSession(checkpoint, definition, (session) =>
-    describeHead(session, checkpoint.tokenizer(), byIndex, initial, kind),
+    describeHead(session, checkpoint.tokenizer(), byIndex, initial, kind, recipe.statements !== undefined),
   );
   clearLabel(initial, schedule?.fixedLabel);
   const describedLabels = labels.filter((_, index) => byIndex.has(index));

@@ -8,7 +8,13 @@ import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import { classesOf } from '../../model/model-definition.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
 import type { ModelSession } from '../model-session.ts';
-import { affirmingSentences, backgroundPassages, earlierPassages, nonAffirmingSentences } from './description-texts.ts';
+import {
+  affirmingSentences,
+  backgroundPassages,
+  earlierPassages,
+  listsAndSingleStatements,
+  nonAffirmingSentences,
+} from './description-texts.ts';
 
 /**
  * The scales of a head. They are in "spreads", the root mean square distance of the background passages' vectors from their mean, a unit
@@ -26,6 +32,8 @@ const scales = {
 } as const;
 /** The weight of what separates an affirmed finding from a mere mention, relative to what separates it from other findings. */
 const affirmationWeight = 0.5;
+/** The weight of what separates a list of conditions from other statements, on the same scale. */
+const listWeight = 0.5;
 const maxPassageTokens = 256;
 
 const minus = (a: Float64Array, b: Float64Array): Float64Array => a.map((value, at) => value - (b[at] ?? 0));
@@ -46,6 +54,8 @@ function meanOf(vectors: readonly Float64Array[]): Float64Array {
  * @param session A session of an encoder with a linear head.
  * @param descriptions The description of each label, by the label's index.
  * @param parameters They end with the head: the weights [classes, width], followed by the biases.
+ * @param readsStatements True if a whole list of past conditions is one window. Each is then faint in its vector, and DP-SGD cannot learn to
+ * make up for that, so a private head starts with a higher score for such lists.
  */
 export async function describeHead(
   session: ModelSession,
@@ -53,6 +63,7 @@ export async function describeHead(
   descriptions: ReadonlyMap<number, string>,
   parameters: Float32Array,
   kind: keyof typeof scales,
+  readsStatements: boolean,
 ): Promise<void> {
   const { hiddenSize: width, maxPositions } = session.definition.config;
   const limits = { maxTokens: Math.min(maxPassageTokens, maxPositions), cut: 'longest-first' } as const;
@@ -68,11 +79,18 @@ export async function describeHead(
   const centre = meanOf(neutral);
   const deviations = neutral.map((vector) => minus(vector, centre));
   const spread = Math.sqrt(deviations.reduce((sum, deviation) => sum + dot(deviation, deviation), 0) / neutral.length);
+  const { lists, singles } = listsAndSingleStatements();
+  const listing =
+    readsStatements && kind !== 'unprotected'
+      ? unit(minus(meanOf(await read(lists)), meanOf(await read(singles))))
+      : [];
   const directionOf = async (description: string): Promise<Float64Array> => {
     if (kind === 'earlier') return minus(meanOf(await read(earlierPassages(`${description}. `))), centre);
     const affirmed = meanOf(await read(affirmingSentences(description)));
     const affirmation = unit(minus(affirmed, meanOf(await read(nonAffirmingSentences(description)))));
-    return unit(minus(affirmed, centre)).map((value, at) => value + affirmationWeight * (affirmation[at] ?? 0));
+    return unit(minus(affirmed, centre)).map(
+      (value, at) => value + affirmationWeight * (affirmation[at] ?? 0) + listWeight * (listing[at] ?? 0),
+    );
   };
   const { logitsPerSpread, thresholdInSpreads } = scales[kind];
   const classes = classesOf(session.definition.head);

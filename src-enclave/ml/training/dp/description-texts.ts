@@ -161,15 +161,37 @@ export const affirmingSentences = (description: string): string[] => sentencesAb
 export const nonAffirmingSentences = (description: string): string[] =>
   sentencesAbout(description, nonAffirmingTemplates);
 
+const affirmedInTurn = (finding: string, index: number): string =>
+  fill(affirmingTemplates[index % affirmingTemplates.length] ?? '', finding);
+
 /** Returns passages that stand for clinical text in general. Each has one finding and one routine sentence. */
 export function backgroundPassages(): string[] {
   return otherFindings.map((finding, index) => {
-    const sentences = [
-      fill(affirmingTemplates[index % affirmingTemplates.length] ?? '', finding),
-      routineSentences[index % routineSentences.length],
-    ];
+    const sentences = [affirmedInTurn(finding, index), routineSentences[index % routineSentences.length]];
     return (index % 2 === 0 ? sentences : sentences.toReversed()).join(' ');
   });
+}
+
+/** The finding stands among others, most often in the patient's history. */
+const listingTemplates = [
+  'A 67-year-old man with a history of {}, {} and {}',
+  'Past medical history: {}, {}, {}',
+  'Her history included {}, {} and {}',
+  'A 58-year-old woman with {} and {} was referred because of {}',
+  'He is known to have {} and {}, for which he takes medication',
+  'She presented with {}, {} and {}',
+  'History of {}',
+  'Diagnoses: {}, {}, {}',
+];
+
+/** Returns statements that list findings, and others that affirm the same findings one at a time or name none. */
+export function listsAndSingleStatements(): { readonly lists: string[]; readonly singles: string[] } {
+  const lists = otherFindings.map((_, index) => {
+    // Neighbouring findings are similar, so a list takes distant ones.
+    const findings = [0, 21, 43].map((offset) => otherFindings[(index + offset) % otherFindings.length] ?? '');
+    return findings.reduce(fill, listingTemplates[index % listingTemplates.length] ?? '');
+  });
+  return { lists, singles: [...otherFindings.map(affirmedInTurn), ...routineSentences] };
 }
 
 const neutralPassages = [
