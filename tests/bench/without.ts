@@ -1,6 +1,6 @@
 // Switches off heuristics of the recipe, to measure what each contributes (docs/reference/accuracy.md). It changes the table of constants in
 // the processes of a benchmark, so the product needs no switches of its own.
-// Usage: WITHOUT=averaging,key-passages CLOISTER_CONFINEMENT=off NODE_OPTIONS=--import=$PWD/tests/bench/without.ts node tests/bench/recipe.ts …
+// Usage: WITHOUT=restarts,key-passages CLOISTER_CONFINEMENT=off NODE_OPTIONS=--import=$PWD/tests/bench/without.ts node tests/bench/recipe.ts …
 // The threads of a confined process could not read this file, so use it only with public data.
 
 import { currentTuningPolicy, policyOf, tuningConstants } from '../../src-enclave/common/options/tuning-policy.ts';
@@ -13,7 +13,6 @@ const heuristics: Readonly<Record<string, readonly [table: object, values: objec
   'server-rate': [tuningConstants, { maxServerRate: 1 }],
   // Texts are then read whole, for one epoch.
   'key-passages': [policy, { readsKeyPassages: false }],
-  averaging: [policy, { averagesModels: false }],
   'best-checkpoint': [policy, { keepsBest: [] }],
   skipping: [policy, { skipsIfSolved: [] }],
   restarts: [policy, { restarts: [] }],

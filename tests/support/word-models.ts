@@ -3,7 +3,7 @@
 import type { WordHead } from '../../src-enclave/ml/model/heads/word-head.ts';
 import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts';
 import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
-import { asWordHead } from '../../src-enclave/ml/training/linear/fit-linear.ts';
+import { asWordHead } from '../../src-enclave/ml/training/linear/saved-form.ts';
 import { fitParts } from '../../src-enclave/ml/training/linear/fit-parts.ts';
 import { LinearSite } from '../../src-enclave/ml/training/linear/text-site.ts';
 

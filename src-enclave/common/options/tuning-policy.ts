@@ -76,6 +76,8 @@ type TuningPolicy = {
   readonly readsKeyPassages: boolean;
   /** True if long texts get a third epoch under secure aggregation, whose larger batches halve the steps. */
   readonly addsSecureEpoch: boolean;
+  /** True if an adapter that makes almost no mistakes by itself is kept without word features. */
+  readonly dropsNeedlessWords: boolean;
   /** True if an adapter that is not clearly better than the linear stage is averaged with it. */
   readonly averagesModels: boolean;
   /** The modes that do not fine-tune if the linear stage leaves nothing to gain. */
@@ -99,6 +101,7 @@ const policy1: TuningPolicy = {
   unsolvedLossShare: 0.5,
   readsKeyPassages: false,
   addsSecureEpoch: true,
+  dropsNeedlessWords: false,
   averagesModels: false,
   skipsIfSolved: ['train', 'local-only'],
   restarts: ['train', 'synchronous'],
@@ -109,11 +112,18 @@ const policy1: TuningPolicy = {
 };
 
 /** The policy of release 0.3.0. */
-const policy2: TuningPolicy = { ...policy1, unsolvedLossShare: 0.85, readsKeyPassages: true, averagesModels: true };
+const policy2: TuningPolicy = {
+  ...policy1,
+  unsolvedLossShare: 0.85,
+  readsKeyPassages: true,
+  dropsNeedlessWords: true,
+  averagesModels: true,
+};
 
 const policy3: TuningPolicy = {
   ...policy2,
   addsSecureEpoch: false,
+  averagesModels: false,
   restarts: ['train', 'local-only', 'synchronous', 'split'],
   checksMultiLabel: false,
   selectsOnStandIn: true,

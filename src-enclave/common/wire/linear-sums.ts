@@ -105,6 +105,8 @@ export const linearTermsSchema = z.strictObject({
   maxServerRate: z.number().min(1).max(2).optional(),
   /** True if classifiers use all rows, and any sample is stratified (docs/reference/limits.md). Earlier terms use as many rows as fit into memory. */
   usesAllRows: z.literal(true).optional(),
+  /** True if each hospital adds an intercept of its own to the logits in all losses (ml/training/linear/site-intercepts.ts). */
+  hasIntercepts: z.literal(true).optional(),
   /** True if the linear extractor takes the sum `cues`. */
   countsCues: z.literal(true).optional(),
   /** True if the linear extractor takes the sums `traits`, `checks` and `assertions`, and has terms for traits, assertions and codes. */

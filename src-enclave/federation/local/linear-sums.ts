@@ -85,12 +85,12 @@ export function linearSums<Event>(
               : `Reading ${train.length} training texts to fit the linear models.`,
           );
         const termKey = Buffer.from(membership.shared, 'base64');
-        const { countsProfile, readsStatements } = terms;
+        const { countsProfile, readsStatements, revision, hasIntercepts } = terms;
         const model = frozen
           ? { ...frozen.labelSpace, encoder: frozen.encoder }
           : { classes: form?.fields.length ?? 0, isMultiLabel: true, form, countsProfile, readsStatements };
-        site = new LinearSite({ ...model, train, validation, termKey, revision: terms.revision });
-        check = onSwapped && labelCheck({ ...model, train, revision: terms.revision });
+        site = new LinearSite({ ...model, train, validation, termKey, revision, hasIntercepts });
+        check = onSwapped && labelCheck({ ...model, train, revision });
       }
       // Sums over the validation rows do not fit the linear models: they choose between models, also after later rounds.
       const work: WorkEvent = isOfValidation(question.query)

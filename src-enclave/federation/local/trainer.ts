@@ -32,6 +32,7 @@ import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 import { linearSums, type LinearHost } from './linear-sums.ts';
 import { dpSgdOptions, privacySpent, type SiteNoise } from './site-noise.ts';
 import { rateDivisorFor } from '../../ml/training/linear/tuning-plan.ts';
+import { ownLabelOffsets } from '../../ml/training/linear/site-intercepts.ts';
 
 /** One hospital in a federation: its rows, and the settings that it trains with. */
 export type Site = Pick<
@@ -129,7 +130,12 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
         windows <= maxWindowsOf(host.linear?.terms, session.definition.config.hiddenSize)
           ? question.readsKeyPassages
           : undefined;
-      const { answer, told } = await gradients.answer(session, { ...question, batch, readsKeyPassages }, signal);
+      const labelOffsets = question.labelOffsets && ownLabelOffsets(question.labelOffsets, texts, host.linear?.terms);
+      const { answer, told } = await gradients.answer(
+        session,
+        { ...question, batch, readsKeyPassages, labelOffsets },
+        signal,
+      );
       const learningRate = rate * numbers.learningRate;
       const seconds = (performance.now() - startMs) / 1000;
       yield* host.report({ round, step, steps, before, ahead, ...told, learningRate, seconds }, answer.examples);
@@ -174,7 +180,9 @@ async function afterLinearStage(
   const learningRate = options.learningRate / rateDivisorFor(terms, !isUsed || found.hasRandomHead);
   if (!isUsed) return { ...options, learningRate };
   const model = found.readsKeyPassages && (await frozen());
-  const offsets = found.labelOffsets?.length === classes && { labelOffsets: Float32Array.from(found.labelOffsets) };
+  const offsets = found.labelOffsets?.length === classes && {
+    labelOffsets: Float32Array.from(ownLabelOffsets(found.labelOffsets, texts, terms)),
+  };
   return {
     ...options,
     learningRate,

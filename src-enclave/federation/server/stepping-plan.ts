@@ -20,6 +20,7 @@ export function linearPlanOf(recipe: Recipe, initial: NamedTensors): LinearPlan 
     form: recipe.form,
     revision: linear.revision,
     tuningPolicy: recipe.tuningPolicy,
+    hasIntercepts: linear.hasIntercepts,
     countsCues: linear.countsCues,
     countsProfile: linear.countsProfile,
     readsStatements: linear.readsStatements,

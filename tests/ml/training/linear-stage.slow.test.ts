@@ -25,7 +25,7 @@ import {
   chooseModel,
   chooseOnCurrentRows,
 } from '../../../src-enclave/ml/training/linear/choose-model.ts';
-import { asWordHead, fitLinearStage, type KeptModel } from '../../../src-enclave/ml/training/linear/fit-linear.ts';
+import { fitLinearStage, type KeptModel } from '../../../src-enclave/ml/training/linear/fit-linear.ts';
 import { fitParts } from '../../../src-enclave/ml/training/linear/fit-parts.ts';
 import { fitVocabularies, maxSumBytes } from '../../../src-enclave/ml/training/linear/fit-vocabulary.ts';
 import { packModel, unpackModel } from '../../../src-enclave/ml/training/linear/published-model.ts';
@@ -43,6 +43,7 @@ import {
 } from '../../support/linear-rows.ts';
 import type { Shape } from '../../support/linear-rows.ts';
 import { fittedWordHead, labelledText } from '../../support/word-models.ts';
+import { asWordHead } from '../../../src-enclave/ml/training/linear/saved-form.ts';
 
 const termKey = Buffer.alloc(32, 'hospitals');
 const siteOf = (shape: Shape, train: readonly EncodedText[], validation: readonly EncodedText[] = []) =>

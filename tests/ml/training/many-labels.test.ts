@@ -11,7 +11,7 @@ import { classTarget } from '../../../src-enclave/ml/model/objectives/objective.
 import { addTo } from '../../../src-enclave/security/secagg/masks.ts';
 import { evaluatorOf } from '../../../src-enclave/ml/tasks/index.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
-import { asWordHead, fitLinearStage } from '../../../src-enclave/ml/training/linear/fit-linear.ts';
+import { fitLinearStage } from '../../../src-enclave/ml/training/linear/fit-linear.ts';
 import { fitParts } from '../../../src-enclave/ml/training/linear/fit-parts.ts';
 import { openHeadKernel } from '../../../src-enclave/ml/training/linear/many-labels/head-kernel.ts';
 import { bitsFor, pack, unpack } from '../../../src-enclave/ml/training/linear/many-labels/packed-counts.ts';
@@ -22,6 +22,7 @@ import { packModel, unpackModel } from '../../../src-enclave/ml/training/linear/
 import { LinearSite } from '../../../src-enclave/ml/training/linear/text-site.ts';
 import { codedRows, wordOf } from '../../support/coded-rows.ts';
 import { adapterLogits, initialAdapter, linearTask, toyEncoder, width } from '../../support/linear-rows.ts';
+import { asWordHead } from '../../../src-enclave/ml/training/linear/saved-form.ts';
 
 const space = { classes: 35, isMultiLabel: true, revision: 5 } as const;
 const rows = codedRows(space.classes, 300).map((row, at) => ({ ...row, person: `p${at % 240}` }));

@@ -3,10 +3,11 @@
 
 import { withoutDetails, withPositiveLabel } from '../../../common/schemas/results/case-figures.ts';
 import type { Metrics } from '../../../common/schemas/results/metrics.ts';
-import { isForManyLabels, revisionFor } from '../../../common/wire/linear-sums.ts';
+import { revisionFor } from '../../../common/wire/linear-sums.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { Judgement, Evaluator } from './evaluation.ts';
-import { fitBaseline, type Baseline } from '../linear/fit-linear.ts';
+import { fitBaseline } from '../linear/fit-baseline.ts';
+import type { Baseline } from '../linear/fit-linear.ts';
 import type { ProgressOptions } from '../linear/site.ts';
 import { LinearSite } from '../linear/text-site.ts';
 import { pairedWith } from './paired.ts';
@@ -55,10 +56,10 @@ export async function fitOwnBaseline(
   { train, evaluator }: Pick<Rows, 'train' | 'evaluator'>,
   progress: ProgressOptions,
 ): Promise<Baseline> {
-  const revised = { revision: revisionFor(evaluator.labels) } as const;
   const task = {
     ...evaluator,
-    ...(isForManyLabels(revised) && revised),
+    revision: revisionFor(evaluator.labels),
+    isPair: train[0]?.source?.length === 2,
     isMultiLabel: train[0]?.target.kind === 'labels',
   };
   const site = new LinearSite({ ...task, classes: task.labels.length, train, keepsIdentifiers: true });

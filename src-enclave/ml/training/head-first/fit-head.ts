@@ -1,7 +1,7 @@
 // Fits the head that the server of a split model starts from, in runs and studies that began before split training had a linear stage.
 
 import type { EncodedText } from '../batching/encode.ts';
-import { headOf } from '../linear/fit-linear.ts';
+import { headOf } from '../linear/saved-form.ts';
 import { fitParts } from '../linear/fit-parts.ts';
 import { mixOf, priorOffsets, priorShare } from '../linear/label-prior.ts';
 import { BagSite, type ProgressOptions } from '../linear/site.ts';

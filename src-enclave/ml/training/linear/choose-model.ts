@@ -1,5 +1,5 @@
-// Combines a fine-tuned adapter with the best model so far, on the validation rows of all sites. An adapter that is clearly better replaces
-// that model, and otherwise the two are averaged. They are compared by their calibrated loss, because F1 on a few positives is mostly chance.
+// Combines a fine-tuned adapter with the best model so far, on the validation rows of all sites. An adapter that is better replaces that
+// model. Runs of release 0.3.0 average the two unless it is clearly better. They are compared by their calibrated loss, because F1 on a few positives is mostly chance.
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
@@ -7,20 +7,12 @@ import { wordTensors } from '../../model/adapters/word-file.ts';
 import { timesByLabel, type WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import { evaluateBlends, fitBlends, fitDecisions, type Blend, type FittedBlend, type HeldOut } from './fit-blend.ts';
-import {
-  hasBias,
-  plus,
-  priorOf,
-  unblend,
-  withHead,
-  withScales,
-  type KeptFacts,
-  type KeptModel,
-  type LinearTask,
-} from './fit-linear.ts';
+import { hasBias, type KeptFacts, type KeptModel, type LinearTask } from './fit-linear.ts';
 import { priorShare } from './label-prior.ts';
 import { withPrefix, type Fit } from './sums.ts';
 import { policyOf, tuningConstants } from '../../../common/options/tuning-policy.ts';
+import { plus, priorOf, unblend, withHead, withScales } from './saved-form.ts';
+import { interceptTensors } from './site-intercepts.ts';
 
 const { chanceLoss, solvedLoss, minToCalibrate, minPositives } = tuningConstants.selection;
 
@@ -63,12 +55,13 @@ function validationOf(task: LinearTask, { model: { words }, facts }: KeptModel) 
   const outputs = { classes: task.labels.length, isMultiLabel: task.isMultiLabel, positive: facts.positive };
   const { prior } = priorOf(outputs, facts.counts);
   const ofWords = words ? withPrefix('words', wordTensors(words)) : [];
+  const ofPrior = interceptTensors(task, outputs, facts.counts);
   return {
     scoredWith: (adapter: NamedTensors): HeldOut => ({
       outputs,
       prior,
       scoredBy: null,
-      tensors: [...withPrefix('adapter', adapter), ...ofWords],
+      tensors: [...withPrefix('adapter', adapter), ...ofWords, ...ofPrior],
     }),
     blendOf: (adapterWeights: readonly number[]): Blend =>
       Float64Array.from([
@@ -88,7 +81,7 @@ function* validationLoss(kept: KeptModel, { scoredWith, blendOf }: ReturnType<ty
 function canCalibrate(task: LinearTask, { counts, positive }: KeptFacts): boolean {
   const { validationRows, labels, rows } = counts;
   const cases = positive === null ? Infinity : (validationRows * (labels[positive] ?? 0)) / rows;
-  return policyOf(task).averagesModels && validationRows >= minToCalibrate.rows && cases >= minToCalibrate.cases;
+  return policyOf(task).dropsNeedlessWords && validationRows >= minToCalibrate.rows && cases >= minToCalibrate.cases;
 }
 
 /** Returns the blend of an adapter without word features if it makes almost no mistakes on the validation rows, and otherwise null. */
@@ -147,7 +140,8 @@ function* successorOf(task: LinearTask, kept: KeptModel, tuned: NamedTensors): F
   if (alone) return { ...whole, words: null, ...alone };
   if (isClearlyBelow(fitted.loss, before)) return fitted;
   // An adapter that did not start from the kept head cannot be averaged with it.
-  if (facts.hasRandomHead && !facts.isTuned) return fitted.loss + chanceLoss < before ? fitted : null;
+  const canAverage = policyOf(task).averagesModels && (facts.isTuned || !facts.hasRandomHead);
+  if (!canAverage) return fitted.loss + chanceLoss < before ? fitted : null;
   const adapter = halfway(model.adapter, tuned);
   const heldOut = validation.scoredWith(adapter);
   const mean = { adapter, heldOut, words, ...(yield* withWords(task, kept, heldOut)) };

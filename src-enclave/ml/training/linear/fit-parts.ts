@@ -16,6 +16,7 @@ import { describeRows, evaluationLimit, kindOf, penaltyOf } from './parts.ts';
 import type { FittedPart, FittedParts, PartsOptions, RowFacts } from './parts.ts';
 import { weighted, type Rescaling } from './rescaling.ts';
 import { sum, wideUnits, type Fit } from './sums.ts';
+import { interceptTensors } from './site-intercepts.ts';
 
 type Part = Rescaling &
   Pick<FittedPart, 'name' | 'vocabulary'> & { readonly width: number; readonly units: NamedTensor };
@@ -99,6 +100,7 @@ export function* fitParts(options: PartsOptions): Fit<FittedParts> {
       { kind: 'gradient', positive: outputs.positive, parts: open.map(({ name }) => name) },
       [
         ['labelWeights', labelWeights],
+        ...interceptTensors(options, outputs, counts),
         ...finerRounding(counts.rows),
         ...open.flatMap((part) => [...tensorsOf(part, pointsOf(part)), [`${part.name}/units`, part.units] as const]),
       ],

@@ -17,6 +17,7 @@ import { balancedWeights } from './label-prior.ts';
 import { isSoftmax, outputCount, type LabelSpace, type Outputs } from './outputs.ts';
 import { standardised, withoutBias, type Rescaling } from './rescaling.ts';
 import { folds, sum, wideUnits, type Fit, type Pace } from './sums.ts';
+import type { WithIntercepts } from './site-intercepts.ts';
 
 /**
  * `penalty` multiplies half the squared norm of the weights, and is added to a loss that is summed over rows. `maxEvaluations` limits the
@@ -53,7 +54,8 @@ export function penaltyOf(part: LinearPart, outputs: Outputs, { revision }: Revi
 }
 
 export type PartsOptions = LabelSpace &
-  Pace & {
+  Pace &
+  WithIntercepts & {
     readonly parts: readonly LinearPart[];
     /** The length of the encoder's vectors, or 0 without a head. */
     readonly width: number;

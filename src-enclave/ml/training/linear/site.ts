@@ -30,6 +30,7 @@ import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type S
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import type { extractorSums, withAssertions } from '../fields/site-sums.ts';
 import { tallyOf } from '../fields/rare-values.ts';
+import { interceptsOf, priorTensor, withIntercepts, type WithIntercepts } from './site-intercepts.ts';
 
 export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;
@@ -53,24 +54,25 @@ export type Encoder = {
   ) => Promise<readonly Float64Array[]>;
 };
 
-export type SiteOptions = LabelSpace & {
-  readonly revision?: Revised['revision'];
-  readonly train: Texts;
-  readonly validation?: Texts;
-  /** The frozen model. It is omitted if only word-count models are fitted. */
-  readonly encoder?: Encoder;
-  /**
-   * The secret that the hospitals share. It keys the permutation that hides word and n-gram hashes from the server. Training at a single
-   * site needs none.
-   */
-  readonly termKey?: Uint8Array;
-  /** Set for structured extraction. The terms of the kind `words` are then the features of the linear extractor. */
-  readonly form?: Form | undefined;
-  readonly countsProfile?: boolean | undefined;
-  readonly readsStatements?: boolean | undefined;
-  /** Skips redaction. Only for models that are never saved or sent. */
-  readonly keepsIdentifiers?: boolean;
-};
+export type SiteOptions = LabelSpace &
+  WithIntercepts & {
+    readonly revision?: Revised['revision'];
+    readonly train: Texts;
+    readonly validation?: Texts;
+    /** The frozen model. It is omitted if only word-count models are fitted. */
+    readonly encoder?: Encoder;
+    /**
+     * The secret that the hospitals share. It keys the permutation that hides word and n-gram hashes from the server. Training at a single
+     * site needs none.
+     */
+    readonly termKey?: Uint8Array;
+    /** Set for structured extraction. The terms of the kind `words` are then the features of the linear extractor. */
+    readonly form?: Form | undefined;
+    readonly countsProfile?: boolean | undefined;
+    readonly readsStatements?: boolean | undefined;
+    /** Skips redaction. Only for models that are never saved or sent. */
+    readonly keepsIdentifiers?: boolean;
+  };
 
 /** The code that reads texts. It is passed in, so that a server does not contain it. */
 type Reader = {
@@ -246,8 +248,10 @@ export class BagSite {
     const count = outputCount(outputs);
     const labelWeights = tensorIn(tensors, 'labelWeights', 2 * count).values;
     const [wide, narrow]: [Float64Array[], Float64Array[]] = [[], []];
+    const intercepts = this.#intercepts(outputs, tensors);
     for (const part of query.parts) {
-      const { rows, weights } = await this.#model(part, tensors, count);
+      const { rows, weights: shared } = await this.#model(part, tensors, count);
+      const weights = { ...shared, matrix: withIntercepts(shared.matrix, intercepts, shared.columns) };
       const { units, rounded } = roundingOf(tensors, tensorIn(tensors, `${part}/units`, 1).values[0] ?? 0);
       const inputOf = (text: EncodedText, row: number) => ({
         targets: targetsOf(outputs, text),
@@ -296,9 +300,17 @@ export class BagSite {
     );
     const rows = takes && query.scoredBy === null ? all.filter((_, row) => takes[row]) : all;
     const blends = Array.from({ length: values.length / size }, (_, at) => values.subarray(at * size, (at + 1) * size));
-    return query.kind === 'blend'
-      ? { wide: blends.map((blend) => blendSums(outputs, rows, blend)) }
-      : { narrow: blends.map((blend) => histogramSums(outputs, rows, blend)) };
+    // Histograms calibrate the published model, which has no intercepts.
+    if (query.kind === 'histogram') return { narrow: blends.map((blend) => histogramSums(outputs, rows, blend)) };
+    const intercepts = this.#intercepts(outputs, tensors);
+    return {
+      wide: blends.map((blend) => blendSums(outputs, rows, withIntercepts(blend, intercepts, outputCount(outputs)))),
+    };
+  }
+
+  #intercepts(outputs: Outputs, tensors: NamedTensors): Float64Array | null {
+    if (!this.#options.hasIntercepts) return null;
+    return interceptsOf(outputs, this.#options.train, tensorIn(tensors, priorTensor, outputCount(outputs)).values);
   }
 
   async scoreOutOfFold(outputs: Outputs, parts: readonly LinearPart[], tensors: NamedTensors) {

@@ -8,7 +8,7 @@ import { classTarget } from '../../../ml/model/objectives/objective.ts';
 import { affirmativeLabel } from '../../../common/schemas/results/decision.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { windowLogits } from '../../../ml/training/head-first/dense-head.ts';
-import { asWordHead, headOf } from '../../../ml/training/linear/fit-linear.ts';
+import { asWordHead, headOf } from '../../../ml/training/linear/saved-form.ts';
 import { fitParts } from '../../../ml/training/linear/fit-parts.ts';
 import type { ProgressOptions } from '../../../ml/training/linear/site.ts';
 import { LinearSite } from '../../../ml/training/linear/text-site.ts';

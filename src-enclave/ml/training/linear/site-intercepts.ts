@@ -1,0 +1,64 @@
+// A hospital adds its own intercept to the logits in every loss: the amount by which its log-odds of a label exceed those of the whole study.
+// A letterhead then explains nothing that the intercept has not (docs/decisions/0052-hospitals-have-intercepts.md). It is never sent.
+
+import { vectorOf, type NamedTensor } from '../../../common/base/named-tensors.ts';
+import { sigmoid } from '../../model/objectives/label-set.ts';
+import type { Targeted } from '../../model/objectives/objective.ts';
+import { countLabels } from '../collapse-detection.ts';
+import { mixOfCounts, priorShare } from './label-prior.ts';
+import { toClasses, toOutputs, type Outputs } from './outputs.ts';
+import type { RowCounts } from './parts.ts';
+
+/** A prevalence within this many standard errors of the study's may differ by chance, so it gets no intercept. */
+const chanceErrors = 2.5;
+/** Without this limit, a hospital whose rows all have the same label would teach the model nothing. */
+const maxIntercept = 2.5;
+
+/** The name of the tensor with the study's log-odds of each output. */
+export const priorTensor = 'prior';
+
+export type WithIntercepts = { readonly hasIntercepts?: boolean | undefined };
+
+/** Returns the tensors that a request needs so that the sites can compute their intercepts. */
+export function interceptTensors(
+  { hasIntercepts }: WithIntercepts,
+  outputs: Outputs,
+  { labels, rows }: RowCounts,
+): [string, NamedTensor][] {
+  const { prior } = mixOfCounts(labels, rows, outputs.isMultiLabel);
+  return hasIntercepts ? [[priorTensor, vectorOf(Float32Array.from(toOutputs(outputs, prior)))]] : [];
+}
+
+/** Returns a site's intercept for each output. @param prior The study's log-odds of each output. */
+export function interceptsOf(outputs: Outputs, train: readonly Targeted[], prior: ArrayLike<number>): Float64Array {
+  const [counts, rows] = [countLabels(train, outputs.classes), train.length];
+  return Float64Array.from(prior, (logOdds, output) => {
+    const [cases, share] = [counts[outputs.positive ?? output] ?? 0, sigmoid(logOdds)];
+    if (Math.abs(cases - rows * share) <= chanceErrors * Math.sqrt(rows * share * (1 - share))) return 0;
+    const intercept = Math.log((cases + 0.5) / (rows - cases + 0.5)) - logOdds;
+    return Math.max(-maxIntercept, Math.min(maxIntercept, intercept));
+  });
+}
+
+/** Returns a copy of `values` with the intercepts added in turn to its last `biases` values. */
+export function withIntercepts(values: Float32Array, intercepts: Float64Array | null, biases: number): Float32Array {
+  if (intercepts === null) return values;
+  const shifted = values.slice();
+  const last = shifted.subarray(-biases);
+  last.set(last.map((bias, at) => bias + (intercepts[at % intercepts.length] ?? 0)));
+  return shifted;
+}
+
+/** Adds a site's intercepts to the offsets of fine-tuning, which the server derives from the study's prior (`priorOffsets`). */
+export function ownLabelOffsets(
+  offsets: readonly number[],
+  train: readonly Targeted[],
+  { hasIntercepts }: WithIntercepts = {},
+): readonly number[] {
+  if (!hasIntercepts) return offsets;
+  const isMultiLabel = train[0]?.target.kind === 'labels';
+  const outputs = { classes: offsets.length, isMultiLabel, positive: isMultiLabel ? null : 1 };
+  const prior = toOutputs(outputs, offsets).map((offset) => offset / (1 - priorShare));
+  const own = toClasses(outputs, interceptsOf(outputs, train, prior));
+  return offsets.map((offset, label) => offset + (own[label] ?? 0));
+}
