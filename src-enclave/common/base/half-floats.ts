@@ -17,11 +17,7 @@ export function widenFloat16(source: Uint16Array, target: Uint32Array): void {
 }
 
 export function widenBfloat16(source: Uint16Array, target: Uint32Array): void {
-  if (target.buffer instanceof SharedArrayBuffer) {
-    for (let i = 0, { length } = source; i < length; i += 1) target[i] = (source[i] ?? 0) << 16;
-    return;
-  }
-  // In unshared memory, two native copies are faster than that loop. The second moves each value into the upper half of its word.
+  // In unshared memory, two native copies are faster than a loop. The second moves each value into the upper half of its word.
   target.set(source);
   new Uint16Array(target.buffer, target.byteOffset, 2 * source.length).copyWithin(1, 0).fill(0, 0, 1);
 }

@@ -40,7 +40,7 @@ export class Int16Packer {
     const norms = new Float64Array(rows);
     let longestSquare = 0;
     for (let row = 0; row < rows; row++) {
-      values.set(floats.subarray(row * columns, (row + 1) * columns));
+      copyBytes(floats.subarray(row * columns, (row + 1) * columns), values);
       const square = this.#kernels.sumSquares(0, values.byteLength);
       if (!Number.isFinite(square)) throw new RangeError(`row ${row} has a value that is not finite`);
       norms[row] = Math.sqrt(square);
@@ -62,7 +62,7 @@ export class Int16Packer {
       for (let row = top; row < top + panelColumns; row++) {
         // A row beyond the last has no norm, so its factor of zero pads the panel.
         const norm = norms[row] ?? 0;
-        values.set(floats.subarray(row * columns, (row + 1) * columns));
+        copyBytes(floats.subarray(row * columns, (row + 1) * columns), values);
         this.#kernels.round(0, values.byteLength, panel.byteOffset + 4 * (row - top), norm > 0 ? wanted / norm : 0);
       }
       copyBytes(panel, words.subarray(firstWordOf(matrix, top)));

@@ -13,11 +13,13 @@ import { ownBuffersOf, packQuantised, packingOf, type FrozenMatrix } from './pac
 import { matrixBytesOf, type BankedMatrix } from './packed-matrix.ts';
 import { Machine } from './run/machine.ts';
 import type { EncodedPlan } from './run/stored-plans.ts';
+import { collectGarbage } from '../../../common/base/collect-garbage.ts';
 
 export type WasmRequest =
   | { readonly kind: 'floats'; readonly name: string; readonly values: Float32Array }
   | { readonly kind: 'matrix'; readonly name: string; readonly shape: Shape; readonly matrix: FrozenMatrix }
   | { readonly kind: 'load'; readonly id: number; readonly plan: EncodedPlan }
+  | { readonly kind: 'collect' }
   | { readonly kind: 'release'; readonly id: number }
   | {
       readonly kind: 'run';
@@ -31,8 +33,6 @@ export type WasmRequest =
 export type WasmAnswer = {
   readonly outputs?: readonly (Float32Array | null)[];
   readonly held?: BankedMatrix;
-  /** The buffer of a matrix's floats, which is handed back for reuse. */
-  readonly returned?: ArrayBuffer | undefined;
 };
 export type WasmOptions = {
   readonly threads: number;
@@ -86,16 +86,15 @@ function handleRequest(request: WasmRequest): WasmAnswer {
       const packed = { packing: packingOf(matrix), rows, columns };
       const { bank, words } = machine.keepMatrix(name, matrixBytesOf(packed), bankBytes);
       const scales = machine.keepFloats(name, 'scales', rows);
-      const held = { ...packed, bank };
-      if ('floats' in matrix) {
-        packer.pack(matrix.floats, packed, words, scales);
-        return { held, returned: ownBuffersOf(matrix)[0] };
-      }
-      packQuantised(matrix, packed, words, scales);
+      if ('floats' in matrix) packer.pack(matrix.floats, packed, words, scales);
+      else packQuantised(matrix, packed, words, scales);
       // Free the source now. Otherwise it would stay in memory alongside the next matrix until garbage collection.
       for (const buffer of ownBuffersOf(matrix)) buffer.transfer(0);
-      return { held };
+      return { held: { ...packed, bank } };
     }
+    case 'collect':
+      collectGarbage();
+      break;
     case 'load':
       machine.load(request.id, request.plan);
       break;
@@ -112,7 +111,7 @@ port.on('messageerror', (error) => {
 port.on('message', ({ id, request }: ThreadRequest<WasmRequest>) => {
   try {
     const answer = handleRequest(request);
-    port.postMessage({ id, answer } satisfies Reply<WasmAnswer>, answer.returned ? [answer.returned] : []);
+    port.postMessage({ id, answer } satisfies Reply<WasmAnswer>);
   } catch (error) {
     port.postMessage({ id, error: asError(error).message } satisfies Reply<WasmAnswer>);
   }

@@ -6,12 +6,13 @@ import { basename } from 'node:path';
 
 import { asFailure, Failure, hasCode } from '../../../common/base/failure.ts';
 import { widenBfloat16, widenFloat16 } from '../../../common/base/half-floats.ts';
-import { bitsOf, bytesOf } from './float-buffer.ts';
+import { bytesOf } from './float-buffer.ts';
+import { copyBytes } from '../../engine/bulk-memory.ts';
 
 /** Reads are split into pieces of this size, because the operating system refuses single reads of 2 GiB or more. */
 const MAX_READ_BYTES = 1 << 28;
 /** Half-precision values are converted in pieces that fit in a core's cache. */
-const HALVES_AT_ONCE = 1 << 16;
+const HALVES_AT_ONCE = 1 << 15;
 
 export interface ByteSource {
   readonly path: string;
@@ -69,9 +70,11 @@ export function filledFromHalves(
 ): Float32Array {
   const widen = format === 'F16' ? widenFloat16 : widenBfloat16;
   const piece = new Uint16Array(Math.min(values.length, HALVES_AT_ONCE));
+  const widened = new Uint32Array(piece.length);
   for (let start = 0; start < values.length; start += piece.length) {
     const halves = filled(source, offset + 2 * start, piece.subarray(0, values.length - start));
-    widen(halves, bitsOf(values.subarray(start)));
+    widen(halves, widened);
+    copyBytes(widened.subarray(0, halves.length), values.subarray(start));
   }
   return values;
 }
