@@ -92,6 +92,7 @@ export { minHospitalsInSum, isSecure } from '../../src-enclave/common/wire/aggre
 export * from '../../src-enclave/common/i18n/finding-messages.ts';
 export * from '../../src-enclave/common/i18n/hospital-names.ts';
 export * from '../../src-enclave/common/i18n/mistake-messages.ts';
+export { subgroupTable } from '../../src-enclave/common/i18n/unit-messages.ts';
 export { partsOf, type ShownAnswer } from '../../src-enclave/common/schemas/results/generation-metrics.ts';
 export { writtenRows, writtenMessages } from '../../src-enclave/common/i18n/generation-messages.ts';
 export { recordOfFailure } from '../../src-enclave/common/base/failure.ts';

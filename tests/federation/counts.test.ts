@@ -47,7 +47,7 @@ describe('pooled figures', () => {
     expect(pooled?.aurocError ?? 0).toBeLessThan(0.001);
   });
 
-  it('have DeLong’s interval', () => {
+  it('have Newcombe’s interval', () => {
     const counted = { task: 'classification', labels: ['no', 'yes'] } as const;
     const rows = [-2, -1, 0.5, 1.5, 1, 2, 3, -0.5].map((score, at) => ({
       logits: [0, score],
@@ -59,9 +59,10 @@ describe('pooled figures', () => {
     }));
     const two = { ...counted, labels: [...counted.labels] };
     const { auroc, aurocInterval } = pooledFigures(two, countsOfRows(two, rows))?.model ?? {};
-    // Placements are 3/4, 1, 1, 1/2 of the cases and 1, 1, 3/4, 1/2 of the others: each with a variance of 11/192.
     expect(auroc).toBe(13 / 16);
-    expect(aurocInterval?.low).toBeCloseTo(13 / 16 - 1.96 * Math.sqrt(11 / 192 / 2), 12);
+    const low = aurocInterval?.low ?? 0;
+    const variance = (low * (1 - low) * (1 + 3 * ((1 - low) / (2 - low) + low / (1 + low)))) / 16;
+    expect(low + 1.96 * Math.sqrt(variance)).toBeCloseTo(13 / 16, 4);
   });
 
   it('of written answers are means over answers and tokens, not over hospitals', () => {

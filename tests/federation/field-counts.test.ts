@@ -86,7 +86,7 @@ const chosen = { feasibility: false, results: null, compareAlone: false, validat
 
 it('leaves the terms and the layout of a study without fields as they were', () => {
   expect(countTermsOf({ ...chosen, results: 'pooled', jsonFields: null })).toStrictEqual({
-    counts: { results: 'pooled', hidesSmallCounts: true },
+    counts: { results: 'pooled', countsUnits: true, hidesSmallCounts: true },
   });
   expect(testCountsLength({ task: 'generation', labels: [] })).toBe(96);
 });

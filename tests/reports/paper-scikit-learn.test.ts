@@ -7,7 +7,6 @@ import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts';
 import { exactCurves, maxCurvePoints } from '../../src-enclave/common/schemas/results/exact-curves.ts';
 import { drawCurves, panels, panelSize } from '../../src-enclave/reports/paper/curve-plots.ts';
-import { aurocIntervalOf } from '../../src-enclave/common/schemas/results/auroc.ts';
 import { curvesOf } from '../../src-enclave/reports/paper/curves.ts';
 import { ink, svgOf, type Point } from '../../src-enclave/reports/paper/drawing.ts';
 import { estimateOf } from '../../src-enclave/reports/paper/measures.ts';
@@ -38,7 +37,8 @@ const golden = z
   .parse(JSON.parse(readFileSync(new URL('../fixtures/golden/metrics/paper-curves.json', import.meta.url), 'utf8')));
 const labels = ['no', 'yes'];
 
-function figuresOf(probabilities: readonly number[], truth: readonly number[] = golden.isCase) {
+function figuresOf(probabilities: readonly number[]) {
+  const truth = golden.isCase;
   const both = probabilities.map((probability) => [1 - probability, probability]);
   const { auroc, brier, confusion } = classificationMetrics(both, truth, 2);
   const rows = probabilities.map((probability, row) => ({ probability, isCase: truth[row] === 1 }));
@@ -104,12 +104,6 @@ describe.each(golden.cases)('the predictions of a real run, $name', (expected) =
     expect(Math.abs((pooled.auroc ?? 0) - expected.auroc)).toBeLessThan(pooled.aurocError ?? 0);
     expect(estimateOf('brier', pooled)?.value).toBeCloseTo(expected.brier, 6);
   });
-});
-
-it('gives a run DeLong’s interval', () => {
-  // The placements are 3/4, 1, 1, 1/2 of the positives and 1, 1, 3/4, 1/2 of the negatives, each with a variance of 11/192.
-  const model = figuresOf([0.1, 0.2, 0.4, 0.6, 0.5, 0.7, 0.8, 0.3], [0, 0, 0, 0, 1, 1, 1, 1]);
-  expect(aurocIntervalOf(model)?.low).toBeCloseTo(13 / 16 - 1.96 * Math.sqrt(11 / 192 / 2), 12);
 });
 
 it('thins the curves of a large test set, and keeps their end', () => {

@@ -2,7 +2,6 @@
 
 import type { NamedTensors } from '../../src-enclave/common/base/named-tensors.ts';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
-import type { Revised } from '../../src-enclave/common/wire/linear-sums.ts';
 import { poolWindows } from '../../src-enclave/ml/model/heads/window-pooling.ts';
 import { classTarget, labelsOf } from '../../src-enclave/ml/model/objectives/objective.ts';
 import { evaluatorOf } from '../../src-enclave/ml/tasks/index.ts';
@@ -10,22 +9,24 @@ import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.
 import { windowLogits } from '../../src-enclave/ml/training/head-first/dense-head.ts';
 import type { LinearTask } from '../../src-enclave/ml/training/linear/fit-linear.ts';
 import type { Encoder } from '../../src-enclave/ml/training/linear/site.ts';
+import type { RecordedPolicy } from '../../src-enclave/common/options/tuning-policy.ts';
+import type { WithIntercepts } from '../../src-enclave/ml/training/linear/site-intercepts.ts';
 
 export const width = 6;
 const common = 'pain fever cough rash nausea chest head back knee skin heart lung blood sleep weight throat'.split(' ');
 const signs = ['thrombosis', 'pneumonia', 'delirium'];
 
-export type Shape = { readonly classes: number; readonly isMultiLabel: boolean } & Revised;
+export type Shape = { readonly classes: number; readonly isMultiLabel: boolean } & RecordedPolicy & WithIntercepts;
 export const shapes = {
   binary: { classes: 2, isMultiLabel: false, revision: 4 },
   'three classes': { classes: 3, isMultiLabel: false, revision: 4 },
   'multi-label': { classes: 3, isMultiLabel: true, revision: 4 },
 } as const;
 
-export function linearTask({ classes, isMultiLabel, revision }: Shape): LinearTask {
+export function linearTask({ classes, isMultiLabel, ...recipe }: Shape): LinearTask {
   const labels = classes === 2 ? ['no', 'yes'] : Array.from({ length: classes }, (_, at) => signs[at] ?? `code ${at}`);
   const evaluator = evaluatorOf({ task: isMultiLabel ? 'multi-label' : 'classification', labels });
-  return { ...evaluator, isMultiLabel, revision, headTensors: ['weight', 'bias'] };
+  return { ...evaluator, isMultiLabel, ...recipe, headTensors: ['weight', 'bias'] };
 }
 
 /** `gain` stands for a trained adapter: it strengthens what the vectors say about the labels. */

@@ -3,7 +3,7 @@
 
 import { aurocIntervalOf } from '../schemas/results/auroc.ts';
 import { measureOf, rareFinding } from '../schemas/results/case-figures.ts';
-import { areTooFewForVerdict, intervalOf } from '../schemas/results/confidence-intervals.ts';
+import { areTooFewForVerdict, intervalOf, type Interval } from '../schemas/results/confidence-intervals.ts';
 import type { CaseFigures, ComparedMeasure, Metrics } from '../schemas/results/metrics.ts';
 import type { Figures } from '../schemas/study/counts.ts';
 import { formatIn } from './number-format.ts';
@@ -40,11 +40,12 @@ export function sayBriefly(metrics: Metrics | null | undefined, language: Result
   if (metrics?.microF1 !== undefined)
     return withFolds(sayScore('microF1', metrics.microF1, language), metrics, language);
   if (metrics?.accuracy === undefined) return null;
-  const { accuracy, macroF1 = 0, examples } = metrics;
+  const { accuracy, macroF1 = 0, examples, designEffect } = metrics;
   const finding = rareFinding(metrics);
   const said = (figures: string): string => withFolds(figures, metrics, language);
   if (finding !== null) return said(sayCases(finding, language));
-  if (measureOf(metrics) === 'accuracy') return said(shareWithRows({ share: accuracy, examples }, language));
+  if (measureOf(metrics) === 'accuracy')
+    return said(shareWithRows({ share: accuracy, examples, designEffect }, language));
   return said(sayScore('macroF1', macroF1, language));
 }
 
@@ -89,8 +90,10 @@ export function largeFigures(metrics: Metrics | null, language: ResultLanguage):
   const words = caseMessages[language];
   const finding = rareFinding(metrics);
   if (finding === null) {
-    const { accuracy, macroF1, commonest = 0, examples } = metrics;
-    const least = areTooFewForVerdict(examples) ? accuracy : intervalOf({ share: accuracy, examples }).low;
+    const { accuracy, macroF1, commonest = 0, examples, designEffect } = metrics;
+    const least = areTooFewForVerdict(examples)
+      ? accuracy
+      : intervalOf({ share: accuracy, examples, designEffect }).low;
     if (macroF1 === undefined || (measureOf(metrics) === 'accuracy' && least > commonest)) return null;
     const detail = `${words.macroNote} · ${testRows(examples)}`;
     return [{ id: 'macroF1', label: words.measures.macroF1, figure: percent(macroF1), detail }];
@@ -116,17 +119,19 @@ export function largeFigures(metrics: Metrics | null, language: ResultLanguage):
 }
 
 /** Formats the AUROC's interval, rounded outwards, or returns an empty string if there is none. */
-function aurocRange(figures: Partial<Figures>, language: ResultLanguage): string {
-  const range = aurocIntervalOf(figures);
+function aurocRange(range: Interval | null, language: ResultLanguage): string {
   const ends = range === null ? [] : [Math.floor(100 * range.low), Math.ceil(100 * range.high)];
   return ends.map((end) => formatIn(language).number(end / 100, 2)).join('–');
 }
 
 /** Formats the AUROC with its interval, such as "0.776 (0.65–0.90)". Returns null if there is no AUROC. */
 export function sayAuroc(figures: Partial<Figures>, language: ResultLanguage): string | null {
-  if (typeof figures.auroc !== 'number') return null;
-  const range = aurocRange(figures, language);
-  return `${formatIn(language).number(figures.auroc, 3)}${range && ` (${range})`}`;
+  return typeof figures.auroc === 'number' ? aurocWithRange(figures.auroc, aurocIntervalOf(figures), language) : null;
+}
+
+export function aurocWithRange(auroc: number, interval: Interval | null, language: ResultLanguage): string {
+  const range = aurocRange(interval, language);
+  return `${formatIn(language).number(auroc, 3)}${range && ` (${range})`}`;
 }
 
 export type FigureRow = {
@@ -140,7 +145,10 @@ export type FigureRow = {
 };
 
 /** Returns one table row for each binary classification metric. The list is empty unless the task has two labels. */
-export function figureRows({ finding, auroc, baseline }: Metrics, language: ResultLanguage): readonly FigureRow[] {
+export function figureRows(
+  { finding, auroc, aurocInterval, baseline }: Metrics,
+  language: ResultLanguage,
+): readonly FigureRow[] {
   if (finding === undefined) return [];
   const { percent, interval } = resultNumbers(language);
   const area = (value: number): string => formatIn(language).number(value, 3);
@@ -163,7 +171,13 @@ export function figureRows({ finding, auroc, baseline }: Metrics, language: Resu
       return row(id, percent, share?.value, counted?.[id]?.value, share === null ? '' : interval(share));
     }),
     row('f1', percent, finding.f1, counted?.f1),
-    row('auroc', area, auroc, baseline?.auroc, aurocRange({ auroc, finding }, language)),
+    row(
+      'auroc',
+      area,
+      auroc,
+      baseline?.auroc,
+      aurocRange(aurocIntervalOf({ auroc, aurocInterval, finding }), language),
+    ),
     ...(finding.averagePrecision === undefined
       ? []
       : [row('averagePrecision', area, finding.averagePrecision, counted?.averagePrecision)]),

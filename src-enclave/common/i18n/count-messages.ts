@@ -30,12 +30,15 @@ import { labelMessages } from './label-messages.ts';
 import { renderNote } from './note-messages.ts';
 import { formatIn } from './number-format.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
-import { renderMessage, messagesOf } from './sentence.ts';
+import { renderMessage, messagesOf, sentence } from './sentence.ts';
 import { formMessages, sayReview, wholeForms } from './form-messages.ts';
 import { verdictMessages } from './verdict-messages.ts';
+import { sayAurocGap, sayLead, sayOmissions, sayPatients, sayWithinAuroc } from './unit-messages.ts';
 
 const words = messagesOf('counts');
 const maxNamed = 5;
+/** A hospital's own calibration changes no ranking, so it is not compared by AUROC. */
+const comparedContenders = otherContenders.filter((name) => name !== 'tuned');
 /** A smaller error is lost when an interval is rounded to two decimal places. */
 const minStatedAurocError = 0.005;
 
@@ -139,7 +142,7 @@ function cellsOf(figures: Figures, language: ResultLanguage) {
   const { percent, interval, perplexity } = resultNumbers(language);
   const share = (value: number | undefined, range?: Interval | null): string | null =>
     value === undefined ? null : `${percent(value)}${range ? ` (${interval(range)})` : ''}`;
-  const { finding, accuracy, examples } = figures;
+  const { finding, accuracy, examples, designEffect } = figures;
   const isRare = rareFinding(figures) !== null;
   const whole = figures.form && wholeForms(figures.form, examples);
   return {
@@ -147,12 +150,16 @@ function cellsOf(figures: Figures, language: ResultLanguage) {
     sensitivity: share(finding?.sensitivity?.value, finding?.sensitivity),
     specificity: share(finding?.specificity?.value, finding?.specificity),
     ppv: isRare ? share(finding?.ppv?.value, finding?.ppv) : null,
-    accuracy: isRare || accuracy === undefined ? null : share(accuracy, intervalOf({ share: accuracy, examples })),
+    accuracy:
+      isRare || accuracy === undefined
+        ? null
+        : share(accuracy, intervalOf({ share: accuracy, examples, designEffect })),
     microF1: share(figures.microF1, figures.microF1Interval),
     precision: share(figures.microPrecision),
     recall: share(figures.microRecall),
     macroF1: finding === undefined ? share(figures.macroF1) : null,
     auroc: sayAuroc(figures, language),
+    within: sayWithinAuroc(figures, language),
     rouge1: share(figures.rouge1),
     rougeL: share(figures.rougeL),
     perplexity: figures.perplexity === undefined ? null : perplexity(figures.perplexity),
@@ -170,6 +177,7 @@ const figureColumns = [
   'recall',
   'macroF1',
   'auroc',
+  'within',
   'rouge1',
   'rougeL',
   'perplexity',
@@ -189,7 +197,7 @@ function leadOf(figures: Figures, language: ResultLanguage): string {
 /** Says how binned scores affect the AUROC. Returns null if it was computed from exact scores. */
 export function sayAurocError(figures: Figures, language: ResultLanguage): string | null {
   const { aurocError, finding } = figures;
-  if (aurocError === undefined) return null;
+  if (!aurocError) return null;
   const [say, { number }] = [words[language], formatIn(language)];
   if (finding === undefined) return say.aurocError({ error: number(Math.ceil(1000 * aurocError) / 1000, 3) });
   const shortfall = aurocShortfall(figures);
@@ -210,7 +218,8 @@ function doubtOf(
     (figures.perplexity ?? 0) >= (baseline?.perplexity ?? Infinity)
   )
     return { doubt: { kind: 'guessing', text: labelMessages[language].nothing } };
-  return isGuessing(figures) ? { doubt: { kind: 'guessing', text: verdictMessages[language].chance } } : {};
+  const isChance = isGuessing(figures) || (figures.withinHospitals?.interval?.low ?? 1) <= 0.5;
+  return isChance ? { doubt: { kind: 'guessing', text: verdictMessages[language].chance } } : {};
 }
 
 function describeFigures(
@@ -240,7 +249,9 @@ function describeFigures(
     .filter(
       ({ name, cells }, _, [model]) =>
         name !== say.contenders.tuned ||
-        figureColumns.some((column) => column !== 'auroc' && cells[column] !== model?.cells[column]),
+        figureColumns.some(
+          (column) => column !== 'auroc' && column !== 'within' && cells[column] !== model?.cells[column],
+        ),
     );
   const columns = figureColumns.filter((column) => rows.some(({ cells }) => cells[column] !== null));
   const names = pooled === undefined ? (first?.hospital ?? '') : say.hospitals({ count: hospitals.length });
@@ -256,6 +267,11 @@ function describeFigures(
       ]),
     },
     notes: given([
+      sayAurocGap(lead, language),
+      ...comparedContenders.map((name) => whole?.[name] && sayLead(nameOf(name), whole[name], language)),
+      ...sayOmissions(lead, language),
+      ...(isGenerative(terms.recipe.task) ? [] : sayPatients(lead, language)),
+      lead.withinHospitals && renderMessage(sentence('units.meaning'), language),
       lead.form && sayReview(lead.form, lead.examples, language),
       ...fieldLines(terms.counts?.jsonFields, rows, language),
       decodeTerms(terms).privacy && say.exact,

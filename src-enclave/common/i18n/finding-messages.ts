@@ -12,6 +12,7 @@ import { messagesOf, renderMessage, sentence as sentenceOf } from './sentence.ts
 import { sayForms } from './form-messages.ts';
 import { sayKept } from './kept-messages.ts';
 import { sayLeakage } from './leakage-messages.ts';
+import { sayPatients } from './unit-messages.ts';
 
 export { resultLanguages, resultNumbers, shareWithRows, type ResultLanguage } from './result-numbers.ts';
 
@@ -51,6 +52,7 @@ function sayComparison(
     between: scale.between(difference),
   };
   const said = verdictText(kind, values, language);
+  if (finding.isOnOwnLabels) return { ...said, detail: `${said.detail} ${texts[language].onOwnLabels}` };
   return measure === 'auroc' ? { ...said, detail: texts[language].byAuroc(values) } : said;
 }
 
@@ -93,6 +95,7 @@ export function findingLines(
     ...details
       .map((detail, index) => `${index === 0 ? noise : ''}${isSuspect ? detail.replace(advice, '') : detail}`.trim())
       .filter((detail) => detail !== ''),
+    ...(finding.clustered ? sayPatients(finding.clustered, language) : []),
     ...sayKept(finding.fineTuning, language),
     ...(baseline === undefined ? [] : [sayBaseline(baseline, language, isGuessing)]),
     ...(folds === undefined ? [] : [words.folds({ folds: count(folds) })]),

@@ -21,9 +21,9 @@ export const fieldSentence = (field: Field): Sentence =>
   sentence('forms.field', { name: field.name, type: typeSentence(field) });
 
 /** Returns the share of forms in which every field is right, with its confidence interval. */
-export function wholeForms({ right }: FormFigures, examples: number) {
+export function wholeForms({ right, designEffect }: FormFigures, examples: number) {
   const share = right / Math.max(1, examples);
-  return { share, ...intervalOf({ share, examples }) };
+  return { share, ...intervalOf({ share, examples, designEffect }) };
 }
 
 /** Returns the share of values that are marked, and the error rate among the others, if any. "Not stated" counts as a value. */
@@ -69,7 +69,7 @@ export function fieldTable({ form, examples }: Pick<Metrics, 'form' | 'examples'
   const rows = form.fields.map(({ name, tolerance, stated, right, missed, invented, baselineRight }) => [
     tolerance === undefined ? name : `${name} ±${significant(tolerance)}`,
     percent(right / examples),
-    interval(intervalOf({ share: right / examples, examples })),
+    interval(intervalOf({ share: right / examples, examples, designEffect: form.designEffect })),
     ...[stated, examples - right - missed - invented, missed, invented].map((value) => count(value)),
     percent(baselineRight / examples),
   ]);

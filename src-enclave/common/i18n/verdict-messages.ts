@@ -48,7 +48,7 @@ export function sayBaseline(
 ): string {
   const { baseline, against, againstAuroc, trivial } = verdictMessages[language];
   const { measure, score, difference } = paired;
-  if (isTrivial) return trivial({ words: sayScore(measure, score, language) });
+  if (isTrivial && measure !== 'auroc') return trivial({ words: sayScore(measure, score, language) });
   const scale = resultNumbers(language).scaleOf(measure);
   const own = sayScore(measure, score + difference, language);
   const values = {
@@ -57,7 +57,7 @@ export function sayBaseline(
     points: scale.difference(difference),
     between: scale.between(paired),
   };
-  const figures = measure === 'auroc' ? againstAuroc(values) : against(values);
+  if (measure === 'auroc') return againstAuroc(values);
   const verdict = verdictOnBaseline(paired, examples);
-  return `${baseline[isGuessing && verdict === 'better' ? 'chance' : verdict]}: ${figures}`;
+  return `${baseline[isGuessing && verdict === 'better' ? 'chance' : verdict]}: ${against(values)}`;
 }

@@ -2,7 +2,7 @@
 // one command takes are defined here.
 
 import { assumedSize, maxExpected } from '../schemas/study/expected-size.ts';
-import { choice, parsed, text, toggle, whole } from './option.ts';
+import { choice, parsed, real, text, toggle, whole } from './option.ts';
 import {
   adapterOptions,
   computeOptions,
@@ -208,6 +208,12 @@ export const commandOptions = {
         'with --per-patient, write a file for REDCap’s Data Import Tool, without the values that are marked for review; --schema may give the project’s data dictionary',
       ),
       resume: toggle('resume an interrupted prediction; the output is identical to an uninterrupted one'),
+      prevalence: real(
+        0.01,
+        99.99,
+        'with two labels: calibrate the probabilities for this percentage of positive rows; the predicted labels stay the same',
+        { otherwise: 'that of training' },
+      ),
       overwrite: toggle('replace an existing output file once the new one is complete'),
     },
   },

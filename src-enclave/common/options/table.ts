@@ -370,6 +370,14 @@ export const studyOptions = {
     'test metrics that the study office receives: pooled (with secure aggregation), or by-hospital to add those of each hospital that agrees',
     { otherwise: 'none' },
   ),
+  targetSensitivity: whole(
+    50,
+    100,
+    'with two labels: set the threshold for this sensitivity in per cent on held-out rows',
+    {
+      otherwise: 'the best F1',
+    },
+  ),
   compareAlone: toggle('also report the pooled metrics of the hospitals’ local-only models'),
   jsonFields: text('<a,b,…>', 'also report the pooled F1 of these fields of JSON responses, such as drug,dose.mg'),
   validators: text('<a,b,…>', 'additional hospitals that do not train, and validate the final model on all their rows'),

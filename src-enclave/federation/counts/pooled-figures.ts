@@ -2,16 +2,16 @@
 // evaluation (training/evaluation).
 
 import { meanOf, sumBy } from '../../common/base/sums.ts';
-import { histogramAuroc } from '../../common/schemas/results/auroc.ts';
+import { aurocInterval, aurocShortfall, histogramAuroc } from '../../common/schemas/results/auroc.ts';
 import { caseFigures } from '../../common/schemas/results/case-figures.ts';
-import { intervalFromVariance } from '../../common/schemas/results/confidence-intervals.ts';
 import { findingLabel } from '../../common/schemas/results/decision.ts';
 import type { Figures, Pooled } from '../../common/schemas/study/counts.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import { intervalOfF1, macroF1Of, share, withF1 } from '../../ml/training/evaluation/label-metrics.ts';
 import { pooledJsonScores } from './field-counts.ts';
-import { calibrationOf, groupingError, mirrored } from './score-histogram.ts';
+import { brierOf, calibrationOf, groupingError, mirrored } from './score-histogram.ts';
 import { readTestCounts, generationMetricNames, type Counted, type ReadCounts, contendersOf } from './test-counts.ts';
+import { withUnits } from './unit-counts.ts';
 
 type Part = Partial<Figures>;
 
@@ -30,12 +30,11 @@ function ofTwoLabels({ sum, byLabel, histograms: [histogram] }: ReadCounts): Par
   );
   const sought = byLabel[place];
   if (sought === undefined || histogram === undefined) return {};
-  const { area = 0, variance = 0 } = histogramAuroc(histogram) ?? {};
-  const aurocInterval = intervalFromVariance(area, variance);
+  const [ranked, others] = [histogramAuroc(histogram), sum('rows') - sought.cases];
   return {
-    finding: caseFigures({ ...sought, others: sum('rows') - sought.cases }),
+    finding: caseFigures({ ...sought, others }),
     calibration: calibrationOf(place === 1 ? histogram : mirrored(histogram)),
-    ...(aurocInterval && { aurocInterval }),
+    ...(ranked && { aurocInterval: aurocInterval(ranked.area, sought.cases, others) }),
   };
 }
 
@@ -87,6 +86,35 @@ function figuresOf({ task, jsonFields = [] }: Counted, counts: ReadCounts): Figu
   return { ...common, byLabel, macroF1: macroF1Of(byLabel), ...(kind === 'class' ? ofClasses : ofMatches)(counts) };
 }
 
+/** With a larger error, an average hospital has fewer than two groups of scores. */
+const maxGroupingError = 0.25;
+/** Grouped scores contradict the exact counts if their AUROC or their Brier score is off by more than this. */
+const tolerances = { auroc: 0.01, brier: 0.02 };
+
+/** Lists the figures that grouping has made meaningless. Only the study's model has one threshold for all rows, so it decides for all. */
+function meaninglessIn(
+  model: Figures,
+  { histograms: [histogram] }: ReadCounts,
+  hospitals: number,
+): NonNullable<Figures['withheld']> {
+  if (hospitals === 0 || histogram === undefined || typeof model.auroc !== 'number') return [];
+  const isCoarse =
+    groupingError(model.examples, hospitals) > maxGroupingError || aurocShortfall(model) > tolerances.auroc;
+  if (model.finding === undefined) return isCoarse ? ['auroc'] : [];
+  if (isCoarse) return ['auroc', 'calibration'];
+  return Math.abs(brierOf(histogram) - (model.brier ?? 0) / 2) > tolerances.brier ? ['calibration'] : [];
+}
+
+function without(withheld: NonNullable<Figures['withheld']>, figures: Figures): Figures {
+  if (withheld.length === 0) return figures;
+  const { aurocInterval: _interval, aurocError: _error, ...rest } = figures;
+  return {
+    ...(withheld.includes('auroc') ? { ...rest, auroc: null } : figures),
+    ...(figures.calibration && { calibration: [] }),
+    withheld,
+  };
+}
+
 /**
  * Returns the pooled metrics, or null if there are no rows. A model that some hospital has not tested is left out, because its sum is
  * random (`withMissingPartsRandomised`).
@@ -96,12 +124,21 @@ export function pooledFigures(counted: Counted, sum: Uint32Array, groupedAt = 0)
   const model = readTestCounts(counted, sum, 'model');
   const rows = model.sum('rows');
   if (rows === 0) return null;
+  const isExact = groupedAt === 1 && counted.countsUnits === true;
+  const withheld = meaninglessIn(figuresOf(counted, model), model, groupedAt).filter(
+    (name) => !isExact || name !== 'auroc',
+  );
   const read = (counts: ReadCounts): Figures => {
-    const figures = figuresOf(counted, counts);
+    const plain = figuresOf(counted, counts);
+    const figures = counted.countsUnits
+      ? withUnits(plain, counts.units, counts === model ? null : model.units, isExact)
+      : plain;
     const { aurocError } = figures;
-    return aurocError === undefined
-      ? figures
-      : { ...figures, aurocError: Math.max(aurocError, groupingError(rows, groupedAt)) };
+    if (aurocError === undefined) return figures;
+    return without(withheld, {
+      ...figures,
+      aurocError: isExact ? 0 : Math.max(aurocError, groupingError(rows, groupedAt)),
+    });
   };
   const others = contendersOf(counted)
     .slice(1)

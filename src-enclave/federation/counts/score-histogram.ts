@@ -2,7 +2,7 @@
 // the AUROC of the sum approximates that of all rows. A positive and a negative in the same bin count as a tie, and the share of such pairs
 // bounds the error.
 
-import { meanOf } from '../../common/base/sums.ts';
+import { meanOf, sumBy, sumOf } from '../../common/base/sums.ts';
 import { minShownCount } from '../../common/schemas/study/count-terms.ts';
 import type { Figures } from '../../common/schemas/study/counts.ts';
 import type { Histogram } from '../../common/schemas/results/auroc.ts';
@@ -49,6 +49,13 @@ export const mirrored = ({ cases, others }: Histogram): Histogram => ({
   cases: others.toReversed(),
   others: cases.toReversed(),
 });
+
+/** Returns the Brier score that the rows would have at the probabilities of their bins. */
+export function brierOf({ cases, others }: Histogram): number {
+  const squares = (rows: readonly number[], truth: number): number =>
+    sumBy(rows, (count, bin) => count * (probabilityOf(bin, rows.length) - truth) ** 2);
+  return (squares(cases, 1) + squares(others, 0)) / (sumOf(cases) + sumOf(others));
+}
 
 export function calibrationOf({ cases, others }: Histogram): NonNullable<Figures['calibration']> {
   const tenths = Array.from({ length: 10 }, () => ({ rows: 0, predicted: 0, observed: 0 }));

@@ -1,9 +1,9 @@
 // Encodes the results of models on one hospital's test set as integers whose sum over hospitals gives the results on the pooled test set.
-// The layout depends only on the terms. For each model compared, it holds some sums, three counts per label, score histograms, and the
-// counts of any JSON fields that the terms list.
+// The layout depends only on the terms. For each model compared, it holds some sums, three counts per label, score histograms, the
+// counts of any JSON fields that the terms list, and the sums of unit-counts.ts.
 
 import { sumBy } from '../../common/base/sums.ts';
-import { labelsOf, type Targeted } from '../../ml/model/objectives/objective.ts';
+import { labelsOf } from '../../ml/model/objectives/objective.ts';
 import type { Metrics } from '../../common/schemas/results/metrics.ts';
 import { isSmallCount } from '../../common/schemas/study/count-terms.ts';
 import { contenders, type Contender, countsLinearStage } from '../../common/schemas/study/counts.ts';
@@ -14,10 +14,13 @@ import { encodeFieldCounts, fieldCountsLength } from './field-counts.ts';
 import type { Histogram } from '../../common/schemas/results/auroc.ts';
 import { binOf, groupedScores } from './score-histogram.ts';
 import { formCounts, formCountsLength, formFiguresOf } from './form-counts.ts';
+import { unitCounts, unitCountsLength, type UnitRows } from './unit-counts.ts';
+import { matchesByPatient } from '../../ml/training/evaluation/label-metrics.ts';
 
 export type Counted = Pick<StudyRecipe, 'task' | 'labels' | 'form'> & {
   readonly jsonFields?: readonly string[] | undefined;
   readonly hasLinearStage?: boolean;
+  readonly countsUnits?: boolean | undefined;
 };
 
 export const contendersOf = ({ hasLinearStage }: Counted): readonly Contender[] =>
@@ -27,7 +30,14 @@ export const contendersOf = ({ hasLinearStage }: Counted): readonly Contender[] 
 export function countedIn(terms: StudyTerms): Counted {
   const { task, labels, form } = terms.recipe;
   const { counts, linear } = decodeTerms(terms);
-  return { task, labels, form, jsonFields: counts?.jsonFields, hasLinearStage: countsLinearStage(linear) };
+  return {
+    task,
+    labels,
+    form,
+    jsonFields: counts?.jsonFields,
+    hasLinearStage: countsLinearStage(linear),
+    countsUnits: counts?.countsUnits,
+  };
 }
 
 export const generationMetricNames = ['exactMatch', 'rouge1', 'rouge2', 'rougeL'] as const;
@@ -55,7 +65,7 @@ type SumName = (typeof sumNames)[number];
 const unitsInOne = 2 ** 18;
 const [minBins, maxBins, binsInAll] = [64, 4096, 65_536];
 
-function layoutOf({ task, form, labels: { length: labels }, jsonFields = [] }: Counted) {
+function layoutOf({ task, form, labels: { length: labels }, jsonFields = [], countsUnits }: Counted) {
   const { kind } = specOf(task).target;
   const isBinary = kind === 'class' && labels === 2;
   /** The labels that have a histogram. */
@@ -68,7 +78,9 @@ function layoutOf({ task, form, labels: { length: labels }, jsonFields = [] }: C
   const byLabel = 2 * sumNames.length;
   const histograms = byLabel + 3 * labels + formCountsLength(form);
   const byField = histograms + 2 * bins * scored.length;
-  return { scored, bins, byLabel, histograms, byField, length: byField + fieldCountsLength(jsonFields) };
+  const units = byField + fieldCountsLength(jsonFields);
+  const length = units + (countsUnits ? unitCountsLength(scored.length) : 0);
+  return { isBinary, scored, bins, byLabel, histograms, byField, units, length };
 }
 
 export const testCountsLength = (counted: Counted): number => contendersOf(counted).length * layoutOf(counted).length;
@@ -77,15 +89,22 @@ export type Tested = Pick<Judgement, 'confusion' | 'probabilities' | 'said'> & {
   readonly metrics: Partial<Metrics>;
 };
 
-type TestRows = {
-  readonly texts: readonly Targeted[];
+type TestRows = UnitRows & {
   /** The number of items that the loss is averaged over: texts or tokens. */
   readonly lossRows: number;
 };
 
-function sumsOf({ metrics, said }: Tested, { texts, lossRows }: TestRows): Readonly<Record<SumName, number>> {
+function sumsOf(
+  { metrics, said }: Tested,
+  { texts, lossRows }: TestRows,
+  { countsUnits }: Counted,
+): Readonly<Record<SumName, number>> {
   const { loss, brier = 0, answers = 0, exactMatch = 0, rouge1 = 0, rouge2 = 0, rougeL = 0 } = metrics;
-  const matches = said.flatMap((one) => (typeof one === 'number' ? [] : { ...one, all: one.given + one.wanted }));
+  const ofTexts = said.filter((one) => typeof one !== 'number');
+  const matches = (countsUnits ? matchesByPatient(ofTexts, texts) : ofTexts).map((one) => ({
+    ...one,
+    all: one.given + one.wanted,
+  }));
   return {
     rows: texts.length,
     loss: (loss ?? 0) * lossRows,
@@ -137,22 +156,28 @@ type SuppressionOptions = {
 /** Encodes a hospital's test results. The section of a model that was not tested is all zeros. */
 export function testCounts(
   counted: Counted,
-  { texts, lossRows }: TestRows,
+  { texts, lossRows, leakedRows }: TestRows,
   tested: Readonly<Partial<Record<Contender, Tested | null>>>,
   { groupsScores, hidden, hidesRareFields = false }: SuppressionOptions = { groupsScores: false, hidden: new Set() },
 ): Uint32Array {
-  const { scored, bins, byLabel, histograms, byField, length } = layoutOf(counted);
+  const { isBinary, scored, bins, byLabel, histograms, byField, units, length } = layoutOf(counted);
   const kept = [...texts.entries()].filter(([, { target }]) => target.kind !== 'class' || !hidden.has(target.label));
-  const rows = { texts: kept.map(([, text]) => text), lossRows: lossRows * (kept.length / texts.length) };
+  const rows = { texts: kept.map(([, text]) => text), lossRows: lossRows * (kept.length / texts.length), leakedRows };
+  const ranked = { isBinary, scored: scored.map((label) => (hidden.has(label) ? null : label)) };
+  const onKept = ({ said, probabilities }: Tested) => ({
+    said: kept.flatMap(([row]) => said[row] ?? []),
+    probabilities: kept.flatMap(([row]) => probabilities[row] ?? []),
+  });
   const all = new Uint32Array(contendersOf(counted).length * length);
   for (const [place, name] of contendersOf(counted).entries()) {
     const one = tested[name];
     if (!one || kept.length === 0) continue;
     const words = all.subarray(place * length, (place + 1) * length);
-    const sums = sumsOf(one, rows);
+    const sums = sumsOf(one, rows, counted);
     words.set(sumNames.flatMap((sum) => [Math.floor(sums[sum]), Math.round((sums[sum] % 1) * unitsInOne)]));
     words.set([...labelCountsOf(one, hidden).flat(), ...formCounts(one.metrics.form, hidden)], byLabel);
     words.set(encodeFieldCounts(counted.jsonFields ?? [], one.metrics.fieldCounts, hidesRareFields), byField);
+    if (counted.countsUnits) words.set(unitCounts(rows, ranked, onKept(one), onKept(tested.model ?? one)), units);
     for (const [curve, label] of scored.entries()) {
       if (hidden.has(label)) continue;
       const exact = kept.map(([row]) => one.probabilities[row]?.[label] ?? 0);
@@ -191,11 +216,13 @@ export type ReadCounts = {
   readonly histograms: readonly Histogram[];
   /** The counts of the JSON fields, in the layout of field-counts.ts. */
   readonly byField: readonly number[];
+  /** The sums of unit-counts.ts. */
+  readonly units: Uint32Array;
   readonly form?: Metrics['form'];
 };
 
 export function readTestCounts(counted: Counted, all: Uint32Array, contender: Contender): ReadCounts {
-  const { scored, bins, byLabel, histograms, byField, length } = layoutOf(counted);
+  const { scored, bins, byLabel, histograms, byField, units, length } = layoutOf(counted);
   const from = (start: number, count: number): number[] => {
     const at = contenders.indexOf(contender) * length + start;
     return [...all.subarray(at, at + count)];
@@ -216,6 +243,7 @@ export function readTestCounts(counted: Counted, all: Uint32Array, contender: Co
       cases: from(histograms + 2 * curve * bins, bins),
       others: from(histograms + (2 * curve + 1) * bins, bins),
     })),
-    byField: from(byField, length - byField),
+    byField: from(byField, units - byField),
+    units: Uint32Array.from(from(units, length - units)),
   };
 }

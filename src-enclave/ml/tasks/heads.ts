@@ -8,6 +8,7 @@ import { spans } from './spans/index.ts';
 import type { TaskKind } from './task-kind.ts';
 import { multiLabel } from './multi-label/index.ts';
 import { fieldsHead } from './fields/head.ts';
+import { targetedEvaluator } from './single-label/target-sensitivity.ts';
 
 export const logitKinds: Readonly<Record<Exclude<Task, 'fields'>, TaskKind>> = {
   classification: singleLabel,
@@ -27,7 +28,10 @@ export const newHeadOf = (task: Task): TaskKind['head'] => heads[task].head;
 export const logitEvaluatorOf = ({
   task,
   labels,
+  targetSensitivity,
 }: {
   readonly task: Task;
   readonly labels: readonly string[];
-}): Evaluator => heads[task].evaluator(labels);
+  readonly targetSensitivity?: number | undefined;
+}): Evaluator =>
+  targetSensitivity === undefined ? heads[task].evaluator(labels) : targetedEvaluator(labels, targetSensitivity);

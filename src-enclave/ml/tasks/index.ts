@@ -12,6 +12,7 @@ import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { logitKinds } from './heads.ts';
 import { positiveByName } from '../../common/schemas/study/positive-label.ts';
 import { singleLabelEvaluator } from './single-label/evaluator.ts';
+import { targetedEvaluator } from './single-label/target-sensitivity.ts';
 
 const kinds: Readonly<Record<Task, TaskKind>> = { ...logitKinds, fields };
 
@@ -22,8 +23,9 @@ type Evaluated = { readonly task: Task; readonly labels: readonly string[]; read
 export const evaluatorOf = ({ task, labels, form }: Evaluated): Evaluator => kinds[task].evaluator(labels, form);
 
 /** Returns the evaluator for a study's model, whose positive label is the same at every hospital. */
-export function studyEvaluatorOf(evaluated: Evaluated): Evaluator {
+export function studyEvaluatorOf(evaluated: Evaluated, targetSensitivity?: number): Evaluator {
   const { task, labels } = evaluated;
+  if (targetSensitivity !== undefined) return targetedEvaluator(labels, targetSensitivity);
   const isBinary = specOf(task).target.kind === 'class' && labels.length === 2;
   return isBinary ? singleLabelEvaluator(labels, positiveByName(labels)) : evaluatorOf(evaluated);
 }

@@ -21,6 +21,7 @@ import { reportError } from './report-error.ts';
 import { createTransferPresenter } from './transfer-presenter.ts';
 import { patientOptions } from '../../workflows/runs/fields/patient-table.ts';
 import { projectForm } from '../../workflows/runs/fields/redcap-file.ts';
+import { atPrevalence } from '../../ml/tasks/single-label/prevalence.ts';
 
 const real = (path: string): string =>
   existsSync(path) || dirname(path) === path ? realpathSync(path) : join(real(dirname(path)), basename(path));
@@ -63,7 +64,7 @@ function summaryLines(summary: PredictionSummary, out: string): readonly string[
 /** @throws Failure option-invalid, run-exists before anything starts. */
 export async function runPredict({ given, isJson, context, print }: Invocation): Promise<ExitCode> {
   const options = parseOnMachine(predictSchema, given, context);
-  const { data, out, text, pair, id, label, encoding, sheet, hiddenRows, language } = options;
+  const { data, out, text, pair, id, label, encoding, sheet, hiddenRows, language, prevalence } = options;
   const place = { path: out, resumes: options.resume, overwrites: options.overwrite };
   expectOutputOutsideData(data, out);
   expectFreePlace(place);
@@ -86,8 +87,15 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
     const format = extname(out).toLowerCase() === '.xlsx' ? 'xlsx' : 'csv';
     const project = model.form && dictionary !== null ? await projectForm(model.form, dictionary) : undefined;
     const patients = patientOptions(model.form, { ...options, project, isWorkbook: format === 'xlsx' });
+    const decision = prevalence === null ? model.decision : atPrevalence(model.decision, prevalence / 100);
+    const adjusted =
+      prevalence === null
+        ? []
+        : [
+            `The probabilities assume that ${prevalence}% of the rows are “${model.labels[decision?.finding?.label ?? 1]}”.`,
+          ];
     const job = await planPrediction(
-      model,
+      { ...model, decision },
       {
         path: data,
         reading: { encoding, sheet, hiddenRows },
@@ -113,7 +121,7 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
             'The REDCap file leaves out the values that are marked for review. To see them, run the command without --redcap.',
           ]
         : [];
-    print({ out, ...summary }, [...summaryLines(summary, out), ...withheld]);
+    print({ out, ...summary }, [...summaryLines(summary, out), ...adjusted, ...withheld]);
     return exitCodes.ok;
   } catch (error) {
     const kept = `${formatCount(written)} finished rows are saved in ${unfinishedFolder(out)}. To continue, run the same command with --resume.`;

@@ -40,8 +40,9 @@ import {
 } from '../../common/schemas/study/real-names.ts';
 import { readForm, type FormChoice } from '../../data/forms/read-form.ts';
 import { isLinearExtractor } from '../../common/schemas/tasks/fields/options.ts';
-import { hasFields } from '../../common/schemas/tasks/index.ts';
+import { specOf, hasFields } from '../../common/schemas/tasks/index.ts';
 import { isBuiltInModel } from '../../common/options/built-in-models.ts';
+import type { Recipe } from '../../ml/recipe/recipe.ts';
 
 /** The default deadlines in seconds. A synchronous step has a shorter deadline than a round, except for the first step (`start`). */
 const defaultDeadline = { rounds: 86_400, steps: 600, start: 3 * 86_400 } as const;
@@ -154,6 +155,19 @@ function expectedOf({ expectedRows: rows, expectedTokens: tokens }: Chosen): Pic
   return { expected: { ...(rows !== null && { rows }), ...(tokens !== null && { tokens }) } };
 }
 
+/** @throws Failure option-invalid if the study fits no shared threshold. */
+function withTargetSensitivity(recipe: Recipe, { targetSensitivity, validate }: Chosen): Recipe {
+  if (targetSensitivity === null) return recipe;
+  if (specOf(recipe.task).target.kind !== 'class' || recipe.labels.length !== 2)
+    throw new Failure('option-invalid', '--target-sensitivity needs a classifier with two labels.');
+  if (!recipe.federation?.linear || validate !== null)
+    throw new Failure(
+      'option-invalid',
+      '--target-sensitivity needs a linear stage, which fits the shared threshold. A study has none with --epsilon, --from, --validate, a learning rate that you set, or robust aggregation.',
+    );
+  return { ...recipe, targetSensitivity };
+}
+
 type PlannedStudy = {
   /** The run that the study is based on, or null. */
   readonly like: LikeRun | null;
@@ -230,7 +244,14 @@ export async function planStudy(
   const measured = deadline === null && isTimed && { deadlineFactor };
   const keys = isSecure(recipe.federation?.aggregation ?? 'fedavg') && { ownKeys: true as const };
   return {
-    choices: { ...study, recipe, deadlineSeconds, ...start, ...measured, ...keys },
+    choices: {
+      ...study,
+      recipe: withTargetSensitivity(recipe, chosen),
+      deadlineSeconds,
+      ...start,
+      ...measured,
+      ...keys,
+    },
     proposal,
     line,
     like,

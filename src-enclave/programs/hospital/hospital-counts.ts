@@ -23,6 +23,7 @@ import type { DisclosureGate } from './disclosure-gate.ts';
 import type { Credentials, KeyedLink } from './key-exchange.ts';
 import { countContent, type Content } from './message-contents.ts';
 import type { Opened } from './open-study-resources.ts';
+import { countedRows } from './independent-rows.ts';
 
 type CountEvents = AsyncGenerator<ParticipantEvent<CountEvent>, void, void>;
 
@@ -45,7 +46,7 @@ export class HospitalCounts {
 
   /** Returns the warnings about this hospital's part in the study's sums, except those that an earlier process has already given. */
   warnings(): readonly HospitalEvent[] {
-    const { invitation, job, model } = this.#opened;
+    const [{ invitation, job }, { model }] = [this.#opened, countedRows(this.#opened)];
     const rows = { trainRows: model.train.length, testRows: model.test.length };
     return hospitalWarnings(invitation.terms, { ...invitation, ...rows, hasOwnEpsilon: job.privacy !== undefined })
       .map(({ code, says }) => ({ kind: 'warning', code, message: `${renderMessage(says)}.` }) as const)
@@ -78,9 +79,9 @@ export class HospitalCounts {
    * @param tested The test results, or null if there is no test set.
    */
   afterTesting(tested: Parameters<typeof testCounts>[2] | null, modelHash: string) {
-    const { invitation, job, model } = this.#opened;
+    const [{ invitation, job }, { model, leakedRows }] = [this.#opened, countedRows(this.#opened)];
     const { terms, hospital } = invitation;
-    const rows = { texts: model.test, lossRows: labelledCount(model.test, model.definition.head) };
+    const rows = { texts: model.test, lossRows: labelledCount(model.test, model.definition.head), leakedRows };
     const groupsScores = terms.counts?.hidesSmallCounts === true;
     const rare = rareLabelsOf(groupsScores ? tested?.model : null);
     // Counts of rare labels and fields are suppressed only if the hospital's counts go into no sum across hospitals. Otherwise they could be
@@ -110,7 +111,7 @@ export class HospitalCounts {
     modelHash: string,
     allowsIndividualResults = false,
   ) {
-    const { invitation, folder, model } = this.#opened;
+    const [{ invitation, folder }, { model, leakedRows }] = [this.#opened, countedRows(this.#opened)];
     const isAlone = countsAlone(invitation.terms, topic, invitation.hospital);
     const needed = topic === 'feasibility' ? 0 : minTestRows(invitation.terms, topic, invitation.hospital);
     return {
@@ -122,7 +123,7 @@ export class HospitalCounts {
       journal: await openJournal(folder.path, `counts-${topic}`),
       objection: async () =>
         model.test.length < needed
-          ? `The test set has fewer than ${needed} rows.`
+          ? `The test set has fewer than ${needed} rows${leakedRows ? ' that do not overlap with the training set' : ''}.`
           : await this.#refusal(countContent(topic, isAlone)),
     };
   }

@@ -320,6 +320,7 @@ class HospitalRun {
       await this.#runWithReconnect(async function* (transport, signal) {
         yield* count(await exchange(transport, signal), signal);
       });
+      if (this.#result.comparison) await this.#emit(this.#result.comparison);
       await this.#result.deleteLocalOnlyModel();
     }
     await this.#result.deltas.remove();

@@ -318,7 +318,7 @@ async function rowsFor(
     test: encoded.test.texts,
     leaked: job.evaluatesShared && !job.validates ? (await leakageOf(dataset)).inTest() : noLeakedRows,
     labels: dataset.labels,
-    evaluator: studyEvaluatorOf(dataset),
+    evaluator: studyEvaluatorOf(dataset, recipe.targetSensitivity),
     rowCounts: rowCounts(examples, asked.length),
     inputsSha256,
     masking: dataset.masking,

@@ -33,8 +33,8 @@ import {
 } from '../../ml/training/evaluation/evaluation.ts';
 import type { CompleteModel } from '../../ml/training/linear/fit-linear.ts';
 import { unpackModel, type PublishedModel, fineTuningIn } from '../../ml/training/linear/published-model.ts';
-import { localOnlyFolder, evaluateLocalOnly, evaluateSavedAdapter } from './local-only-comparison.ts';
-import { adapterShapes } from './hospital-model.ts';
+import { comparedEvent, localOnlyFolder, evaluateLocalOnly, evaluateSavedAdapter } from './local-only-comparison.ts';
+import { adapterShapes, type HospitalModel } from './hospital-model.ts';
 import { effectivePrivacy } from './hospital-site.ts';
 import { ownDecision, testShared, withMovedThreshold, type Judge } from './shared-result.ts';
 import { adapterFolderIn, type Opened } from './open-study-resources.ts';
@@ -44,6 +44,7 @@ import { linearComparison, onFrozenModel } from '../../workflows/runs/evaluation
 import { onePerPerson, swappedLabels } from '../../ml/training/evaluation/swapped-labels.ts';
 import { swapWarning } from './swap-warning.ts';
 import { DeltaFiles } from '../../federation/shared/sparse-deltas.ts';
+import { countedRows } from './independent-rows.ts';
 
 type Surroundings = Parameters<typeof evaluateLocalOnly>[1] & { readonly takeTurn: () => Promise<() => void> };
 
@@ -60,6 +61,7 @@ export class HospitalResult {
   readonly #opened: Opened;
   readonly #surroundings: Surroundings;
   readonly #warnings: HospitalEvent[] = [];
+  #comparison: HospitalEvent | null = null;
 
   constructor(opened: Opened, surroundings: Surroundings) {
     this.deltas = new DeltaFiles(opened.folder.path);
@@ -185,24 +187,50 @@ export class HospitalResult {
     const decision = isFitted ? await ownDecision(model, judge, parameters, saved) : withMovedThreshold(shared, saved);
     await this.#save({ ...published, decision });
     if (!job.evaluatesShared || model.test.length === 0) return null;
-    const { signal } = this.#surroundings;
+    const { judgement, ...tested } = await this.#test(model, published, decision);
+    this.#checkLabels(judgement, 'test');
+    const counted = countedRows(this.#opened).model;
+    if (counted === model) return tested;
+    const contenders = async () =>
+      counted.test.length === 0 ? {} : await (await this.#test(counted, published, decision)).contenders();
+    return { ...tested, contenders };
+  }
+
+  /** Returns the comparison with the local-only model, if the study's counts needed one. It is for this hospital's user, and is never sent. */
+  get comparison(): HospitalEvent | null {
+    return this.#comparison;
+  }
+
+  async #compare(model: HospitalModel, together: Judgement): Promise<Judgement> {
+    const alone = await evaluateLocalOnly({ ...this.#opened, model }, this.#surroundings);
+    this.#comparison = comparedEvent(together, alone, model);
+    return alone;
+  }
+
+  /** Evaluates the published model on the test rows of `model`, with this hospital's decision rule. */
+  async #test(
+    model: HospitalModel,
+    published: PublishedModel & { readonly parameters: Float32Array },
+    decision: Decision | null,
+  ): Promise<TestedResult & { readonly judgement: Judgement }> {
+    const [{ invitation }, { signal }, shared] = [this.#opened, this.#surroundings, published.decision];
     const { evaluation, judgement, baseline } = await testShared(
       model,
-      judge,
+      this.#judgeOf(published),
       { ...published, decision },
       this.#isPrivate,
       signal,
     );
-    this.#checkLabels(judgement, 'test');
-    const linear = published.linear && (await this.#testLinearStage(published.linear));
+    const linear = published.linear && (await this.#testLinearStage(published.linear, model));
     const metrics = { ...evaluation.metrics, ...linearComparison(judgement, linear, published.fineTuning, model) };
-    const decided = (by: Decision | null): Tested =>
+    const decided = (by: Decision | null): Judgement =>
       model.evaluator.judge(judgement.logits, model.test, by, metrics.loss);
     const untrained = metrics.untrained && {
       ...judgement,
       metrics: { ...metrics.untrained, answers: metrics.answers },
     };
     return {
+      judgement,
       evaluation: { ...evaluation, metrics },
       contenders: async () => ({
         // A form's counts always have the keyword rule as their baseline, because not every hospital can fit the linear extractor.
@@ -216,15 +244,15 @@ export class HospitalResult {
         // The local-only model is skipped in a study with differential privacy, because it would be trained on the same rows without that
         // protection.
         alone:
-          counts?.alone && !invitation.validates && !this.#isPrivate
-            ? await evaluateLocalOnly(this.#opened, this.#surroundings)
+          invitation.terms.counts?.alone && !invitation.validates && !this.#isPrivate
+            ? await this.#compare(model, decision === null ? { ...judgement, metrics } : decided(asTrained(decision)))
             : null,
       }),
     };
   }
 
-  async #testLinearStage(linear: CompleteModel): Promise<Judgement> {
-    const [{ evaluator, frozen, test }, { takeTurn, signal }] = [this.#opened.model, this.#surroundings];
+  async #testLinearStage(linear: CompleteModel, { evaluator, frozen, test }: HospitalModel): Promise<Judgement> {
+    const { takeTurn, signal } = this.#surroundings;
     const endTurn = await takeTurn();
     try {
       return evaluator.judge(

@@ -22,7 +22,6 @@ import { FrozenModel, hasLinearHead } from '../../ml/training/head-first/frozen-
 import { learnHeadFirst } from '../../ml/training/head-first/head-first.ts';
 import { ModelSession } from '../../ml/training/model-session.ts';
 import { besideShared } from '../../ml/training/evaluation/paired.ts';
-import { classOf } from '../../ml/model/objectives/objective.ts';
 import type { HospitalModel } from './hospital-model.ts';
 import { answersOf, ownDecision, type Judge } from './shared-result.ts';
 import { adapterFolderIn, whileOpen, type ParentServices, type Opened } from './open-study-resources.ts';
@@ -33,6 +32,7 @@ import { recipeOfTerms } from '../../ml/recipe/stored.ts';
 import { startFromDescriptions } from '../../workflows/runs/label-descriptions.ts';
 import { journalledTuning } from './local-only-training.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
+import { withoutLeakedRows } from './independent-rows.ts';
 
 /**
  * Trains the local-only model and evaluates it on the test set. It trains as `cloister train` would if the terms read whole texts and the
@@ -143,6 +143,16 @@ export async function evaluateSavedAdapter(
   }
 }
 
+export function comparedEvent(
+  together: Judgement,
+  alone: Judgement,
+  { labels, test }: HospitalModel,
+): Extract<HospitalEvent, { kind: 'compared' }> {
+  const ofAlone = withPositiveLabel(withoutDetails(alone.metrics), together.metrics.finding?.label);
+  const beside = besideShared(alone, { ...together, labels, texts: test });
+  return { kind: 'compared', together: withoutDetails(together.metrics), alone: { ...ofAlone, ...beside } };
+}
+
 /**
  * Runs the comparison, resuming from the last step if it was stopped.
  * @throws Failure, or the signal's reason if it is stopped.
@@ -168,14 +178,15 @@ export async function compareWithLocalOnly(
         throw new Failure('option-invalid', 'The study has not ended yet. Compare the models after it ends.');
     },
     work: async (opened) => {
-      const { invitation, folder, model, job } = opened;
+      const { invitation, folder, job } = opened;
       const { terms } = invitation;
-      const { test, labels } = model;
-      if (test.length === 0)
+      const independent = withoutLeakedRows(opened.model);
+      const model = independent.test.length > 0 ? independent : opened.model;
+      if (model.test.length === 0)
         throw new Failure('data-empty', 'This hospital has no test set, so the models cannot be compared.');
       const { privacy } = decodeTerms(terms);
       const adapter = adapterFolderIn(folder.path, terms.isSimulated);
-      const alone = await evaluateLocalOnly(opened, { emit, signal });
+      const alone = await evaluateLocalOnly({ ...opened, model }, { emit, signal });
       // Release the first engine, because two at once would need twice the memory.
       await model.releaseEngine();
       const together = await evaluateSavedAdapter(
@@ -184,13 +195,7 @@ export async function compareWithLocalOnly(
         signal,
         asTrained,
       );
-      const beside = besideShared(alone.said, { ...together, labels, truth: test.map(classOf) });
-      const compared: HospitalEvent = {
-        kind: 'compared',
-        together: withoutDetails(together.metrics),
-        alone: { ...withPositiveLabel(withoutDetails(alone.metrics), together.metrics.finding?.label), ...beside },
-        ...(privacy && { hiding: privacy }),
-      };
+      const compared = { ...comparedEvent(together, alone, model), ...(privacy && { hiding: privacy }) };
       const atMs = Date.now();
       await folder.append(compared, atMs);
       await rm(localOnlyFolder(folder.path), { recursive: true, force: true });

@@ -3,11 +3,9 @@
 
 import { accuracyOf, findingOf } from '../../common/schemas/results/run-finding.ts';
 import { rareFinding } from '../../common/schemas/results/case-figures.ts';
-import { intervalOf } from '../../common/schemas/results/confidence-intervals.ts';
 import { findingLines } from '../../common/i18n/finding-messages.ts';
 import { labelConfusionsOf, sayCalibration, sayLabelConfusion } from '../../common/i18n/mistake-messages.ts';
 import { formatIn } from '../../common/i18n/number-format.ts';
-import { resultNumbers } from '../../common/i18n/result-numbers.ts';
 import { renderMessage } from '../../common/i18n/sentence.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import { adapterName } from '../adapter-name.ts';
@@ -19,6 +17,7 @@ import { dataTable, definitions, namedNumbers, type Cell, type Definition } from
 import { labelTable } from '../../common/i18n/label-messages.ts';
 import type { PageFacts } from './page-facts.ts';
 import { dataLines, learnedLines, limitations, pageMessages, withdrawals, type PageMessages } from './page-messages.ts';
+import { subgroupTable } from '../../common/i18n/unit-messages.ts';
 
 /** The maximum number of kinds of misclassification to list. */
 const maxConfusions = 3;
@@ -70,24 +69,15 @@ function performanceSection(facts: PageFacts, words: PageMessages): Html {
   const isStudy = facts.kind === 'study';
   const finding = findingOf({ [isStudy ? 'test' : 'federated']: metrics, localOnly, hiding: privacy });
   const [sentence = words.noResult, ...details] = findingLines(finding, language, isStudy ? 'own' : 'each');
-  const { rightOf, interval } = resultNumbers(language);
-  const groups = (metrics?.groups ?? []).map(({ group, examples, right }) => {
-    const measured = { share: right / examples, examples };
-    return [group, rightOf(measured), interval(intervalOf(measured))];
-  });
+  const groups = metrics && subgroupTable(metrics, language);
   const byLabel = labelTable(metrics, language);
-  const { group, right, range } = words.groupColumns;
   return section(
     words.heads[isStudy ? 'local' : 'good'],
     html`${facts.pooled ? paragraphs([sentence]) : html`<p class="lead">${sentence}</p>`} ${paragraphs(details)}
     ${facts.pooled || metrics === null || rareFinding(metrics) === null ? null : figuresTable(metrics, language)}
     ${byLabel && html`${byLabelTable(byLabel)}${paragraphs(byLabel.help === null ? [] : [byLabel.help])}`}
     ${worseOff.length === 0 ? null : html`<p>${words.worseOff({ hospitals: worseOff, count: worseOff.length })}</p>`}
-    ${
-      groups.length === 0
-        ? html`<p>${words.noGroups}</p>`
-        : dataTable(words.groups, namedNumbers(group, right, range), groups)
-    }`,
+    ${groups === null ? html`<p>${words.noGroups}</p>` : html`${byLabelTable(groups)}${paragraphs([groups.help])}`}`,
   );
 }
 

@@ -25,6 +25,7 @@ function contentOf(facts: PaperFacts, blocks: readonly Block[]): Readonly<Record
     output: languageModel && ['class', 'labels'].includes(specOf(task).target.kind),
     generation: hasGeneratedText(facts),
     results: evaluations.some(({ suppressed }) => suppressed !== 'all'),
+    subgroups: evaluations.some(({ model }) => (model.groups?.length ?? 0) > 0),
     validation: evaluations.some(({ kind }) => kind === 'validation'),
     compute: compute !== undefined,
     approval: approvals !== 'locked' && approvals.length > 0,

@@ -8,6 +8,7 @@ import type { RunRecord } from '../../common/schemas/results/run-record.ts';
 import { clauses } from '../../common/i18n/sentence.ts';
 import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
 import { besideEpsilon, resultOfRun, type ResultModel } from '../../common/schemas/results/result-model.ts';
+import { policyOf } from '../../common/options/tuning-policy.ts';
 
 function trainingOf(plan: RunPlan, result: ResultModel): Training {
   const { federation, training, adapter } = plan;
@@ -17,6 +18,8 @@ function trainingOf(plan: RunPlan, result: ResultModel): Training {
     aggregation: federation?.aggregation ?? 'fedavg',
     adapter: adapterSentence(recipe),
     describedLabels: adapter.describedLabels,
+    averagesModels: policyOf({ ...result.linear, tuningPolicy: training.tuningPolicy }).averagesModels,
+    partition: federation?.partition,
     isLora: adapter.kind === 'lora',
     settings: clauses(optionClauses('adapter', recipe), optionClauses('training', recipe)),
     epochs: areEpochsOpen(plan)

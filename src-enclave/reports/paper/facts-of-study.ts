@@ -29,6 +29,7 @@ import {
 } from '../../common/schemas/results/result-model.ts';
 import { countForLabel, withOnePositiveLabel } from '../../common/schemas/study/positive-label.ts';
 import { withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
+import { policyOf } from '../../common/options/tuning-policy.ts';
 
 /** What a study office stores for its report when the study ends. */
 export const officeSourceSchema = z.object({
@@ -55,6 +56,8 @@ function trainingOf(terms: StudyTerms, result: ResultModel): Training {
     aggregation,
     adapter: adapterSentence(recipe),
     describedLabels: recipe.describedLabels,
+    averagesModels: policyOf({ ...result.linear, tuningPolicy: recipe.tuningPolicy }).averagesModels,
+    targetSensitivity: recipe.targetSensitivity,
     isLora: recipe.adapter === 'lora',
     settings: clauses(
       optionClauses('adapter', recipe),

@@ -57,6 +57,11 @@ export type Training = ResultModel & {
   readonly epochsRun?: number | undefined;
   /** The earlier adapter that training started from. */
   readonly from: string | null;
+  /** True if the recipe averages a fine-tuned model with the linear stage. */
+  readonly averagesModels: boolean;
+  readonly targetSensitivity?: number | undefined;
+  /** How a simulation divided the rows among its hospitals. */
+  readonly partition?: string | undefined;
   /** The labels whose descriptions the head started from. */
   readonly describedLabels?: readonly string[] | undefined;
 };
@@ -121,6 +126,6 @@ export function simplerModelsOf(model: Figures): Evaluation['others'] {
     const compared = name === 'linear' ? otherLinearStage(model) : model.baseline;
     if (compared === undefined) return [];
     const { paired: _paired, ...figures } = compared;
-    return { name, figures: { ...figures, examples: model.examples } };
+    return { name, figures: { ...figures, examples: model.examples, patients: model.patients } };
   });
 }

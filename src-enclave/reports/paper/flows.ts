@@ -113,7 +113,11 @@ export function studyFlow(study: StudyFacts, { evaluations, training }: PaperFac
       heading,
       reporting < all ? flow.hospitals({ count: flow.someOf({ some: reporting, all }) }) : hospitals(reporting),
       flow.documents({ count: sumBy(own, ({ model }) => model.examples) }),
-      flow.patients({ count: flow.undisclosed }),
+      flow.patients({
+        count: own.every(({ model }) => model.patients)
+          ? sumBy(own, ({ model }) => model.patients ?? 0)
+          : flow.undisclosed,
+      }),
       ...positivesOf(own, wording),
     ];
   };
@@ -128,7 +132,9 @@ export function studyFlow(study: StudyFacts, { evaluations, training }: PaperFac
     [
       flow.development,
       hospitals(contributed ?? feasibility?.hospitals ?? trainers.length),
-      flow.documents({ count: shown(counted?.training.rows) }),
+      !counted && training?.trainingRows
+        ? flow.trainingDocuments({ count: training.trainingRows })
+        : flow.documents({ count: shown(counted?.training.rows) }),
       flow.trainingPatients({ count: shown(counted?.people) }),
     ],
     tested(flow.tests, 'results', trainers.length, feasibility?.test.rows),

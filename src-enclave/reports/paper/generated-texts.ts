@@ -15,6 +15,7 @@ import { fieldSentence, formMessages } from '../../common/i18n/form-messages.ts'
 import { sayKept } from '../../common/i18n/kept-messages.ts';
 import { splitUnitOf } from '../../common/schemas/datasets/dataset.ts';
 import { sayStages } from '../../common/i18n/stage-messages.ts';
+import { decisionRules, independence, unitsOfAnalysis } from './statistical-methods.ts';
 
 function outcome(
   { title, study, local, labels, task }: PaperFacts,
@@ -104,14 +105,20 @@ function trainingSentences(
   const adapter = `${renderMessage(training.adapter, language)}${training.isLora ? '; Hu et al. 2022' : ''}`;
   const isRevised = linear?.revision !== undefined && fineTuning !== 'not-needed' && fineTuning !== 'not-reached';
   const isPlain = mode !== 'rounds' || /^mean(?:, secure)?$/u.test(aggregationNames(aggregation));
+  const isLinearOnly = linear !== null && mode !== 'split' && (linear.isFinal === true || fineTuning === 'not-reached');
   return [
-    mode === 'central' ? methods.modes.central : methods.modes[mode]({ sites, count: training.rounds.done }),
+    mode === 'central'
+      ? methods.modes.central
+      : methods.modes[isLinearOnly ? 'linear' : mode]({ sites, count: training.rounds.done }),
+    training.partition !== undefined && methods.partition({ partition: training.partition }),
+    training.trainingRows !== undefined && methods.trainingSize({ rows: training.trainingRows }),
     ...sayStages(training, language),
     training.participation === 'unknown' && methods.asPlanned,
     !isPlain && methods.aggregation({ rule: aggregationNames(aggregation) }),
-    mode !== 'central' && isSecure(aggregation) && methods.secure,
+    mode !== 'central' && !isLinearOnly && isSecure(aggregation) && methods.secure,
     from !== null && methods.from({ name: from }),
     linear && (linear.words ? methods.linearWithWords : methods.linear),
+    linear?.hasIntercepts === true && methods.intercepts,
     describedLabels.length > 0 && methods.described({ labels: describedLabels.join(', ') }),
     linear && hasOptionalParts(linear) && describedLabels.length > 0 && methods.describedHead,
     linear && hasOptionalParts(linear) && linear.words && hasPair(task) && methods.overlap,
@@ -122,6 +129,7 @@ function trainingSentences(
           fineTuning !== 'head-steps' && (linear ? methods.thenTuned({ adapter }) : methods.tuned({ adapter })),
           isRevised && isReadWhole(reading) && methods.keyPassages,
           isRevised && linear.words && methods.combined,
+          isRevised && linear.words && training.averagesModels && methods.averaged,
           methods.settings({
             unit: mode === 'rounds' ? methods.epochsPerRound : methods.epochs,
             epochs: epochs === null ? (linear ? methods.epochsOpen : methods.epochsAutomatic) : number(epochs),
@@ -158,7 +166,7 @@ function model(facts: PaperFacts, wording: Wording): string {
     );
   }
   const { kind } = specOf(task).target;
-  const { folds, finding } = evaluations.at(-1)?.model ?? {};
+  const { finding } = evaluations.at(-1)?.model ?? {};
   return paragraphOf(
     methods.baseModel({ name: baseModel.name, hash: baseModel.sha256.slice(0, 12) }),
     reading.patientLevel && methods.patientLevel,
@@ -172,26 +180,32 @@ function model(facts: PaperFacts, wording: Wording): string {
     ...(training
       ? trainingSentences(training, facts, wording)
       : [study?.given ? methods.given({ name: study.given }) : methods.untrained]),
-    training && (folds === undefined ? methods.heldOut : methods.folds({ folds })),
+    independence(facts, wording),
     (kind === 'class' || kind === 'labels') && methods.output[finding || kind === 'labels' ? 'threshold' : 'class'],
+    decisionRules(facts, wording),
     hasGeneratedText(facts) && methods.decoding,
     reading.system !== undefined && methods.system({ prompt: reading.system }),
     (finding?.movedToFind ?? finding?.movedTo) !== undefined && methods.moved,
   );
 }
 
-function analysis(facts: PaperFacts, { say: { methods }, language, preciseDuration }: Wording): string {
-  const { task, reading, study, evaluations, compute, version } = facts;
+function analysis(facts: PaperFacts, wording: Wording): string {
+  const [{ language, preciseDuration }, { methods }] = [wording, wording.say];
+  const { training, task, reading, study, evaluations, compute, version } = facts;
   const models = evaluations.map((one) => one.model);
   const has = (name: string): boolean => evaluations.some(({ others }) => others.some((one) => one.name === name));
-  const isBinned = models.some(({ aurocError }) => aurocError !== undefined);
+  const isBinned = models.some(({ aurocError, withheld }) => (aurocError ?? withheld) !== undefined);
+  const isTuned = training?.linear?.words === true && hasOptionalParts(training.linear);
   return paragraphOf(
     models.length > 0 && (isGenerative(task) ? methods.textMeasures : methods.wilson),
     models.some(({ microF1 }) => microF1 !== undefined) && methods.microF1,
-    models.some(({ finding }) => finding !== undefined) && methods.binaryMeasures,
+    models.some(({ finding }) => finding !== undefined) && `${methods.binaryMeasures} ${methods.aurocInterval}`,
+    models.some(({ aurocError, finding, leftOut }) => finding && aurocError !== undefined && !leftOut) &&
+      methods.earlierAurocInterval,
+    unitsOfAnalysis(facts, wording),
     has('baseline') &&
       !isGenerative(task) &&
-      (reading.form ? formMessages[language].methods.linearBaseline : methods.baseline),
+      (reading.form ? formMessages[language].methods.linearBaseline : methods[isTuned ? 'tunedBaseline' : 'baseline']),
     (has('alone') || has('meanAlone')) && methods.alone,
     evaluations.some(({ hospitals }) => hospitals.length > 1) && methods.pooling,
     isBinned &&

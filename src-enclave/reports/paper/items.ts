@@ -19,6 +19,7 @@ export type Content =
   | 'output'
   | 'generation'
   | 'results'
+  | 'subgroups'
   | 'validation'
   | 'compute'
   | 'approval';
@@ -77,7 +78,7 @@ export const aiItems = {
   '20c': { part: 'participants' },
   '21': { part: 'flow', partly: 'results' },
   '22': { part: 'model' },
-  '23a': { part: 'performance', partly: 'results' },
+  '23a': { part: 'performance', fully: 'subgroups', partly: 'results' },
   '23b': { part: 'hospitals', fully: 'table' },
   '24': { part: 'analysis' },
   '25': { part: 'interpretation' },

@@ -16,6 +16,7 @@ const ranged = (estimate: (Interval & { readonly value: number }) | null | undef
 /** The measures in the order of a table's rows: how each is written, and how it is read from a model's results. */
 const measures = {
   documents: ['count', ({ examples }) => plain(examples)],
+  patients: ['count', ({ patients }) => plain(patients)],
   positives: ['count', ({ finding }) => plain(finding?.cases)],
   threshold: ['threshold', ({ finding }) => plain(finding?.threshold)],
   found: ['count', ({ finding }) => plain(finding?.found)],
@@ -24,7 +25,11 @@ const measures = {
   specificity: ['share', ({ finding }) => ranged(finding?.specificity)],
   ppv: ['share', ({ finding }) => ranged(finding?.ppv)],
   npv: ['share', ({ finding }) => ranged(finding?.npv)],
-  accuracy: ['share', ({ accuracy, examples }) => plain(accuracy, intervalOf({ share: accuracy ?? 0, examples }))],
+  accuracy: [
+    'share',
+    ({ accuracy, examples, designEffect }) =>
+      plain(accuracy, intervalOf({ share: accuracy ?? 0, examples, designEffect })),
+  ],
   forms: ['share', ({ form, examples }) => (form ? plain(form.right / examples, wholeForms(form, examples)) : null)],
   marked: ['share', ({ form, examples }) => plain(form && reviewCost(form, examples).marked)],
   unmarkedErrors: ['share', ({ form, examples }) => plain(form && reviewCost(form, examples).errorRate)],
@@ -34,6 +39,7 @@ const measures = {
   recall: ['share', ({ microRecall }) => plain(microRecall)],
   macroF1: ['share', ({ macroF1, finding }) => (finding ? null : plain(macroF1))],
   auroc: ['score', (figures) => plain(figures.auroc, aurocIntervalOf(figures))],
+  within: ['score', ({ withinHospitals }) => plain(withinHospitals?.auroc, withinHospitals?.interval)],
   averagePrecision: ['score', ({ finding }) => plain(finding?.averagePrecision)],
   // The stored score is summed over the classes. With two classes, journals and scikit-learn report half of that.
   brier: ['score', ({ brier, finding }) => plain(brier === undefined || !finding ? brier : brier / 2)],

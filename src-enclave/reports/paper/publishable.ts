@@ -18,6 +18,14 @@ function without(labels: ReadonlySet<string>, figures: Figures): Figures {
   };
 }
 
+/** Leaves out subgroups with a small count, and then the smallest others until none follows from the whole test set. */
+function withoutSmallGroups(figures: Figures): Figures {
+  if (figures.groups === undefined) return figures;
+  const shown = figures.groups.filter((group) => !hasSmallTotal(group)).toSorted((a, b) => b.examples - a.examples);
+  while (shown.length > 0 && hasSmallRest(figures, shown)) shown.pop();
+  return { ...figures, groups: figures.groups.filter((group) => shown.includes(group)) };
+}
+
 function ofEvaluation(evaluation: Evaluation, pooled: Figures | undefined): Evaluation {
   const { model, others } = evaluation;
   if (hasSmallTotal(model) || (pooled && hasSmallRest(pooled, [model])))
@@ -25,7 +33,7 @@ function ofEvaluation(evaluation: Evaluation, pooled: Figures | undefined): Eval
   const labels = suppressedLabels(model, pooled);
   return {
     ...evaluation,
-    model: without(labels, model),
+    model: withoutSmallGroups(without(labels, model)),
     others: others.map(({ name, figures }) => ({ name, figures: without(labels, figures) })),
     suppressed: [...labels].toSorted(),
   };

@@ -29,14 +29,40 @@ const works = [
   ],
   ['Hu', 2022, 'EJ, Shen Y, Wallis P, et al. LoRA: low-rank adaptation of large language models. Proc ICLR 2022.'],
   [
+    'Korn',
+    1998,
+    'EL, Graubard BI. Confidence intervals for proportions with small expected number of positive counts estimated from survey data. Surv Methodol 1998;24:193–201.',
+  ],
+  [
     'McMahan',
     2017,
     'B, Moore E, Ramage D, et al. Communication-efficient learning of deep networks from decentralized data. Proc AISTATS 2017:1273–1282.',
   ],
   [
+    'Newcombe',
+    2006,
+    'RG. Confidence intervals for an effect size measure based on the Mann-Whitney statistic. Part 2: asymptotic methods and evaluation. Stat Med 2006;25:559–573.',
+  ],
+  ['Obuchowski', 1997, 'NA. Nonparametric analysis of clustered ROC curve data. Biometrics 1997;53:567–578.'],
+  [
+    'Platt',
+    1999,
+    'JC. Probabilistic outputs for support vector machines and comparisons to regularized likelihood methods. Advances in Large Margin Classifiers 1999:61–74.',
+  ],
+  [
+    'van Klaveren',
+    2014,
+    'D, Steyerberg EW, Perel P, Vergouwe Y. Assessing discriminative ability of risk models in clustered data. BMC Med Res Methodol 2014;14:5.',
+  ],
+  [
     'Wilson',
     1927,
     'EB. Probable inference, the law of succession, and statistical inference. J Am Stat Assoc 1927;22:209–212.',
+  ],
+  [
+    'Zou',
+    2008,
+    'GY, Donner A. Construction of confidence limits about effect measures: a general approach. Stat Med 2008;27:1693–1702.',
   ],
 ] as const;
 

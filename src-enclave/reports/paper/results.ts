@@ -22,6 +22,7 @@ import { formMessages, fieldTable } from '../../common/i18n/form-messages.ts';
 import { sayKept } from '../../common/i18n/kept-messages.ts';
 import { sayAurocError } from '../../common/i18n/count-messages.ts';
 import { sayPublishedLeakage } from '../../common/i18n/leakage-messages.ts';
+import { sayAurocGap, sayLead, sayOmissions, subgroupTable } from '../../common/i18n/unit-messages.ts';
 
 export type Writing = { readonly facts: PaperFacts; readonly wording: Wording; readonly exhibits: Exhibits };
 
@@ -107,6 +108,11 @@ function labelTable(figures: Figures, suppressed: readonly string[], where: stri
   return tableOf(head, rows, missing > 0 && say.notes.labelsLeft({ labels: String(missing) }));
 }
 
+function subgroupTables(figures: Figures, where: string, { wording, exhibits }: Writing): Table[] {
+  const table = subgroupTable(figures, wording.language);
+  return table ? [exhibits.table(wording.say.captions.subgroups({ where }), table.heads, table.rows, table.help)] : [];
+}
+
 /** Leaves out calibration bins until neither a bin nor the rest of the rows is small. */
 function withoutSmallBins(curves: Curves, examples: number): Curves {
   const sizes = curves.calibration.map(({ rows }) => rows);
@@ -114,7 +120,12 @@ function withoutSmallBins(curves: Curves, examples: number): Curves {
   return { ...curves, calibration: curves.calibration.filter((_, at) => shown[at] !== null) };
 }
 
-function calibrationTable({ examples }: Figures, curves: Curves, where: string, writing: Writing): Table[] {
+function calibrationTable(
+  { examples, designEffect }: Figures,
+  curves: Curves,
+  where: string,
+  writing: Writing,
+): Table[] {
   if (curves.source === 'sampled') return [];
   const { say, count, percent, share } = writing.wording;
   const { columns } = say;
@@ -133,6 +144,7 @@ function calibrationTable({ examples }: Figures, curves: Curves, where: string, 
   ];
   const note = paragraphOf(
     withheld > 0 ? say.notes.withheldBins({ rows: withheld, smallest }) : say.notes.emptyBins,
+    designEffect !== undefined && say.notes.binsByDocument,
     curves.source === 'binned' && writing.facts.study?.groupsScores && say.captions.grouped,
   );
   const head = [columns.bin, say.measures.documents, columns.predicted, columns.observed];
@@ -149,8 +161,14 @@ function evaluationBlocks(evaluation: Evaluation, writing: Writing): Block[] {
     return [paragraph(paragraphOf(evaluated, say.notes.smallTotal({ smallest: minShownCount })))];
   const set = kind === 'test' || kind === 'own' ? say.where[kind] : say.where[kind]({ from });
   const where = model.folds === undefined ? set : say.where.folds({ folds: model.folds });
-  const tables = [performanceTable(evaluation, where, writing), ...labelTable(model, suppressed, where, writing)];
-  const summary = mainMeasures(model).map((name) => `${say.measures[name]}: ${measureText(name, model, wording)}`);
+  const tables = [
+    performanceTable(evaluation, where, writing),
+    ...labelTable(model, suppressed, where, writing),
+    ...subgroupTables(model, where, writing),
+  ];
+  const summary = [...mainMeasures(model), ...(model.withinHospitals ? ['within' as const] : [])].map(
+    (name) => `${say.measures[name]}: ${measureText(name, model, wording)}`,
+  );
   const exact = curvesOf(model);
   const curves = exact && withoutSmallBins(exact, model.examples);
   const { finding } = model;
@@ -159,7 +177,13 @@ function evaluationBlocks(evaluation: Evaluation, writing: Writing): Block[] {
     finding && say.results.found(finding),
     `${summary.join('; ')} (${tables.map(nameOf).join(', ')}).`,
     ...sayPublishedLeakage(model, wording.language),
+    sayAurocGap(model, wording.language),
+    ...evaluation.others.map(
+      ({ name, figures }) => name !== 'tuned' && sayLead(say.models[name], figures, wording.language),
+    ),
+    ...sayOmissions(model, wording.language),
   );
+  if (model.withheld?.includes('calibration')) return [paragraph(lead), ...tables];
   if (curves === null || finding === undefined)
     return [
       paragraph(paragraphOf(lead, facts.labels.length === 2 && finding ? say.results.noCurves : say.results.notBinary)),

@@ -69,10 +69,11 @@ function centralisedScore(view: RunView): number | null {
 
 function meanScores(view: RunView): Score {
   const { result } = view;
-  const main = mainTest(view);
+  const [main, by] = [mainTest(view), comparedBy(view)];
+  const measure = by === 'auroc' ? undefined : by;
   return {
-    alone: result?.localOnly === undefined ? null : scoreOf(view, result.localOnly),
-    together: main === null ? null : scoreOf(view, main.metrics),
+    alone: result?.localOnly === undefined ? null : scoreOf(view, result.localOnly, measure),
+    together: main === null ? null : scoreOf(view, main.metrics, measure),
     pooled: centralisedScore(view),
   };
 }
@@ -108,7 +109,12 @@ export function comparisonCard(view: RunView): Html | null {
     ...compared(view, hospital.id),
     pooled: null,
   }));
-  const all = [...scores.filter((score) => score.alone !== null), { name: say.all, ...mean, ...compared(view, null) }];
+  const isWeighted = compareWithLocalOnly(mainTest(view)?.metrics, view.result?.localOnly)?.isOnOwnLabels === true;
+  const all = [
+    ...scores.filter((score) => score.alone !== null),
+    { name: say.all, ...compared(view, null), pooled: isWeighted ? null : mean.pooled },
+    ...(isWeighted && mean.pooled !== null ? [{ name: say.unweighted, ...mean }] : []),
+  ];
   const groups: BarGroup[] = all.map((score) => ({ name: score.name, bars: barsOf(score, format) }));
   const values = groups.flatMap((group) => group.bars.map((bar) => bar.value));
   const name = isGeneration ? say.perplexity : measureName(view);
@@ -143,7 +149,7 @@ export function comparisonCard(view: RunView): Html | null {
   return card({
     id: 'comparison',
     heading: say.comparison,
-    help: `${say.comparisonHelp({ name })}${isGeneration ? say.lower : ''}${view.plan.privacy === undefined ? '' : say.besideNoise}`,
+    help: `${say.comparisonHelp({ name })}${isWeighted ? say.weighted : ''}${isGeneration ? say.lower : ''}${view.plan.privacy === undefined ? '' : say.besideNoise}`,
     content: html`${legend(swatches)}${chart}${tableUnder(view, table)}`,
   });
 }

@@ -92,7 +92,7 @@ function scoreFigures(view: RunView): readonly KeyFigure[] {
     figures.push({
       name: view.hospitals.length > 0 ? say.accuracyTogether : say.accuracy,
       value: numbers.percent(metrics.accuracy),
-      note: `${resultNumbers(language).interval(intervalOf({ share: metrics.accuracy, examples: metrics.examples }))} · ${rows}`,
+      note: `${resultNumbers(language).interval(intervalOf({ ...metrics, share: metrics.accuracy }))} · ${rows}`,
     });
   // Recompute macro-F1, because older versions stored one that counted 0 for labels without any row.
   const f1 = main.confusion === null ? metrics.macroF1 : macroF1OfOccurring(main.confusion.counts);

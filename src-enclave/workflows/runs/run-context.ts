@@ -351,9 +351,9 @@ export class RunContext {
    */
   async test(trained: Trained): Promise<EvaluatedRows> {
     if (this.prepared.plan.privacy === undefined) this.state.decision = await this.#evaluator.decisionOf(trained);
-    const { evaluation, said } = await this.#evaluator.test(trained, this.state.decision);
+    const { evaluation, ...predicted } = await this.#evaluator.test(trained, this.state.decision);
     const metrics = await this.besideUntrained(evaluation.metrics, trained.parameters, 'test');
-    return await this.#evaluator.withAnswers({ evaluation: { ...evaluation, metrics }, said }, trained, true);
+    return await this.#evaluator.withAnswers({ evaluation: { ...evaluation, metrics }, ...predicted }, trained, true);
   }
 
   /** Deletes the noise keys, saves the adapter, records the result, writes the report and marks the run as finished. */

@@ -21,6 +21,7 @@ import type { TimedStep } from '../../ml/training/resumable-training.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
 import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
+import { gainOnOwnLabels } from './own-labels.ts';
 
 type Party = {
   readonly setting: Setting;
@@ -83,6 +84,7 @@ export async function* localOnlyBaselines(
 ): AsyncGenerator<RunEvent, void, void> {
   const { prepared, state } = context;
   const { plan } = prepared;
+  const { hospitals } = expectDefined(plan.federation, 'federation');
   // A local-only model repeats the steps of round 1, unless the run uses differential privacy or a linear stage.
   const isRepeated = trainingHospitals(plan) !== null && !plan.privacy && !plan.training.headFirst;
   for (const [stream, [hospital, train]] of [...expectDefined(prepared.hospitals, 'hospitals')].entries()) {
@@ -97,10 +99,12 @@ export async function* localOnlyBaselines(
       limit: localOnlyTestRows,
       alreadyReportedSteps,
     } as const;
-    const { evaluation, said } = yield* trainAndTest(context, options, party);
+    const { evaluation, ...own } = yield* trainAndTest(context, options, party);
+    const { besideShared: beside } = besideShared(own, shared);
+    const onOwnLabels = gainOnOwnLabels(shared, own, expectDefined(hospitals[stream], 'hospital'), hospitals);
     const metrics = {
       ...withPositiveLabel(evaluation.metrics, shared.metrics.finding?.label),
-      ...besideShared(said, shared),
+      ...(beside && { besideShared: { ...beside, ...(onOwnLabels && { onOwnLabels }) } }),
     };
     yield* context.emit(evaluationEvent('localOnly', hospital, null, 'test', { ...evaluation, metrics }));
     state.results.localOnly.push(metrics);

@@ -3,7 +3,9 @@
 import { meanOf } from '../../common/base/sums.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { caseFigures } from '../../common/schemas/results/case-figures.ts';
-import type { Metrics } from '../../common/schemas/results/run-events.ts';
+import type { Metrics, PairedAuroc } from '../../common/schemas/results/metrics.ts';
+
+type BesideShared = NonNullable<Metrics['besideShared']>;
 
 function meanFinding(all: readonly Metrics[]): Pick<Metrics, 'finding'> {
   const first = all[0]?.finding;
@@ -16,14 +18,22 @@ function meanFinding(all: readonly Metrics[]): Pick<Metrics, 'finding'> {
 }
 
 /** Averages the paired comparisons. The mean of the interval bounds is a conservative (too wide) interval for the mean. */
-function meanPaired(all: readonly Metrics[]): Pick<NonNullable<Metrics['besideShared']>, 'paired' | 'lowestScore'> {
-  const each = all.flatMap(({ besideShared }) => besideShared?.paired ?? []);
+function meanOfPairs<Pair extends PairedAuroc>(all: readonly (Pair | undefined)[]): Pair | undefined {
+  const each = all.filter((one) => one !== undefined);
   const [first] = each;
-  if (first === undefined || each.length < all.length) return {};
-  const of = (name: 'score' | 'difference' | 'low' | 'high'): number => meanOf(each.map((one) => one[name]));
+  if (first === undefined || each.length < all.length) return undefined;
+  const of = (name: keyof PairedAuroc): number => meanOf(each.map((one) => one[name]));
+  return { ...first, score: of('score'), difference: of('difference'), low: of('low'), high: of('high') };
+}
+
+function meanPaired(all: readonly BesideShared[]): Omit<BesideShared, 'onlyThis' | 'onlyShared'> {
+  const paired = meanOfPairs(all.map((one) => one.paired));
+  const pairedAuroc = meanOfPairs(all.map((one) => one.pairedAuroc));
+  const onOwnLabels = meanOfPairs(all.map((one) => one.onOwnLabels));
   return {
-    paired: { ...first, score: of('score'), difference: of('difference'), low: of('low'), high: of('high') },
-    lowestScore: Math.min(...each.map(({ score }) => score)),
+    ...(paired && { paired, lowestScore: Math.min(...all.map((one) => one.paired?.score ?? 0)) }),
+    ...(pairedAuroc && { pairedAuroc }),
+    ...(onOwnLabels && { onOwnLabels }),
   };
 }
 
@@ -45,6 +55,8 @@ function meanForm(all: readonly Metrics[]): Pick<Metrics, 'form'> {
 export function meanMetrics(all: readonly Metrics[]): Metrics {
   const first = expectDefined(all[0], 'metrics');
   const names = [
+    'patients',
+    'designEffect',
     'accuracy',
     'commonest',
     'macroF1',
@@ -79,7 +91,7 @@ export function meanMetrics(all: readonly Metrics[]): Metrics {
           besideShared: {
             onlyThis: meanOf(pairs.map(({ onlyThis }) => onlyThis)),
             onlyShared: meanOf(pairs.map(({ onlyShared }) => onlyShared)),
-            ...meanPaired(all),
+            ...meanPaired(pairs),
           },
         }
       : {}),

@@ -20,8 +20,7 @@ import { unpackModel } from '../../ml/training/linear/published-model.ts';
 import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/plan/round-budget.ts';
 import { RunContext } from '../runs/run-context.ts';
-import { evaluationBatch, evenlySpread, type Prediction } from '../../ml/training/evaluation/evaluation.ts';
-import { classOf } from '../../ml/model/objectives/objective.ts';
+import { evaluationBatch, evenlySpread } from '../../ml/training/evaluation/evaluation.ts';
 import { localOnlyBaselines, centralisedBaseline, mayCompare } from './comparisons.ts';
 import { worseThanLocalOnly } from './early-comparison.ts';
 import { meanMetrics } from './mean-metrics.ts';
@@ -34,12 +33,13 @@ import { describeTrainingMode } from '../../reports/describe-training-mode.ts';
 import { wordColumns } from '../../ml/model/adapters/word-file.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { onFrozenModel } from '../runs/evaluation/linear-comparison.ts';
+import type { Predicted } from '../../ml/training/evaluation/paired.ts';
 
 class Simulation {
   readonly #context: RunContext;
   readonly #options: SimulateOptions;
   /** The federated model's predictions on the test rows that the local-only models are evaluated on. */
-  #sharedPredictions: readonly Prediction[] = [];
+  #sharedPredictions: Predicted = { said: [] };
 
   constructor(context: RunContext, options: SimulateOptions) {
     this.#context = context;
@@ -93,8 +93,11 @@ class Simulation {
   async *#testShared(trained: Trained): AsyncGenerator<RunEvent, void, void> {
     const { state } = this.#context;
     if (state.results.federated) return;
-    const { evaluation, said } = await this.#context.test(trained);
-    this.#sharedPredictions = evenlySpread(said, localOnlyTestRows);
+    const { evaluation, said, probabilities } = await this.#context.test(trained);
+    this.#sharedPredictions = {
+      said: evenlySpread(said, localOnlyTestRows),
+      probabilities: evenlySpread(probabilities, localOnlyTestRows),
+    };
     const round = this.#options.rounds;
     yield* this.#context.emit(evaluationEvent('federated', null, round, 'test', evaluation));
     state.results.federated = evaluation.metrics;
@@ -130,12 +133,12 @@ class Simulation {
   async sharedAnswers(together: Trained): Promise<Parameters<typeof localOnlyBaselines>[2]> {
     const { prepared, state } = this.#context;
     // The predictions are not journalled, so a run that resumed after its test must compute them again.
-    if (this.#sharedPredictions.length === 0 && prepared.labels.length > 0)
-      this.#sharedPredictions = (await this.#context.judge(together, 'test', localOnlyTestRows, state.decision)).said;
+    if (this.#sharedPredictions.said.length === 0 && prepared.labels.length > 0)
+      this.#sharedPredictions = await this.#context.judge(together, 'test', localOnlyTestRows, state.decision);
     return {
       labels: prepared.labels,
-      truth: evenlySpread(prepared.texts.test, localOnlyTestRows).map(classOf),
-      said: this.#sharedPredictions,
+      texts: evenlySpread(prepared.texts.test, localOnlyTestRows),
+      ...this.#sharedPredictions,
       metrics: expectDefined(state.results.federated, 'federated metrics'),
     };
   }

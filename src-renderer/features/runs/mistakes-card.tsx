@@ -3,7 +3,7 @@
 
 import { useState, type ReactElement, type ReactNode } from 'react';
 import {
-  intervalOf,
+  subgroupTable,
   mainMetrics,
   labelConfusionsOf,
   sayCalibration,
@@ -20,7 +20,6 @@ import { Card } from '../../components/card.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
-import { useResultMessages } from '../../app/result-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { VaultUnlock } from '../data/vault-forms.tsx';
 import { FailureNote } from '../models/failure-text.tsx';
@@ -52,6 +51,7 @@ export function WrongCard({ confusion, metrics, children }: WrongCardProps): Rea
   const { t, language } = useTexts();
   const mixes = labelConfusionsOf(confusion);
   const more = mixes.length - maxConfusionsShown;
+  const groups = subgroupTable(metrics, language);
   const calibration = sayCalibration(metrics, language);
   return (
     <Card title={t('results.wrong.title')} help={t('results.wrong.help')}>
@@ -67,38 +67,29 @@ export function WrongCard({ confusion, metrics, children }: WrongCardProps): Rea
           </ul>
         )}
         {calibration === null ? null : <p>{calibration}</p>}
-        {metrics.groups === undefined || metrics.groups.length === 0 ? null : <Groups groups={metrics.groups} />}
+        {groups === null ? null : <Groups {...groups} />}
         {mixes.length === 0 ? null : children}
       </div>
     </Card>
   );
 }
 
-function Groups({ groups }: { readonly groups: NonNullable<Metrics['groups']> }): ReactElement {
-  const { t } = useTexts();
-  const results = useResultMessages();
-  const measured = groups.map(({ group, examples, right }) => ({ group, examples, share: right / examples }));
+function Groups({ title, help, heads, rows }: Readonly<NonNullable<ReturnType<typeof subgroupTable>>>): ReactElement {
   return (
-    <SimpleTable
-      label={t('results.wrong.groups')}
-      rows={measured}
-      rowKey={({ group }) => group}
-      columns={[
-        { id: 'group', header: t('results.wrong.group'), isRowHeader: true, cell: ({ group }) => group },
-        {
-          id: 'right',
-          header: t('results.wrong.groupRight'),
-          align: 'end',
-          cell: (one) => <span className="num">{results.rightOf(one)}</span>,
-        },
-        {
-          id: 'interval',
-          header: t('results.wrong.groupInterval'),
-          align: 'end',
-          cell: (one) => <span className="num">{results.interval(intervalOf(one))}</span>,
-        },
-      ]}
-    />
+    <>
+      <SimpleTable
+        label={title}
+        rows={rows}
+        rowKey={([group = '']) => group}
+        columns={heads.map((header, column) => ({
+          id: header,
+          header,
+          ...(column === 0 ? { isRowHeader: true } : { align: 'end' }),
+          cell: (row: readonly string[]) => (column === 0 ? row[0] : <span className="num">{row[column]}</span>),
+        }))}
+      />
+      <p className="t2">{help}</p>
+    </>
   );
 }
 

@@ -10,10 +10,6 @@ export const results: Texts<typeof english> = {
     none: 'Das Modell hat im Testdatensatz keine Fehler gemacht.',
     more_one: 'Es gibt {{count}} weitere Fehlerart.',
     more_other: 'Es gibt {{count}} weitere Fehlerarten.',
-    groups: 'Nach Gruppen',
-    group: 'Gruppe',
-    groupRight: 'Richtig',
-    groupInterval: '95-%-KI',
     read: 'Fehler mit der höchsten Konfidenz anzeigen',
     hide: 'Texte ausblenden',
     shown:

@@ -239,7 +239,7 @@ export const runs: Texts<typeof english> = {
     between: 'Das Training dauert hier etwa {{least}} bis {{most}}.',
   },
   questionHelp:
-    'Ein großes Modell braucht weniger Labels, wenn es gefragt wird, zum Beispiel: „Liegt eine Thrombose vor? Antworte mit Ja oder Nein.“',
+    'Ein großes Modell kann mit weniger Labels auskommen, wenn es gefragt wird, zum Beispiel: „Liegt eine Thrombose vor? Antworte mit Ja oder Nein.“',
   patientLevelHelp:
     'Das Modell liest alle Texte eines Patienten gemeinsam, etwa für eine Registerdiagnose. Jeder Text braucht die Kennung und das Label des Patienten.',
   folds: {

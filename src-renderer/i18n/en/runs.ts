@@ -239,7 +239,7 @@ export const runs = defineTexts({
     between: 'Training takes about {{least}} to {{most}} here.',
   },
   questionHelp:
-    'A large model needs fewer labels if it is asked, for example: “Does the patient have a thrombosis? Answer Yes or No.”',
+    'A large model can need fewer labels if it is asked, for example: “Does the patient have a thrombosis? Answer Yes or No.”',
   patientLevelHelp:
     'The model reads all notes of a patient together, as for a registry’s diagnosis. Every note needs the patient’s ID and label.',
   folds: {

@@ -97,10 +97,10 @@ describe('behind a verdict', () => {
     const paired = { measure: 'f1', score: 0, difference: 0.464, low: 0.375, high: 0.546 } as const;
     const baseline = { accuracy: 0.69, macroF1: 0.41, auroc: 0.594, paired };
     expect(said(cases(49, 5, 108, 14, { auroc: 0.534, baseline })).at(-1)).toContain(
-      'The model does not beat the word-count baseline (TF-IDF): the model has AUROC 0.534, the baseline 0.594',
+      'so F1 is not compared. The model has AUROC 0.534, the baseline 0.594',
     );
     expect(said(cases(49, 5, 108, 14, { baseline })).at(-1)).toContain(
-      'The model scores above the word-count baseline (TF-IDF), but not clearly above chance: the model has F1 46.4%',
+      'has F1 0.0%, which is less than a constant prediction scores',
     );
   });
 
@@ -116,7 +116,7 @@ describe('behind a verdict', () => {
     };
     expect(linesAt(0.356).slice(2)).toEqual([
       expect.stringContaining('AUROC 0.984, compared with 0.599 with local-only training. The difference is +0.385'),
-      expect.stringContaining('the model has AUROC 0.984, the baseline 0.600 (+0.384, 95% CI +0.291 to +0.477).'),
+      expect.stringContaining('The model has AUROC 0.984, the baseline 0.600 (+0.384, 95% CI +0.291 to +0.477).'),
     ]);
     expect(linesAt(0.469)[2]).toContain('AUROC 0.984');
     expect(linesAt(0.471)[2]).toContain('F1 90.4%, compared with 47.1%');

@@ -2,31 +2,22 @@
 
 import { expect, it } from 'vitest';
 import { caseFigures } from '../../../src-enclave/common/schemas/results/case-figures.ts';
-import { exactCurves } from '../../../src-enclave/common/schemas/results/exact-curves.ts';
 import { figureRows, sayAuroc } from '../../../src-enclave/common/i18n/case-messages.ts';
 import { sayAurocError } from '../../../src-enclave/common/i18n/count-messages.ts';
+import type { Interval } from '../../../src-enclave/common/schemas/results/confidence-intervals.ts';
 
 const finding = caseFigures({ label: 'yes', cases: 4, others: 4, found: 3, falseAlarms: 1 });
 
-/** @param ranking The rows' labels, from the lowest score up. */
-function intervalIn(ranking: readonly number[], auroc: number): string | undefined {
-  const exact = exactCurves(ranking.map((label, at) => ({ probability: at / 10, isCase: label === 1 })));
-  const metrics = {
-    examples: 8,
-    loss: 1,
-    auroc,
-    finding: { ...finding, curves: { roc: [], precisionRecall: [], exact } },
-  };
-  return figureRows(metrics, 'en').find(({ name }) => name === 'AUROC')?.interval;
-}
+const intervalIn = (auroc: number, aurocInterval?: Interval): string | undefined =>
+  figureRows({ examples: 8, loss: 1, auroc, aurocInterval, finding }, 'en').find(({ name }) => name === 'AUROC')
+    ?.interval;
 
-it('is DeLong’s in the table of a run or a hospital', () => {
-  // Both sides have the placements 1/2, 3/4, 1 and 1, so the lower end is 13/16 - 1.96 × √(11/384) = 0.481.
-  expect(intervalIn([0, 0, 1, 0, 1, 0, 1, 1], 13 / 16)).toBe('0.48–1.00');
+it('is the recorded one, or Newcombe’s for an earlier release’s result', () => {
+  expect([intervalIn(13 / 16, { low: 0.305, high: 0.985 }), intervalIn(13 / 16)]).toEqual(['0.30–0.99', '0.39–0.97']);
 });
 
 it('stays wide for a perfect ranking of few rows', () => {
-  expect(intervalIn([0, 0, 0, 0, 1, 1, 1, 1], 1)).toMatch(/^0\.5\d–1\.00$/);
+  expect(intervalIn(1)).toMatch(/^0\.5\d–1\.00$/);
 });
 
 it('includes the error of grouped scores', () => {

@@ -69,8 +69,8 @@ describe('the figures of a finding', () => {
 });
 
 function answers(seed: number, apart: number) {
-  const { logits, texts, truth } = scoredRows({ ...rows, apart, seed, logit: (x) => x - 1.5 });
-  return { ...judgeLogits(logits, texts, labels, null), truth, labels };
+  const { logits, texts } = scoredRows({ ...rows, apart, seed, logit: (x) => x - 1.5 });
+  return { ...judgeLogits(logits, texts, labels, null), texts, labels };
 }
 
 describe('two models on the same rows', () => {
@@ -80,7 +80,7 @@ describe('two models on the same rows', () => {
     const [own = 0, other = 0] = [good, poor].map(({ metrics }) => metrics.finding?.f1);
     expect(paired).toMatchObject({ measure: 'f1', score: near(other), difference: near(own - other) });
     expect(paired.low).toBeGreaterThan(0);
-    expect(besideShared(poor.said, good).besideShared?.paired).toEqual(paired);
+    expect(besideShared(poor, good).besideShared?.paired).toEqual(paired);
   });
 
   it('are seldom told apart where they are equally good', () => {

@@ -28,7 +28,15 @@ it('compares two models by micro-F1, and says which labels are rare or never fou
     { label: 'Q90', cases: 3, found: 0, falseAlarms: 0 },
   ];
   const metrics = { examples: 200, loss: 1, commonest: 0.4, ...labelMetrics(labels, better) };
-  const paired = pairedWith({ labels: ['I10', 'Q90'], truth: better.map(() => -1), said: better, metrics }, worse);
+  const paired = pairedWith(
+    {
+      labels: ['I10', 'Q90'],
+      texts: better.map(() => ({ target: { kind: 'labels', labels: [] } })),
+      said: better,
+      metrics,
+    },
+    worse,
+  );
   expect(paired.measure).toBe('microF1');
   expect(paired.score).toBe(labelMetrics([], worse).microF1);
   expect(paired.low).toBeGreaterThan(0.3);

@@ -13,7 +13,7 @@ import {
   wordLogits,
   wordsOf,
 } from '../../../src-enclave/ml/model/heads/word-head.ts';
-import { classOf, classTarget } from '../../../src-enclave/ml/model/objectives/objective.ts';
+import { classOf, classTarget, labelsOf } from '../../../src-enclave/ml/model/objectives/objective.ts';
 import { addTo } from '../../../src-enclave/security/secagg/masks.ts';
 import { evaluatorOf } from '../../../src-enclave/ml/tasks/index.ts';
 import { softmax } from '../../../src-enclave/common/base/softmax.ts';
@@ -44,6 +44,8 @@ import {
 import type { Shape } from '../../support/linear-rows.ts';
 import { fittedWordHead, labelledText } from '../../support/word-models.ts';
 import { asWordHead } from '../../../src-enclave/ml/training/linear/saved-form.ts';
+import { judgeWords } from '../../../src-enclave/ml/training/evaluation/baseline.ts';
+import { ownLabelOffsets } from '../../../src-enclave/ml/training/linear/site-intercepts.ts';
 
 const termKey = Buffer.alloc(32, 'hospitals');
 const siteOf = (shape: Shape, train: readonly EncodedText[], validation: readonly EncodedText[] = []) =>
@@ -69,6 +71,65 @@ function metricsOf(shape: Shape, { model: { adapter, words, decision } }: KeptMo
   const task = shape.isMultiLabel ? 'multi-label' : 'classification';
   return evaluatorOf({ task, labels }).judge(logits, test, decision).metrics;
 }
+
+describe.each([shapes.binary, shapes['multi-label']])(
+  'hospitals with different prevalences (multi-label: $isMultiLabel)',
+  (shape) => {
+    const rowsAt = (letterhead: string, positives: number): EncodedText[] => {
+      const all = linearRows(shape, 1000, 1000 * positives, 0.5);
+      const where = (isCase: boolean) => all.filter((text) => labelsOf(text).includes(1) === isCase);
+      return [...where(true).slice(0, positives), ...where(false).slice(0, 200 - positives)].map((text) => ({
+        ...text,
+        source: [`${letterhead} ${text.source?.[0]}`],
+      }));
+    };
+
+    it('teach their letterheads only without intercepts', async () => {
+      const letterheadLogit = async (hasIntercepts: boolean): Promise<number> => {
+        const own = { ...shape, hasIntercepts };
+        const sites = [rowsAt('general', 10), rowsAt('surgery', 20), rowsAt('referral', 120)].map((rows) =>
+          siteOf(own, rows),
+        );
+        const { model, facts } = await overSites(sites, stageOf(own), Infinity);
+        const logitOf = (letterhead: string): number =>
+          wordLogits(expectDefined(model.words, 'words'), [
+            `${letterhead} pain fever cough rash nausea chest head back`,
+          ])[1] ?? 0;
+        return (logitOf('referral') - logitOf('general')) * (facts.scales[shape.isMultiLabel ? 1 : 0] ?? 0);
+      };
+      expect(await letterheadLogit(false)).toBeGreaterThan(2);
+      expect(Math.abs(await letterheadLogit(true))).toBeLessThan(0.7);
+    });
+
+    it('fine-tune with an intercept only if the difference is clear', () => {
+      const offsets = (shape.isMultiLabel ? [1 / 3, 1 / 3, 1 / 3] : [0.75, 0.25]).map((share) => Math.log(share) / 2);
+      const added = [55, 120, 0].map(
+        (positives) =>
+          (ownLabelOffsets(offsets, rowsAt('', positives), { hasIntercepts: true })[1] ?? 0) - (offsets[1] ?? 0),
+      );
+      expect(added).toEqual([0, expect.closeTo(Math.log(4.5), 2), expect.closeTo(-2.5, 6)]);
+    });
+  },
+);
+
+describe('the word-count baseline', () => {
+  const evaluator = evaluatorOf({ task: 'classification', labels: ['no', 'yes'] });
+  const judged = async (rows: readonly EncodedText[]) =>
+    (await judgeWords({ train: rows.slice(0, 200), test: rows.slice(200), evaluator }, {}))?.metrics;
+
+  it('compares the two texts of a pair', async () => {
+    const pairs = linearRows(shapes.binary, 300).map((text, row) => ({
+      ...text,
+      source: [`what causes x${row}`, `causes of x${classOf(text) === 1 ? row : 7 * row + 1000}`],
+    }));
+    expect((await judged(pairs))?.accuracy).toBe(1);
+  });
+
+  it('flags rows even if it has learned nothing', async () => {
+    const alike = linearRows(shapes.binary, 300).map((text) => ({ ...text, source: ['the same letter'] }));
+    expect((await judged(alike))?.finding?.sensitivity?.value).toBe(1);
+  });
+});
 
 it('gives the probabilities of scikit-learn for the baseline', async () => {
   const notes = [
@@ -201,7 +262,13 @@ describe('a fine-tuned adapter', () => {
     };
   }
 
-  it('is averaged with the linear stage unless it is clearly better', async () => {
+  it('is kept whole or not at all', async () => {
+    const shape = { ...shapes.binary, tuningPolicy: 3 } as const;
+    const gainAfter = async (gain: number) => (await chosen(gain, 60, 0.3, shape)).model.adapter.get('gain')?.values[0];
+    expect([await gainAfter(0.01), await gainAfter(3)]).toEqual([0, 3]);
+  });
+
+  it('of release 0.3.0 is averaged with the linear stage unless it is clearly better', async () => {
     const gainAfter = async (gain: number) => (await chosen(gain, 60, 0.3)).model.adapter.get('gain')?.values[0];
     expect([await gainAfter(0.125), await gainAfter(3)]).toEqual([0.0625, 3]);
   });

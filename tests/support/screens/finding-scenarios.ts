@@ -14,7 +14,6 @@ import { judgeLogits, singleLabelEvaluator } from '../../../src-enclave/ml/tasks
 import { writtenMetrics } from '../../../src-enclave/ml/training/evaluation/generation-metrics.ts';
 import { multiLabelEvaluator } from '../../../src-enclave/ml/tasks/multi-label/evaluator.ts';
 import { createRandom } from '../../../src-enclave/common/base/random.ts';
-import { classOf } from '../../../src-enclave/ml/model/objectives/objective.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { simulateEvents } from '../run-events.ts';
 import { scoredRows } from '../scored-rows.ts';
@@ -55,7 +54,7 @@ export function rareFindingEvents(hasIdleModels = false): readonly RunEvent[] {
   });
   const alone = [3, 4, 5, 6].map((seed) => {
     const { metrics, said } = hasIdleModels && seed === 3 ? findsNothing(seed) : judged(seed / 3, seed);
-    return { ...metrics, ...besideShared(said, { ...shared, labels }) };
+    return { ...metrics, ...besideShared({ said }, { ...shared, labels }) };
   });
   const left = [...alone];
   return simulateEvents({ dataName: 'letters.xlsx', stepsPerRound: 8, testRows: 300, heldOutRows: 300 }).map(
@@ -152,7 +151,7 @@ function labelSetEvents(): readonly RunEvent[] {
   const own = judge(1.5);
   const alone = {
     ...own.metrics,
-    ...besideShared(own.said, { ...shared, labels: codes, truth: shared.texts.map(classOf) }),
+    ...besideShared(own, { ...shared, labels: codes }),
   };
   return simulateEvents({ dataName: 'notes.csv', stepsPerRound: 8, testRows: 300 }).map((event): RunEvent => {
     if (event.kind === 'started')

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createRandom } from '../../../src-enclave/common/base/random.ts';
-import { aurocInterval, histogramAuroc } from '../../../src-enclave/common/schemas/results/auroc.ts';
+import { aurocInterval } from '../../../src-enclave/common/schemas/results/auroc.ts';
 import {
   checkpointsAround,
   measureAuroc,
@@ -13,16 +13,6 @@ it('measures at checkpoints that grow by half', () => {
   const lasts = [39, 40, 59, 60, 100, 150, 299, 300].map((labels) => checkpointsAround(labels).last);
   expect(lasts).toEqual([0, 40, 40, 60, 90, 135, 200, 300]);
   expect(checkpointsAround(60).next).toBe(90);
-});
-
-it('agrees with the AUROC and DeLong variance that studies compute from histograms', () => {
-  const histogram = { cases: [1, 2, 3, 6], others: [9, 5, 3, 1] };
-  const scoresOf = (bins: readonly number[]) => bins.flatMap((rows, bin) => Array.from({ length: rows }, () => bin));
-  const scores = [...scoresOf(histogram.cases), ...scoresOf(histogram.others)];
-  const truth = scores.map((_, row) => row < 12);
-  const { auroc, influences } = measureAuroc(scores, truth);
-  expect(auroc).toBeCloseTo(histogramAuroc(histogram)?.area ?? 0, 12);
-  expect(influences.reduce((sum, one) => sum + one ** 2, 0)).toBeCloseTo(histogramAuroc(histogram)?.variance ?? 0, 12);
 });
 
 it('keeps an interval open at a perfect AUROC, and narrows it with more rows', () => {

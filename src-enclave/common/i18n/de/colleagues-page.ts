@@ -54,8 +54,6 @@ export const colleaguesPage = {
     'Für {{hospitals, list}} ist das föderierte Modell schlechter als ein Modell, das dieses Krankenhaus nur mit eigenen Daten trainiert.',
   worseOff_other:
     'Für {{hospitals, list}} ist das föderierte Modell schlechter als ein Modell, das jedes dieser Krankenhäuser nur mit eigenen Daten trainiert.',
-  groups: 'Testergebnisse nach Subgruppe',
-  groupColumns: { group: 'Subgruppe', right: 'Richtig', range: '95-%-KI' },
   noGroups:
     'Die Daten haben keine Spalte für Subgruppen. Daher ist unbekannt, ob das Modell für alle Patientengruppen gleich gut ist.',
   noMistakes: 'Das Modell hat alle Testzeilen richtig klassifiziert.',

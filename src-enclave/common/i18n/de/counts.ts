@@ -19,6 +19,8 @@ export const counts = {
       'die Histogramme enthalten nur die mittleren Scores von Gruppen aus mindestens {{smallest}} Ihrer Testzeilen, und wie viele Zeilen jeder Gruppe das Label haben. Haben alle Zeilen einer Gruppe dasselbe Label, könnte der Server es für eine Person erfahren, von der er weiß, dass sie zur Gruppe gehört. Die gepoolten Zahlen der Fälle und Fehler sind exakt, auch wenn sie klein sind',
     named:
       'Kennzahlen mit Namen werden nur gesendet, wenn alle Krankenhäuser der Summe es erlauben oder mindestens {{fewest}} ungenannt bleiben. Ein Krankenhaus bleibt ungenannt, wenn ein Label in seinen Testzeilen vorkommt, aber seltener als {{smallest}}-mal',
+    weights:
+      'bei wenigen Krankenhäusern könnte der Server deren gerundete Zahlen von Testfällen aus den Summen erschließen',
     rareLabels: 'Labels mit weniger als {{smallest}} Testfällen in Ihrem Krankenhaus fehlen in Ihren Kennzahlen',
     noNoise:
       'Differential Privacy (ε) gilt nicht für diese Zahlen. Ohne Differential Privacy trainierte Modelle werden nicht getestet, und ein Datensatz mit Privacy-Budget trägt keine Zahlen bei',
@@ -91,6 +93,7 @@ export const counts = {
     precision: 'Präzision',
     recall: 'Sensitivität',
     auroc: 'AUROC',
+    within: 'AUROC innerhalb der Krankenhäuser',
     rouge1: 'ROUGE-1',
     rougeL: 'ROUGE-L',
     perplexity: 'Perplexität',

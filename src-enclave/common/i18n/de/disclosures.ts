@@ -60,6 +60,11 @@ export const disclosures = {
     'Zahlen unter {{smallest}} werden der Studienleitung und den Krankenhäusern nicht gezeigt. Das Training beginnt erst, wenn die Studienleitung es startet',
   testCounts: 'nach dem Training: Fallzahlen und Score-Histogramme auf Ihrem Testdatensatz, für {{models, list}}',
   validationCounts: 'Fallzahlen und Score-Histogramme auf allen Ihren Zeilen, für {{models, list}}',
+  withUnits: '{{content}}, mit der Zahl der Patienten und der Ähnlichkeit ihrer Zeilen untereinander',
+  withOwnAuroc:
+    'Ihre eigene AUROC und deren Genauigkeit, gewichtet mit Ihren Zahlen positiver und negativer Zeilen, jeweils auf ein Vielfaches von {{smallest}} aufgerundet',
+  withLeakedRows:
+    'die Zahl der Testzeilen, die wegen einer Überschneidung mit Ihren Trainingszeilen ausgelassen werden, oder nur, dass es weniger als {{smallest}} sind',
   withFieldCounts:
     '{{content}}, einschließlich der Zahl gültiger JSON-Antworten und der Zahl erwarteter, erzeugter und richtiger Werte nur in diesen Feldern: {{fields}}',
   ownTestCounts: 'nur wenn Sie es beim Beitritt erlauben: dieselben Zahlen für Ihr Krankenhaus allein',

@@ -46,6 +46,8 @@ export const finding = {
     detail:
       'Das Modell hat etwas gelernt: Bei {{ranked}} der Paare bewertet es eine Zeile mit einem Label höher als eine Zeile ohne dieses Label (AUROC). Verwenden Sie die Wahrscheinlichkeiten statt der vorhergesagten Labels.',
   },
+  onOwnLabels:
+    'Für diesen Vergleich sind die Testzeilen so gewichtet, dass jedes Krankenhaus seine eigenen Label-Häufigkeiten hat.',
   byAuroc:
     'Der Unterschied beträgt {{difference}} (95-%-KI {{between}}). F1 wird nicht verglichen, weil schon eine stets positive Vorhersage den F1-Wert eines rein lokalen Modells übertrifft.',
   gain: {
@@ -110,7 +112,7 @@ export const verdict = {
   },
   against: 'Das Modell erreicht {{own}}, die Baseline {{words}} ({{points}} Prozentpunkte, 95-%-KI {{between}}).',
   againstAuroc:
-    'Das Modell erreicht {{own}}, die Baseline {{words}} ({{points}}, 95-%-KI {{between}}). F1 wird nicht verglichen, weil schon eine stets positive Vorhersage den F1-Wert der Baseline übertrifft.',
+    'Die Wortzählungs-Baseline (TF-IDF) hat einen niedrigeren F1-Wert als eine stets positive Vorhersage; F1 wird daher nicht verglichen. Das Modell erreicht {{own}}, die Baseline {{words}} ({{points}}, 95-%-KI {{between}}).',
   trivial:
     'Die Wortzählungs-Baseline (TF-IDF) erreicht mit {{words}} weniger als eine konstante Vorhersage und eignet sich daher nicht zum Vergleich.',
   folds:

@@ -34,6 +34,7 @@ import { formTableNotes } from './form-tables.ts';
 import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
 import { leakage } from './leakage.ts';
+import { units } from './units.ts';
 
 type Texts<Part> = { readonly [Key in keyof Part]: Part[Key] extends string ? string : Texts<Part[Key]> };
 
@@ -56,6 +57,7 @@ export const de: Texts<Catalogue> = {
   hours,
   importProblems,
   jsonFields,
+  units,
   kept,
   stages,
   labels,

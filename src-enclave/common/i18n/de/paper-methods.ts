@@ -48,6 +48,8 @@ export const methods = {
   asPlanned: 'Das Folgende beschreibt den Plan.',
   modes: {
     central: 'Das Modell wurde an einem einzigen Standort trainiert.',
+    linear:
+      'Das Modell wurde von {{sites}} mit L-BFGS angepasst; Verluste und Gradienten wurden dazu mit sicherer Aggregation addiert (Bonawitz et al. 2017).',
     steps:
       'Das Modell wurde von {{sites}} durch synchrones föderiertes Lernen trainiert (FedSGD; McMahan et al. 2017), bei dem ein Server die Gradienten der Krankenhäuser in jedem Schritt zusammenführt.',
     rounds_one:
@@ -74,8 +76,13 @@ export const methods = {
     'Regeln mit Signalwörtern teilten die Wörter in bejahte, verneinte oder hypothetische und auf Angehörige bezogene ein; jede Gruppe wurde getrennt gezählt. Ein Term erhielt nur dann ein Gewicht für ein Label, wenn er bei mindestens {{people}} Personen mit diesem Label vorkam (ohne Patienten-ID: in {{people}} Dokumenten).',
   keyPassages:
     'Sofern die Texte lang waren und die lineare Stufe sie gut vorhersagte, las ein Trainingsschritt nur die Fenster eines Textes mit dem größten Einfluss auf den Verlust des Klassifikationskopfs sowie ein zufälliges. Texte mit hohem Verlust und alle Validierungs- und Testtexte wurden vollständig gelesen.',
-  combined:
-    'Für den Vergleich wurde das trainierte Modell mit etwaigen Wortmerkmalen der linearen Stufe kombiniert. Zeigte ein ausreichend großer Validierungsdatensatz keinen klaren Gewinn, wurden seine Gewichte mit denen des vorherigen Modells gemittelt.',
+  combined: 'Für den Vergleich wurde das trainierte Modell mit etwaigen Wortmerkmalen der linearen Stufe kombiniert.',
+  averaged:
+    'Zeigte ein ausreichend großer Validierungsdatensatz keinen klaren Gewinn, wurden seine Gewichte mit denen des vorherigen Modells gemittelt.',
+  intercepts:
+    'Ein Krankenhaus, dessen Prävalenz deutlich von der der Studie abwich, verwendete bei Training und Modellwahl einen eigenen Achsenabschnitt. Diese blieben in den Krankenhäusern und sind nicht Teil des Modells.',
+  trainingSize: 'Das Training nutzte insgesamt {{rows}} Dokumente.',
+  partition: 'Die Trainingsdaten wurden nach der Aufteilung „{{partition}}“ auf die virtuellen Krankenhäuser verteilt.',
   epochsOpen: 'nach der linearen Stufe automatisch festgelegt',
   epochsAutomatic: 'automatisch festgelegt',
   epochsRun_one: 'Nach der linearen Stufe lief das Training {{epochs}} Epoche lang{{where}}.',
@@ -98,6 +105,28 @@ export const methods = {
   given: 'Der vorhandene Adapter {{name}} wurde ohne Training angewendet.',
   untrained: 'Die Studie endete, bevor ein Modell trainiert wurde.',
   heldOut: 'Die Testdaten dienten weder dem Training noch der Kalibrierung.',
+  overlapping: 'Die Testdaten wurden zurückgehalten, teilen aber einige Patienten oder Texte mit den Trainingsdaten.',
+  overlapRemoved:
+    'Jedes Krankenhaus ließ die Testdokumente aus, deren Patient oder Text auch in seinen Trainingsdaten vorkam.',
+  overlapUnknown:
+    'Die Testdaten wurden zurückgehalten. Dieser Bericht kann nicht ausschließen, dass sie Patienten oder Texte mit den Trainingsdaten teilen.',
+  calibration: {
+    none: 'Wahrscheinlichkeiten und Schwelle wurden nicht angepasst, weil Differential Privacy das nicht abdecken würde.',
+    locally:
+      'Das Modell der Studie wurde nicht kalibriert; das Folgende gilt nur für die Kopie des jeweiligen Krankenhauses.',
+    onValidation: 'Die Kalibrierung nutzte den Validierungsdatensatz, sofern er mindestens zehn Dokumente hatte.',
+    onFolds:
+      'Die Kalibrierung nutzte für die lineare Stufe kreuzvalidierte Vorhersagen und nach einem Fine-Tuning den Validierungsdatensatz, sofern mindestens zehn Dokumente vorlagen.',
+    binary:
+      'Waren weniger als 40 % dieser Dokumente positiv, wurde Platt-Skalierung verwendet (Platt 1999), sonst Temperaturskalierung.',
+    classes: 'Verwendet wurde Temperaturskalierung.',
+    labels:
+      'Jedes Label erhielt eine eigene logistische Kalibrierung; die Schwellen wurden nach dem F1-Wert dieser Dokumente gewählt.',
+    bestF1:
+      'Bei Platt-Skalierung und einer AUROC über 0,5 maximierte die Schwelle einen geglätteten F1-Wert an zurückgehaltenen Dokumenten; sonst lag sie bei 50 %.',
+    target:
+      'Gemäß den Studienbedingungen wurde die Schwelle so gewählt, dass sie an diesen Dokumenten eine Sensitivität von {{target}} % erreichte.',
+  },
   folds:
     'Die Modellgüte wurde mit {{folds}}-facher Kreuzvalidierung geschätzt, bei der jedes Dokument von einem Modell vorhergesagt wurde, das nicht mit ihm trainiert worden war.',
   output: {
@@ -114,15 +143,26 @@ export const methods = {
   wilson: 'Anteile werden mit 95-%-Score-Intervallen angegeben (Wilson 1927).',
   microF1: 'Für das Intervall von Mikro-F1 wurde die effektive Fallzahl mit der Delta-Methode geschätzt.',
   binaryMeasures:
-    'Die Diskrimination wurde mit der Fläche unter der ROC-Kurve gemessen (AUROC; Intervall nach DeLong et al. 1988 oder, wo diese Varianz null oder nicht gespeichert war, ein Score-Intervall), die Kalibrierung mit dem Brier-Score und in zehn gleich breiten Wahrscheinlichkeitsklassen.',
+    'Die Diskrimination wurde mit der Fläche unter der ROC-Kurve gemessen (AUROC), die Kalibrierung mit dem Brier-Score und in zehn gleich breiten Wahrscheinlichkeitsklassen.',
+  aurocInterval:
+    'Die AUROC hat ein Score-Intervall (Newcombe 2006), dessen Varianz an die beobachtete (DeLong et al. 1988) angenähert wurde, soweit diese gespeichert war.',
+  earlierAurocInterval:
+    'Eine gepoolte AUROC aus Version 0.3.0 oder früher hat stattdessen das symmetrische Intervall nach DeLong.',
+  byPatient:
+    'Stichprobeneinheit war der Patient: Die Intervalle berücksichtigen mehrere Dokumente eines Patienten durch Designeffekte (Korn und Graubard 1998; Obuchowski 1997).',
+  byDocument: 'Wo Patienten-IDs fehlten oder nicht ausgewertet wurden, galt jedes Dokument als unabhängig.',
+  within:
+    'Die AUROC innerhalb der Krankenhäuser (van Klaveren et al. 2014) ist das Mittel ihrer exakten AUROCs, gewichtet mit Positiven × Negativen, jeweils auf ein Vielfaches von {{step}} aufgerundet. Etwaige Differenzen darin sind gepaart (Zou und Donner 2008).',
+  tunedBaseline:
+    'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF). Eine Kreuzvalidierung wählte zwischen einfachen Wörtern und einer Mischung der Wortmodelle der linearen Stufe.',
   textMeasures:
     'Die Perplexität wurde an allen Testdokumenten berechnet. Kennzahlen für generierten Text beruhen auf der in den Tabellen genannten Zahl von Antworten.',
   baseline: 'Die Baseline war eine logistische Regression auf Worthäufigkeiten (TF-IDF).',
   alone: 'Zum Vergleich wurden lokale Modelle mit den Daten je eines Krankenhauses trainiert.',
   pooling:
-    'Die Testzahlen der Krankenhäuser wurden mit sicherer Aggregation addiert (Bonawitz et al. 2017). Gepoolte Kennzahlen beziehen sich auf alle Dokumente zusammen, und ihre Intervalle berücksichtigen keine Zentrumseffekte.',
+    'Die Testzahlen der Krankenhäuser wurden mit sicherer Aggregation addiert (Bonawitz et al. 2017). Gepoolte Kennzahlen beziehen sich auf alle Dokumente zusammen. Ihre Intervalle gelten für neue Patienten dieser Krankenhäuser, nicht für ein neues Krankenhaus.',
   grouped:
-    'Zum Schutz der Patienten sortierte jedes Krankenhaus seine Scores, ersetzte sie durch die Mittelwerte von Gruppen aus {{smallest}} bis {{largest}} Dokumenten und sendete ein Histogramm dieser Mittelwerte. Dokumente einer Gruppe zählen als Bindungen, was die AUROC tendenziell in Richtung 0,5 verschiebt. Dieser Fehler wurde als das Maximum aus {{smallest}} × Krankenhäuser / (2 × Dokumente) und dem halben Anteil gebundener Paare geschätzt und zu beiden Seiten jedes AUROC-Intervalls quadratisch addiert. Nach oben betrug er mindestens so viel, wie die AUROC unter Sensitivität × Spezifität lag. Die Gruppierung betrifft auch die Kalibrierungsklassen, nicht aber den Brier-Score und die Zahlen richtig und falsch positiver Dokumente.',
+    'Zum Schutz der Patienten sortierte jedes Krankenhaus seine Scores, ersetzte sie durch die Mittelwerte von Gruppen aus {{smallest}} bis {{largest}} Dokumenten und sendete ein Histogramm dieser Mittelwerte. Dokumente einer Gruppe zählen als Bindungen, was die AUROC tendenziell in Richtung 0,5 verschiebt. Dieser Fehler wurde als das Maximum aus {{smallest}} × Krankenhäuser / (2 × Dokumente) und dem halben Anteil gebundener Paare geschätzt und zu beiden Seiten des Intervalls der gepoolten AUROC quadratisch addiert. Nach oben betrug er mindestens so viel, wie die AUROC unter Sensitivität × Spezifität lag. Die Gruppierung betrifft auch die Kalibrierungsklassen, nicht aber den Brier-Score und die Zahlen richtig und falsch positiver Dokumente.',
   histograms: 'Die AUROC wurde aus Histogrammen der Scores berechnet; die Tabellen nennen den größten Fehler.',
   unchanged: 'Die validierenden Krankenhäuser wandten das Modell unverändert auf ihre Dokumente an.',
   software: 'Dieser Bericht wurde mit Cloister {{version}} erstellt.',

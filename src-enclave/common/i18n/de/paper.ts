@@ -157,6 +157,7 @@ export const paper = {
   },
   measures: {
     documents: 'Dokumente',
+    patients: 'Patienten',
     positives: 'Positive',
     threshold: 'Schwelle',
     found: 'Richtig positiv',
@@ -175,6 +176,7 @@ export const paper = {
     recall: 'Recall',
     macroF1: 'Makro-F1',
     auroc: 'AUROC',
+    within: 'AUROC innerhalb der Krankenhäuser',
     averagePrecision: 'Average Precision',
     brier: 'Brier-Score',
     answers: 'Bewertete Antworten',
@@ -241,6 +243,7 @@ export const paper = {
     performance: 'Modellgüte {{where}}.',
     labels: 'Modellgüte nach Label {{where}}.',
     calibration: 'Kalibrierung {{where}}.',
+    subgroups: 'Modellgüte nach Subgruppe {{where}}.',
     curves: 'ROC-Kurve (A), Precision-Recall-Kurve (B) und Kalibrierung (C) für das Label „{{label}}“ {{where}}.',
     thinned: 'Die Kurven verlaufen durch {{points}} gleichmäßig verteilte Schwellen.',
     binned:
@@ -270,6 +273,7 @@ export const paper = {
       'Die Ergebnisse sind zum Schutz der Patienten unterdrückt, weil sie eine Gruppe von weniger als {{smallest}} Dokumenten mit oder ohne ein Label offenlegen würden.',
     smallHospitals:
       'Ergebnisse einzelner Krankenhäuser sind unterdrückt, wenn sie eine Fallzahl unter {{smallest}} offenlegen würden.',
+    binsByDocument: 'Diese Intervalle behandeln Dokumente als unabhängig und können daher zu schmal sein.',
     emptyBins: 'Klassen ohne Dokumente sind nicht aufgeführt.',
     withheldBins:
       'Klassen mit weniger als {{smallest}} Dokumenten werden zurückgehalten, ebenso Klassen, aus denen sich eine kleine Fallzahl ergäbe. Dokumente in zurückgehaltenen Klassen: {{rows}}.',
@@ -288,6 +292,7 @@ export const paper = {
   flow: {
     documents: 'Dokumente: {{count}}',
     patients: 'Patienten: {{count}}',
+    trainingDocuments: 'Dokumente in den Trainingsdatensätzen: {{count}}',
     trainingPatients: 'Patienten in den Trainingsdaten: {{count}}',
     hospitals: 'Krankenhäuser: {{count}}',
     positives: 'Label „{{label}}“: {{count}}',

@@ -116,6 +116,8 @@ export const report = {
     accuracy: 'Genauigkeit',
     perplexity: 'Perplexität',
     comparison: 'Föderiertes vs. nur lokales Training',
+    unweighted: 'Ungewichtet',
+    weighted: ' Die Testzeilen sind nach den Label-Häufigkeiten des jeweiligen Krankenhauses gewichtet.',
     comparisonHelp: '{{name}} im Testdatensatz. Bei nur lokalem Training zeigt „Alle Krankenhäuser“ den Mittelwert.',
     lower: ' Niedriger ist besser.',
     besideNoise: ' Nur das föderierte Modell wurde mit Differential Privacy trainiert.',

@@ -77,6 +77,10 @@ export const terms = {
     isFinal: 'Diese Stufe liefert das endgültige Modell; es folgt kein Fine-Tuning',
     course: 'nur die lineare Stufe. Wird sie abgebrochen, folgt stattdessen {{course}}',
     passes: 'das Folgende gilt nur, wenn die lineare Stufe abgebrochen wird',
+    intercepts:
+      'Weicht Ihre Prävalenz deutlich von der der Studie ab, trainieren Sie mit einem eigenen Achsenabschnitt, der nicht gesendet wird',
+    target:
+      'Der Schwellenwert wird auf eine Sensitivität von {{target}} % für „{{label}}“ an zurückgehaltenen Zeilen eingestellt',
     thenCombined:
       'Danach folgt das Fine-Tuning. Dessen Adapter wird mit etwaigen Wortmerkmalen der linearen Stufe kombiniert und behalten, sofern die Validierungsdatensätze der Krankenhäuser nicht zeigen, dass er schlechter ist',
     thenSteps:

@@ -54,8 +54,6 @@ export const colleaguesPage = {
     'For {{hospitals, list}}, the federated model performs worse than a model trained only on that hospital’s own data.',
   worseOff_other:
     'For {{hospitals, list}}, the federated model performs worse than a model trained only on each hospital’s own data.',
-  groups: 'Test results by subgroup',
-  groupColumns: { group: 'Subgroup', right: 'Correct', range: '95% CI' },
   noGroups:
     'The data has no subgroup column, so it is unknown whether the model performs equally well for all patient groups.',
   noMistakes: 'The model classified every test row correctly.',

@@ -20,6 +20,7 @@ export const counts = {
       'the histograms hold only the mean scores of groups of {{smallest}} or more of your test rows, and how many rows of each group have the label. If all rows of a group have the same label, the server could learn that label for a patient whom it knows to be in the group. The pooled counts of cases and errors are exact, even if they are small',
     named:
       'no results are sent under a hospital’s name unless all hospitals in the sum allow it, or at least {{fewest}} stay unnamed. A hospital stays unnamed if a label occurs in its test rows, but fewer than {{smallest}} times',
+    weights: 'with few hospitals, the server could work out their rounded numbers of test cases from the totals',
     rareLabels:
       'labels with fewer than {{smallest}} test cases at your hospital are left out of your hospital’s results',
     noNoise:
@@ -91,6 +92,7 @@ export const counts = {
     precision: 'Precision',
     recall: 'Recall',
     auroc: 'AUROC',
+    within: 'AUROC within hospitals',
     rouge1: 'ROUGE-1',
     rougeL: 'ROUGE-L',
     perplexity: 'Perplexity',

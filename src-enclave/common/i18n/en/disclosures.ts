@@ -55,6 +55,11 @@ export const disclosures = {
     'Counts below {{smallest}} are not shown to the study office or the hospitals. Training begins only when the study office starts it',
   testCounts: 'after training: counts and score histograms on your test set, for {{models, list}}',
   validationCounts: 'counts and score histograms on all your rows, for {{models, list}}',
+  withUnits: '{{content}}, with the number of patients and how much their rows resemble each other',
+  withOwnAuroc:
+    'your own AUROC and its precision, weighted by your numbers of positives and negatives, each rounded up to a multiple of {{smallest}}',
+  withLeakedRows:
+    'the number of test rows that are left out because they overlap with your training rows, or only that there are fewer than {{smallest}}',
   withFieldCounts:
     '{{content}}, including the number of valid JSON responses and the numbers of expected, generated and correct values in these fields only: {{fields}}',
   ownTestCounts: 'only if you allow it when you join: the same counts for your hospital alone',

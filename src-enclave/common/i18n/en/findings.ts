@@ -46,6 +46,7 @@ export const finding = {
     detail:
       'The model has learned something: it ranks a row with a given label above a row without that label in {{ranked}} of pairs (AUROC). Use its probabilities rather than its predicted labels.',
   },
+  onOwnLabels: 'For this comparison, the test rows are weighted so that each hospital has its own label frequencies.',
   byAuroc:
     'The difference is {{difference}} (95% CI {{between}}). F1 is not compared, because always predicting the positive label beats the F1 of a local-only model.',
   gain: {
@@ -108,7 +109,7 @@ export const verdict = {
   },
   against: 'the model has {{own}}, the baseline {{words}} ({{points}} percentage points, 95% CI {{between}}).',
   againstAuroc:
-    'the model has {{own}}, the baseline {{words}} ({{points}}, 95% CI {{between}}). F1 is not compared, because always predicting the positive label beats the baseline’s F1.',
+    'The word-count baseline (TF-IDF) has a lower F1 than always predicting the positive label, so F1 is not compared. The model has {{own}}, the baseline {{words}} ({{points}}, 95% CI {{between}}).',
   trivial:
     'The word-count baseline (TF-IDF) has {{words}}, which is less than a constant prediction scores, so it is not a useful comparison.',
   folds:

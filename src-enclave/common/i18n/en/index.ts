@@ -33,6 +33,7 @@ import { formTableNotes } from './form-tables.ts';
 import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
 import { leakage } from './leakage.ts';
+import { units } from './units.ts';
 
 export const en = {
   adapters,
@@ -53,6 +54,7 @@ export const en = {
   hours,
   importProblems,
   jsonFields,
+  units,
   kept,
   stages,
   labels,

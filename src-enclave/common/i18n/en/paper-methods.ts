@@ -46,6 +46,8 @@ export const methods = {
   asPlanned: 'The following describes the plan.',
   modes: {
     central: 'The model was trained at a single site.',
+    linear:
+      'The model was fitted by {{sites}} with L-BFGS, on losses and gradients that were added up with secure aggregation (Bonawitz et al. 2017).',
     steps:
       'The model was trained by {{sites}} with synchronous federated learning (FedSGD; McMahan et al. 2017), in which a server combines the hospitals’ gradients at every step.',
     rounds_one:
@@ -69,8 +71,13 @@ export const methods = {
     'Rules based on cue words sorted the words into affirmed, denied or hypothetical, and about a relative, and each group was counted separately. A term had a weight for a label only if it occurred for at least {{people}} patients with that label ({{people}} documents, without patient IDs).',
   keyPassages:
     'If the texts were long and the linear stage fitted them well, a training step read only the windows of a text that most influenced the classification head’s loss, and one at random. Texts with a high loss, and all validation and test texts, were read in full.',
-  combined:
-    'For the comparison, the trained model was combined with any word features of the linear stage. If a sufficiently large validation set showed no clear gain, its weights were averaged with those of the preceding model.',
+  combined: 'For the comparison, the trained model was combined with any word features of the linear stage.',
+  averaged:
+    'If a sufficiently large validation set showed no clear gain, its weights were averaged with those of the preceding model.',
+  intercepts:
+    'A hospital whose prevalence clearly differed from the study’s added its own intercept during training and model selection. These intercepts stayed at the hospitals and are not part of the model.',
+  trainingSize: 'Training used {{rows}} documents in all.',
+  partition: 'The training data were divided among the virtual hospitals by the partition “{{partition}}”.',
   epochsOpen: 'chosen automatically after the linear stage',
   epochsAutomatic: 'chosen automatically',
   epochsRun_one: 'After the linear stage, training ran for {{epochs}} epoch{{where}}.',
@@ -92,6 +99,26 @@ export const methods = {
   given: 'The existing adapter {{name}} was applied without any training.',
   untrained: 'The study ended before a model was trained.',
   heldOut: 'The test data were not used for training or calibration.',
+  overlapping: 'The test data were held out, but some share a patient or a text with the training data.',
+  overlapRemoved:
+    'Each hospital left out the test documents that shared a patient or a text with its own training data.',
+  overlapUnknown:
+    'The test data were held out. This report cannot rule out that they share patients or texts with the training data.',
+  calibration: {
+    none: 'Probabilities were not calibrated and no threshold was fitted, because differential privacy would not cover that.',
+    locally: 'The study’s model was not calibrated, and the following applies only to each hospital’s own copy.',
+    onValidation: 'Calibration used the validation set, provided that it had at least ten documents.',
+    onFolds:
+      'Calibration used out-of-fold predictions for the linear stage and the validation set for a fine-tuned model, provided that there were at least ten documents.',
+    binary:
+      'It used Platt scaling (Platt 1999) if fewer than 40% of these documents were positive, and temperature scaling otherwise.',
+    classes: 'It used temperature scaling.',
+    labels: 'Each label had its own logistic calibration, and thresholds were chosen by F1 on these documents.',
+    bestF1:
+      'With Platt scaling and an AUROC above 0.5, the threshold maximised a smoothed F1 on held-out documents; otherwise it was 50%.',
+    target:
+      'As the study’s terms specified, the threshold was chosen to reach a sensitivity of {{target}}% on these documents.',
+  },
   folds:
     'Performance was estimated by {{folds}}-fold cross-validation, in which each document was predicted by a model that had not been trained on it.',
   output: {
@@ -108,15 +135,26 @@ export const methods = {
   wilson: 'Proportions are reported with 95% Wilson score intervals (Wilson 1927).',
   microF1: 'For the interval of micro-F1, the effective sample size was estimated by the delta method.',
   binaryMeasures:
-    'Discrimination was measured by the area under the ROC curve (AUROC; interval by DeLong et al. 1988, or a score interval where that variance was zero or not recorded), and calibration by the Brier score and in ten probability bins of equal width.',
+    'Discrimination was measured by the area under the ROC curve (AUROC), and calibration by the Brier score and in ten probability bins of equal width.',
+  aurocInterval:
+    'The AUROC has a score interval (Newcombe 2006), whose variance was moved towards the observed one (DeLong et al. 1988) where that was recorded.',
+  earlierAurocInterval:
+    'A pooled AUROC that release 0.3.0 or earlier computed has DeLong’s symmetric interval instead.',
+  byPatient:
+    'The patient was the sampling unit: intervals allow for several documents of one patient by design effects (Korn and Graubard 1998; Obuchowski 1997).',
+  byDocument: 'Where patient IDs were missing or not evaluated, each document counted as independent.',
+  within:
+    'The AUROC within hospitals (van Klaveren et al. 2014) is the mean of the hospitals’ exact AUROCs, weighted by positives × negatives, each rounded up to a multiple of {{step}}. Any differences in it are paired (Zou and Donner 2008).',
+  tunedBaseline:
+    'The baseline was a logistic regression on word counts (TF-IDF). Cross-validation chose between plain words and a blend of the linear stage’s word models.',
   textMeasures:
     'Perplexity was computed on all test documents. Any measures of generated text were computed on the number of responses that the tables state.',
   baseline: 'The baseline was a logistic regression on word counts (TF-IDF).',
   alone: 'For comparison, local-only models were trained on one hospital’s data each.',
   pooling:
-    'The hospitals’ test counts were added up with secure aggregation (Bonawitz et al. 2017). Pooled measures refer to all documents together, and their intervals do not account for clustering by hospital.',
+    'The hospitals’ test counts were added up with secure aggregation (Bonawitz et al. 2017). Pooled measures refer to all documents together. Their intervals apply to new patients of these hospitals, and not to a new hospital.',
   grouped:
-    'To protect patients, each hospital sorted its scores, replaced them by the means of groups of {{smallest}} to {{largest}} documents, and sent a histogram of these means. Documents in a group count as ties, which tends to move the AUROC towards 0.5. This error was estimated as the larger of {{smallest}} × hospitals / (2 × documents) and half the share of tied pairs, and was added in quadrature to each side of any interval of the AUROC. On the upper side, it was at least the amount by which the AUROC fell below sensitivity × specificity. Grouping also affects the calibration bins, but not the Brier score or the counts of true and false positives.',
+    'To protect patients, each hospital sorted its scores, replaced them by the means of groups of {{smallest}} to {{largest}} documents, and sent a histogram of these means. Documents in a group count as ties, which tends to move the AUROC towards 0.5. This error was estimated as the larger of {{smallest}} × hospitals / (2 × documents) and half the share of tied pairs, and was added in quadrature to each side of the interval of the pooled AUROC. On the upper side, it was at least the amount by which the AUROC fell below sensitivity × specificity. Grouping also affects the calibration bins, but not the Brier score or the counts of true and false positives.',
   histograms: 'The AUROC was computed from histograms of the hospitals’ scores; the tables state the largest error.',
   unchanged: 'The validating hospitals applied the model to their documents without updating it.',
   software: 'This report was generated with Cloister {{version}}.',

@@ -159,6 +159,7 @@ export const paper = {
   },
   measures: {
     documents: 'Documents',
+    patients: 'Patients',
     positives: 'Positives',
     threshold: 'Threshold',
     found: 'True positives',
@@ -177,6 +178,7 @@ export const paper = {
     recall: 'Recall',
     macroF1: 'Macro-F1',
     auroc: 'AUROC',
+    within: 'AUROC within hospitals',
     averagePrecision: 'Average precision',
     brier: 'Brier score',
     answers: 'Responses scored',
@@ -240,6 +242,7 @@ export const paper = {
     performance: 'Performance {{where}}.',
     labels: 'Performance by label {{where}}.',
     calibration: 'Calibration {{where}}.',
+    subgroups: 'Performance by subgroup {{where}}.',
     curves: 'ROC curve (A), precision-recall curve (B) and calibration (C) for the label “{{label}}” {{where}}.',
     thinned: 'The curves are drawn through {{points}} evenly spaced thresholds.',
     binned:
@@ -269,6 +272,7 @@ export const paper = {
       'The results are suppressed to protect patients, because they would reveal a group of fewer than {{smallest}} documents with or without a label.',
     smallHospitals:
       'Results of individual hospitals are suppressed where they would reveal a count below {{smallest}}.',
+    binsByDocument: 'These intervals treat documents as independent, so they may be too narrow.',
     emptyBins: 'Bins without documents are not listed.',
     withheldBins:
       'Bins with fewer than {{smallest}} documents are withheld, and so are bins from which a small count would follow. Documents in withheld bins: {{rows}}.',
@@ -287,6 +291,7 @@ export const paper = {
   flow: {
     documents: 'Documents: {{count}}',
     patients: 'Patients: {{count}}',
+    trainingDocuments: 'Documents in the training sets: {{count}}',
     trainingPatients: 'Patients in the training sets: {{count}}',
     hospitals: 'Hospitals: {{count}}',
     positives: 'Labelled “{{label}}”: {{count}}',

@@ -116,6 +116,8 @@ export const report = {
     accuracy: 'accuracy',
     perplexity: 'perplexity',
     comparison: 'Federated vs local-only training',
+    unweighted: 'Unweighted',
+    weighted: ' The test rows are weighted by each hospital’s own label frequencies.',
     comparisonHelp: 'Test set {{name}}. For local-only training, “All hospitals” shows the mean.',
     lower: ' Lower is better.',
     besideNoise: ' Only the federated model was trained with differential privacy.',

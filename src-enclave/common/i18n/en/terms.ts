@@ -75,6 +75,9 @@ export const terms = {
     isFinal: 'This stage produces the final model, and no fine-tuning follows',
     course: 'the linear stage only. If that stage is abandoned, it is replaced by {{course}}',
     passes: 'the following applies only if the linear stage is abandoned',
+    intercepts:
+      'If your prevalence clearly differs from the study’s, you train with an intercept of your own, which is not sent',
+    target: 'The threshold is set for a sensitivity of {{target}}% for “{{label}}” on held-out rows',
     thenCombined:
       'Fine-tuning follows. The fine-tuned adapter is combined with any word features of the linear stage and kept, unless the hospitals’ validation sets show that it is worse',
     thenSteps:

@@ -2,8 +2,7 @@
 
 import { sumOf } from '../../base/sums.ts';
 import type { Figures } from '../study/counts.ts';
-import { intervalFromVariance, z95, type Interval } from './confidence-intervals.ts';
-import type { CaseFigures } from './metrics.ts';
+import { z95, type Interval } from './confidence-intervals.ts';
 
 /** The numbers of positive rows (`cases`) and negative rows (`others`) in each bin, from the lowest score up. */
 export type Histogram = { readonly cases: readonly number[]; readonly others: readonly number[] };
@@ -18,28 +17,29 @@ function placements(rows: readonly number[]): number[] {
 const weighted = (rows: readonly number[], value: (bin: number) => number): number =>
   sumOf(rows.map((count, bin) => count * value(bin)));
 
-/**
- * Returns the AUROC, its maximum error from binning, and its variance (DeLong, DeLong and Clarke-Pearson 1988). Returns null unless there
- * are both positives and negatives.
- */
-export function histogramAuroc({ cases, others }: Histogram): { area: number; error: number; variance: number } | null {
+/** Returns the AUROC and its maximum error from binning. Returns null unless there are both positives and negatives. */
+export function histogramAuroc({ cases, others }: Histogram): { area: number; error: number } | null {
   const [m, n] = [sumOf(cases), sumOf(others)];
   if (m === 0 || n === 0) return null;
-  const [amongOthers, amongCases] = [placements(others), placements(cases)];
+  const amongOthers = placements(others);
   const area = weighted(cases, (bin) => amongOthers[bin] ?? 0) / m;
-  const ofCases = weighted(cases, (bin) => ((amongOthers[bin] ?? 0) - area) ** 2) / (m * (m - 1));
-  const ofOthers = weighted(others, (bin) => (1 - (amongCases[bin] ?? 0) - area) ** 2) / (n * (n - 1));
-  return { area, error: weighted(cases, (bin) => others[bin] ?? 0) / (2 * m * n), variance: ofCases + ofOthers };
+  return { area, error: weighted(cases, (bin) => others[bin] ?? 0) / (2 * m * n) };
 }
+
+/** Returns the number of rows on which a proportion would be as precise as this AUROC, by Newcombe's form of Hanley and McNeil's variance. */
+export const effectiveRows = (area: number, positives: number, negatives: number): number =>
+  (positives * negatives) / (1 + ((positives + negatives) / 2 - 1) * ((1 - area) / (2 - area) + area / (1 + area)));
+
+export const modelVariance = (area: number, positives: number, negatives: number): number =>
+  (area * (1 - area)) / effectiveRows(area, positives, negatives);
 
 /**
  * Returns the 95% score interval of an AUROC, which does not shrink to a point at an AUROC of 1 (Newcombe, Statistics in Medicine 25, 2006,
  * pages 559-573, method 5).
+ * @param varianceRatio The factor by which the observed variance exceeds `modelVariance`.
  */
-export function aurocInterval(auroc: number, positives: number, negatives: number): Interval {
-  const others = (positives + negatives) / 2 - 1;
-  const variance = (area: number): number =>
-    (area * (1 - area) * (1 + others * ((1 - area) / (2 - area) + area / (1 + area)))) / (positives * negatives);
+export function aurocInterval(auroc: number, positives: number, negatives: number, varianceRatio = 1): Interval {
+  const variance = (area: number): number => varianceRatio * modelVariance(area, positives, negatives);
   const boundTowards = (limit: number): number => {
     let [inside, outside] = [auroc, limit];
     for (let step = 0; step < 40; step++) {
@@ -52,13 +52,6 @@ export function aurocInterval(auroc: number, positives: number, negatives: numbe
   return { low: boundTowards(0), high: boundTowards(1) };
 }
 
-function intervalFromCurve(auroc: number, { curves }: CaseFigures): Interval | null {
-  const points = curves?.exact?.points ?? [];
-  const gains = (side: 0 | 1): number[] =>
-    points.map((point, at) => point[side] - (points[at - 1]?.[side] ?? 0)).toReversed();
-  return intervalFromVariance(auroc, histogramAuroc({ cases: gains(0), others: gains(1) })?.variance ?? 0);
-}
-
 /**
  * Returns the least amount by which binning has lowered a binary classifier's AUROC. Every true positive outranks every true negative, so
  * the AUROC is at least sensitivity × specificity, and those counts are exact.
@@ -69,15 +62,14 @@ export function aurocShortfall({ auroc, aurocError, finding }: Partial<Figures>)
 }
 
 /**
- * Returns the 95% interval of a binary classifier's AUROC, or null for other tasks. It is DeLong's, or the score interval if the variance
- * is zero or was not recorded. The error from binned scores is added to each side in quadrature; tests/bench/pooled-auroc.ts measures the
+ * Returns the 95% interval of a binary classifier's AUROC, or null for other tasks. It is the plain score interval if none
+ * was recorded. The error from binned scores is added to each side in quadrature; tests/bench/interval-coverage.ts measures the
  * coverage that results.
  */
 export function aurocIntervalOf(figures: Partial<Figures>): Interval | null {
   const { auroc, finding, aurocError = 0 } = figures;
   if (typeof auroc !== 'number' || finding === undefined || finding.cases === 0 || finding.others === 0) return null;
-  const { low, high } =
-    figures.aurocInterval ?? intervalFromCurve(auroc, finding) ?? aurocInterval(auroc, finding.cases, finding.others);
+  const { low, high } = figures.aurocInterval ?? aurocInterval(auroc, finding.cases, finding.others);
   return {
     low: Math.max(0, auroc - Math.hypot(auroc - low, aurocError)),
     high: Math.min(1, auroc + Math.hypot(high - auroc, Math.max(aurocError, aurocShortfall(figures)))),

@@ -1,22 +1,22 @@
 // Chooses the main metric of a classifier, and computes binary metrics such as sensitivity and PPV from a confusion matrix. The functions
 // are pure, so the enclave, the report and the app get the same results.
 
-import { intervalOf } from './confidence-intervals.ts';
+import { estimateOfShare } from './confidence-intervals.ts';
 import { findingLabel, rareBelow } from './decision.ts';
 import type { CaseFigures, Confusion, Measure, Metrics } from './metrics.ts';
 
 /** The minimum number of positives for a verdict. With 20 positives and 50% sensitivity, the interval is ±20 percentage points. */
 export const minCasesForVerdict = 20;
 
-type CaseCounts = Pick<CaseFigures, 'label' | 'cases' | 'others' | 'found' | 'falseAlarms'>;
+type CaseCounts = Pick<CaseFigures, 'label' | 'cases' | 'others' | 'found' | 'falseAlarms' | 'designEffects'>;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-function estimate(hits: number, of: number): CaseFigures['ppv'] {
-  return of === 0 ? null : { value: hits / of, ...intervalOf({ share: hits / of, examples: of }) };
+function estimate(hits: number, of: number, designEffect?: number): CaseFigures['ppv'] {
+  return of === 0 ? null : estimateOfShare({ share: hits / of, examples: of, designEffect });
 }
 
-export function caseFigures({ label, cases, others, found, falseAlarms }: CaseCounts): CaseFigures {
+export function caseFigures({ label, cases, others, found, falseAlarms, designEffects }: CaseCounts): CaseFigures {
   const cleared = others - falseAlarms;
   return {
     label,
@@ -24,11 +24,12 @@ export function caseFigures({ label, cases, others, found, falseAlarms }: CaseCo
     others,
     found,
     falseAlarms,
-    sensitivity: estimate(found, cases),
-    specificity: estimate(cleared, others),
-    ppv: estimate(found, found + falseAlarms),
-    npv: estimate(cleared, cleared + cases - found),
+    sensitivity: estimate(found, cases, designEffects?.sensitivity),
+    specificity: estimate(cleared, others, designEffects?.specificity),
+    ppv: estimate(found, found + falseAlarms, designEffects?.ppv),
+    npv: estimate(cleared, cleared + cases - found, designEffects?.npv),
     f1: found === 0 ? 0 : (2 * found) / (cases + found + falseAlarms),
+    ...(designEffects && { designEffects }),
   };
 }
 
@@ -53,8 +54,21 @@ export function casesIn(
 /** States binary metrics for `label`. If they were for the other label, its curves and threshold choices no longer apply and are left out. */
 export function withPositiveLabel<Own extends Pick<Metrics, 'finding'>>(metrics: Own, label: string | undefined): Own {
   if (metrics.finding === undefined || label === undefined || metrics.finding.label === label) return metrics;
-  const { cases, others, found, falseAlarms, threshold } = metrics.finding;
-  const counts = { label, cases: others, others: cases, found: others - falseAlarms, falseAlarms: cases - found };
+  const { cases, others, found, falseAlarms, threshold, designEffects: before } = metrics.finding;
+  const designEffects = before && {
+    sensitivity: before.specificity,
+    specificity: before.sensitivity,
+    ppv: before.npv,
+    npv: before.ppv,
+  };
+  const counts = {
+    label,
+    cases: others,
+    others: cases,
+    found: others - falseAlarms,
+    falseAlarms: cases - found,
+    designEffects,
+  };
   return {
     ...metrics,
     finding: { ...caseFigures(counts), ...(threshold !== undefined && { threshold: 1 - threshold }) },

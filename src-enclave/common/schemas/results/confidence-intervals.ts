@@ -6,7 +6,14 @@
 export type Interval = { readonly low: number; readonly high: number };
 
 /** A proportion between 0 and 1, and the number of rows that it was measured on. */
-export type MeasuredShare = { readonly share: number; readonly examples: number };
+export type MeasuredShare = {
+  readonly share: number;
+  readonly examples: number;
+  /** The factor by which several rows of one patient raise the variance. The default is 1. */
+  readonly designEffect?: number | undefined;
+};
+
+export type Estimate = Interval & { readonly value: number };
 
 /** The difference between two proportions, with its confidence interval. */
 export type Difference = Interval & { readonly difference: number };
@@ -25,19 +32,14 @@ export const areTooFewForVerdict = (testRows: number): boolean => testRows < min
 export const confidentThreshold = 0.9;
 
 /** Returns Wilson's score interval for a proportion. With no rows the interval is [0, 1]. */
-export function intervalOf({ share, examples }: MeasuredShare): Interval {
+export function intervalOf({ share, examples: rows, designEffect = 1 }: MeasuredShare): Interval {
+  const examples = rows / designEffect;
   if (examples <= 0) return { low: 0, high: 1 };
   const weight = z95 ** 2 / examples;
   const middle = (share + weight / 2) / (1 + weight);
   const half = (z95 * Math.sqrt((share * (1 - share)) / examples + weight / (4 * examples))) / (1 + weight);
   // Make sure that a proportion of 0 or 1 lies within its interval despite rounding errors.
   return { low: Math.max(0, Math.min(share, middle - half)), high: Math.min(1, Math.max(share, middle + half)) };
-}
-
-/** Returns the 95% interval of an AUROC with a known variance. There is none if the variance is zero, as it is for a perfect ranking. */
-export function intervalFromVariance(area: number, variance: number): Interval | null {
-  const margin = 1.96 * Math.sqrt(variance);
-  return margin > 0 ? { low: Math.max(0, area - margin), high: Math.min(1, area + margin) } : null;
 }
 
 /** Returns half the width of the 95% interval of an AUROC (Hanley and McNeil, Radiology 143, 1982, equation 1). */
@@ -61,17 +63,24 @@ export function differenceOf(first: MeasuredShare, second: MeasuredShare): Diffe
   return withCorrelation(first, second, 0);
 }
 
-/** Combines the intervals of two proportions with the given correlation into an interval for their difference. */
-function withCorrelation(first: MeasuredShare, second: MeasuredShare, correlation: number): Difference {
-  const [a, b] = [intervalOf(first), intervalOf(second)];
+/** Combines the intervals of two correlated estimates into one for their difference (MOVER; Zou and Donner, Statistics in Medicine 27, 2008). */
+export function differenceBetween(first: Estimate, second: Estimate, correlation: number): Difference {
   const margin = (x: number, y: number): number => Math.sqrt(Math.max(0, x ** 2 - 2 * correlation * x * y + y ** 2));
-  const difference = first.share - second.share;
+  const difference = first.value - second.value;
   return {
     difference,
-    low: Math.max(-1, difference - margin(first.share - a.low, b.high - second.share)),
-    high: Math.min(1, difference + margin(a.high - first.share, second.share - b.low)),
+    low: Math.max(-1, difference - margin(first.value - first.low, second.high - second.value)),
+    high: Math.min(1, difference + margin(first.high - first.value, second.value - second.low)),
   };
 }
+
+export const estimateOfShare = (measured: MeasuredShare): Estimate => ({
+  value: measured.share,
+  ...intervalOf(measured),
+});
+
+const withCorrelation = (first: MeasuredShare, second: MeasuredShare, correlation: number): Difference =>
+  differenceBetween(estimateOfShare(first), estimateOfShare(second), correlation);
 
 /**
  * Returns the first model's accuracy minus the second's on the same rows. The interval excludes 0 only if the exact sign test on the

@@ -59,6 +59,8 @@ export const decisionSchema = z.object({
       fitted: probability,
       /** The target sensitivity in per cent, if a user has moved the threshold. */
       movedToFind: targetSensitivitySchema.optional(),
+      /** The sensitivity in per cent for which training chose its threshold, if a study's terms state one. */
+      fittedToFind: targetSensitivitySchema.optional(),
       /** The number of positives among the held-out rows. */
       cases: count,
       /** The selectable thresholds with their results on the held-out rows, highest threshold first. */

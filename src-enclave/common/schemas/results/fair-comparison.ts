@@ -2,7 +2,8 @@
 // are compared by AUROC instead, which needs no threshold. This uses only stored metrics, so it applies to earlier runs too.
 
 import { aurocInterval } from './auroc.ts';
-import type { CaseFigures, ComparedMeasure, Metrics, Paired } from './metrics.ts';
+import type { CaseFigures, ComparedMeasure, Metrics, Paired, PairedAuroc } from './metrics.ts';
+import { differenceBetween } from './confidence-intervals.ts';
 
 /** The other model's `score`, and the main model's lead with its 95% interval. */
 export type Lead = Omit<Paired, 'measure'> & { readonly measure: ComparedMeasure };
@@ -21,20 +22,22 @@ export function isInflated(paired: Paired, { finding }: Ranked, lowestScore = pa
 }
 
 /**
- * Compares two AUROCs, or returns null if one is unknown. The interval combines their score intervals (MOVER; Zou and Donner, Statistics
- * in Medicine 27, 2008). It is unpaired, and so too wide for models whose scores are positively correlated.
+ * Compares two AUROCs, or returns null if one is unknown.
+ * @param paired Earlier releases did not record it. The interval is then unpaired, and so too wide for correlated models.
  */
-export function leadInAuroc(main: Ranked, other: Ranked): Lead | null {
+export function leadInAuroc(main: Ranked, other: Ranked, paired?: PairedAuroc): Lead | null {
+  if (paired !== undefined) return { measure: 'auroc', ...paired };
   if (typeof main.auroc !== 'number' || typeof other.auroc !== 'number' || main.finding === undefined) return null;
   const { cases, others } = other.finding ?? main.finding;
-  const ofMain = aurocInterval(main.auroc, main.finding.cases, main.finding.others);
-  const ofOther = aurocInterval(other.auroc, cases, others);
-  const difference = main.auroc - other.auroc;
-  return {
-    measure: 'auroc',
-    score: other.auroc,
-    difference,
-    low: difference - Math.hypot(main.auroc - ofMain.low, ofOther.high - other.auroc),
-    high: difference + Math.hypot(ofMain.high - main.auroc, other.auroc - ofOther.low),
-  };
+  const ofMain = { value: main.auroc, ...aurocInterval(main.auroc, main.finding.cases, main.finding.others) };
+  const ofOther = { value: other.auroc, ...aurocInterval(other.auroc, cases, others) };
+  return { measure: 'auroc', score: other.auroc, ...differenceBetween(ofMain, ofOther, 0) };
+}
+
+/** True if the other model scores less than the best constant prediction. */
+export function isBelowConstant({ measure, score }: Paired, { commonest = 0, finding }: Metrics): boolean {
+  if (measure === 'f1') return finding !== undefined && score < constantF1(finding);
+  // With two labels, a constant prediction's macro-F1 is half the F1 of the common one. With more, their number is not recorded.
+  if (measure === 'macroF1') return finding !== undefined && score < commonest / (1 + commonest);
+  return score < commonest;
 }

@@ -12,6 +12,9 @@ const count = z.int().nonnegative();
 /** A number of rows. It may be fractional in a mean over hospitals. */
 const rows = z.number().nonnegative();
 
+export const intervalSchema = z.object({ low: z.number(), high: z.number() });
+const designEffect = z.number().min(1);
+
 /** A proportion with its 95% Wilson interval. Null if the denominator is zero. */
 const estimateSchema = z.object({ value: z.number(), low: z.number(), high: z.number() }).nullable();
 
@@ -30,6 +33,10 @@ const caseFiguresSchema = z.object({
   ppv: estimateSchema,
   npv: estimateSchema,
   f1: z.number(),
+  /** The factors by which several rows of one patient raise the variance of each proportion. Absent if no patient has several. */
+  designEffects: z
+    .object({ sensitivity: designEffect, specificity: designEffect, ppv: designEffect, npv: designEffect })
+    .optional(),
   /** The decision threshold. This field and those after it are absent if only a confusion matrix is known. */
   threshold: z.number().optional(),
   movedToFind: targetSensitivitySchema.optional(),
@@ -73,6 +80,8 @@ const formFiguresSchema = z.object({
   /** The numbers of forms in which every field is right, for the model and for its baseline. */
   right: rows,
   baselineRight: rows,
+  /** The design effect of the share of right forms. The intervals of single fields use it too. */
+  designEffect: designEffect.optional(),
   /** The number of values that are marked for review, and the number of wrong values among the others. */
   toReview: rows,
   wrongUnmarked: rows,
@@ -118,18 +127,28 @@ const pairedSchema = z.object({
 });
 export type Paired = z.infer<typeof pairedSchema>;
 
+const pairedAurocSchema = pairedSchema.omit({ measure: true });
+export type PairedAuroc = z.infer<typeof pairedAurocSchema>;
+
 /** The results of a simpler model on the same rows as the main model. */
 const comparedSchema = z.object({
   accuracy: z.number().optional(),
   microF1: z.number().optional(),
   macroF1: z.number(),
   auroc: z.number().nullable(),
+  aurocInterval: intervalSchema.optional(),
+  designEffect: designEffect.optional(),
   finding: caseFiguresSchema.optional(),
   paired: pairedSchema,
+  pairedAuroc: pairedAurocSchema.optional(),
 });
 
 export const metricsSchema = z.object({
   examples: z.int().nonnegative(),
+  /** The number of patients that the rows belong to. Absent without patient IDs. */
+  patients: count.optional(),
+  /** The factor by which several rows of one patient raise the variance of the accuracy. */
+  designEffect: designEffect.optional(),
   loss: z.number(),
   accuracy: z.number().optional(),
   /**
@@ -140,7 +159,7 @@ export const metricsSchema = z.object({
   macroF1: z.number().optional(),
   /** The micro-averaged F1 over all true and predicted labels, if a text can have several. Its interval is a 95% interval. */
   microF1: z.number().optional(),
-  microF1Interval: z.object({ low: z.number(), high: z.number() }).optional(),
+  microF1Interval: intervalSchema.optional(),
   microPrecision: z.number().optional(),
   microRecall: z.number().optional(),
   byLabel: z.array(labelFiguresSchema).optional(),
@@ -149,13 +168,23 @@ export const metricsSchema = z.object({
   overlapF1: z.number().optional(),
   matthews: z.number().optional(),
   auroc: z.number().nullable().optional(),
+  /** The 95% interval of a binary task's AUROC. */
+  aurocInterval: intervalSchema.optional(),
   expectedCalibrationError: z.number().optional(),
   brier: z.number().optional(),
   /** The predictions with at least 90% confidence: their number, how many were right, and their mean confidence. */
   sure: z.object({ examples: z.int().nonnegative(), right: z.int().nonnegative(), mean: z.number() }).optional(),
   /** The results for each group of rows, if the data has a group column. Small groups are left out. */
   groups: z
-    .array(z.object({ group: z.string(), examples: z.int().positive(), right: z.int().nonnegative() }))
+    .array(
+      z.object({
+        group: z.string(),
+        examples: z.int().positive(),
+        right: count,
+        designEffect: designEffect.optional(),
+        finding: caseFiguresSchema.optional(),
+      }),
+    )
     .optional(),
   /** The most frequently predicted label, and the number of rows that it was predicted for. */
   mostGiven: z.object({ label: z.string(), examples: count }).optional(),
@@ -181,13 +210,16 @@ export const metricsSchema = z.object({
   perplexity: z.number().optional(),
   /**
    * For a local-only model: the number of rows on which only this model was right, and on which only the federated model was. In a mean
-   * over hospitals these are means too. `paired` is present if the main metric is not accuracy. Absent in runs from older versions.
+   * over hospitals these are means too. `paired` is present unless those counts determine it. Absent in runs from older versions.
    */
   besideShared: z
     .object({
       onlyThis: rows,
       onlyShared: rows,
       paired: pairedSchema.optional(),
+      pairedAuroc: pairedAurocSchema.optional(),
+      /** In a simulation: the comparison with the test rows weighted by how common their labels are at this hospital. */
+      onOwnLabels: pairedSchema.optional(),
       /** In a mean over hospitals, the lowest `paired.score`. Absent up to release 0.3.0. */
       lowestScore: z.number().optional(),
     })

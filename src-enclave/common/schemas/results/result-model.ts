@@ -25,8 +25,10 @@ export type ResultModel = {
   readonly hospitals: number;
   /** Their names, which only a study office knows. */
   readonly contributors: readonly string[] | null;
+  /** The training rows of all hospitals, if a study office knows their exact number and the study has no differential privacy. */
+  readonly trainingRows?: number;
   /** The settings of the linear stage. Null if there was none, or if it was abandoned. */
-  readonly linear: Pick<LinearTerms, 'words' | 'isFinal' | 'revision'> | null;
+  readonly linear: Pick<LinearTerms, 'words' | 'isFinal' | 'revision' | 'hasIntercepts'> | null;
   /** The number of rows beyond which a hospital gave the linear stage a sample. Undefined if no limit was set. */
   readonly maxRows: number | undefined;
   /** True if gradient steps change only the classification head. */
@@ -106,6 +108,21 @@ function resultOfStudy(
   };
 }
 
+/** Returns the number of training rows from a round to which all hospitals contributed, or 0 if there is none. */
+function trainingRowsIn(terms: StudyTerms, view: OfficeView, participation: Participation | undefined): number {
+  const { mode, isSecure, privacy, linear, isLinearOnly, rounds } = decodeTerms(terms);
+  if (privacy || participation === undefined) return 0;
+  const { completed } = withExactCounts(terms, view);
+  // Without secure aggregation, a round of steps counts what those steps read. Only the linear stage's own round then has the total.
+  const hasLinearRound = linear && !participation.abandoned && (isLinearOnly || rounds > 1);
+  const usable =
+    mode === 'steps' && !isSecure ? completed.filter(({ round }) => hasLinearRound && round === 1) : completed;
+  return Math.max(
+    0,
+    ...usable.map(({ hospitals, examples }) => (hospitals === participation.hospitals ? examples : 0)),
+  );
+}
+
 /** Describes the model of the last round in `view.completed`. */
 export function resultOfOffice(terms: StudyTerms, view: OfficeView): ResultModel {
   const { completed, fineTuning } = view;
@@ -114,8 +131,10 @@ export function resultOfOffice(terms: StudyTerms, view: OfficeView): ResultModel
   // Without secure aggregation, earlier releases stored the contributors of each round.
   const stored = new Set(completed.flatMap(({ contributions }) => contributions.map(({ hospital }) => hospital)));
   const { hospitals } = withHospitalNames(terms, { hospitals: [...stored] });
+  const trainingRows = trainingRowsIn(terms, view, participation);
   return {
     ...resultOfStudy(terms, round, participation, completed),
+    ...(trainingRows > 0 && { trainingRows }),
     contributors: participation ? trainersIn(participation) : hospitals.length > 0 ? hospitals.toSorted() : null,
     fineTuning,
   };

@@ -13,7 +13,7 @@ import {
   type MeasuredShare,
 } from './confidence-intervals.ts';
 import type { CaseFigures, ComparedMeasure, Confusion, Metrics } from './metrics.ts';
-import { isInflated, leadInAuroc, type Lead } from './fair-comparison.ts';
+import { isBelowConstant, isInflated, leadInAuroc, type Lead } from './fair-comparison.ts';
 
 /** Perplexities that differ by less than this fraction count as equal. */
 const perplexityTolerance = 0.01;
@@ -22,12 +22,22 @@ const minRowsForConstantPrediction = 10;
 
 type Measured = Pick<
   Metrics,
-  'accuracy' | 'microF1' | 'microF1Interval' | 'examples' | 'commonest' | 'besideShared' | 'finding' | 'auroc'
+  | 'accuracy'
+  | 'microF1'
+  | 'microF1Interval'
+  | 'examples'
+  | 'commonest'
+  | 'besideShared'
+  | 'finding'
+  | 'auroc'
+  | 'designEffect'
 >;
 
 /** Returns the accuracy with its number of rows, or null if the metrics have none, as for text generation. */
 export function accuracyOf(metrics: Measured | null | undefined): MeasuredShare | null {
-  return metrics?.accuracy === undefined ? null : { share: metrics.accuracy, examples: metrics.examples };
+  if (metrics?.accuracy === undefined) return null;
+  const { accuracy, examples, designEffect } = metrics;
+  return { share: accuracy, examples, ...(designEffect !== undefined && { designEffect }) };
 }
 
 /** Returns the micro-F1 if a text can have several labels, and otherwise the accuracy. */
@@ -43,9 +53,14 @@ export function shareOf(metrics: Measured | null | undefined): MeasuredShare | n
 export function isGuessing(metrics: Measured | null | undefined): boolean {
   const finding = rareFinding(metrics);
   if (finding !== null) {
-    const { found, cases, falseAlarms, others } = finding;
+    const { found, cases, falseAlarms, others, designEffects } = finding;
     const [ofCases, ofOthers] = [found / Math.max(1, cases), falseAlarms / others];
-    return differenceOf({ share: ofCases, examples: cases }, { share: ofOthers, examples: others }).low <= 0;
+    return (
+      differenceOf(
+        { share: ofCases, examples: cases, designEffect: designEffects?.sensitivity },
+        { share: ofOthers, examples: others, designEffect: designEffects?.specificity },
+      ).low <= 0
+    );
   }
   if (metrics?.microF1Interval !== undefined) return metrics.microF1Interval.low <= (metrics.commonest ?? 0);
   const measured = accuracyOf(metrics);
@@ -60,12 +75,17 @@ export type Comparison = {
   readonly together: MeasuredShare;
   readonly alone: MeasuredShare;
   readonly difference: Difference;
+  /** Set if the test rows were weighted by each hospital's own label frequencies. */
+  readonly isOnOwnLabels?: true;
 };
 
 /** Returns the lead in AUROC if one of the local-only models in `mean` has no usable threshold, and null otherwise. */
 function leadWithoutThreshold(shared: Measured, local: Measured, mean: Measured): Lead | null {
-  const { paired, lowestScore } = mean.besideShared ?? {};
-  return paired && isInflated(paired, shared, lowestScore) ? leadInAuroc(shared, local) : null;
+  const { paired, lowestScore, onOwnLabels } = mean.besideShared ?? {};
+  if (onOwnLabels?.measure === 'accuracy') return null;
+  return paired && isInflated(paired, shared, lowestScore)
+    ? leadInAuroc(shared, local, local.besideShared?.pairedAuroc)
+    : null;
 }
 
 /**
@@ -81,11 +101,18 @@ export function compareWithLocalOnly(
   const [together, alone] = [shareOf(shared), shareOf(local)];
   if (together === null || alone === null) return null;
   if (local.besideShared === undefined) return { together, alone, difference: differenceOf(together, alone) };
-  const { onlyThis, onlyShared, paired } = local.besideShared;
-  if (paired !== undefined) {
-    const { measure, score, ...difference } = leadWithoutThreshold(shared, local, mean ?? local) ?? paired;
+  const { onlyThis, onlyShared, paired, onOwnLabels } = local.besideShared;
+  const lead = leadWithoutThreshold(shared, local, mean ?? local) ?? onOwnLabels ?? paired;
+  if (lead !== undefined) {
+    const { measure, score, ...difference } = lead;
     const of = (share: number): MeasuredShare => ({ share, examples: alone.examples });
-    return { measure, together: of(score + difference.difference), alone: of(score), difference };
+    return {
+      measure,
+      together: of(score + difference.difference),
+      alone: of(score),
+      difference,
+      ...(lead === onOwnLabels && { isOnOwnLabels: true }),
+    };
   }
   const pairs = { onlyFirst: onlyShared, onlySecond: onlyThis, examples: alone.examples };
   const difference = pairedDifference(pairs, alone.share);
@@ -106,10 +133,12 @@ type Noisy = { readonly isNoisy?: true };
 type FindingDetails = Pick<Metrics, 'folds' | 'unread' | 'fineTuning'> & {
   readonly cases?: CaseFigures;
   readonly leaked?: Pick<Metrics, 'examples' | 'leakage'> | undefined;
+  /** Present if some patients have several test rows. */
+  readonly clustered?: Pick<Metrics, 'examples' | 'patients'>;
   readonly baseline?: {
     readonly paired: Lead;
     readonly examples: number;
-    /** Set if the baseline's micro-F1 is below that of a constant prediction, so that a lead over it means little. */
+    /** Set if the baseline scores below a constant prediction, so that a lead over it means little. */
     readonly isTrivial?: true;
   };
   readonly movedToFind?: number;
@@ -217,21 +246,20 @@ function significantAuroc({ auroc, examples, microF1, commonest = 0 }: Metrics):
 }
 
 function baselineDetail(metrics: Metrics): Pick<FindingDetails, 'baseline'> {
-  const { baseline, examples, commonest = 0 } = metrics;
+  const { baseline, examples } = metrics;
   if (baseline === undefined) return {};
   const { paired } = baseline;
   if (paired.difference <= 0) return { baseline: { paired, examples } };
   // Predicting "yes" for every row has a higher F1 than a baseline that never does, which is no merit.
   if (onlyLabelOf(metrics) !== null) return {};
-  if (paired.measure === 'microF1' && paired.score < commonest)
-    return { baseline: { paired, examples, isTrivial: true } };
-  const byAuroc = isInflated(paired, metrics) ? leadInAuroc(metrics, baseline) : null;
-  return { baseline: { paired: byAuroc ?? paired, examples } };
+  if (!isBelowConstant(paired, metrics)) return { baseline: { paired, examples } };
+  const byAuroc = isInflated(paired, metrics) ? leadInAuroc(metrics, baseline, baseline.pairedAuroc) : null;
+  return { baseline: { paired: byAuroc ?? paired, examples, isTrivial: true } };
 }
 
 function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly']): FindingDetails {
   if (metrics === null) return {};
-  const { folds, unread, finding, examples, fineTuning, linearStage, leakage } = metrics;
+  const { folds, unread, finding, examples, fineTuning, linearStage, leakage, patients = examples } = metrics;
   // Without a linear stage there was no choice, so a fine-tuned model needs no remark.
   const isObvious = fineTuning === 'kept' && linearStage === undefined;
   const cases = rareFinding(metrics);
@@ -243,6 +271,7 @@ function findingDetailsOf(metrics: Metrics | null, alone: RunMetrics['localOnly'
     ...(finding?.movedTo === undefined ? {} : { movedTo: finding.movedTo }),
     ...(metrics.answers === undefined ? {} : { written: { metrics, alone: alone?.rouge1 ?? null } }),
     ...(fineTuning === undefined || isObvious ? {} : { fineTuning }),
+    ...(patients < examples && { clustered: { examples, patients } }),
     ...(leakage && { leaked: { examples, leakage } }),
     ...(folds === undefined ? {} : { folds }),
     ...(unread === undefined ? {} : { unread }),

@@ -32,6 +32,11 @@ export const countTermsSchema = z.strictObject({
    * the histogram bin of every score.
    */
   hidesSmallCounts: z.literal(true).optional(),
+  /**
+   * True if hospitals leave out test rows that overlap with their training rows, and add the sums of federation/counts/unit-counts.ts. Absent
+   * up to release 0.3.0.
+   */
+  countsUnits: z.literal(true).optional(),
 });
 export type CountTerms = z.infer<typeof countTermsSchema>;
 
@@ -95,7 +100,7 @@ export function countTermsOf(chosen: Chosen): { readonly counts?: CountTerms } {
   return {
     counts: {
       ...(feasibility && { feasibility }),
-      ...(results !== null && { results }),
+      ...(results !== null && { results, countsUnits: true }),
       ...(compareAlone && { alone: true }),
       ...(jsonFields !== null && {
         jsonFields: [...new Set(jsonFields.split(',').flatMap((name) => name.trim() || []))],

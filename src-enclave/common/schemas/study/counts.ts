@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { sentence, type Sentence } from '../../i18n/message.ts';
-import { metricsSchema } from '../results/metrics.ts';
+import { intervalSchema, metricsSchema } from '../results/metrics.ts';
 import { countTopics } from './count-terms.ts';
 import type { LinearTerms } from '../../wire/linear-sums.ts';
 
@@ -22,8 +22,18 @@ const feasibilitySchema = z.object({
 export type Feasibility = z.infer<typeof feasibilitySchema>;
 
 const figuresSchema = metricsSchema.partial({ loss: true }).extend({
-  /** DeLong's 95% interval for the AUROC of a binary task. */
-  aurocInterval: z.object({ low: z.number(), high: z.number() }).optional(),
+  /** The weighted mean of the hospitals' own AUROCs. With two labels it has an `interval`, and other models have the study model's `lead`. */
+  withinHospitals: z
+    .object({
+      auroc: z.number(),
+      interval: intervalSchema.optional(),
+      lead: intervalSchema.extend({ difference: z.number() }).optional(),
+    })
+    .optional(),
+  /** The bounds of the number of test rows that were left out for overlapping with training rows, and whether all hospitals checked that. */
+  leftOut: z.object({ min: z.number(), max: z.number(), isChecked: z.boolean() }).optional(),
+  /** The figures that are left out, because the grouping of scores has made them meaningless. */
+  withheld: z.array(z.enum(['auroc', 'calibration'])).optional(),
   /** How far the AUROC of the unbinned scores may be from `auroc`. It is an estimate if the scores were grouped, and otherwise a bound. */
   aurocError: z.number().optional(),
   /** The calibration of a binary task, in ten bins of the positive label's probability. Bins with few rows are left out. */

@@ -13,6 +13,7 @@ import { countsAlone, countTopics, namedFor, minShownCount, type CountTopic } fr
 import { decodeTerms, maxHeadRows, type DecodedTerms, type StudyRecipe, type StudyTerms } from './study.ts';
 import { linearForm } from '../../options/reading.ts';
 import { countsLinearStage } from './counts.ts';
+import { specOf } from '../tasks/index.ts';
 
 export const disclosureKinds = [
   'row-count',
@@ -128,7 +129,7 @@ function testTopics({ terms, hospital, mode }: Study): readonly CountTopic[] {
 const isAloneIn = ({ terms, hospital }: Study, topic: CountTopic): boolean =>
   countsAlone(terms, topic, hospital ?? namedFor(terms, topic)[0] ?? '');
 
-function testResults({ terms: { counts, recipe, privacy, linear }, mode }: Study): Sentence {
+function testResults({ terms: { counts, recipe, privacy, linear }, mode, hasNoise }: Study): Sentence {
   const isTraining = mode !== 'none';
   const content = sentence(
     `${recipe.form ? 'forms.terms' : 'disclosures'}.${isTraining ? 'testCounts' : 'validationCounts'}`,
@@ -144,7 +145,16 @@ function testResults({ terms: { counts, recipe, privacy, linear }, mode }: Study
       ],
     },
   );
-  return counts?.jsonFields ? sentence('disclosures.withFieldCounts', { content, fields: counts.jsonFields }) : content;
+  const all = counts?.jsonFields
+    ? sentence('disclosures.withFieldCounts', { content, fields: counts.jsonFields })
+    : content;
+  if (!counts?.countsUnits) return all;
+  const hasScores = ['class', 'labels'].includes(specOf(recipe.task).target.kind);
+  return clauses(
+    sentence('disclosures.withUnits', { content: all }),
+    hasScores && sentence('disclosures.withOwnAuroc', { smallest: minShownCount }),
+    isTraining && !hasNoise && sentence('disclosures.withLeakedRows', { smallest: minShownCount }),
+  );
 }
 
 /** Each function returns false if the study does not have that disclosure. */

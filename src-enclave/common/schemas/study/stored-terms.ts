@@ -15,6 +15,7 @@ import { responseLimitsSchema } from './response-limits.ts';
 import { countTermsSchema, nameInStudySchema } from './count-terms.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
 import { tuningPolicySchema } from '../../options/tuning-policy.ts';
+import { targetSensitivitySchema } from '../results/decision.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
 const line = z.string().trim().min(1).max(400);
@@ -31,6 +32,8 @@ const recipeSchema = z.strictObject({
   from: line.optional(),
   /** The rules of fine-tuning. Release 0.3.0 omits this field and refuses terms that have it. */
   tuningPolicy: tuningPolicySchema,
+  /** The sensitivity in per cent that the threshold must reach on held-out rows. If it is absent, the threshold maximises F1. */
+  targetSensitivity: targetSensitivitySchema.optional(),
   /** True if the encoder uses mean pooling, as with a run's `readsMean`. Absent if the setting makes no difference for the model. */
   readsMean: z.literal(true).optional(),
   /** All participants use this pooling, whichever files their copy of the model has. If it is absent, they use the default pooling. */

@@ -45,6 +45,7 @@ export function sumCautions(terms: StudyTerms, privacy: WantedPrivacy | undefine
     trains && !needsAll && (hasSums || hasCountSums) && sentence('contributors.difference'),
     hasFeasibility && sentence(hides ? 'counts.terms.rounded' : 'counts.terms.exact', { smallest }),
     hasScores && sentence(hides ? 'counts.terms.grouped' : 'counts.terms.listsRows', { smallest }),
+    hasScores && counts.countsUnits && !isAlone && sentence('counts.terms.weights'),
     hides &&
       counts.results === 'by-hospital' &&
       !isAlone &&

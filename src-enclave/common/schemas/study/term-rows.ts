@@ -1,6 +1,12 @@
 // Turns a study's terms into the list of rows that a user reads before approving them. The terminal and the app display the same list.
 
-import { hasOptionalParts, isForManyLabels, minTermPeople, type LinearTerms } from '../../wire/linear-sums.ts';
+import {
+  hasOptionalParts,
+  isForManyLabels,
+  minTermPeople,
+  type LinearTerms,
+  type Revised,
+} from '../../wire/linear-sums.ts';
 import { attackAccuracyPercent, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { epsilonInTwoHospitals, gaussianAttackAccuracy } from '../dp/gaussian-noise.ts';
 import { choiceSentences } from '../dp/costly-choices.ts';
@@ -29,6 +35,8 @@ import { allowsProbing, isUnattested, unattestedCautions } from './unattested.ts
 import { hospitalNameIn } from '../../i18n/hospital-names.ts';
 import { hasDates } from '../tasks/fields/form.ts';
 import { fieldSentence } from '../../i18n/form-messages.ts';
+import { policyOf } from '../../options/tuning-policy.ts';
+import { positiveByName } from './positive-label.ts';
 
 /** One row of the terms. Its heading is the catalogue entry `terms.topics.<topic>`. */
 export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
@@ -244,17 +252,28 @@ function training(terms: DecodedTerms): Rows {
   ];
 }
 
+const thenTuned = ({ revision }: Revised, { tuningPolicy }: StudyTerms['recipe']): Sentence =>
+  sentence(
+    policyOf({ revision, tuningPolicy }).averagesModels ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps',
+  );
+
+const thresholdRule = ({ targetSensitivity: target, labels }: StudyTerms['recipe']): Sentence | false =>
+  target !== undefined && sentence('terms.linear.target', { target, label: labels[positiveByName(labels)] });
+
 function linearStage(
-  { words, isFinal, revision, maxServerRate }: LinearTerms,
-  { task, describedLabels }: StudyTerms['recipe'],
+  { words, isFinal, revision, maxServerRate, hasIntercepts }: LinearTerms,
+  recipe: StudyTerms['recipe'],
   isInRounds: boolean,
 ): Sentence {
+  const { task, describedLabels } = recipe;
   return sentences(
     sentence(words ? 'terms.linear.stage' : 'terms.linear.headOnly'),
     describedLabels && hasOptionalParts({ revision }) && sentence('terms.linear.described'),
     words && hasPair(task) && hasOptionalParts({ revision }) && sentence('terms.linear.overlap'),
     words && isForManyLabels({ revision }) && sentence('terms.linear.manyLabels'),
-    sentence(isFinal ? 'terms.linear.isFinal' : revision ? 'terms.linear.thenCombined' : 'terms.linear.thenSteps'),
+    isFinal ? sentence('terms.linear.isFinal') : thenTuned({ revision }, recipe),
+    hasIntercepts && sentence('terms.linear.intercepts'),
+    thresholdRule(recipe),
     maxServerRate !== undefined && sentence('terms.linear.serverRate', { rate: maxServerRate }),
     isInRounds && sentence('terms.linear.inRounds'),
   );
@@ -311,7 +330,7 @@ function splitRows(terms: TermsIn<'split'>): Rows {
   const { cut: layer, format, noise } = terms.split;
   const stage = sentence(linear?.words ? 'terms.linear.stage' : 'terms.linear.headOnly');
   return [
-    ['first', linear && sentences(stage, sentence('terms.linear.thenCombined'))],
+    ['first', linear && sentences(stage, thenTuned(linear, terms.recipe), thresholdRule(terms.recipe))],
     ['caution', linear?.words && sentence('terms.linear.wordList', { people: minTermPeople })],
     ['states', sentence(noise > 0 ? 'terms.noisyStates' : 'terms.states', { format, noise })],
     [

@@ -39,7 +39,7 @@ function formEvaluator(labels: readonly string[], form: Form): Evaluator {
       const baseline = form.fields.map((field) => byKeyword(field, letter));
       return { wanted, given: expectDefined(given[row], 'form'), baseline };
     });
-    const { metrics, said } = formMetrics(form, forms);
+    const { metrics, said } = formMetrics(form, forms, texts);
     return { metrics: { ...metrics, loss }, confusion: null, logits: [], probabilities: [], said };
   };
   return {

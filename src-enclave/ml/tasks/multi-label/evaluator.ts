@@ -51,7 +51,7 @@ export const multiLabelEvaluator = (labels: readonly string[]): Evaluator => ({
     const metrics = {
       examples: texts.length,
       loss: loss ?? meanOf(rows.map((row) => row.loss)),
-      ...labelMetrics(counts, said),
+      ...labelMetrics(counts, said, texts),
       commonest: ofCommonest(
         counts.map(({ cases }) => cases),
         texts.length,

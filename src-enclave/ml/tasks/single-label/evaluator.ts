@@ -1,34 +1,51 @@
 // Evaluates a single-label classifier: accuracy, F1, calibration and the confusion matrix.
 
 import { expectDefined } from '../../../common/base/expect.ts';
-import { casesIn, withConfusion } from '../../../common/schemas/results/case-figures.ts';
-import type { CaseFigures, Confusion } from '../../../common/schemas/results/metrics.ts';
+import { withConfusion } from '../../../common/schemas/results/case-figures.ts';
+import type { Metrics } from '../../../common/schemas/results/metrics.ts';
 import { macroF1OfOccurring } from '../../training/evaluation/confusion.ts';
 import { softmax } from '../../../common/base/softmax.ts';
 import { decide, fitDecision, fitHistogram } from './decision.ts';
 import type { EncodedText } from '../../training/batching/encode.ts';
 import { findingCurves } from './finding-curves.ts';
 import { classificationMetrics } from '../../training/evaluation/metrics.ts';
-import { byGroup, confidentPredictions, type ScoredPrediction } from './slice-metrics.ts';
-import type { Decision } from '../../../common/schemas/results/decision.ts';
+import {
+  accuracyEffect,
+  byGroup,
+  confidentPredictions,
+  findingAmong,
+  type Positive,
+  type ScoredPrediction,
+} from './slice-metrics.ts';
+import { findingLabel, type Decision } from '../../../common/schemas/results/decision.ts';
 import { unreadOf, type Evaluator, type Judgement } from '../../training/evaluation/evaluation.ts';
 import { classOf } from '../../model/objectives/objective.ts';
+import { sumOf } from '../../../common/base/sums.ts';
+import { patientsIn } from '../../training/evaluation/clustering.ts';
+import { rankingOf } from '../../training/evaluation/ranking.ts';
 
 function crossEntropy(logits: ArrayLike<number>, label: number): number {
   return -Math.log(Math.max(Number.MIN_VALUE, softmax(logits)[label] ?? 0));
 }
 
-function findingIn(
-  confusion: Confusion,
+function binaryMetrics(
+  answers: readonly ScoredPrediction[],
   probabilities: readonly Float64Array[],
-  truth: readonly number[],
+  positive: Positive,
   decision: Decision | null,
-  positive: number | undefined,
-): CaseFigures {
-  const figures = casesIn(confusion, decision?.finding?.label ?? positive);
-  const label = confusion.labels.indexOf(figures.label);
-  const rows = probabilities.map((ofText, row) => ({ probability: ofText[label] ?? 0, isCase: truth[row] === label }));
-  return { ...figures, ...findingCurves(rows, decision) };
+): Pick<Metrics, 'finding' | 'aurocInterval'> {
+  const rows = answers.map(({ truth }, row) => ({
+    probability: probabilities[row]?.[positive.index] ?? 0,
+    isCase: truth === positive.index,
+  }));
+  // The AUROC is that of the second label, whose probabilities can round to other ties than those of the first.
+  const ranking = rankingOf(
+    answers.map(({ person, truth }, row) => ({ person, score: probabilities[row]?.[1] ?? 0, isCase: truth === 1 })),
+  );
+  return {
+    ...(ranking && { aurocInterval: { low: ranking.low, high: ranking.high } }),
+    finding: { ...findingAmong(answers, positive), ...findingCurves(rows, decision) },
+  };
 }
 
 /**
@@ -56,13 +73,25 @@ export function judgeLogits(
     said,
   );
   const answered = decided.map(({ label, probabilities: ofText }, index): ScoredPrediction => ({
+    person: texts[index]?.person,
+    truth: truth[index] ?? 0,
     isRight: label === truth[index],
     sure: ofText[label] ?? 0,
     group: texts[index]?.group,
   }));
   const matrix = { labels: [...labels], counts: confusion.map((row) => [...row]) };
+  const index =
+    decision?.finding?.label ??
+    positive ??
+    findingLabel(
+      labels,
+      confusion.map((row) => sumOf(row)),
+    );
+  const sought = labels.length === 2 ? { label: labels[index] ?? '', index } : null;
   const metrics = {
     examples: texts.length,
+    ...patientsIn(texts),
+    ...accuracyEffect(answered),
     loss,
     accuracy,
     macroF1: macroF1OfOccurring(confusion),
@@ -71,8 +100,8 @@ export function judgeLogits(
     expectedCalibrationError,
     brier,
     ...confidentPredictions(answered),
-    ...byGroup(answered),
-    ...(labels.length === 2 ? { finding: findingIn(matrix, probabilities, truth, decision, positive) } : {}),
+    ...byGroup(answered, sought),
+    ...(sought && binaryMetrics(answered, probabilities, sought, decision)),
     ...unreadOf(texts),
   };
   return {

@@ -42,7 +42,7 @@ export const spansEvaluator = (labels: readonly string[]): Evaluator => ({
       said.push({ right: right.exact, given: given.length, wanted: wanted.length });
       overlapping.push({ right: right.overlapping, given: given.length, wanted: wanted.length });
     }
-    const figures = { ...labelMetrics(byLabel, said), overlapF1: microF1(overlapping) };
+    const figures = { ...labelMetrics(byLabel, said, texts), overlapF1: microF1(overlapping) };
     const metrics = { examples: texts.length, loss, ...figures, ...unreadOf(texts) };
     return { metrics, confusion: null, logits, probabilities: [], said };
   },

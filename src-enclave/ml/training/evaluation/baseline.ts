@@ -10,14 +10,13 @@ import { fitBaseline } from '../linear/fit-baseline.ts';
 import type { Baseline } from '../linear/fit-linear.ts';
 import type { ProgressOptions } from '../linear/site.ts';
 import { LinearSite } from '../linear/text-site.ts';
-import { pairedWith } from './paired.ts';
+import { pairedAurocOf, pairedWith, type Predicted } from './paired.ts';
 import { wordLogits } from '../../model/heads/word-head.ts';
 import { sourceOf } from '../linear/site-jobs.ts';
-import { classOf } from '../../model/objectives/objective.ts';
 import { fitAtSite } from '../fields/fit-at-site.ts';
 import { besideLinear } from './form-metrics.ts';
 
-type Tested = Pick<Judgement, 'metrics' | 'said'>;
+type Tested = Pick<Judgement, 'metrics'> & Predicted;
 type Rows = {
   readonly train: readonly EncodedText[];
   readonly test: readonly EncodedText[];
@@ -28,22 +27,25 @@ type Rows = {
 
 /** Adds the baseline's metrics, and a paired comparison on the same rows, to the model's metrics. */
 export function besideWords(
-  { metrics, said }: Tested,
+  { metrics, ...predicted }: Tested,
   words: Judgement,
   { test, evaluator: { labels } }: Omit<Rows, 'train'>,
 ): Metrics {
   if (metrics.form && words.metrics.form) return { ...metrics, form: besideLinear(metrics.form, words.metrics.form) };
   const ofBaseline = withPositiveLabel(withoutDetails(words.metrics), metrics.finding?.label);
-  const { accuracy = 0, microF1, macroF1 = 0, auroc = null, finding } = ofBaseline;
-  const paired = pairedWith({ labels, truth: test.map(classOf), said, metrics }, words.said);
+  const { accuracy = 0, microF1, macroF1 = 0, auroc = null, aurocInterval, designEffect, finding } = ofBaseline;
+  const answers = { ...predicted, labels, texts: test, metrics };
   return {
     ...metrics,
     baseline: {
       ...(microF1 === undefined ? { accuracy } : { microF1 }),
       macroF1,
       auroc,
+      ...(aurocInterval && { aurocInterval }),
+      ...(designEffect !== undefined && { designEffect }),
       ...(finding && { finding }),
-      paired,
+      paired: pairedWith(answers, words.said),
+      ...pairedAurocOf(answers, words),
     },
   };
 }

@@ -10,6 +10,7 @@ import {
   type Form,
 } from '../../../common/schemas/tasks/fields/form.ts';
 import { labelMetrics, type Matches } from './label-metrics.ts';
+import { designEffectOf, type OfPerson } from './clustering.ts';
 
 export type JudgedForm = {
   readonly wanted: readonly FieldValue[];
@@ -32,6 +33,7 @@ export const besideLinear = (own: FormFigures, linear: FormFigures): FormFigures
 export function formMetrics(
   { fields }: Form,
   forms: readonly JudgedForm[],
+  texts: readonly OfPerson[] = [],
 ): { readonly metrics: Omit<Metrics, 'loss'>; readonly said: readonly Matches[] } {
   const rows = forms.map(({ wanted, given, baseline }) =>
     fields.map((field, at) => {
@@ -56,8 +58,14 @@ export function formMetrics(
     return { label: field.name, cases: wanted, found: right, falseAlarms: given - right };
   });
   const said = rows.map(matchesOf);
+  const whole = rows.map((cells, row) => ({
+    person: texts[row]?.person,
+    isRight: cells.every(({ isRight }) => isRight),
+  }));
+  const designEffect = designEffectOf(whole, ({ isRight }) => Number(isRight));
   const form = {
-    right: count(rows, (cells) => cells.every(({ isRight }) => isRight)),
+    ...(designEffect > 1 && { designEffect }),
+    right: count(whole, ({ isRight }) => isRight),
     baselineRight: count(rows, (cells) => cells.every(({ isBaselineRight }) => isBaselineRight)),
     toReview: count(rows.flat(), ({ isToReview }) => isToReview),
     wrongUnmarked: count(rows.flat(), ({ isToReview, isRight }) => !isToReview && !isRight),
@@ -71,5 +79,5 @@ export function formMetrics(
       baselineRight: count(cells, ({ isBaselineRight }) => isBaselineRight),
     })),
   };
-  return { metrics: { examples: forms.length, ...labelMetrics(byLabel, said), form }, said };
+  return { metrics: { examples: forms.length, ...labelMetrics(byLabel, said, texts), form }, said };
 }

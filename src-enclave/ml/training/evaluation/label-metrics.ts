@@ -5,6 +5,7 @@
 import { sumBy } from '../../../common/base/sums.ts';
 import { intervalOf, type Interval } from '../../../common/schemas/results/confidence-intervals.ts';
 import type { LabelFigures } from '../../../common/schemas/results/metrics.ts';
+import { patientsIn, rowsByPatient, type OfPerson } from './clustering.ts';
 
 /** The numbers of labels or spans of one text that are predicted (`given`), true (`wanted`), and both (`right`). */
 export type Matches = { readonly right: number; readonly given: number; readonly wanted: number };
@@ -21,10 +22,10 @@ export function microF1(texts: readonly Matches[], weights?: ArrayLike<number>):
 }
 
 /**
- * Returns a confidence interval for micro-F1. The labels of one text are correlated, so texts are the sampling unit: it is Wilson's
+ * Returns a confidence interval for micro-F1. The labels of one patient are correlated, so patients are the sampling unit: it is Wilson's
  * interval for the effective sample size that matches the ratio's variance (the delta method; Korn and Graubard 1998).
  * @param all The number of predicted plus true labels.
- * @param squares The sum over texts of (2 · right − f1 · (given + wanted))².
+ * @param squares The sum over patients of (2 · right − f1 · (given + wanted))².
  */
 export function intervalOfF1(f1: number, all: number, squares: number): Interval {
   const examples = squares < 1e-9 ? all / 2 : Math.min(all / 2, (f1 * (1 - f1) * all ** 2) / squares);
@@ -44,12 +45,28 @@ export function macroF1Of(byLabel: readonly LabelFigures[]): number {
   );
 }
 
-export function labelMetrics(labels: readonly Omit<LabelFigures, 'f1'>[], texts: readonly Matches[]) {
+/** Adds up the matches of each patient's texts. @param rows The patient of each text. */
+export function matchesByPatient(texts: readonly Matches[], rows: readonly OfPerson[]): readonly Matches[] {
+  return rowsByPatient(texts.map((_, row) => rows[row] ?? {})).map((own) => {
+    const sum = (name: keyof Matches): number => sumBy(own, (row) => texts[row]?.[name] ?? 0);
+    return { right: sum('right'), given: sum('given'), wanted: sum('wanted') };
+  });
+}
+
+export function labelMetrics(
+  labels: readonly Omit<LabelFigures, 'f1'>[],
+  texts: readonly Matches[],
+  rows: readonly OfPerson[] = [],
+) {
   const byLabel = labels.map(withF1);
   const sum = (name: keyof Matches): number => sumBy(texts, (text) => text[name]);
   const f1 = microF1(texts);
-  const squares = sumBy(texts, ({ right, given, wanted }) => (2 * right - f1 * (given + wanted)) ** 2);
+  const squares = sumBy(
+    matchesByPatient(texts, rows),
+    ({ right, given, wanted }) => (2 * right - f1 * (given + wanted)) ** 2,
+  );
   return {
+    ...patientsIn(rows),
     microF1: f1,
     microF1Interval: intervalOfF1(f1, sum('given') + sum('wanted'), squares),
     microPrecision: share(sum('right'), sum('given')),

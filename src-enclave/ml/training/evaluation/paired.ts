@@ -1,29 +1,34 @@
 // Compares two models on the same rows by the first model's main metric. The confidence interval of a difference in accuracy is Newcombe's
-// paired interval, and that of F1 is a paired percentile bootstrap over rows (Koehn, EMNLP 2004). The bootstrap is seeded, so the same
+// paired interval, and that of F1 is a paired percentile bootstrap over patients (Koehn, EMNLP 2004). The bootstrap is seeded, so the same
 // predictions give the same interval.
 
 import { isDeepStrictEqual } from 'node:util';
 import { createRandom } from '../../../common/base/random.ts';
+import { sumBy, sumOf } from '../../../common/base/sums.ts';
 import { measureOf } from '../../../common/schemas/results/case-figures.ts';
 import { pairedDifference } from '../../../common/schemas/results/confidence-intervals.ts';
-import type { Metrics, Paired } from '../../../common/schemas/results/metrics.ts';
-import type { Prediction } from './evaluation.ts';
+import type { Measure, Metrics, Paired, PairedAuroc } from '../../../common/schemas/results/metrics.ts';
+import { classOf, type Targeted } from '../../model/objectives/objective.ts';
+import { designEffectOf, rowsByPatient, type OfPerson } from './clustering.ts';
+import type { Judgement, Prediction } from './evaluation.ts';
 import { microF1, type Matches } from './label-metrics.ts';
+import { rankingDifference, rankingOf } from './ranking.ts';
 
-/** The predictions of the main model on a set of rows, with the true labels. */
-export type Answers = {
+export type Predicted = Pick<Judgement, 'said'> & Partial<Pick<Judgement, 'probabilities'>>;
+
+/** The predictions of the main model on a set of rows. */
+export type Answers = Predicted & {
   readonly labels: readonly string[];
-  readonly truth: readonly number[];
-  readonly said: readonly Prediction[];
+  readonly texts: readonly (Targeted & OfPerson)[];
   /** The main model's metrics, which determine the metric to compare by. */
   readonly metrics: Metrics;
 };
 
 const resamples = 1000;
 /**
- * If the models differ on fewer rows than this, no sign test can reach p < 0.05, so the interval includes 0 whatever the bootstrap finds.
+ * If the models differ on fewer patients than this, no sign test can reach p < 0.05, so the interval includes 0 whatever the bootstrap finds.
  */
-const minDifferingRows = 6;
+const minDifferingPatients = 6;
 
 const classesIn = (said: readonly Prediction[]): readonly number[] => said.filter((one) => typeof one === 'number');
 const matchesIn = (said: readonly Prediction[]): readonly Matches[] => said.filter((one) => typeof one !== 'number');
@@ -32,8 +37,14 @@ const matchesIn = (said: readonly Prediction[]): readonly Matches[] => said.filt
  * Returns the F1 of the label `only` or, if that is null, the mean F1 of the labels that occur. `weights` says how many times each row
  * counts.
  */
-function f1Of({ labels, truth }: Answers, said: readonly number[], only: number | null, weights: Int32Array): number {
-  const [right, both] = [new Float64Array(labels.length), new Float64Array(labels.length)];
+function f1Of(
+  classes: number,
+  truth: readonly number[],
+  said: readonly number[],
+  only: number | null,
+  weights: Float64Array,
+): number {
+  const [right, both] = [new Float64Array(classes), new Float64Array(classes)];
   for (let row = 0; row < truth.length; row++) {
     const [own, given, weight] = [truth[row] ?? 0, said[row] ?? 0, weights[row] ?? 0];
     both[own] = (both[own] ?? 0) + weight;
@@ -46,29 +57,53 @@ function f1Of({ labels, truth }: Answers, said: readonly number[], only: number 
   return scores.reduce((sum, score) => sum + score, 0) / Math.max(1, scores.length);
 }
 
-/** Counts the rows on which only the first model, or only the second, was right. */
-function onlyOne({ truth, said }: Answers, other: readonly Prediction[]): { onlyFirst: number; onlySecond: number } {
-  const isRight = (one: Prediction | undefined, label: number): boolean =>
-    typeof one === 'object' ? 2 * one.right === one.given + one.wanted : one === label;
-  const where = (right: readonly Prediction[], wrong: readonly Prediction[]): number =>
-    truth.filter((label, row) => isRight(right[row], label) && !isRight(wrong[row], label)).length;
-  return { onlyFirst: where(said, other), onlySecond: where(other, said) };
+/** Returns, for each row, whether the first model and the second were right. */
+function outcomesOf({ texts, said }: Answers, other: readonly Prediction[]) {
+  const isRight = (one: Prediction | undefined, text: Targeted): boolean =>
+    typeof one === 'object' ? 2 * one.right === one.given + one.wanted : one === classOf(text);
+  return texts.map((text, row) => ({
+    person: text.person,
+    first: isRight(said[row], text),
+    second: isRight(other[row], text),
+  }));
 }
 
-/** @param other The other model's predictions on the same rows. */
-export function pairedWith(first: Answers, other: readonly Prediction[]): Paired {
-  const { labels, truth, said, metrics } = first;
-  const examples = truth.length;
-  const measure = measureOf(metrics);
-  if (measure === 'accuracy') {
-    const score = truth.filter((label, row) => other[row] === label).length / examples;
-    return { measure, score, ...pairedDifference({ ...onlyOne(first, other), examples }, score) };
-  }
+function pairedAccuracy(answers: Answers, other: readonly Prediction[], weights: readonly number[]): Paired {
+  const [rows, total] = [outcomesOf(answers, other), sumOf(weights)];
+  const weightOf = (counts: (row: (typeof rows)[0]) => boolean): number =>
+    sumBy(rows, (row, at) => (counts(row) ? (weights[at] ?? 0) : 0));
+  // Unequal weights lower the effective number of rows, as several rows of a patient do (Kish 1965).
+  const perRow =
+    (sumBy(weights, (weight) => weight ** 2) / total) *
+    designEffectOf(rows, ({ first, second }) => Number(first) - Number(second));
+  const score = weightOf(({ second }) => second) / total;
+  const pairs = {
+    onlyFirst: weightOf(({ first, second }) => first && !second) / perRow,
+    onlySecond: weightOf(({ first, second }) => second && !first) / perRow,
+    examples: total / perRow,
+  };
+  return { measure: 'accuracy', score, ...pairedDifference(pairs, score) };
+}
+
+/**
+ * @param other The other model's predictions on the same rows.
+ * @param rowWeights How much each row counts.
+ */
+export function pairedWith(
+  first: Answers,
+  other: readonly Prediction[],
+  measure: Measure = measureOf(first.metrics),
+  rowWeights: readonly number[] = first.texts.map(() => 1),
+): Paired {
+  if (measure === 'accuracy') return pairedAccuracy(first, other, rowWeights);
+  const { labels, texts, said, metrics } = first;
+  const [truth, patients] = [texts.map(classOf), rowsByPatient(texts)];
   const only = measure === 'f1' ? labels.indexOf(metrics.finding?.label ?? '') : null;
-  const weights = new Int32Array(examples).fill(1);
+  const weights = Float64Array.from(rowWeights);
   const scorer = (given: readonly Prediction[]): (() => number) => {
     const [classes, matches] = [classesIn(given), matchesIn(given)];
-    return () => (measure === 'microF1' ? microF1(matches, weights) : f1Of(first, classes, only, weights));
+    return () =>
+      measure === 'microF1' ? microF1(matches, weights) : f1Of(labels.length, truth, classes, only, weights);
   };
   const [ofFirst, ofOther] = [scorer(said), scorer(other)];
   const score = ofOther();
@@ -77,23 +112,46 @@ export function pairedWith(first: Answers, other: readonly Prediction[]): Paired
   const random = createRandom(0, 'paired bootstrap');
   const drawn = Float64Array.from({ length: resamples }, () => {
     weights.fill(0);
-    for (let draw = 0; draw < examples; draw++) {
-      const row = random.integer(examples);
-      weights[row] = (weights[row] ?? 0) + 1;
-    }
+    for (let draw = 0; draw < patients.length; draw++)
+      for (const row of patients[random.integer(patients.length)] ?? [])
+        weights[row] = (weights[row] ?? 0) + (rowWeights[row] ?? 0);
     return differenceNow();
   }).toSorted();
   const tail = Math.floor(0.025 * resamples);
-  const isFew = said.filter((one, row) => !isDeepStrictEqual(one, other[row])).length < minDifferingRows;
-  const inside = isFew ? [difference, 0] : [difference];
+  const differing = patients.filter((own) => own.some((row) => !isDeepStrictEqual(said[row], other[row])));
+  const inside = differing.length < minDifferingPatients ? [difference, 0] : [difference];
   const [low, high] = [Math.min(drawn[tail] ?? -1, ...inside), Math.max(drawn.at(-1 - tail) ?? 1, ...inside)];
   return { measure, score, difference, low, high };
 }
 
+/** Compares the AUROCs of two binary classifiers. Returns an empty object for other tasks, or if only one label occurs. */
+export function pairedAurocOf(first: Answers, other: Predicted): { readonly pairedAuroc?: PairedAuroc } {
+  if (first.metrics.finding === undefined) return {};
+  const [own, others] = [first, other].map(
+    ({ probabilities }) =>
+      probabilities &&
+      rankingOf(
+        first.texts.map((text, row) => ({
+          person: text.person,
+          score: probabilities[row]?.[1] ?? 0,
+          isCase: classOf(text) === 1,
+        })),
+      ),
+  );
+  return own && others ? { pairedAuroc: { score: others.value, ...rankingDifference(own, others) } } : {};
+}
+
 /** Compares a local-only model with the federated one on the same rows. Returns an empty object for generative tasks. */
-export function besideShared(own: readonly Prediction[], shared: Answers): Pick<Metrics, 'besideShared'> {
-  if (own.length === 0 || own.length !== shared.said.length) return {};
-  const { onlyFirst, onlySecond } = onlyOne(shared, own);
-  const paired = measureOf(shared.metrics) === 'accuracy' ? {} : { paired: pairedWith(shared, own) };
-  return { besideShared: { onlyThis: onlySecond, onlyShared: onlyFirst, ...paired } };
+export function besideShared(own: Predicted, shared: Answers): Pick<Metrics, 'besideShared'> {
+  if (own.said.length === 0 || own.said.length !== shared.said.length) return {};
+  const rows = outcomesOf(shared, own.said);
+  const doCountsSuffice = measureOf(shared.metrics) === 'accuracy' && rowsByPatient(rows).length === rows.length;
+  return {
+    besideShared: {
+      onlyThis: rows.filter(({ first, second }) => second && !first).length,
+      onlyShared: rows.filter(({ first, second }) => first && !second).length,
+      ...(!doCountsSuffice && { paired: pairedWith(shared, own.said) }),
+      ...pairedAurocOf(shared, own),
+    },
+  };
 }

@@ -37,6 +37,8 @@ function rescaled(words: WordHead, byClass: ArrayLike<number>): WordHead {
 function withSteadyThreshold(decision: Decision | null, earlier: Decision | null): Decision | null {
   const [own, kept] = [decision?.finding, earlier?.finding];
   if (!decision || !own || own.cases >= minPositives || own.label !== kept?.label) return decision;
+  // The lower threshold reaches a target sensitivity on these rows too.
+  if (own.fittedToFind !== undefined && own.fitted < kept.fitted) return decision;
   return { ...decision, finding: { ...own, threshold: kept.fitted, fitted: kept.fitted } };
 }
 
@@ -155,17 +157,14 @@ export function* chooseModel(task: LinearTask, kept: KeptModel, tuned: NamedTens
 }
 
 /** Turns a candidate into a complete model. @param resemblesKept True if it is so close to the kept model that their thresholds are pooled. */
-function* calibratedModel(
-  task: LinearTask,
-  { model, facts }: KeptModel,
-  next: Candidate,
-  resemblesKept: boolean,
-): Fit<KeptModel> {
-  const { adapter, heldOut } = next;
+function* calibratedModel(task: LinearTask, kept: KeptModel, next: Candidate, resemblesKept: boolean): Fit<KeptModel> {
+  const [{ model, facts }, { adapter, heldOut }] = [kept, next];
   const rows = facts.counts.validationRows;
   const { scales, factorsOf, shift, calibrated } = unblend(heldOut, next.blend, hasBias(task) || next.words !== null);
   const [fitted] = rows > 0 ? yield* fitDecisions(heldOut, [calibrated], { ...task, heldOutRows: rows }) : [];
   const own = withScales(fitted, scales);
+  // A model without a threshold would ignore the study's target sensitivity.
+  if (own === null && model.decision?.finding?.fittedToFind !== undefined) return kept;
   const words = next.words && rescaled(next.words, factorsOf(1));
   return {
     model: {

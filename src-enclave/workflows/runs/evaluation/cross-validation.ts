@@ -8,7 +8,7 @@ import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
 import { baselineLogits, besideWords, fitOwnBaseline } from '../../../ml/training/evaluation/baseline.ts';
 import { thresholdOf } from '../../../ml/tasks/multi-label/decision.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
-import type { Evaluation } from '../../../ml/training/evaluation/evaluation.ts';
+import type { Evaluation, Judgement } from '../../../ml/training/evaluation/evaluation.ts';
 import { foldsOf } from '../../../ml/training/evaluation/folds.ts';
 import { rowsIn } from '../../../ml/training/batching/window-steps.ts';
 import { trainCentralised, localTuning, tuningSettings } from '../centralised.ts';
@@ -107,6 +107,11 @@ export async function* crossValidate(
       linear: linear && comparable(prepared, await linear.logits(test), test, linear.decision),
       model: comparable(prepared, await learned.logits(test), test, learned.decision),
       words: comparable(prepared, baselineLogits(baseline, test), test, baseline.decision),
+      thresholds: Float32Array.from(
+        [learned, baseline, linear].flatMap((one) =>
+          evaluator.labels.map((_, label) => thresholdLogOdds(one?.decision ?? null, label)),
+        ),
+      ),
     });
     state.progress = null;
     // The run's main model must not inherit a fold's restarts or checkpoint.
@@ -116,6 +121,37 @@ export async function* crossValidate(
   }
 }
 
+/** The order of the models in a fold's `thresholds`. */
+const foldModels = ['model', 'words', 'linear'] as const;
+
+/** Takes the counts from `decided`, and everything that rests on probabilities from `calibrated`, whose logits no threshold has shifted. */
+function withProbabilities(decided: Judgement, calibrated: Judgement): Judgement {
+  const {
+    auroc,
+    aurocInterval,
+    brier,
+    expectedCalibrationError,
+    loss,
+    sure,
+    finding: { averagePrecision, curves } = {},
+  } = calibrated.metrics;
+  const { finding } = decided.metrics;
+  return {
+    ...decided,
+    probabilities: calibrated.probabilities,
+    metrics: {
+      ...decided.metrics,
+      auroc,
+      aurocInterval,
+      brier,
+      expectedCalibrationError,
+      loss,
+      sure,
+      finding: finding && { ...finding, averagePrecision, curves },
+    },
+  };
+}
+
 /** Returns the metrics of all folds pooled, at the threshold of the run's main model, so that they change when that threshold is moved. */
 export function crossValidated({ prepared, state }: RunContext, fineTuning: FineTuning | undefined): Evaluation {
   const [{ labels, evaluator }, { decision }] = [prepared, state];
@@ -123,7 +159,7 @@ export function crossValidated({ prepared, state }: RunContext, fineTuning: Fine
   const folds = splitIntoFolds(assigned);
   const test: readonly EncodedText[] = folds.flatMap((fold) => fold.test);
   const { finding = null } = decision ?? {};
-  const rowsOf = (whose: 'model' | 'words' | 'linear'): readonly Float32Array[] =>
+  const rowsOf = (whose: (typeof foldModels)[number]): readonly Float32Array[] =>
     state.folds.flatMap((fold) => (fold[whose] ? rowsIn(fold[whose], labels.length) : []));
   const logits = rowsOf('model').map((row) => row.map((logit, label) => logit + thresholdLogOdds(decision, label)));
   const each = decision?.labels?.map((_, label) => ({ scale: 1, shift: 0, threshold: thresholdOf(decision, label) }));
@@ -134,13 +170,26 @@ export function crossValidated({ prepared, state }: RunContext, fineTuning: Fine
     scale: 1,
     finding: finding && { ...finding, shift: 0 },
   };
-  const judgement = evaluator.judge(logits, test, asPooled);
-  const metrics = besideWords(judgement, evaluator.judge(rowsOf('words'), test, null), { test, evaluator });
+  const judge = (
+    whose: (typeof foldModels)[number],
+    shifted = rowsOf(whose),
+    rule: Decision | null = null,
+  ): Judgement => {
+    const decided = evaluator.judge(shifted, test, rule);
+    if (state.folds.some(({ thresholds }) => thresholds === undefined)) return decided;
+    const first = foldModels.indexOf(whose) * labels.length;
+    const calibrated = state.folds.flatMap(({ [whose]: own = new Float32Array(), thresholds }) =>
+      rowsIn(own, labels.length).map((row) => row.map((logit, label) => logit + (thresholds?.[first + label] ?? 0))),
+    );
+    return withProbabilities(decided, evaluator.judge(calibrated, test, rule));
+  };
+  const judgement = judge('model', logits, asPooled);
+  const metrics = besideWords(judgement, judge('words'), { test, evaluator });
   // Folds that an earlier release journalled have no logits of the linear stage.
   const linear = rowsOf('linear');
   const compared =
     linear.length === test.length
-      ? linearComparison(judgement, evaluator.judge(linear, test, null), fineTuning, { test, evaluator })
+      ? linearComparison(judgement, judge('linear'), fineTuning, { test, evaluator })
       : keptFacts(fineTuning);
   const leaked = leakageMetrics(prepared.leakage.inFolds(assigned.folds), judgement, test);
   return { metrics: { ...metrics, ...compared, ...leaked, folds: folds.length }, confusion: judgement.confusion };

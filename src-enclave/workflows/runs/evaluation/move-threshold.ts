@@ -9,7 +9,7 @@ import { Failure, whileDoing } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { takeFolder } from '../../../common/base/folder-lock.ts';
 import { readDecision, writeDecision } from '../../../ml/model/adapters/decision-file.ts';
-import { casesIn, withConfusion } from '../../../common/schemas/results/case-figures.ts';
+import { caseFigures, withConfusion } from '../../../common/schemas/results/case-figures.ts';
 import {
   pointAtSensitivity,
   selectablePoints,
@@ -74,7 +74,7 @@ function atThreshold(tested: Tested, decision: Fitted): Tested {
     accuracy: accuracy(counts),
     macroF1: macroF1OfOccurring(counts),
     matthews: matthewsCorrelation(counts),
-    finding: { ...finding, ...casesIn(confusion, label), threshold, ...move },
+    finding: { ...finding, ...caseFigures({ ...finding, found, falseAlarms }), threshold, ...move },
   };
   return { metrics: withConfusion(moved, confusion), confusion };
 }

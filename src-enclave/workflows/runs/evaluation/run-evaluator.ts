@@ -11,7 +11,6 @@ import {
   judgeModel,
   type Evaluation,
   type Judgement,
-  type Prediction,
 } from '../../../ml/training/evaluation/evaluation.ts';
 import type { Learned } from '../../../ml/training/head-first/learned.ts';
 import { scoreGeneration } from './score-generation.ts';
@@ -25,7 +24,7 @@ import { leakageMetrics } from './leakage-result.ts';
 export type Split = 'validation' | 'test';
 
 /** An evaluation together with the prediction for each row. */
-export type EvaluatedRows = { readonly evaluation: Evaluation; readonly said: readonly Prediction[] };
+export type EvaluatedRows = Pick<Judgement, 'said' | 'probabilities'> & { readonly evaluation: Evaluation };
 
 /** The outcome of a training. The fields other than `parameters` are present only if there was a linear stage. */
 export type Trained = Pick<Learned, 'parameters'> & Partial<Learned>;
@@ -71,8 +70,8 @@ export class RunEvaluator {
 
   /** Evaluates on a split, or on at most `limit` evenly spaced rows of it. */
   async judge(trained: Trained, split: Split, limit: number, decision: Decision | null): Promise<EvaluatedRows> {
-    const { metrics, confusion, said } = await this.#judgement(trained, split, limit, decision);
-    return { evaluation: { metrics: withoutDetails(metrics), confusion }, said };
+    const { metrics, confusion, said, probabilities } = await this.#judgement(trained, split, limit, decision);
+    return { evaluation: { metrics: withoutDetails(metrics), confusion }, said, probabilities };
   }
 
   /**
@@ -86,12 +85,12 @@ export class RunEvaluator {
     const compared = linearComparison(own, ofLinear, fineTuningOf(this.#prepared, trained), { ...texts, evaluator });
     const leaked = leakageMetrics(this.#prepared.leakage.inTest(), own, texts.test);
     const judgement = { ...own, metrics: { ...own.metrics, ...compared, ...leaked } };
-    const { confusion, said } = judgement;
+    const { confusion, said, probabilities } = judgement;
     if (plan.privacy !== undefined)
-      return { evaluation: { metrics: withholdBaseline(judgement.metrics), confusion }, said };
+      return { evaluation: { metrics: withholdBaseline(judgement.metrics), confusion }, said, probabilities };
     const patience = { signal: this.#signal, onHeartbeat: this.#onHeartbeat };
     const metrics = await withBaseline(judgement, { ...texts, evaluator, baseline: trained.baseline }, patience);
-    return { evaluation: { metrics, confusion }, said };
+    return { evaluation: { metrics, confusion }, said, probabilities };
   }
 
   /**
@@ -99,7 +98,7 @@ export class RunEvaluator {
    * also compared with the untrained model.
    */
   async withAnswers(
-    { evaluation, said }: EvaluatedRows,
+    { evaluation, ...predicted }: EvaluatedRows,
     { parameters }: Trained,
     isOwn: boolean,
   ): Promise<EvaluatedRows> {
@@ -111,7 +110,7 @@ export class RunEvaluator {
       isOwn ? initial : null,
       patience,
     );
-    return { evaluation: { ...evaluation, metrics: { ...evaluation.metrics, ...written } }, said };
+    return { evaluation: { ...evaluation, metrics: { ...evaluation.metrics, ...written } }, ...predicted };
   }
 
   /**

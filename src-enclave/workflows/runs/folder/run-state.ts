@@ -44,7 +44,13 @@ export type RunState = SafeguardState & {
   unfollowedRound: number | null;
   progress: Progress | null;
   /** For each completed cross-validation fold, the logits [rows, classes] of the model, the word-count baseline and the linear stage. */
-  folds: { readonly model: Float32Array; readonly words: Float32Array; readonly linear?: Float32Array | undefined }[];
+  folds: {
+    readonly model: Float32Array;
+    readonly words: Float32Array;
+    readonly linear?: Float32Array | undefined;
+    /** The thresholds [3, classes] that were subtracted from these logits. Absent up to release 0.3.0. */
+    readonly thresholds?: Float32Array | undefined;
+  }[];
   /** True once the result has been written and nothing is left to do. */
   isFinished: boolean;
 };
@@ -113,9 +119,10 @@ export function encodeRunState(state: RunState): readonly Uint8Array[] {
     );
   }
   if (state.best) put('best', new Map([['parameters', flat(state.best)]]));
-  for (const [fold, { model, words, linear }] of state.folds.entries()) {
+  for (const [fold, { model, words, linear, thresholds }] of state.folds.entries()) {
     tensors.set(`fold model/${fold}`, flat(model)).set(`fold words/${fold}`, flat(words));
     if (linear) tensors.set(`fold linear/${fold}`, flat(linear));
+    if (thresholds) tensors.set(`fold thresholds/${fold}`, flat(thresholds));
   }
   const header: z.infer<typeof headerSchema> = {
     eventsBytes: state.eventsBytes,
@@ -161,6 +168,7 @@ export function decodeRunState(bytes: Uint8Array): RunState {
         model: expectDefined(tensors?.get(`fold model/${fold}`), 'logits').values,
         words: expectDefined(tensors?.get(`fold words/${fold}`), 'logits').values,
         linear: tensors?.get(`fold linear/${fold}`)?.values,
+        thresholds: tensors?.get(`fold thresholds/${fold}`)?.values,
       })),
       best: take('best').get('parameters')?.values ?? null,
       coordinator: header.coordinator && {

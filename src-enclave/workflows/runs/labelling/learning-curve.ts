@@ -7,6 +7,8 @@ import { z95, type Difference, type Interval } from '../../../common/schemas/res
 import type { ProgressOptions } from '../../../ml/training/linear/site.ts';
 import { fitLabelModel, type LabelledText, type LabelShape } from './label-model.ts';
 import { aurocInterval } from '../../../common/schemas/results/auroc.ts';
+import { rankingOf } from '../../../ml/training/evaluation/ranking.ts';
+import { expectDefined } from '../../../common/base/expect.ts';
 
 /** The model counts as not learning if its AUROC is significantly below this. */
 const minAuroc = 0.7;
@@ -28,17 +30,9 @@ type Measured = Interval & { readonly auroc: number; readonly influences: readon
 
 /** @param truth It must have at least two positives and two negatives. */
 export function measureAuroc(scores: readonly number[], truth: readonly boolean[]): Measured {
-  const [positives, negatives] = [scores.filter((_, row) => truth[row]), scores.filter((_, row) => !truth[row])];
-  const placements = scores.map((own, row) => {
-    const [others, sign] = truth[row] === true ? [negatives, 1] : [positives, -1];
-    return sumBy(others, (other) => (1 + sign * Math.sign(own - other)) / 2) / others.length;
-  });
-  const auroc = meanOf(placements.filter((_, row) => truth[row]));
-  const influences = placements.map((placement, row) => {
-    const { length } = truth[row] === true ? positives : negatives;
-    return (placement - auroc) / Math.sqrt(length * (length - 1));
-  });
-  return { auroc, influences, ...aurocInterval(auroc, positives.length, negatives.length) };
+  const ranking = rankingOf(scores.map((score, row) => ({ score, isCase: truth[row] === true })));
+  const { value, residuals, cases, others } = expectDefined(ranking, 'ranking');
+  return { auroc: value, influences: residuals, ...aurocInterval(value, cases, others) };
 }
 
 /** Averages over labels. Averaging the bounds assumes that the labels' errors are fully correlated, which makes the interval wider. */
