@@ -6,7 +6,7 @@ import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { decisionSchema } from '../../common/schemas/results/decision.ts';
 import { maxLabelOffset } from '../../common/wire/federation-messages.ts';
 import { chooseAgain, chooseModel, chooseUnvalidated } from '../../ml/training/linear/choose-model.ts';
-import { fitLinearStage, type Baseline, type KeptModel, type LinearTask } from '../../ml/training/linear/fit-linear.ts';
+import { fitLinearStage, type KeptModel, type LinearTask } from '../../ml/training/linear/fit-linear.ts';
 import { mixOfCounts, priorOffsets } from '../../ml/training/linear/label-prior.ts';
 import { packModel, unpackModel, historyAfter, type ModelHistory } from '../../ml/training/linear/published-model.ts';
 import type { Fit } from '../../ml/training/linear/sums.ts';
@@ -20,6 +20,7 @@ import { hasOnlyFiniteValues } from '../shared/tensor-checks.ts';
 import { TimedCoordinator } from './timed-coordinator.ts';
 import { FitOverHospitals } from './fit-over-hospitals.ts';
 import { recordAbandoned, recordOnlyLinear, recordSums } from './record-stages.ts';
+import type { Baseline } from '../../ml/training/linear/fit-baseline.ts';
 
 type Plan = LinearPlan & {
   /** How long a sum of the linear stage waits. If null, it waits as long as a round or step. */

@@ -66,6 +66,22 @@ it.each([
   expect(evaluated.test?.loss).toBeCloseTo(metrics?.loss ?? NaN, 1);
 });
 
+it('a private head finds a described condition in a list of past conditions', async () => {
+  const folder = temporaryFolder();
+  const data = [...writeNotes(folder), ...binary];
+  await runHere(
+    ['train', ...data, ...described, ...'--epsilon 3 --epochs 1 --head-learning-rate 1e-8 --out run'.split(' ')],
+    folder,
+  );
+  const rows = ['pleural effusion', 'psoriasis'].map((finding, row) => ({
+    note: `A 71-year-old woman with a history of gout, high blood pressure, ${finding}, a hip replacement and type 2 diabetes.`,
+    effusion: row === 0 ? 'yes' : 'no',
+  }));
+  writeFileSync(join(folder, 'lists.jsonl'), rows.map((row) => JSON.stringify(row)).join('\n'));
+  const command = 'evaluate --adapter run --data lists.jsonl --text note --part all'.split(' ');
+  expect(resultOf(await runHere([...command, ...binary], folder)).test?.accuracy).toBe(1);
+});
+
 it('a simulation in rounds keeps its descriptions when it resumes without the flag', async () => {
   const folder = temporaryFolder();
   const command = 'simulate --hospitals 3 --partition iid --no-local --epsilon 3 --out run'.split(' ');

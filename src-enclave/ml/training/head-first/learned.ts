@@ -4,11 +4,12 @@ import { flatParameters } from '../../engine/parameter-layout.ts';
 import type { WordHead } from '../../model/heads/word-head.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
 import type { EncodedText } from '../batching/encode.ts';
-import type { Baseline, KeptModel } from '../linear/fit-linear.ts';
+import type { KeptModel } from '../linear/fit-linear.ts';
 import type { ProgressOptions } from '../linear/site.ts';
 import type { FrozenModel } from './frozen-model.ts';
 import type { FineTuning } from '../../../common/schemas/results/kept-model.ts';
 import { wordLogitsOf } from '../linear/site-jobs.ts';
+import type { Baseline } from '../linear/fit-baseline.ts';
 
 export type Learned = {
   readonly parameters: Float32Array;

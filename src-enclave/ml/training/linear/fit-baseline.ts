@@ -5,14 +5,21 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { selectablePoints, type Decision, type OperatingPoint } from '../../../common/schemas/results/decision.ts';
 import { hasOptionalParts, type LinearPart } from '../../../common/wire/linear-sums.ts';
 import { fitBlends, fitDecisions, type Blend, type BlendPrior, type FittedBlend } from './fit-blend.ts';
-import type { Baseline, LinearTask } from './fit-linear.ts';
+import type { WordHead } from '../../model/heads/word-head.ts';
+import type { Evaluator } from '../evaluation/evaluation.ts';
 import { fitParts } from './fit-parts.ts';
 import { isSoftmax } from './outputs.ts';
-import type { FittedParts } from './parts.ts';
+import type { FittedParts, PartsOptions } from './parts.ts';
 import { asWordHead, outOfFold, plus, unblend, withScales } from './saved-form.ts';
 import type { Fit } from './sums.ts';
 
-type Task = Omit<LinearTask, 'headTensors'>;
+/** A stand-alone word-count model, with the calibration and thresholds for its logits. */
+export type Baseline = { readonly words: WordHead; readonly decision: Decision | null };
+
+type Task = Pick<Evaluator, 'labels' | 'fitHistograms'> &
+  Pick<PartsOptions, 'isMultiLabel' | 'revision' | 'hasFewSums' | 'hasIntercepts'> & {
+    readonly isPair?: boolean | undefined;
+  };
 
 /** Returns the word models that a blend can use. */
 export const wordPartsOf = (task: Task): readonly LinearPart[] =>

@@ -16,12 +16,9 @@ import type { Fit, Pace } from './sums.ts';
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import { fitExtractor, type ExtractorTerms } from '../fields/fit-extractor.ts';
 import { policyOf, tuningConstants, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
-import { baselinePriors, chooseBaseline, wordPartsOf } from './fit-baseline.ts';
+import { baselinePriors, chooseBaseline, wordPartsOf, type Baseline } from './fit-baseline.ts';
 import { asWordHead, headOf, outOfFold, plus, unblend, withHead, withScales } from './saved-form.ts';
 import type { WithIntercepts } from './site-intercepts.ts';
-
-/** A stand-alone word-count model, with the calibration and thresholds for its logits. */
-export type Baseline = { readonly words: WordHead; readonly decision: Decision | null };
 
 /** Everything that `predict` needs. The logits of `words` are added to the adapter's, and `decision` is fitted to that sum. */
 export type CompleteModel = {

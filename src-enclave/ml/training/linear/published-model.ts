@@ -7,11 +7,12 @@ import { jsonOrNull } from '../../../common/base/json.ts';
 import { vectorOf, type NamedTensor, type NamedTensors } from '../../../common/base/named-tensors.ts';
 import { wordHeadOf, wordTensors, expectNoUnknownTensors } from '../../model/adapters/word-file.ts';
 import { decisionSchema, type Decision } from '../../../common/schemas/results/decision.ts';
-import type { Baseline, CompleteModel } from './fit-linear.ts';
+import type { CompleteModel } from './fit-linear.ts';
 import { underPrefix, withPrefix } from './sums.ts';
 import { fineTuningSchema, type FineTuning, outcomeFor } from '../../../common/schemas/results/kept-model.ts';
 import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
 import { linearForm } from '../../../common/options/reading.ts';
+import type { Baseline } from './fit-baseline.ts';
 
 /** How a model came about. Only terms with `linear.revision` publish it, so that the models of earlier studies keep their hashes. */
 export type ModelHistory = {

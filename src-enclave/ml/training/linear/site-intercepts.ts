@@ -7,7 +7,6 @@ import type { Targeted } from '../../model/objectives/objective.ts';
 import { countLabels } from '../collapse-detection.ts';
 import { mixOfCounts, priorShare } from './label-prior.ts';
 import { toClasses, toOutputs, type Outputs } from './outputs.ts';
-import type { RowCounts } from './parts.ts';
 
 /** A prevalence within this many standard errors of the study's may differ by chance, so it gets no intercept. */
 const chanceErrors = 2.5;
@@ -23,7 +22,7 @@ export type WithIntercepts = { readonly hasIntercepts?: boolean | undefined };
 export function interceptTensors(
   { hasIntercepts }: WithIntercepts,
   outputs: Outputs,
-  { labels, rows }: RowCounts,
+  { labels, rows }: { readonly labels: readonly number[]; readonly rows: number },
 ): [string, NamedTensor][] {
   const { prior } = mixOfCounts(labels, rows, outputs.isMultiLabel);
   return hasIntercepts ? [[priorTensor, vectorOf(Float32Array.from(toOutputs(outputs, prior)))]] : [];
