@@ -15,9 +15,14 @@ function linesOf({ head, rows }: WordedTable): readonly string[] {
 }
 
 export function countLines(count: CountView, terms: StudyTerms): readonly string[] {
-  const { title, headline, doubt, table, notes } = describeCount(count, terms, 'en');
+  const { title, headline, doubt, warning, table, notes } = describeCount(count, terms, 'en');
   const heading = `${title}${title.endsWith('?') ? '' : ':'} ${headline}${doubt ? ` ${doubt.text}` : ''}`;
-  return [heading, ...(table === null ? [] : linesOf(table)), ...notes.map((note) => `  ${note}`)];
+  return [
+    heading,
+    ...(warning ? [`warning: ${warning}`] : []),
+    ...(table === null ? [] : linesOf(table)),
+    ...notes.map((note) => `  ${note}`),
+  ];
 }
 
 /** Reports any leakage, says which model a study kept, and compares it with the simpler models on this hospital's test rows. */

@@ -5,6 +5,8 @@ import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { sayAurocGap, sayLead, sayOmissions } from '../../src-enclave/common/i18n/unit-messages.ts';
 import { readTestCounts } from '../../src-enclave/federation/counts/test-counts.ts';
 import { counted, countScores, judgeScores, poolScores, type ScoredRow } from '../support/pooled-scores.ts';
+import { countLines } from '../../src-enclave/reports/describe-counts.ts';
+import { studyView } from '../support/screens/study-views.ts';
 
 /** The second model knows only the hospital's prevalence, and the first also separates the labels by `distance`. */
 function hospital(positives: number, distance: number, length = 100): ScoredRow[] {
@@ -25,6 +27,15 @@ it('warns of a model that only recognises the hospital', () => {
   expect(model.withinHospitals?.auroc).toBeCloseTo((475 * ash + 900 * birch + 2400 * cedar) / 3775, 12);
   expect(model.withinHospitals?.interval?.low).toBeLessThan(0.5);
   expect(sayAurocGap(model, 'en')).toMatch(/^The pooled AUROC is 0\.[78]\d\d, but within hospitals it is only 0\.[45]/);
+  const count = { topic: 'results', state: 'done', fewest: 3, deadline: null, pooled: { model } } as const;
+  const [heading, warning] = countLines(
+    { ...count, awaited: [], hospitals: ['a', 'b', 'c'], byHospital: [] },
+    studyView().terms,
+  );
+  expect([heading, warning]).toEqual([
+    expect.stringContaining('not clearly better than chance'),
+    `warning: ${sayAurocGap(model, 'en')}`,
+  ]);
   expect(sayLead('Local-only', alone, 'en')).toContain('shows no clear gain');
 });
 

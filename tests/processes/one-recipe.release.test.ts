@@ -34,10 +34,9 @@ it.each([
   }));
   writeFileSync(join(folder, 'letters.jsonl'), letters.map((row) => `${JSON.stringify(row)}\n`).join(''));
 
-  // Ash has ten rows and birch has no falls.
+  // Ash has only ten rows. The hospitals have similar labels, because they would otherwise train with intercepts.
   const train = range(0, 90);
-  const birch = train.slice(10).filter((row) => letters[row]?.fell === 'no' && row < 50);
-  const own = { ash: train.slice(0, 10), birch, cedar: train.slice(10).filter((row) => !birch.includes(row)) };
+  const own = { ash: train.slice(0, 10), birch: train.slice(10, 40), cedar: train.slice(40) };
   const splitFile = (name: string, rows: readonly number[], test: readonly number[]): string => {
     writeFileSync(
       join(folder, `${name}.json`),
@@ -49,7 +48,7 @@ it.each([
   const recipe = `--task ${task} --model tiny --adapter head`;
   const all = `${data} ${recipe} ${splitFile('all', train, range(90, 120))}`;
   await here(`train ${all} --out trained`);
-  await here(`simulate ${all} --no-local --out simulated`);
+  await here(`simulate ${all} --partition iid --no-local --out simulated`);
 
   let kills = 0;
   const killOnce = (hospital: string, child: ChildProcess): void =>

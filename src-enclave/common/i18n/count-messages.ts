@@ -50,6 +50,8 @@ export type WordedCount = {
   readonly headline: string;
   /** Present if the figures in the headline do not show that the model works. */
   readonly doubt?: { readonly kind: 'few' | 'guessing'; readonly text: string };
+  /** Set if the pooled figures differ from what a single hospital can expect. */
+  readonly warning?: string | null;
   readonly table: WordedTable | null;
   readonly notes: readonly string[];
 };
@@ -257,6 +259,7 @@ function describeFigures(
   const names = pooled === undefined ? (first?.hospital ?? '') : say.hospitals({ count: hospitals.length });
   return {
     headline: say.on({ figure: leadOf(lead, language), rows: say.rows({ count: lead.examples }), names }),
+    warning: sayAurocGap(lead, language),
     ...doubtOf(lead, whole?.baseline, language),
     table: {
       head: [say.columns.what, say.columns.rows, ...columns.map((column) => say.columns[column])],
@@ -267,7 +270,6 @@ function describeFigures(
       ]),
     },
     notes: given([
-      sayAurocGap(lead, language),
       ...comparedContenders.map((name) => whole?.[name] && sayLead(nameOf(name), whole[name], language)),
       ...sayOmissions(lead, language),
       ...(isGenerative(terms.recipe.task) ? [] : sayPatients(lead, language)),

@@ -216,7 +216,7 @@ export function withUnits(
   };
   return {
     ...figures,
-    ...(sum('withoutIds') === 0 && { patients: Math.round(sum('patients')) }),
+    ...(sum('withoutIds') === 0 && { patients: Math.min(figures.examples, Math.round(sum('patients'))) }),
     ...(designEffect > 1 && (figures.form ? { form: { ...figures.form, designEffect } } : { designEffect })),
     ...(ofMain === null && { leftOut }),
     ...binaryFigures(figures, totals),

@@ -55,11 +55,11 @@ function section(heading: string, content: Html): Html {
 
 function pooledSection({ pooled }: PageFacts): Html | null {
   if (!pooled?.table) return null;
-  const { title, headline, doubt, table, notes } = pooled;
+  const { title, headline, doubt, warning, table, notes } = pooled;
   return section(
     title,
     html`<p class="lead">${headline} ${doubt?.text ?? ''}</p>
-      ${dataTable(title, namedNumbers(...table.head), table.rows)}
+      ${paragraphs(warning ? [warning] : [])} ${dataTable(title, namedNumbers(...table.head), table.rows)}
       <p>${notes.join(' ')}</p>`,
   );
 }

@@ -34,7 +34,13 @@ function ofEvaluation(evaluation: Evaluation, pooled: Figures | undefined): Eval
   return {
     ...evaluation,
     model: withoutSmallGroups(without(labels, model)),
-    others: others.map(({ name, figures }) => ({ name, figures: without(labels, figures) })),
+    // A local-only model is tested without leaked rows, whose small count would follow from the difference.
+    others: others
+      .filter(
+        ({ name, figures }) =>
+          name !== 'alone' || figures.examples === model.examples || !hasSmallRest(model, [figures]),
+      )
+      .map(({ name, figures }) => ({ name, figures: without(labels, figures) })),
     suppressed: [...labels].toSorted(),
   };
 }

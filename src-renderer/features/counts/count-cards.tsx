@@ -11,8 +11,9 @@ import {
   type StudyView,
 } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
-import { SimpleTable } from '../../components/simple-table.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { FigureTable } from '../../components/figure-table.tsx';
+import { Note } from '../../components/note.tsx';
 
 type CountCardsProps = {
   readonly counts: readonly CountView[];
@@ -32,7 +33,7 @@ export function CountCards({ counts, terms, names = terms.names, inStatus }: Cou
     .filter(({ table, count }) => table !== null || count.state === 'too-few');
   return (
     <>
-      {cards.map(({ title, headline, doubt, table, notes, count }) => (
+      {cards.map(({ title, headline, doubt, warning, table, notes, count }) => (
         <Card key={title} title={title}>
           <div className="stack">
             {count.topic === inStatus ? null : (
@@ -40,20 +41,8 @@ export function CountCards({ counts, terms, names = terms.names, inStatus }: Cou
                 <strong>{headline}</strong> {doubt?.text}
               </p>
             )}
-            {table === null ? null : (
-              <SimpleTable
-                label={title}
-                density="compact"
-                rows={table.rows}
-                rowKey={(row) => row.join(' ')}
-                columns={table.head.map((header, at) => ({
-                  id: header,
-                  header,
-                  ...(at === 0 ? { isRowHeader: true } : { align: 'end' }),
-                  cell: (row: readonly string[]) => (at === 0 ? row[at] : <span className="num">{row[at]}</span>),
-                }))}
-              />
-            )}
+            {warning ? <Note tone="caution">{warning}</Note> : null}
+            {table === null ? null : <FigureTable title={title} heads={table.head} rows={table.rows} />}
             {notes.length === 0 ? null : <p className="t2 sm">{notes.join(' ')}</p>}
           </div>
         </Card>

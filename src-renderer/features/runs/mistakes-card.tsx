@@ -17,13 +17,13 @@ import {
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
-import { SimpleTable } from '../../components/simple-table.tsx';
 import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { VaultUnlock } from '../data/vault-forms.tsx';
 import { FailureNote } from '../models/failure-text.tsx';
 import { useLabelNames } from '../models/use-answer-words.ts';
+import { FigureTable } from '../../components/figure-table.tsx';
 
 const maxConfusionsShown = 4;
 
@@ -67,29 +67,15 @@ export function WrongCard({ confusion, metrics, children }: WrongCardProps): Rea
           </ul>
         )}
         {calibration === null ? null : <p>{calibration}</p>}
-        {groups === null ? null : <Groups {...groups} />}
+        {groups === null ? null : (
+          <div className="stack">
+            <FigureTable {...groups} />
+            <p className="t2 sm">{groups.help}</p>
+          </div>
+        )}
         {mixes.length === 0 ? null : children}
       </div>
     </Card>
-  );
-}
-
-function Groups({ title, help, heads, rows }: Readonly<NonNullable<ReturnType<typeof subgroupTable>>>): ReactElement {
-  return (
-    <>
-      <SimpleTable
-        label={title}
-        rows={rows}
-        rowKey={([group = '']) => group}
-        columns={heads.map((header, column) => ({
-          id: header,
-          header,
-          ...(column === 0 ? { isRowHeader: true } : { align: 'end' }),
-          cell: (row: readonly string[]) => (column === 0 ? row[0] : <span className="num">{row[column]}</span>),
-        }))}
-      />
-      <p className="t2">{help}</p>
-    </>
   );
 }
 

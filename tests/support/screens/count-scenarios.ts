@@ -39,8 +39,13 @@ function pooledOf(count: number, hasOthers: boolean): Pooled {
       })),
     );
   const tested = { model: blurred(0), ...(hasOthers && { baseline: blurred(2), alone: blurred(3) }) };
-  const counts = testCounts(terms.recipe, { texts: rows.map(({ text }) => text), lossRows: count }, tested);
-  return pooledFigures(terms.recipe, counts) ?? { model: { examples: 0 } };
+  const counted = { ...terms.recipe, countsUnits: true };
+  const counts = testCounts(
+    counted,
+    { texts: rows.map(({ text }) => text), lossRows: count, leakedRows: hasOthers ? 12 : undefined },
+    tested,
+  );
+  return pooledFigures(counted, counts, hasOthers ? 3 : 1) ?? { model: { examples: 0 } };
 }
 
 const feasibility = (training: 'held' | 'begun'): CountView => ({

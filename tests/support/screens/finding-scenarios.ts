@@ -28,8 +28,9 @@ const id = '2026-11-27-0928-3f2a';
 function judged(apart: number, seed: number, cases = 36) {
   const rows = { cases, others: 264, apart };
   const heldOut = scoredRows({ ...rows, seed: 50 + seed });
-  const { logits, texts, truth } = scoredRows({ ...rows, seed });
-  return { ...judgeLogits(logits, texts, labels, fitDecision(heldOut.logits, heldOut.truth, labels)), texts, truth };
+  const { logits, texts: plain } = scoredRows({ ...rows, seed });
+  const texts = plain.map((text, row) => ({ ...text, group: row % 2 === 0 ? 'female' : 'male' }));
+  return { ...judgeLogits(logits, texts, labels, fitDecision(heldOut.logits, heldOut.truth, labels)), texts };
 }
 
 function saysNo(cases: number, others: number) {

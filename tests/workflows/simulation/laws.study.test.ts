@@ -42,7 +42,12 @@ describe('a federation of one hospital and one round, with a learning rate of on
     expect(withoutDetails(withoutBaseline(result.federated))).toEqual(result.centralised);
     // Beside the shared adapter, it is right on the same rows.
     const { besideShared, ...alone } = expectDefined(result.localOnly, 'alone');
-    expect(besideShared).toEqual({ onlyShared: 0, onlyThis: 0 });
+    expect(besideShared).toMatchObject({
+      onlyShared: 0,
+      onlyThis: 0,
+      onOwnLabels: { difference: 0 },
+      pairedAuroc: { difference: 0 },
+    });
     // Of several hospitals it would be a mean, which has no surest answers.
     const {
       sure: _sure,
