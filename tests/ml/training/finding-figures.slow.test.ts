@@ -112,7 +112,8 @@ describe('the baseline', () => {
     expect(baseline).toMatchObject({
       auroc: 1,
       finding: { found: 37, falseAlarms: 0 },
-      paired: { measure: 'f1', score: 1, difference: -1, high: -1 },
+      paired: { measure: 'f1', score: 1, difference: -1, low: -1 },
     });
+    expect(baseline?.paired?.high).toBeCloseTo(-0.9, 1);
   });
 });

@@ -64,6 +64,18 @@ it('covers an AUROC of 0.98 with 20 positives', () => {
   expect(coverage.get('AUROC')).toBeGreaterThan(0.92);
 });
 
+it('is not sure of a difference in F1 because both models found the same four positives', () => {
+  const rows = Array.from({ length: 100 }, (_, row) => ({
+    isCase: row < 4,
+    score: row < 4 ? 3 : -3,
+    other: row < 4 ? 3 : -3,
+  }));
+  const { difference, low, high } = pairedWith(answersOf(rows), judgeScores(rows, 'other').said, 'f1');
+  expect(difference).toBe(0);
+  expect(low).toBeLessThan(-0.1);
+  expect(high).toBeGreaterThan(0.1);
+});
+
 const subgroup = (group: string, positives: number, flagged: number, length = 400): ScoredRow[] =>
   Array.from({ length }, (_, row) => ({ group, isCase: row < positives, score: row < flagged ? 3 : -3 }));
 

@@ -99,13 +99,21 @@ export function pairedWith(
   const { labels, texts, said, metrics } = first;
   const [truth, patients] = [texts.map(classOf), rowsByPatient(texts)];
   const only = measure === 'f1' ? labels.indexOf(metrics.finding?.label ?? '') : null;
-  const weights = Float64Array.from(rowWeights);
+  // Resampling a few positive patients misses the disagreements that did not happen to occur. Two imaginary positives, each found by only one
+  // model, therefore join half of the draws, like the half counts of Agresti and Min (Statistics in Medicine 24, 2005, pages 729-740).
+  const imaginary = only === null ? [] : [only, 1 - only];
+  const positiveWeights = patients
+    .map((own) => sumBy(own, (row) => (truth[row] === only ? (rowWeights[row] ?? 0) : 0)))
+    .filter((weight) => weight > 0);
+  const imaginaryWeight = sumOf(positiveWeights) / Math.max(1, positiveWeights.length);
+  const allTruth = only === null ? truth : [...truth, only, only];
+  const weights = Float64Array.from(allTruth, (_, row) => rowWeights[row] ?? 0);
   const scorer = (given: readonly Prediction[]): (() => number) => {
     const [classes, matches] = [classesIn(given), matchesIn(given)];
     return () =>
-      measure === 'microF1' ? microF1(matches, weights) : f1Of(labels.length, truth, classes, only, weights);
+      measure === 'microF1' ? microF1(matches, weights) : f1Of(labels.length, allTruth, classes, only, weights);
   };
-  const [ofFirst, ofOther] = [scorer(said), scorer(other)];
+  const [ofFirst, ofOther] = [scorer([...said, ...imaginary]), scorer([...other, ...imaginary.toReversed()])];
   const score = ofOther();
   const differenceNow = (): number => ofFirst() - ofOther();
   const difference = differenceNow();
@@ -115,6 +123,7 @@ export function pairedWith(
     for (let draw = 0; draw < patients.length; draw++)
       for (const row of patients[random.integer(patients.length)] ?? [])
         weights[row] = (weights[row] ?? 0) + (rowWeights[row] ?? 0);
+    for (let row = truth.length; row < weights.length; row++) weights[row] = random.integer(2) * imaginaryWeight;
     return differenceNow();
   }).toSorted();
   const tail = Math.floor(0.025 * resamples);
