@@ -7,12 +7,15 @@ import type { Metrics, PairedAuroc } from '../../common/schemas/results/metrics.
 
 type BesideShared = NonNullable<Metrics['besideShared']>;
 
-function meanFinding(all: readonly Metrics[]): Pick<Metrics, 'finding'> {
+function meanFinding(all: readonly Metrics[]): Pick<Metrics, 'finding' | 'aurocInterval'> {
   const first = all[0]?.finding;
   const each = all.flatMap(({ finding }) => (finding !== undefined && finding.label === first?.label ? [finding] : []));
   if (first === undefined || each.length < all.length) return {};
   const of = (name: 'found' | 'falseAlarms' | 'f1'): number => meanOf(each.map((one) => one[name]));
+  const intervals = all.flatMap(({ aurocInterval }) => aurocInterval ?? []);
+  const bound = (name: 'low' | 'high'): number => meanOf(intervals.map((one) => one[name]));
   return {
+    ...(intervals.length === all.length && { aurocInterval: { low: bound('low'), high: bound('high') } }),
     finding: { ...caseFigures({ ...first, found: of('found'), falseAlarms: of('falseAlarms') }), f1: of('f1') },
   };
 }
