@@ -59,7 +59,7 @@ export const newStudy: Texts<typeof english> = {
   stepsHelp: 'Alle Krankenhäuser sind gleichzeitig online. Am genauesten.',
   rounds: 'Training in Runden',
   roundsHelp:
-    'Jedes Krankenhaus trainiert nach eigenem Zeitplan. Bei stark verschiedenen Label-Häufigkeiten kann das 10 AUROC-Punkte kosten.',
+    'Jedes Krankenhaus trainiert nach eigenem Zeitplan. Bei stark verschiedenen Label-Häufigkeiten kann das 10 F1-Punkte kosten.',
   expectedRowsHelp: 'Zur Schätzung von Dauer und Datenverkehr. Ohne Angabe: {{assumed}}.',
   expectedTokensHelp: 'Etwa 1,5 je englischem Wort, im Deutschen mehr. Ohne Angabe: {{assumed}}.',
   maxTokensHelp: 'Leer lassen, um Texte vollständig zu lesen.',

@@ -58,7 +58,7 @@ export const newStudy = defineTexts({
   stepsHelp: 'All hospitals are online at the same time. Most accurate.',
   rounds: 'Training in rounds',
   roundsHelp:
-    'Each hospital trains on its own schedule. If their label frequencies differ widely, this can cost 10 points of AUROC.',
+    'Each hospital trains on its own schedule. If their label frequencies differ widely, this can cost 10 points of F1.',
   expectedRowsHelp: 'For estimating time and traffic. If empty, {{assumed}} are assumed.',
   expectedTokensHelp: 'About 1.5 per English word. If empty, {{assumed}} are assumed.',
   maxTokensHelp: 'Leave empty to read texts in full.',
