@@ -1,4 +1,4 @@
-"""Converts the published files of the comparison's datasets to the tables that `npm run study` reads.
+"""Converts the published files of public datasets to the tables and splits that the benchmarks read.
 
 Usage: python3 tests/bench/comparison/prepare.py DOWNLOADS DATA_FOLDER
 
@@ -7,9 +7,13 @@ DOWNLOADS holds the unpacked datasets, in any subfolders. docs/reference/study/R
 
 import csv
 import json
+import random
 import sys
 from pathlib import Path
 from xml.etree import ElementTree
+
+# Random draws that the manual's figures rest on: the subsets of two tables, and the splits of five.
+DRAWN = json.loads((Path(__file__).parents[3] / "docs/reference/study/row-numbers.json").read_text("utf-8"))
 
 
 def find(downloads, name):
@@ -27,7 +31,7 @@ def table(path):
         return list(csv.DictReader(file))
 
 
-def codiesp(downloads):
+def codiesp(downloads, texts="text_files_en"):
     for name, part in [("train", "train"), ("dev", "validation"), ("test", "test")]:
         diagnoses = find(downloads, f"{name}D.tsv")
         codes = {}
@@ -35,7 +39,7 @@ def codiesp(downloads):
             report, code = line.split("\t")
             codes.setdefault(report, set()).add(code.upper())
         for report, labels in sorted(codes.items()):
-            text = (diagnoses.parent / "text_files_en" / f"{report}.txt").read_text("utf-8").strip()
+            text = (diagnoses.parent / texts / f"{report}.txt").read_text("utf-8").strip()
             label = "cancer" if any(code.startswith("C") for code in labels) else "no cancer"
             yield {"id": report, "part": part, "text": text, "labels": sorted(labels), "label": label}
 
@@ -57,7 +61,7 @@ def rqe(downloads):
 
 def symptoms(downloads):
     for row in table(find(downloads, "Symptom2Disease.csv")):
-        yield {"symptoms": row["text"], "condition": row["label"].lower()}
+        yield {"symptoms": row["text"].strip(), "condition": row["label"].lower()}
 
 
 def abstracts(downloads):
@@ -75,6 +79,69 @@ def medquad(downloads):
                 yield {"focus": focus, "qtype": pair.find("Question").get("qtype"), "question": question, "answer": answer}
 
 
+def ncbi(downloads):
+    # The files have PubTator's format: a title line, an abstract line, and one line for each mention. One training abstract occurs twice.
+    for name, part in [("train", "train"), ("develop", "validation"), ("test", "test")]:
+        articles = {}
+        for block in find(downloads, f"NCBI{name}set_corpus.txt").read_text("utf-8").strip().split("\n\n"):
+            title, abstract, *mentions = block.strip("\n").split("\n")
+            text = " ".join(line.split("|", 2)[2] for line in [title, abstract])
+            offsets = sorted(tuple(map(int, line.split("\t")[1:3])) for line in mentions)
+            spans = [{"start": start, "end": end, "label": "Disease"} for start, end in offsets]
+            articles.setdefault(title.split("|")[0], {"part": part, "text": text, "spans": spans})
+        yield from ({"id": pmid, **article} for pmid, article in articles.items())
+
+
+def mts_dialog(downloads):
+    for name, part in [("TrainingSet", "train"), ("ValidationSet", "validation"), ("TestSet-1", "test"), ("TestSet-2", "test")]:
+        for row in table(find(downloads, f"Main-Dataset/MTS-Dialog-{name}*.csv")):
+            texts = {"text": row["dialogue"], "label": row["section_header"], "answer": row["section_text"]}
+            yield {"id": f"{name}-{row['ID']}", "part": part, **{key: text.strip() for key, text in texts.items()}}
+
+
+def single_event(row):
+    """Returns the drug and the effect of a short PHEE sentence, or None unless it has one adverse event with one of each."""
+    events = row["annotations"][0]["events"]
+    if [event["event_type"] for event in events] != ["Adverse_event"] or len(row["context"].split()) > 30:
+        return None
+    arguments = {"drug": events[0].get("Treatment", {}).get("Drug", {}), "effect": events[0].get("Effect", {})}
+    phrases = {name: {phrase for mention in argument.get("text", []) for phrase in mention} for name, argument in arguments.items()}
+    return {name: own.pop() for name, own in phrases.items()} if all(len(own) == 1 for own in phrases.values()) else None
+
+
+def phee(downloads):
+    # The published parts share articles, so an article stays in the first part that takes it.
+    taken = set()
+    for name, part, count in [("test", "test", 100), ("dev", "validation", 32), ("train", "train", 640)]:
+        rows = []
+        for row in map(json.loads, lines(find(downloads, f"data/json/{name}.json"))):
+            article, event = row["id"].split("_")[0], single_event(row)
+            if event and article not in taken:
+                answer = json.dumps(event, ensure_ascii=False)
+                rows.append({"id": row["id"], "article": article, "part": part, "text": row["context"], "answer": answer})
+        random.Random(1).shuffle(rows)
+        taken.update(row["article"] for row in rows[:count])
+        yield from rows[:count]
+
+
+def drawn_rows(name, rows):
+    if len(rows) != DRAWN["rows"].get(name, len(rows)):
+        raise ValueError(f"The download has {len(rows)} rows, but the splits are for a version with {DRAWN['rows'][name]}.")
+    return [rows[row] for row in DRAWN["subsets"].get(name, range(len(rows)))]
+
+
+def write_splits(out, tables):
+    splits = {
+        task: {**split, "labels": sorted({row[split["label"]] for row in tables[split["file"]]})}
+        for task, split in DRAWN["splits"].items()
+        if split["file"] in tables
+    }
+    (out / "splits.json").write_text(json.dumps(splits), "utf-8")
+    if events := tables.get("adverse-events.jsonl"):
+        parts = {key: [at for at, row in enumerate(events) if row["part"].startswith(key)] for key in ["train", "val", "test"]}
+        (out / "adverse-events-split.json").write_text(json.dumps(parts), "utf-8")
+
+
 def write(path, rows):
     with path.open("w", encoding="utf-8", newline="") as file:
         if path.suffix == ".jsonl":
@@ -87,27 +154,33 @@ def write(path, rows):
 
 READERS = {
     "codiesp-en.jsonl": codiesp,
+    "codiesp-es.jsonl": lambda downloads: codiesp(downloads, "text_files"),
     "ade.csv": ade,
     "rqe_train.csv": rqe,
     "symptoms.csv": symptoms,
     "medical_abstracts.csv": abstracts,
     "medquad.jsonl": medquad,
+    "ncbi-disease.jsonl": ncbi,
+    "mts-dialog.jsonl": mts_dialog,
+    "adverse-events.jsonl": phee,
 }
 
 
 def main(downloads, out):
     out.mkdir(parents=True, exist_ok=True)
-    status = 0
+    tables = {}
     for name, read in READERS.items():
         try:
-            rows = list(read(downloads))
-        except FileNotFoundError as error:
+            tables[name] = drawn_rows(name, list(read(downloads)))
+        except (FileNotFoundError, ValueError) as error:
             print(f"{name} was not written: {error}", file=sys.stderr)
-            status = 1
         else:
-            write(out / name, rows)
-            print(f"{name}: {len(rows)} rows")
-    return status
+            write(out / name, tables[name])
+            print(f"{name}: {len(tables[name])} rows")
+    if not tables:
+        return 1
+    write_splits(out, tables)
+    return 0
 
 
 if __name__ == "__main__":
