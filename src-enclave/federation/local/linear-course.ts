@@ -24,6 +24,7 @@ import { fitLinearStage } from '../../ml/training/linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../../ml/training/linear/label-prior.ts';
 import { historyAfter, packModel, unpackModel } from '../../ml/training/linear/published-model.ts';
 import { BagSite, type ProgressOptions } from '../../ml/training/linear/site.ts';
+import { offsetsByHospital } from '../../ml/training/linear/site-intercepts.ts';
 import { planTuning, type TuningPlan } from '../../ml/training/linear/tuning-plan.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
 
@@ -64,7 +65,7 @@ export async function planWithLinearStage(
 ): Promise<SplitPlan> {
   const { layout, config, headParameterNames } = frozen.session.definition;
   const { labelSpace, encoder } = frozen;
-  const { revision } = linear;
+  const { revision, hasIntercepts } = linear;
   const { tuningPolicy } = recipe;
   const rows = texts.length;
   const task = {
@@ -74,10 +75,11 @@ export async function planWithLinearStage(
     describedLabels: recipe.describedLabels,
     headTensors: [...headParameterNames],
     revision,
+    hasIntercepts,
     tuningPolicy,
   };
   const train = linearRows(texts, linear, { width: config.hiddenSize });
-  const site = new BagSite({ ...labelSpace, train, validation: heldOut, encoder, revision });
+  const site = new BagSite({ ...labelSpace, train, validation: heldOut, encoder, revision, hasIntercepts });
   const fit = fitLinearStage(task, splitParameters(layout, frozen.initial), linear.words);
   const stage = await site.run(fit, whileFitting);
   const packed = packModel(stage.model, stage.baseline, { fineTuning: 'not-reached' });
@@ -92,11 +94,12 @@ export async function planWithLinearStage(
   // Every round of fine-tuning takes at least one step.
   const epochs = Math.max(numbers.epochs, Math.ceil((rounds - 1) / perEpoch));
   const steps = epochs * perEpoch;
+  const labelOffsets = priorOffsets(mixOf(texts, labelSpace.classes).prior, 'plain');
   return {
     tuning: plan,
     options: {
       ...trainerOptions({ ...trainerNumbers(recipe), ...numbers, epochs, learningRate }, steps),
-      roundRules: { labelOffsets: priorOffsets(mixOf(texts, labelSpace.classes).prior, 'plain') },
+      roundRules: { labelOffsets, offsetsByHospital: offsetsByHospital(labelOffsets, texts, linear) },
       passagesBy: plan.readsKeyPassages && train.length === rows ? frozen : undefined,
     },
     steps,

@@ -6,14 +6,9 @@ import { deltaFor } from '../../security/privacy/plan-noise.ts';
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import { isAdapterOpen, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
-import { hasLabelSets, supports } from '../../common/schemas/tasks/index.ts';
+import { supports } from '../../common/schemas/tasks/index.ts';
 import { isRobust, isSecure } from '../../common/wire/aggregation-rule.ts';
-import {
-  isForManyLabels,
-  recipeRevision as revision,
-  revisionFor,
-  type LinearTerms,
-} from '../../common/wire/linear-sums.ts';
+import { recipeRevision as revision, revisionFor, type LinearTerms } from '../../common/wire/linear-sums.ts';
 import { minOtherRowsInSum } from '../../common/wire/masked-steps.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
@@ -22,6 +17,7 @@ import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { linearSumBytes } from './linear-size.ts';
 import { planTuning } from '../training/linear/tuning-plan.ts';
 import { trainingRecipe } from '../training/scale-to-dataset.ts';
+import { interceptTerms } from '../training/linear/site-intercepts.ts';
 import type { DataFacts, FederationOptions, ModelFacts, RecipeOptions } from './facts.ts';
 import { askedFrozenLayers, statedSettings, type Recipe } from './recipe.ts';
 import { isTuningChosen, steppingOf } from './schedule.ts';
@@ -225,12 +221,10 @@ function linearStageOf(
   const shape = { outputs: recipe.labels.length, width: model.hiddenSize, words };
   const factor = tuningFactor(options);
   const revised = { revision: revisionFor(recipe.labels) } as const;
-  // With more than two classes, intercepts would leave nothing to tell apart the classes that no single hospital has together.
-  const hasIntercepts = !isForManyLabels(revised) && (hasLabelSets(recipe.task) || recipe.labels.length === 2);
   return {
     words,
     ...revised,
-    ...(hasIntercepts && { hasIntercepts }),
+    ...interceptTerms(recipe),
     usesAllRows: true,
     ...(factor > 1 && { tuningFactor: factor }),
     ...(isFinal && { isFinal }),

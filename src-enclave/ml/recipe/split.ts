@@ -6,6 +6,7 @@ import { policyOf } from '../../common/options/tuning-policy.ts';
 import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { revisionFor } from '../../common/wire/linear-sums.ts';
 import { steppingPlan, type AfterLinearStage } from '../training/federated/stepping-plan.ts';
+import { interceptTerms } from '../training/linear/site-intercepts.ts';
 import type { TrainingNumbers } from '../training/scale-to-dataset.ts';
 import type { DataFacts, RecipeOptions } from './facts.ts';
 import type { Recipe } from './recipe.ts';
@@ -45,6 +46,7 @@ export function splitWithLinearStage(given: Recipe, options: RecipeOptions, data
     // Exact words would undo the noise on the hidden states.
     words: headFirst.words && split.noise === 0,
     revision: revisionFor(recipe.labels),
+    ...interceptTerms(recipe),
     usesAllRows: true,
     ...(factor > 1 && { tuningFactor: factor }),
     epochs,

@@ -4,10 +4,11 @@
 import { addProximalGradient } from '../aggregation/fedprox.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure } from '../../common/base/failure.ts';
+import { groupBy } from '../../common/base/group-by.ts';
 import { createRandom } from '../../common/base/random.ts';
 import { sharedFloats } from '../engine/parameter-layout.ts';
 import { initAdamW, updateAdamW, type AdamWSegment, type AdamWState } from './optimizer/adamw.ts';
-import { planEpoch } from './batching/batches.ts';
+import { chunk, planEpoch } from './batching/batches.ts';
 import { labelledCount } from './batching/collate.ts';
 import { clipByGlobalNorm } from './optimizer/clip.ts';
 import type { EncodedText } from './batching/encode.ts';
@@ -49,6 +50,8 @@ export type RoundRules = {
   readonly isHeld?: (name: string) => boolean;
   /** The offset to add to each label's logit (aggregation/label-mix.ts). */
   readonly labelOffsets?: Float32Array;
+  /** The offsets that replace `labelOffsets` for the rows of some hospitals, on the server of a split model. */
+  readonly offsetsByHospital?: ReadonlyMap<string | undefined, Float32Array>;
 };
 
 export type TrainingStep = {
@@ -186,22 +189,21 @@ export class Trainer {
     step: number,
     signal?: AbortSignal,
   ): Promise<{ loss: number; tokens: number }> {
-    const { seed, stream, microBatchSize, passagesBy } = this.#options;
+    const { seed, stream, microBatchSize, passagesBy, roundRules } = this.#options;
     const texts = passagesBy ? await keyPassages(passagesBy, whole, this.parameters, step, signal) : whole;
     const divisor = Math.max(1, labelledCount(texts, this.#session.definition.head));
     this.#sum.fill(0);
     let [loss, tokens] = [0, 0];
-    for (let start = 0, part = 0; start < texts.length; start += microBatchSize, part++) {
+    const byOffsets = groupBy(
+      texts,
+      ({ hospital }) => roundRules?.offsetsByHospital?.get(hospital) ?? roundRules?.labelOffsets,
+    );
+    const parts = [...byOffsets].flatMap(([offsets, own]) =>
+      chunk(own, microBatchSize).map((some) => ({ offsets, some })),
+    );
+    for (const [part, { offsets, some }] of parts.entries()) {
       const dropout = { seed: seed * 65_536 + stream, step: step * 1024 + part };
-      const result = await this.#session.step(
-        texts.slice(start, start + microBatchSize),
-        microBatchSize,
-        divisor,
-        this.parameters,
-        dropout,
-        signal,
-        this.#options.roundRules?.labelOffsets,
-      );
+      const result = await this.#session.step(some, microBatchSize, divisor, this.parameters, dropout, signal, offsets);
       for (let i = 0; i < this.#sum.length; i++) this.#sum[i] = (this.#sum[i] ?? 0) + (result.gradients[i] ?? 0);
       loss += result.loss;
       tokens += result.tokens;

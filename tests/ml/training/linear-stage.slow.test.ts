@@ -45,7 +45,8 @@ import type { Shape } from '../../support/linear-rows.ts';
 import { fittedWordHead, labelledText } from '../../support/word-models.ts';
 import { asWordHead } from '../../../src-enclave/ml/training/linear/saved-form.ts';
 import { judgeWords } from '../../../src-enclave/ml/training/evaluation/baseline.ts';
-import { ownLabelOffsets } from '../../../src-enclave/ml/training/linear/site-intercepts.ts';
+import { mixOf, priorOffsets } from '../../../src-enclave/ml/training/linear/label-prior.ts';
+import { offsetsByHospital, ownLabelOffsets } from '../../../src-enclave/ml/training/linear/site-intercepts.ts';
 
 const termKey = Buffer.alloc(32, 'hospitals');
 const siteOf = (shape: Shape, train: readonly EncodedText[], validation: readonly EncodedText[] = []) =>
@@ -99,6 +100,25 @@ describe.each([shapes.binary, shapes['multi-label']])(
       };
       expect(await letterheadLogit(false)).toBeGreaterThan(2);
       expect(Math.abs(await letterheadLogit(true))).toBeLessThan(0.7);
+    });
+
+    it('get the same linear stage and offsets from the server of a split study', async () => {
+      const own = { ...shape, hasIntercepts: true };
+      const hospitals = {
+        general: rowsAt('general', 10),
+        usual: rowsAt('usual', 65),
+        referral: rowsAt('referral', 120),
+      };
+      const all = Object.entries(hospitals).flatMap(([hospital, rows]) => rows.map((row) => ({ ...row, hospital })));
+      const sites = Object.values(hospitals).map((rows) => siteOf(own, rows));
+      const apart = await overSites(sites, stageOf(own), Infinity);
+      expect((await overSites([siteOf(own, all)], stageOf(own), Infinity)).model).toEqual(apart.model);
+      const offsets = priorOffsets(mixOf(all, shape.classes).prior, 'plain');
+      const byHospital = offsetsByHospital(offsets, all, own);
+      expect([...byHospital.keys()]).toEqual(['general', 'referral']);
+      expect(byHospital.get('referral')).toEqual(
+        Float32Array.from(ownLabelOffsets([...offsets], hospitals.referral, own)),
+      );
     });
 
     it('fine-tune with an intercept only if the difference is clear', () => {

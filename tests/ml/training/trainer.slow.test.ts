@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { Failure } from '../../../src-enclave/common/base/failure.ts';
-import type { AdapterConfig } from '../../../src-enclave/ml/model/model-definition.ts';
-import { Trainer, type TrainerOptions, type TrainerSnapshot } from '../../../src-enclave/ml/training/trainer.ts';
+import { sumOf } from '../../../src-enclave/common/base/sums.ts';
+import { classesOf, type AdapterConfig } from '../../../src-enclave/ml/model/model-definition.ts';
+import {
+  Trainer,
+  type RoundRules,
+  type TrainerOptions,
+  type TrainerSnapshot,
+} from '../../../src-enclave/ml/training/trainer.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
 import type { ModelSession } from '../../../src-enclave/ml/training/model-session.ts';
 import { largestDifference, openGolden } from '../../support/golden-models.ts';
@@ -227,4 +233,18 @@ describe('Trainer', () => {
       expect.objectContaining({ code: 'data-empty' }),
     );
   });
+});
+
+it('adds each hospital’s own offsets to its rows within one batch', async () => {
+  const { session, texts, initial } = set({ name: 'a head', model: 'bert', adapter: { kind: 'head' } }, 0);
+  const offsetsOf = (first: number) => new Float32Array(classesOf(session.definition.head)).fill(first, 0, 1);
+  const lossOf = async (rows: readonly EncodedText[], roundRules: RoundRules): Promise<number> =>
+    sumOf((await train(new Trainer(session, rows, { ...options, epochs: 1, roundRules }, { initial }))).losses);
+  const [ash, birch] = [texts.slice(0, 2).map((text) => ({ ...text, hospital: 'ash' })), texts.slice(2, 4)];
+  const [labelOffsets, own] = [offsetsOf(-1), offsetsOf(2)];
+  const together = await lossOf([...ash, ...birch], { labelOffsets, offsetsByHospital: new Map([['ash', own]]) });
+  expect(2 * together).toBeCloseTo(
+    (await lossOf(ash, { labelOffsets: own })) + (await lossOf(birch, { labelOffsets })),
+    4,
+  );
 });

@@ -80,7 +80,7 @@ export const methods = {
   averaged:
     'Zeigte ein ausreichend großer Validierungsdatensatz keinen klaren Gewinn, wurden seine Gewichte mit denen des vorherigen Modells gemittelt.',
   intercepts:
-    'Ein Krankenhaus, dessen Prävalenz deutlich von der der Studie abwich, verwendete bei Training und Modellwahl einen eigenen Achsenabschnitt. Diese blieben in den Krankenhäusern und sind nicht Teil des Modells.',
+    'Ein Krankenhaus, dessen Prävalenz deutlich von der der Studie abwich, erhielt bei Training und Modellwahl einen eigenen Achsenabschnitt. Diese Achsenabschnitte sind nicht Teil des Modells.',
   trainingSize: 'Das Training nutzte insgesamt {{rows}} Dokumente.',
   partition: 'Die Trainingsdaten wurden nach der Aufteilung „{{partition}}“ auf die virtuellen Krankenhäuser verteilt.',
   epochsOpen: 'nach der linearen Stufe automatisch festgelegt',

@@ -79,6 +79,8 @@ export const terms = {
     passes: 'das Folgende gilt nur, wenn die lineare Stufe abgebrochen wird',
     intercepts:
       'Weicht Ihre Prävalenz deutlich von der der Studie ab, trainieren Sie mit einem eigenen Achsenabschnitt, der nicht gesendet wird',
+    serverIntercepts:
+      'Weicht Ihre Prävalenz deutlich von der der Studie ab, werden Ihre Zeilen mit einem eigenen Achsenabschnitt trainiert, der nicht Teil des Modells ist',
     target:
       'Der Schwellenwert wird auf eine Sensitivität von {{target}} % für „{{label}}“ an zurückgehaltenen Zeilen eingestellt',
     thenCombined:

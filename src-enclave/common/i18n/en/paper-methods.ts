@@ -75,7 +75,7 @@ export const methods = {
   averaged:
     'If a sufficiently large validation set showed no clear gain, its weights were averaged with those of the preceding model.',
   intercepts:
-    'A hospital whose prevalence clearly differed from the study’s added its own intercept during training and model selection. These intercepts stayed at the hospitals and are not part of the model.',
+    'A hospital whose prevalence clearly differed from the study’s had its own intercept during training and model selection. These intercepts are not part of the model.',
   trainingSize: 'Training used {{rows}} documents in all.',
   partition: 'The training data were divided among the virtual hospitals by the partition “{{partition}}”.',
   epochsOpen: 'chosen automatically after the linear stage',

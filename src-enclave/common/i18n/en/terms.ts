@@ -77,6 +77,8 @@ export const terms = {
     passes: 'the following applies only if the linear stage is abandoned',
     intercepts:
       'If your prevalence clearly differs from the study’s, you train with an intercept of your own, which is not sent',
+    serverIntercepts:
+      'If your prevalence clearly differs from the study’s, your rows are trained with an intercept of their own, which is not part of the model',
     target: 'The threshold is set for a sensitivity of {{target}}% for “{{label}}” on held-out rows',
     thenCombined:
       'Fine-tuning follows. The fine-tuned adapter is combined with any word features of the linear stage and kept, unless the hospitals’ validation sets show that it is worse',

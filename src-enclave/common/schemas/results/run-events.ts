@@ -56,6 +56,7 @@ export const sparseSchema = z.strictObject({
 });
 const splitLinearSchema = linearTermsSchema.pick({ words: true, revision: true, tuningFactor: true }).extend({
   usesAllRows: linearTermsSchema.shape.usesAllRows,
+  hasIntercepts: linearTermsSchema.shape.hasIntercepts,
   /** The planned epochs of fine-tuning, divided by the number of rounds. */
   epochs: z.number().positive().max(1e6),
   /** The hyperparameters that the server adapts to the rows and to the result of the linear stage. */

@@ -189,6 +189,7 @@ export function textsBehindCut(texts: readonly CutText[], sender = ''): readonly
       target,
       ...(windows && { windows }),
       ...whose,
+      ...(sender !== '' && { hospital: sender }),
       ...(fold === undefined ? {} : { fold }),
       ...(bags && { bags }),
     };

@@ -38,8 +38,8 @@ function sortByLength(indices: readonly number[], lengths: readonly number[]): n
   return [...indices].sort((left, right) => lengthOf(left) - lengthOf(right));
 }
 
-function chunk(indices: readonly number[], size: number): number[][] {
-  return Array.from({ length: Math.ceil(indices.length / size) }, (_, number) =>
-    indices.slice(number * size, (number + 1) * size),
+export function chunk<Item>(items: readonly Item[], size: number): Item[][] {
+  return Array.from({ length: Math.ceil(items.length / size) }, (_, number) =>
+    items.slice(number * size, (number + 1) * size),
   );
 }

@@ -62,6 +62,8 @@ export type EncodedText = {
   readonly bags?: readonly WordBag[];
   /** On the server's side of a split model: the row's cross-validation fold in the linear stage. */
   readonly fold?: number;
+  /** On the server's side of a split model: the hospital that sent the row. */
+  readonly hospital?: string;
   /** Set for structured extraction. */
   readonly filled?: FilledForm;
   /** Set for a generative extractor, which is evaluated by letting it fill the form with these settings. */

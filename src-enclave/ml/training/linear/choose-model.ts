@@ -1,5 +1,5 @@
-// Combines a fine-tuned adapter with the best model so far, on the validation rows of all sites. An adapter that is better replaces that
-// model. Runs of release 0.3.0 average the two unless it is clearly better. They are compared by their calibrated loss, because F1 on a few positives is mostly chance.
+// Chooses between a fine-tuned adapter and the best model so far, on the validation rows of all sites. They are compared by their calibrated
+// loss, because F1 on a few positives is mostly chance. Runs of release 0.3.0 average the two, unless the adapter is clearly better.
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';

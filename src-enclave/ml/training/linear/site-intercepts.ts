@@ -1,6 +1,11 @@
 // A hospital adds its own intercept to the logits in every loss: the amount by which its log-odds of a label exceed those of the whole study.
-// A letterhead then explains nothing that the intercept has not (docs/decisions/0052-hospitals-have-intercepts.md). It is never sent.
+// A letterhead then explains nothing that the intercept has not (docs/decisions/0052-hospitals-have-intercepts.md).  It is never sent.
+// The server of a split study has the labels, and computes the intercepts itself.
 
+import { groupBy } from '../../../common/base/group-by.ts';
+import { isForManyLabels, revisionFor } from '../../../common/wire/linear-sums.ts';
+import { hasLabelSets, type Task } from '../../../common/schemas/tasks/index.ts';
+import type { EncodedText } from '../batching/encode.ts';
 import { vectorOf, type NamedTensor } from '../../../common/base/named-tensors.ts';
 import { sigmoid } from '../../model/objectives/label-set.ts';
 import type { Targeted } from '../../model/objectives/objective.ts';
@@ -18,6 +23,12 @@ export const priorTensor = 'prior';
 
 export type WithIntercepts = { readonly hasIntercepts?: boolean | undefined };
 
+/** With more than two classes, intercepts would leave nothing to tell apart the classes that no single hospital has together. */
+export function interceptTerms({ task, labels }: { readonly task: Task; readonly labels: readonly string[] }) {
+  const hasIntercepts = hasLabelSets(task) ? !isForManyLabels({ revision: revisionFor(labels) }) : labels.length === 2;
+  return hasIntercepts && { hasIntercepts };
+}
+
 /** Returns the tensors that a request needs so that the sites can compute their intercepts. */
 export function interceptTensors(
   { hasIntercepts }: WithIntercepts,
@@ -29,7 +40,7 @@ export function interceptTensors(
 }
 
 /** Returns a site's intercept for each output. @param prior The study's log-odds of each output. */
-export function interceptsOf(outputs: Outputs, train: readonly Targeted[], prior: ArrayLike<number>): Float64Array {
+function interceptsOf(outputs: Outputs, train: readonly Targeted[], prior: ArrayLike<number>): Float64Array {
   const [counts, rows] = [countLabels(train, outputs.classes), train.length];
   return Float64Array.from(prior, (logOdds, output) => {
     const [cases, share] = [counts[outputs.positive ?? output] ?? 0, sigmoid(logOdds)];
@@ -37,6 +48,23 @@ export function interceptsOf(outputs: Outputs, train: readonly Targeted[], prior
     const intercept = Math.log((cases + 0.5) / (rows - cases + 0.5)) - logOdds;
     return Math.max(-maxIntercept, Math.min(maxIntercept, intercept));
   });
+}
+
+const byHospital = (texts: readonly EncodedText[]) => [...groupBy(texts, ({ hospital }) => hospital)];
+
+export type InterceptGroup = { readonly intercepts: Float64Array | null; readonly rows: readonly number[] };
+
+/** Groups the indices of `texts` by their hospitals' intercepts. There is always at least one group. */
+export function interceptGroups(
+  outputs: Outputs,
+  { train, texts }: Readonly<Record<'train' | 'texts', readonly EncodedText[]>>,
+  prior: ArrayLike<number> | null,
+): readonly InterceptGroup[] {
+  if (prior === null || texts.length === 0) return [{ intercepts: null, rows: [...texts.keys()] }];
+  const all = byHospital(train).map(([hospital, own]) => [hospital, interceptsOf(outputs, own, prior)] as const);
+  const nonZero = new Map(all.filter(([, intercepts]) => intercepts.some(Boolean)));
+  const groups = groupBy([...texts.keys()], (row) => nonZero.get(texts[row]?.hospital) ?? null);
+  return [...groups].map(([intercepts, rows]) => ({ intercepts, rows }));
 }
 
 /** Returns a copy of `values` with the intercepts added in turn to its last `biases` values. */
@@ -60,4 +88,12 @@ export function ownLabelOffsets(
   const prior = toOutputs(outputs, offsets).map((offset) => offset / (1 - priorShare));
   const own = toClasses(outputs, interceptsOf(outputs, train, prior));
   return offsets.map((offset, label) => offset + (own[label] ?? 0));
+}
+
+/** Returns `ownLabelOffsets` for each hospital of a split study that has intercepts. */
+export function offsetsByHospital(offsets: Float32Array, texts: readonly EncodedText[], terms: WithIntercepts) {
+  const all = byHospital(texts).map(
+    ([hospital, own]) => [hospital, Float32Array.from(ownLabelOffsets([...offsets], own, terms))] as const,
+  );
+  return new Map(all.filter(([, own]) => own.some((offset, label) => offset !== offsets[label])));
 }

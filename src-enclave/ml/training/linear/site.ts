@@ -30,7 +30,13 @@ import { encodeSums, folds, toWide, underPrefix, type Fit, type Question, type S
 import type { Form } from '../../../common/schemas/tasks/fields/form.ts';
 import type { extractorSums, withAssertions } from '../fields/site-sums.ts';
 import { tallyOf } from '../fields/rare-values.ts';
-import { interceptsOf, priorTensor, withIntercepts, type WithIntercepts } from './site-intercepts.ts';
+import {
+  interceptGroups,
+  priorTensor,
+  withIntercepts,
+  type InterceptGroup,
+  type WithIntercepts,
+} from './site-intercepts.ts';
 
 export type ProgressOptions = {
   readonly signal?: AbortSignal | undefined;
@@ -93,6 +99,9 @@ const byPerson = <Row extends { readonly person?: string | undefined }>(rows: re
   ...groupBy(rows, (row) => row.person ?? row).values(),
 ];
 const filledOf = ({ filled }: EncodedText) => expectDefined(filled, 'filled form');
+
+const totalOf = (parts: readonly Float64Array[]): Float64Array =>
+  parts.reduce((total, part) => total.map((value, at) => value + (part[at] ?? 0)));
 
 function joined(parts: readonly ArrayLike<number>[]): Float64Array {
   const all = new Float64Array(parts.reduce((total, { length }) => total + length, 0));
@@ -248,20 +257,24 @@ export class BagSite {
     const count = outputCount(outputs);
     const labelWeights = tensorIn(tensors, 'labelWeights', 2 * count).values;
     const [wide, narrow]: [Float64Array[], Float64Array[]] = [[], []];
-    const intercepts = this.#intercepts(outputs, tensors);
+    const { train } = this.#options;
+    const groups = this.#byIntercepts(outputs, tensors, train);
     for (const part of query.parts) {
       const { rows, weights: shared } = await this.#model(part, tensors, count);
-      const weights = { ...shared, matrix: withIntercepts(shared.matrix, intercepts, shared.columns) };
       const { units, rounded } = roundingOf(tensors, tensorIn(tensors, `${part}/units`, 1).values[0] ?? 0);
-      const inputOf = (text: EncodedText, row: number) => ({
-        targets: targetsOf(outputs, text),
+      const inputOf = (row: number) => ({
+        targets: targetsOf(outputs, expectDefined(train[row], 'text')),
         fold: this.#folds[row] ?? 0,
         windows: rows.at(row) ?? [],
       });
-      const all = { ...this.#progress, items: this.#options.train, inputOf };
-      const [losses, gradient] = await sumInParallel(jobs.gradientJob, { outputs, weights, labelWeights, units }, all);
-      wide.push(losses);
-      narrow.push(rounded(gradient));
+      const sums = [];
+      for (const { intercepts, rows: items } of groups) {
+        const weights = { ...shared, matrix: withIntercepts(shared.matrix, intercepts, shared.columns) };
+        const own = { ...this.#progress, items, inputOf };
+        sums.push(await sumInParallel(jobs.gradientJob, { outputs, weights, labelWeights, units }, own));
+      }
+      wide.push(totalOf(sums.map(([losses]) => losses)));
+      narrow.push(rounded(totalOf(sums.map(([, gradient]) => gradient))));
     }
     return { wide, narrow };
   }
@@ -298,19 +311,26 @@ export class BagSite {
         ? this.#scoreValidation(outputs, tensors)
         : this.scoreOutOfFold(outputs, query.scoredBy, tensors),
     );
-    const rows = takes && query.scoredBy === null ? all.filter((_, row) => takes[row]) : all;
+    const isTaken = (_: unknown, row: number): boolean => query.scoredBy !== null || !takes || takes[row] === true;
+    const rows = all.filter(isTaken);
     const blends = Array.from({ length: values.length / size }, (_, at) => values.subarray(at * size, (at + 1) * size));
     // Histograms calibrate the published model, which has no intercepts.
     if (query.kind === 'histogram') return { narrow: blends.map((blend) => histogramSums(outputs, rows, blend)) };
-    const intercepts = this.#intercepts(outputs, tensors);
-    return {
-      wide: blends.map((blend) => blendSums(outputs, rows, withIntercepts(blend, intercepts, outputCount(outputs)))),
-    };
+    const { train, validation = [] } = this.#options;
+    const groups = this.#byIntercepts(outputs, tensors, (query.scoredBy ? train : validation).filter(isTaken));
+    const sumsOf = (blend: Float32Array, { intercepts, rows: own }: InterceptGroup): Float64Array =>
+      blendSums(
+        outputs,
+        own.map((row) => expectDefined(rows[row], 'scores')),
+        withIntercepts(blend, intercepts, outputCount(outputs)),
+      );
+    return { wide: blends.map((blend) => totalOf(groups.map((group) => sumsOf(blend, group)))) };
   }
 
-  #intercepts(outputs: Outputs, tensors: NamedTensors): Float64Array | null {
-    if (!this.#options.hasIntercepts) return null;
-    return interceptsOf(outputs, this.#options.train, tensorIn(tensors, priorTensor, outputCount(outputs)).values);
+  #byIntercepts(outputs: Outputs, tensors: NamedTensors, texts: Texts): readonly InterceptGroup[] {
+    const { train, hasIntercepts } = this.#options;
+    const prior = hasIntercepts ? tensorIn(tensors, priorTensor, outputCount(outputs)).values : null;
+    return interceptGroups(outputs, { train, texts }, prior);
   }
 
   async scoreOutOfFold(outputs: Outputs, parts: readonly LinearPart[], tensors: NamedTensors) {
