@@ -10,7 +10,7 @@ import { isSmallCount, minShownCount } from '../../common/schemas/study/count-te
 import type { Figures } from '../../common/schemas/study/counts.ts';
 import { labelsOf, type Targeted } from '../../ml/model/objectives/objective.ts';
 import { designEffectOf, rowsByPatient, type OfPerson } from '../../ml/training/evaluation/clustering.ts';
-import type { Judgement } from '../../ml/training/evaluation/evaluation.ts';
+import { isRightFor, type Judgement } from '../../ml/training/evaluation/evaluation.ts';
 import { correlationOf, rankingOf, type Ranking } from '../../ml/training/evaluation/ranking.ts';
 
 /**
@@ -59,15 +59,22 @@ export type UnitRows = {
 };
 type Predicted = Pick<Judgement, 'said' | 'probabilities'>;
 
-/** Returns the middle of the range that a count was rounded in, so that a variance reveals no more than the weight does. */
-const unrevealing = (count: number): number => roundUp(count, minShownCount) - minShownCount / 2;
+/**
+ * Returns the rows that one label would have if its patients were the harmonic mean of their range (1 to 5, 6 to 10 and so on), so that a
+ * variance does not reveal their exact number.
+ */
+function unrevealing(ranking: Ranking, label: 'cases' | 'others'): number {
+  const patients = ranking.patients[label];
+  const inverses = Array.from({ length: minShownCount }, (_, less) => 1 / (roundUp(patients, minShownCount) - less));
+  return ranking[label] / patients / meanOf(inverses);
+}
 
 /** Variances are in units of AUROC · (1 − AUROC). */
 function variancesOf(own: Ranking, main: Ranking): Partial<Record<Name, number>> {
   const [first = 0, second = 0] = [own, main].map(
     (one) =>
       weightOf(one) ** 2 *
-      coarse(one.varianceRatio / effectiveRows(one.value, unrevealing(one.cases), unrevealing(one.others))),
+      coarse(one.varianceRatio / effectiveRows(one.value, unrevealing(one, 'cases'), unrevealing(one, 'others'))),
   );
   return {
     varianceRatio: weightOf(own) * coarse(own.varianceRatio),
@@ -77,15 +84,12 @@ function variancesOf(own: Ranking, main: Ranking): Partial<Record<Name, number>>
 }
 
 function designEffectsOf({ texts }: UnitRows, { said }: Predicted, isBinary: boolean): Partial<Record<Name, number>> {
-  const rows = texts.map((text, row) => {
-    const [[truth], given] = [labelsOf(text), said[row]];
-    return {
-      person: text.person,
-      truth,
-      given,
-      isRight: typeof given === 'object' ? 2 * given.right === given.given + given.wanted : given === truth,
-    };
-  });
+  const rows = texts.map((text, row) => ({
+    person: text.person,
+    truth: labelsOf(text)[0],
+    given: said[row],
+    isRight: isRightFor(text, said[row]),
+  }));
   const excess = (some: Readonly<typeof rows>): number =>
     Math.round(some.length * (designEffectOf(some, ({ isRight }) => Number(isRight)) - 1));
   const where = (side: 'truth' | 'given', label: number): number => excess(rows.filter((row) => row[side] === label));

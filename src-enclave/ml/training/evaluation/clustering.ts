@@ -19,16 +19,14 @@ export const patientsIn = (rows: readonly OfPerson[]): { readonly patients?: num
 export const largestDesignEffect = (rows: readonly OfPerson[]): number =>
   sumBy(rowsByPatient(rows), ({ length }) => length ** 2) / Math.max(1, rows.length);
 
-/** The cautious value counts as much as this many patients with errors. tests/bench/interval-coverage.ts measures the result. */
-const cautiousWeight = 1;
-
 /**
  * Returns how far to trust a variance from these residuals, from 0 to 1. A good model's variance rests on a few patients with errors, and is
  * too low exactly if the test set was lucky. Their number is estimated as in Satterthwaite's approximation.
+ * tests/bench/interval-coverage.ts measures the result.
  */
 export function trustIn(residuals: readonly number[]): number {
   const patients = sumBy(residuals, (residual) => residual ** 2) ** 2 / sumBy(residuals, (residual) => residual ** 4);
-  return (patients - 1) / (patients - 1 + cautiousWeight) || 0;
+  return 1 - 1 / patients || 0;
 }
 
 /**

@@ -8,7 +8,7 @@ import { fittingTexts, planByMemory } from '../batching/step-memory.ts';
 import type { EncodedText } from '../batching/encode.ts';
 import type { AnsweringModel } from '../model-session.ts';
 import type { Decision } from '../../../common/schemas/results/decision.ts';
-import type { Targeted } from '../../model/objectives/objective.ts';
+import { classOf, type Targeted } from '../../model/objectives/objective.ts';
 import type { Matches } from './label-metrics.ts';
 import { labelledCount } from '../batching/collate.ts';
 import { classesOf, type HeadConfig } from '../../model/model-definition.ts';
@@ -21,6 +21,9 @@ export type Evaluation = { readonly metrics: Metrics; readonly confusion: Confus
 
 /** The prediction for one text: the predicted class or, if a text can have several labels or spans, the counts of matches. */
 export type Prediction = number | Matches;
+
+export const isRightFor = (text: Targeted, said: Prediction | undefined): boolean =>
+  typeof said === 'object' ? 2 * said.right === said.given + said.wanted : said === classOf(text);
 
 /** An evaluation with the logits, probabilities and prediction of each text, in order. These lists are empty for generative tasks. */
 export type Judgement = Evaluation & {

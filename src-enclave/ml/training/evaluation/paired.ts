@@ -10,7 +10,7 @@ import { pairedDifference } from '../../../common/schemas/results/confidence-int
 import type { Measure, Metrics, Paired, PairedAuroc } from '../../../common/schemas/results/metrics.ts';
 import { classOf, type Targeted } from '../../model/objectives/objective.ts';
 import { designEffectOf, rowsByPatient, type OfPerson } from './clustering.ts';
-import type { Judgement, Prediction } from './evaluation.ts';
+import { isRightFor, type Judgement, type Prediction } from './evaluation.ts';
 import { microF1, type Matches } from './label-metrics.ts';
 import { rankingDifference, rankingOf } from './ranking.ts';
 
@@ -59,12 +59,10 @@ function f1Of(
 
 /** Returns, for each row, whether the first model and the second were right. */
 function outcomesOf({ texts, said }: Answers, other: readonly Prediction[]) {
-  const isRight = (one: Prediction | undefined, text: Targeted): boolean =>
-    typeof one === 'object' ? 2 * one.right === one.given + one.wanted : one === classOf(text);
   return texts.map((text, row) => ({
     person: text.person,
-    first: isRight(said[row], text),
-    second: isRight(other[row], text),
+    first: isRightFor(text, said[row]),
+    second: isRightFor(text, other[row]),
   }));
 }
 

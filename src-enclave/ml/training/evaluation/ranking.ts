@@ -16,6 +16,8 @@ export type RankedRow = OfPerson & { readonly score: number; readonly isCase: bo
 export type Ranking = Estimate & {
   readonly cases: number;
   readonly others: number;
+  /** The numbers of patients that those rows belong to. */
+  readonly patients: { readonly cases: number; readonly others: number };
   /** The factor by which the variance exceeds `modelVariance`. */
   readonly varianceRatio: number;
   /** Each patient's share of the sampling error. Their squares add up to Obuchowski's variance. */
@@ -41,6 +43,7 @@ function describeSide(rows: readonly RankedRow[]) {
   const patients = rowsByPatient(rows).length;
   return {
     rows: rows.length,
+    patients,
     correction: Math.sqrt(patients / Math.max(1, patients - 1)),
     largest: largestDesignEffect(rows),
   };
@@ -60,8 +63,19 @@ export function rankingOf(rows: readonly RankedRow[]): Ranking | null {
   };
   const residuals = rowsByPatient(rows).map((own) => sumBy(own, residualOf));
   const cautious = (others * positives.largest + cases * negatives.largest) / rows.length;
-  const ratio = varianceRatio(residuals, modelVariance(value, cases, others), cautious);
-  return { value, ...aurocInterval(value, cases, others, ratio), cases, others, varianceRatio: ratio, residuals };
+  const estimated = varianceRatio(residuals, modelVariance(value, cases, others), cautious);
+  const patients = { cases: positives.patients, others: negatives.patients };
+  // A label's only patient has no residual, although the AUROC depends mostly on that patient.
+  const ratio = estimated + (cautious - estimated) / Math.min(patients.cases, patients.others);
+  return {
+    value,
+    ...aurocInterval(value, cases, others, ratio),
+    cases,
+    others,
+    patients,
+    varianceRatio: ratio,
+    residuals,
+  };
 }
 
 /** Returns the correlation of two AUROCs that were measured on the same rows. It is shrunk towards 0, which widens a paired interval. */
