@@ -148,6 +148,7 @@ export {
   lacksEvidence,
   unattestedCautions,
 } from '../../src-enclave/common/schemas/study/unattested.ts';
+export { minTargetSensitivity } from '../../src-enclave/common/schemas/results/decision.ts';
 export { assumedSize, maxExpected } from '../../src-enclave/common/schemas/study/expected-size.ts';
 export {
   costRows,

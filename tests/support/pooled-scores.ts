@@ -3,7 +3,7 @@
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import type { Pooled } from '../../src-enclave/common/schemas/study/counts.ts';
 import { pooledFigures } from '../../src-enclave/federation/counts/pooled-figures.ts';
-import { testCounts } from '../../src-enclave/federation/counts/test-counts.ts';
+import { testCounts, type Counted } from '../../src-enclave/federation/counts/test-counts.ts';
 import { classTarget } from '../../src-enclave/ml/model/objectives/objective.ts';
 import { judgeLogits } from '../../src-enclave/ml/tasks/single-label/evaluator.ts';
 import type { EncodedText } from '../../src-enclave/ml/training/batching/encode.ts';
@@ -15,7 +15,7 @@ export type ScoredRow = Pick<EncodedText, 'person' | 'group'> & {
   readonly other?: number;
 };
 
-export const counted = { task: 'classification' as const, labels: ['no', 'yes'], countsUnits: true };
+export const counted: Counted = { task: 'classification', labels: ['no', 'yes'], countsUnits: true };
 
 export const scoredTexts = (rows: readonly ScoredRow[]): EncodedText[] =>
   rows.map((row) => ({ ids: [], typeIds: [], target: classTarget(Number(row.isCase)), ...row }));
@@ -30,17 +30,21 @@ export const judgeScores = (rows: readonly ScoredRow[], name: 'score' | 'other' 
     1,
   );
 
-export const countScores = (rows: readonly ScoredRow[], leakedRows?: number): Uint32Array =>
+export const countScores = (rows: readonly ScoredRow[], leakedRows?: number, terms = counted): Uint32Array =>
   testCounts(
-    counted,
+    terms,
     { texts: scoredTexts(rows), lossRows: rows.length, leakedRows },
     { model: judgeScores(rows), alone: judgeScores(rows, 'other') },
     { groupsScores: true, hidden: new Set() },
   );
 
-export function poolScores(hospitals: readonly (readonly ScoredRow[])[], leakedRows: readonly number[] = []): Pooled {
+export function poolScores(
+  hospitals: readonly (readonly ScoredRow[])[],
+  leakedRows: readonly number[] = [],
+  terms = counted,
+): Pooled {
   const total = hospitals
-    .map((rows, at) => countScores(rows, leakedRows[at]))
+    .map((rows, at) => countScores(rows, leakedRows[at], terms))
     .reduce((sum, own) => sum.map((value, at) => value + (own[at] ?? 0)));
-  return expectDefined(pooledFigures(counted, total, hospitals.length), 'pooled figures');
+  return expectDefined(pooledFigures(terms, total, hospitals.length), 'pooled figures');
 }

@@ -33,7 +33,7 @@ import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { renderMessage, messagesOf, sentence } from './sentence.ts';
 import { formMessages, sayReview, wholeForms } from './form-messages.ts';
 import { verdictMessages } from './verdict-messages.ts';
-import { sayAurocGap, sayLead, sayOmissions, sayPatients, sayWithinAuroc } from './unit-messages.ts';
+import { sayAurocGap, sayLead, sayOmissions, sayPatients, sayWithinAuroc, subgroupRows } from './unit-messages.ts';
 
 const words = messagesOf('counts');
 const maxNamed = 5;
@@ -242,6 +242,7 @@ function describeFigures(
     ...(['model', ...otherContenders] as const).flatMap((name) =>
       whole?.[name] ? [{ name: nameOf(name), figures: whole[name] }] : [],
     ),
+    ...subgroupRows(whole?.model ?? {}, language),
     ...byHospital
       .filter((one) => one.pooled !== whole)
       .map(({ hospital, pooled: own }) => ({ name: say.contenders.at({ hospital }), figures: own.model })),

@@ -1,5 +1,6 @@
 // Words the results for which the hospital, the patient or a subgroup is the unit, for the terminal, the app and the reports.
 
+import { sumBy } from '../base/sums.ts';
 import { intervalOf, isSignificant, type Estimate } from '../schemas/results/confidence-intervals.ts';
 import type { Figures } from '../schemas/study/counts.ts';
 import { aurocWithRange } from './case-messages.ts';
@@ -47,10 +48,18 @@ export function sayLead(name: string, { withinHospitals: within }: Figures, lang
 }
 
 /** Says which rows and figures were left out of a study's results, and why. */
-export function sayOmissions({ leftOut, withheld = [] }: Figures, language: ResultLanguage): string[] {
+export function sayOmissions(
+  { examples, groups, leftOut, withheld = [] }: Figures,
+  language: ResultLanguage,
+): string[] {
   const [say, { min = 0, max = 0 }] = [words[language], leftOut ?? {}];
   const rows = min === max ? say.leftOut({ rows: min }) : say.leftOutBetween({ min, max });
-  return [...(max > 0 ? [rows] : []), ...withheld.map((name) => say.withheld[name])];
+  const rest = groups && leftOut ? examples - sumBy(groups, (group) => group.examples) : 0;
+  return [
+    ...(max > 0 ? [rows] : []),
+    ...withheld.map((name) => say.withheld[name]),
+    ...(rest > 0 ? [say.subgroupRest({ rest, rows: examples })] : []),
+  ];
 }
 
 /** Returns a sentence if some patients have several rows, and otherwise none. */
@@ -58,6 +67,13 @@ export const sayPatients = (
   { examples, patients = examples }: Pick<Figures, 'examples' | 'patients'>,
   language: ResultLanguage,
 ): string[] => (patients < examples ? [words[language].patients({ rows: examples, count: patients })] : []);
+
+/** Returns the subgroups as further rows of a study's table of results. */
+export const subgroupRows = ({ groups = [] }: Pick<Figures, 'groups'>, language: ResultLanguage) =>
+  groups.map(({ group, right, ...own }): { readonly name: string; readonly figures: Figures } => ({
+    name: words[language].inSubgroup({ group }),
+    figures: { ...own, accuracy: right / own.examples },
+  }));
 
 /** Returns the results by subgroup, or null if there are none. */
 export function subgroupTable({ groups = [] }: Pick<Figures, 'groups'>, language: ResultLanguage) {

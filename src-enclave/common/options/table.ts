@@ -380,6 +380,10 @@ export const studyOptions = {
   ),
   compareAlone: toggle('also report the pooled metrics of the hospitals’ local-only models'),
   jsonFields: text('<a,b,…>', 'also report the pooled F1 of these fields of JSON responses, such as drug,dose.mg'),
+  subgroups: text(
+    '<a,b,…>',
+    'with two labels: also report the pooled sensitivity and specificity in these subgroups of registered datasets',
+  ),
   validators: text('<a,b,…>', 'additional hospitals that do not train, and validate the final model on all their rows'),
   validate: text('<adapter>', 'run a validation study without training, in which all hospitals evaluate this adapter'),
   closed: toggle('prevent the study office from adding hospitals later'),

@@ -11,6 +11,7 @@ import { intervalOfF1, macroF1Of, share, withF1 } from '../../ml/training/evalua
 import { pooledJsonScores } from './field-counts.ts';
 import { brierOf, calibrationOf, groupingError, mirrored } from './score-histogram.ts';
 import { readTestCounts, generationMetricNames, type Counted, type ReadCounts, contendersOf } from './test-counts.ts';
+import { withSubgroups } from './subgroup-counts.ts';
 import { withUnits } from './unit-counts.ts';
 
 type Part = Partial<Figures>;
@@ -125,11 +126,9 @@ export function pooledFigures(counted: Counted, sum: Uint32Array, groupedAt = 0)
   const rows = model.sum('rows');
   if (rows === 0) return null;
   const isExact = groupedAt === 1 && counted.countsUnits === true;
-  const withheld = meaninglessIn(figuresOf(counted, model), model, groupedAt).filter(
-    (name) => !isExact || name !== 'auroc',
-  );
-  const read = (counts: ReadCounts): Figures => {
-    const plain = figuresOf(counted, counts);
+  const ofModel = figuresOf(counted, model);
+  const withheld = meaninglessIn(ofModel, model, groupedAt).filter((name) => !isExact || name !== 'auroc');
+  const read = (counts: ReadCounts, plain = figuresOf(counted, counts)): Figures => {
     const figures = counted.countsUnits
       ? withUnits(plain, counts.units, counts === model ? null : model.units, isExact)
       : plain;
@@ -146,5 +145,6 @@ export function pooledFigures(counted: Counted, sum: Uint32Array, groupedAt = 0)
       const counts = readTestCounts(counted, sum, name);
       return counts.sum('rows') === rows ? [[name, read(counts)] as const] : [];
     });
-  return { model: read(model), ...Object.fromEntries(others) };
+  const main = counted.subgroups ? withSubgroups(ofModel, counted.subgroups, model.bySubgroup) : ofModel;
+  return { model: read(model, main), ...Object.fromEntries(others) };
 }

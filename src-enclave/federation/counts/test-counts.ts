@@ -1,11 +1,11 @@
 // Encodes the results of models on one hospital's test set as integers whose sum over hospitals gives the results on the pooled test set.
 // The layout depends only on the terms. For each model compared, it holds some sums, three counts per label, score histograms, the
-// counts of any JSON fields that the terms list, and the sums of unit-counts.ts.
+// counts of any JSON fields and subgroups that the terms list, and the sums of unit-counts.ts.
 
 import { sumBy } from '../../common/base/sums.ts';
 import { labelsOf } from '../../ml/model/objectives/objective.ts';
 import type { Metrics } from '../../common/schemas/results/metrics.ts';
-import { isSmallCount } from '../../common/schemas/study/count-terms.ts';
+import { isSmallCount, type Subgroups } from '../../common/schemas/study/count-terms.ts';
 import { contenders, type Contender, countsLinearStage } from '../../common/schemas/study/counts.ts';
 import { decodeTerms, type StudyRecipe, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
@@ -14,11 +14,13 @@ import { encodeFieldCounts, fieldCountsLength } from './field-counts.ts';
 import type { Histogram } from '../../common/schemas/results/auroc.ts';
 import { binOf, groupedScores } from './score-histogram.ts';
 import { formCounts, formCountsLength, formFiguresOf } from './form-counts.ts';
+import { subgroupCounts, subgroupCountsLength } from './subgroup-counts.ts';
 import { unitCounts, unitCountsLength, type UnitRows } from './unit-counts.ts';
 import { matchesByPatient } from '../../ml/training/evaluation/label-metrics.ts';
 
 export type Counted = Pick<StudyRecipe, 'task' | 'labels' | 'form'> & {
   readonly jsonFields?: readonly string[] | undefined;
+  readonly subgroups?: Subgroups | undefined;
   readonly hasLinearStage?: boolean;
   readonly countsUnits?: boolean | undefined;
 };
@@ -35,6 +37,7 @@ export function countedIn(terms: StudyTerms): Counted {
     labels,
     form,
     jsonFields: counts?.jsonFields,
+    subgroups: counts?.subgroups,
     hasLinearStage: countsLinearStage(linear),
     countsUnits: counts?.countsUnits,
   };
@@ -65,7 +68,7 @@ type SumName = (typeof sumNames)[number];
 const unitsInOne = 2 ** 18;
 const [minBins, maxBins, binsInAll] = [64, 4096, 65_536];
 
-function layoutOf({ task, form, labels: { length: labels }, jsonFields = [], countsUnits }: Counted) {
+function layoutOf({ task, form, labels: { length: labels }, jsonFields = [], subgroups = [], countsUnits }: Counted) {
   const { kind } = specOf(task).target;
   const isBinary = kind === 'class' && labels === 2;
   /** The labels that have a histogram. */
@@ -78,9 +81,10 @@ function layoutOf({ task, form, labels: { length: labels }, jsonFields = [], cou
   const byLabel = 2 * sumNames.length;
   const histograms = byLabel + 3 * labels + formCountsLength(form);
   const byField = histograms + 2 * bins * scored.length;
-  const units = byField + fieldCountsLength(jsonFields);
+  const bySubgroup = byField + fieldCountsLength(jsonFields);
+  const units = bySubgroup + subgroupCountsLength(subgroups);
   const length = units + (countsUnits ? unitCountsLength(scored.length) : 0);
-  return { isBinary, scored, bins, byLabel, histograms, byField, units, length };
+  return { isBinary, scored, bins, byLabel, histograms, byField, bySubgroup, units, length };
 }
 
 export const testCountsLength = (counted: Counted): number => contendersOf(counted).length * layoutOf(counted).length;
@@ -160,7 +164,7 @@ export function testCounts(
   tested: Readonly<Partial<Record<Contender, Tested | null>>>,
   { groupsScores, hidden, hidesRareFields = false }: SuppressionOptions = { groupsScores: false, hidden: new Set() },
 ): Uint32Array {
-  const { isBinary, scored, bins, byLabel, histograms, byField, units, length } = layoutOf(counted);
+  const { isBinary, scored, bins, byLabel, histograms, byField, bySubgroup, units, length } = layoutOf(counted);
   const kept = [...texts.entries()].filter(([, { target }]) => target.kind !== 'class' || !hidden.has(target.label));
   const rows = { texts: kept.map(([, text]) => text), lossRows: lossRows * (kept.length / texts.length), leakedRows };
   const ranked = { isBinary, scored: scored.map((label) => (hidden.has(label) ? null : label)) };
@@ -177,6 +181,8 @@ export function testCounts(
     words.set(sumNames.flatMap((sum) => [Math.floor(sums[sum]), Math.round((sums[sum] % 1) * unitsInOne)]));
     words.set([...labelCountsOf(one, hidden).flat(), ...formCounts(one.metrics.form, hidden)], byLabel);
     words.set(encodeFieldCounts(counted.jsonFields ?? [], one.metrics.fieldCounts, hidesRareFields), byField);
+    if (counted.subgroups && name === 'model')
+      words.set(subgroupCounts(counted.subgroups, rows.texts, onKept(one).said), bySubgroup);
     if (counted.countsUnits) words.set(unitCounts(rows, ranked, onKept(one), onKept(tested.model ?? one)), units);
     for (const [curve, label] of scored.entries()) {
       if (hidden.has(label)) continue;
@@ -216,13 +222,14 @@ export type ReadCounts = {
   readonly histograms: readonly Histogram[];
   /** The counts of the JSON fields, in the layout of field-counts.ts. */
   readonly byField: readonly number[];
+  readonly bySubgroup: readonly number[];
   /** The sums of unit-counts.ts. */
   readonly units: Uint32Array;
   readonly form?: Metrics['form'];
 };
 
 export function readTestCounts(counted: Counted, all: Uint32Array, contender: Contender): ReadCounts {
-  const { scored, bins, byLabel, histograms, byField, units, length } = layoutOf(counted);
+  const { scored, bins, byLabel, histograms, byField, bySubgroup, units, length } = layoutOf(counted);
   const from = (start: number, count: number): number[] => {
     const at = contenders.indexOf(contender) * length + start;
     return [...all.subarray(at, at + count)];
@@ -243,7 +250,8 @@ export function readTestCounts(counted: Counted, all: Uint32Array, contender: Co
       cases: from(histograms + 2 * curve * bins, bins),
       others: from(histograms + (2 * curve + 1) * bins, bins),
     })),
-    byField: from(byField, units - byField),
+    byField: from(byField, bySubgroup - byField),
+    bySubgroup: from(bySubgroup, units - bySubgroup),
     units: Uint32Array.from(from(units, length - units)),
   };
 }

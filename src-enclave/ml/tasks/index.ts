@@ -3,7 +3,7 @@
 import type { Example } from '../../data/rows/task-data.ts';
 import type { ModelConfig } from '../model/config.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
-import { type Task, specOf } from '../../common/schemas/tasks/index.ts';
+import { type Task, hasTwoClasses } from '../../common/schemas/tasks/index.ts';
 import type { EncodeOptions, FreshText } from '../training/batching/encode.ts';
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
 import type { TaskKind } from './task-kind.ts';
@@ -24,10 +24,9 @@ export const evaluatorOf = ({ task, labels, form }: Evaluated): Evaluator => kin
 
 /** Returns the evaluator for a study's model, whose positive label is the same at every hospital. */
 export function studyEvaluatorOf(evaluated: Evaluated, targetSensitivity?: number): Evaluator {
-  const { task, labels } = evaluated;
+  const { labels } = evaluated;
   if (targetSensitivity !== undefined) return targetedEvaluator(labels, targetSensitivity);
-  const isBinary = specOf(task).target.kind === 'class' && labels.length === 2;
-  return isBinary ? singleLabelEvaluator(labels, positiveByName(labels)) : evaluatorOf(evaluated);
+  return hasTwoClasses(evaluated) ? singleLabelEvaluator(labels, positiveByName(labels)) : evaluatorOf(evaluated);
 }
 
 /** Encodes the examples, and also returns how many were truncated. @throws Failure data-invalid, model-unsupported. */

@@ -40,7 +40,7 @@ import {
 } from '../../common/schemas/study/real-names.ts';
 import { readForm, type FormChoice } from '../../data/forms/read-form.ts';
 import { isLinearExtractor } from '../../common/schemas/tasks/fields/options.ts';
-import { specOf, hasFields } from '../../common/schemas/tasks/index.ts';
+import { hasTwoClasses, hasFields } from '../../common/schemas/tasks/index.ts';
 import { isBuiltInModel } from '../../common/options/built-in-models.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 
@@ -158,7 +158,7 @@ function expectedOf({ expectedRows: rows, expectedTokens: tokens }: Chosen): Pic
 /** @throws Failure option-invalid if the study fits no shared threshold. */
 function withTargetSensitivity(recipe: Recipe, { targetSensitivity, validate }: Chosen): Recipe {
   if (targetSensitivity === null) return recipe;
-  if (specOf(recipe.task).target.kind !== 'class' || recipe.labels.length !== 2)
+  if (!hasTwoClasses(recipe))
     throw new Failure('option-invalid', '--target-sensitivity needs a classifier with two labels.');
   if (!recipe.federation?.linear || validate !== null)
     throw new Failure(

@@ -9,6 +9,7 @@ import type { Opened } from './open-study-resources.ts';
 import { firstRoundMaxRows } from '../../federation/shared/summand.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
 import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { subgroupOf } from '../../common/schemas/study/count-terms.ts';
 import { isUnattested } from '../../common/schemas/study/unattested.ts';
 import { leakageWarnings } from '../../workflows/runs/evaluation/leakage-result.ts';
 import { textsByPerson } from '../../ml/training/dp/dp-sgd.ts';
@@ -24,9 +25,14 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
   const privacy = validates ? null : effectivePrivacy(terms, job);
   const rows = validates ? `${test.length} for testing` : `${train.length} for training, ${held}`;
   const noise = privacy && describeHospitalPrivacy(privacy, isByPerson(train));
-  const lines = [`Rows: ${rows}.`, ...notes, weightNote(terms, train.length), cases, noise].flatMap<HospitalEvent>(
-    (message) => (message === null ? [] : { kind: 'status', message }),
-  );
+  const lines = [
+    `Rows: ${rows}.`,
+    ...notes,
+    weightNote(terms, train.length),
+    cases,
+    subgroupNote(terms, test),
+    noise,
+  ].flatMap<HospitalEvent>((message) => (message === null ? [] : { kind: 'status', message }));
   // An ε of the hospital's own covers only its own patients.
   const hospitals = decodeTerms(terms).privacy ? terms.hospitals.length : 1;
   const warnings = [
@@ -34,6 +40,18 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
     ...(privacy ? deltaWarnings(privacy.delta, textsByPerson(train).length, hospitals) : []),
   ];
   return [...lines, ...warnings.map(({ code, message }) => ({ kind: 'warning', code, message }) as const)];
+}
+
+export function subgroupNote(
+  { counts }: Pick<StudyTerms, 'counts'>,
+  test: readonly { readonly group?: string | undefined }[],
+): string | null {
+  const { subgroups } = counts ?? {};
+  const unlisted = subgroups ? test.filter(({ group }) => subgroupOf(subgroups, group) === undefined).length : 0;
+  if (unlisted === 0) return null;
+  return test.some(({ group }) => group !== undefined)
+    ? `The results by subgroup leave out ${unlisted} of the ${test.length} test rows, because the terms do not list their subgroup.`
+    : 'This data has no subgroup column, so it is left out of the results by subgroup. You choose that column when you import a dataset.';
 }
 
 /** Tells a very large hospital that secure aggregation in rounds caps its weight. A cap that the office chose is in the terms. */

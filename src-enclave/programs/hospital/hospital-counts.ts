@@ -29,6 +29,7 @@ type CountEvents = AsyncGenerator<ParticipantEvent<CountEvent>, void, void>;
 
 export class HospitalCounts {
   readonly #opened: Opened;
+  readonly #counted: ReturnType<typeof countedRows>;
   readonly #gate: DisclosureGate;
   /** The latest state of each count that the server reported, to this process or an earlier one. */
   readonly #latestCounts = new Map<CountTopic, CountView>();
@@ -36,6 +37,7 @@ export class HospitalCounts {
 
   constructor(opened: Opened, gate: DisclosureGate) {
     this.#opened = opened;
+    this.#counted = countedRows(opened);
     this.#gate = gate;
   }
 
@@ -46,7 +48,7 @@ export class HospitalCounts {
 
   /** Returns the warnings about this hospital's part in the study's sums, except those that an earlier process has already given. */
   warnings(): readonly HospitalEvent[] {
-    const [{ invitation, job }, { model }] = [this.#opened, countedRows(this.#opened)];
+    const [{ invitation, job }, { model }] = [this.#opened, this.#counted];
     const rows = { trainRows: model.train.length, testRows: model.test.length };
     return hospitalWarnings(invitation.terms, { ...invitation, ...rows, hasOwnEpsilon: job.privacy !== undefined })
       .map(({ code, says }) => ({ kind: 'warning', code, message: `${renderMessage(says)}.` }) as const)
@@ -79,7 +81,7 @@ export class HospitalCounts {
    * @param tested The test results, or null if there is no test set.
    */
   afterTesting(tested: Parameters<typeof testCounts>[2] | null, modelHash: string) {
-    const [{ invitation, job }, { model, leakedRows }] = [this.#opened, countedRows(this.#opened)];
+    const [{ invitation, job }, { model, leakedRows }] = [this.#opened, this.#counted];
     const { terms, hospital } = invitation;
     const rows = { texts: model.test, lossRows: labelledCount(model.test, model.definition.head), leakedRows };
     const groupsScores = terms.counts?.hidesSmallCounts === true;
@@ -111,7 +113,7 @@ export class HospitalCounts {
     modelHash: string,
     allowsIndividualResults = false,
   ) {
-    const [{ invitation, folder }, { model, leakedRows }] = [this.#opened, countedRows(this.#opened)];
+    const [{ invitation, folder }, { model, leakedRows }] = [this.#opened, this.#counted];
     const isAlone = countsAlone(invitation.terms, topic, invitation.hospital);
     const needed = topic === 'feasibility' ? 0 : minTestRows(invitation.terms, topic, invitation.hospital);
     return {

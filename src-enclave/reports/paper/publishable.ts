@@ -1,6 +1,11 @@
 // Removes small counts from the facts of a report before any text, table or figure is made from them.
 
-import { hasSmallRest, hasSmallTotal, suppressedLabels } from '../../common/schemas/results/small-counts.ts';
+import {
+  hasSmallRest,
+  hasSmallTotal,
+  suppressedLabels,
+  withoutSmallGroups,
+} from '../../common/schemas/results/small-counts.ts';
 import type { CountView, Figures } from '../../common/schemas/study/counts.ts';
 import type { Evaluation, PaperFacts } from './facts.ts';
 
@@ -16,14 +21,6 @@ function without(labels: ReadonlySet<string>, figures: Figures): Figures {
       form: { ...form, fields, suppressedFields: (form.suppressedFields ?? 0) + form.fields.length - fields.length },
     }),
   };
-}
-
-/** Leaves out subgroups with a small count, and then the smallest others until none follows from the whole test set. */
-function withoutSmallGroups(figures: Figures): Figures {
-  if (figures.groups === undefined) return figures;
-  const shown = figures.groups.filter((group) => !hasSmallTotal(group)).toSorted((a, b) => b.examples - a.examples);
-  while (shown.length > 0 && hasSmallRest(figures, shown)) shown.pop();
-  return { ...figures, groups: figures.groups.filter((group) => shown.includes(group)) };
 }
 
 function ofEvaluation(evaluation: Evaluation, pooled: Figures | undefined): Evaluation {

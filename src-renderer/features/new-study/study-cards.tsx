@@ -8,9 +8,11 @@ import {
   chooseServing,
   classifiesOneText,
   hasFields,
+  isBinaryForm,
   isLinearExtractor,
   labelsOfForm,
   maxExpected,
+  minTargetSensitivity,
   reasonText,
   specOf,
   taskSchema,
@@ -222,6 +224,29 @@ export function HospitalsCard(props: FieldsProps): ReactElement {
         <Checkbox isSelected={form.compareAlone} onChange={(compareAlone) => onChange({ compareAlone })}>
           {t('newStudy.fields.compareAlone')}
         </Checkbox>
+        {isBinaryForm(form) && (
+          <div className="study-fields">
+            <NumberField
+              label={t('newStudy.fields.targetSensitivity')}
+              help={t('newStudy.targetSensitivityHelp')}
+              error={errorOf('targetSensitivity')}
+              min={minTargetSensitivity}
+              max={100}
+              format={{ maximumFractionDigits: 0 }}
+              value={form.targetSensitivity ?? null}
+              onChange={(value) => onChange({ targetSensitivity: value ?? undefined })}
+            />
+            {form.results !== 'none' && (
+              <TextField
+                label={t('newStudy.fields.subgroups')}
+                help={t('newStudy.subgroupsHelp')}
+                value={form.subgroups ?? ''}
+                onChange={(subgroups) => onChange({ subgroups })}
+                maxLength={4000}
+              />
+            )}
+          </div>
+        )}
         {isGenerative(form.task) && form.results !== 'none' && (
           <TextField
             label={t('newStudy.fields.jsonFields')}

@@ -33,6 +33,8 @@ export const newStudy: Texts<typeof english> = {
     feasibility: 'Zuerst Zeilen und Labels zählen; ich entscheide dann, ob trainiert wird',
     results: 'Testergebnisse für die Studienleitung',
     jsonFields: 'Auszuwertende JSON-Felder (optional)',
+    subgroups: 'Auszuwertende Subgruppen (optional)',
+    targetSensitivity: 'Ziel-Sensitivität in % (optional)',
     compareAlone: 'Mit rein lokalem Training jedes Krankenhauses vergleichen',
     together: 'Trainingsmodus',
     question: 'Frage zu jedem Text (optional)',
@@ -44,6 +46,9 @@ export const newStudy: Texts<typeof english> = {
     policy: 'Datei mit der Attestierungsrichtlinie',
   },
   purposeOf: 'Ein Modell trainieren, das „{{description}}“ in klinischen Texten findet.',
+  subgroupsHelp: 'Nennen Sie Werte der Subgruppen-Spalte mit ihren Schreibweisen: weiblich|W, männlich|M.',
+  targetSensitivityHelp:
+    'Sie bestimmt den Schwellenwert. Ohne Angabe erhält ein seltener Befund den mit dem besten F1-Wert.',
   jsonFieldsHelp: 'Bei JSON-Antworten erhalten Sie den F1-Wert für jedes genannte Feld, etwa wirkstoff, dosis.mg.',
   learned: 'Aufgabe und Modell',
   label: 'Label {{number}}',
@@ -123,6 +128,8 @@ export const newStudy: Texts<typeof english> = {
       '„{{what}}“ ähnelt einem anderen Namen in der Studie zu sehr. Ergänzen Sie bei einem der beiden den Ort.',
     nameTwice: '{{what}} kommt doppelt vor. Geben Sie jedem Krankenhaus einen eigenen Namen.',
     fewHospitals: 'Geben Sie mindestens zwei Krankenhäuser ein, eines je Zeile.',
+    noThreshold:
+      'Eine Studie mit Differential Privacy bestimmt keinen Schwellenwert. Entfernen Sie die Ziel-Sensitivität.',
     needsResults:
       'Validierende Krankenhäuser und der Vergleich brauchen Testergebnisse. Wählen Sie, welche die Studienleitung erhält, oder entfernen Sie beide Optionen.',
     badAddress: 'Geben Sie die Adresse als ws://NAME:PORT ein, mit TLS als wss://NAME:PORT.',

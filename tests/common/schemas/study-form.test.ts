@@ -19,6 +19,7 @@ it.each<[Partial<StudyForm>, string]>([
   [{ labels: named('yes', 'no', 'Yes') }, 'labels labelTwice Yes'],
   [{ labels: [...named('yes', 'no'), { name: '', meaning: 'unsure' }] }, 'labels meaningAlone unsure'],
   [{ task: 'spans', labels: [] }, 'labels noLabel '],
+  [{ targetSensitivity: 90, epsilon: 3 }, 'targetSensitivity noThreshold '],
   [{ task: 'generation' }, 'adapter combination noHead'],
   [{ method: split, serving: 'unattested' }, 'method combination unattestedStates'],
   [{ method: split, epsilon: 3 }, 'epsilon combination dpGradients'],
@@ -98,4 +99,15 @@ it.each<[Partial<StudyForm>, Partial<StudyForm>]>([
 ])('preselects differential privacy for an unattested server where the form allows it: %j', (form, change) => {
   expect(chooseServing(studyForm(form), 'unattested')).toEqual({ serving: 'unattested', ...change });
   expect(chooseServing(studyForm(form), 'attested')).toEqual({ serving: 'attested' });
+});
+
+it('passes on a target sensitivity and subgroups only for two labels', async () => {
+  const form = studyForm({ targetSensitivity: 90, subgroups: 'female|F, male', results: 'pooled' });
+  const { choices } = await planStudy(flagsOfForm(form), fakeContext(), ['no', 'yes']);
+  expect(choices).toMatchObject({
+    recipe: { targetSensitivity: 90 },
+    counts: { subgroups: [['female', 'F'], ['male']] },
+  });
+  const labels = named('a', 'b', 'c');
+  expect(flagsOfForm({ ...form, labels })).toEqual(flagsOfForm(studyForm({ labels, results: 'pooled' })));
 });

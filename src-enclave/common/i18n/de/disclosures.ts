@@ -65,6 +65,8 @@ export const disclosures = {
     'Ihre eigene AUROC und deren Genauigkeit, gewichtet mit Ihren Zahlen positiver und negativer Zeilen, jeweils auf ein Vielfaches von {{smallest}} aufgerundet',
   withLeakedRows:
     'die Zahl der Testzeilen, die wegen einer Überschneidung mit Ihren Trainingszeilen ausgelassen werden, oder nur, dass es weniger als {{smallest}} sind',
+  withSubgroups:
+    'die richtigen und falschen Vorhersagen des Studienmodells in den Subgruppen {{subgroups}}, außer wo ein Label weniger als {{smallest}} Zeilen hat',
   withFieldCounts:
     '{{content}}, einschließlich der Zahl gültiger JSON-Antworten und der Zahl erwarteter, erzeugter und richtiger Werte nur in diesen Feldern: {{fields}}',
   ownTestCounts: 'nur wenn Sie es beim Beitritt erlauben: dieselben Zahlen für Ihr Krankenhaus allein',

@@ -28,6 +28,9 @@ export const units = {
   subgroups: 'Ergebnisse nach Subgruppe',
   subgroupsHelp:
     'In Klammern: 95-%-KI. Subgruppen werden beim Schwellenwert aus dem Training ausgewertet; kleine werden nicht gezeigt.',
+  inSubgroup: 'In der Subgruppe {{group}}',
+  subgroupRest:
+    'In den Ergebnissen nach Subgruppe fehlen {{rest}} der {{rows}} Zeilen. Sie gehören zu keiner genannten Subgruppe oder fallen in ihrem Krankenhaus unter die Regel für kleine Fallzahlen.',
   subgroup: 'Subgruppe',
   positives: 'Positive',
 } as const;

@@ -60,6 +60,8 @@ export const disclosures = {
     'your own AUROC and its precision, weighted by your numbers of positives and negatives, each rounded up to a multiple of {{smallest}}',
   withLeakedRows:
     'the number of test rows that are left out because they overlap with your training rows, or only that there are fewer than {{smallest}}',
+  withSubgroups:
+    'the study model’s correct and wrong predictions in the subgroups {{subgroups}}, except where a label has fewer than {{smallest}} rows',
   withFieldCounts:
     '{{content}}, including the number of valid JSON responses and the numbers of expected, generated and correct values in these fields only: {{fields}}',
   ownTestCounts: 'only if you allow it when you join: the same counts for your hospital alone',

@@ -38,6 +38,7 @@ type Values = {
   results: string;
   compareAlone: boolean;
   jsonFields: string;
+  subgroups: string;
   validate: string;
   like: string;
   batch: number;
@@ -85,7 +86,7 @@ const tuningOptions = [
   'epochs batch learningRate headLearningRate warmup weightDecay patience rounds budget',
 ].flatMap((names) => names.split(' '));
 
-const countOptions = ['results', 'compareAlone', 'jsonFields', 'validators', 'validate'] as const;
+const countOptions = ['results', 'compareAlone', 'jsonFields', 'subgroups', 'validators', 'validate'] as const;
 
 const isFew = (count: number | null | undefined): boolean => !!count && count < minHospitalsInSum;
 

@@ -45,6 +45,14 @@ export function hasSmallRest(pooled: Figures, parts: readonly Figures[]): boolea
   return totalsOf(pooled).some((total, at) => isSmallCount(total - sumBy(shown, (own) => own[at] ?? 0)));
 }
 
+/** Leaves out subgroups with a small count, and then the smallest others until none follows from the whole test set. */
+export function withoutSmallGroups(figures: Figures): Figures {
+  if (figures.groups === undefined) return figures;
+  const shown = figures.groups.filter((group) => !hasSmallTotal(group)).toSorted((a, b) => b.examples - a.examples);
+  while (shown.length > 0 && hasSmallRest(figures, shown)) shown.pop();
+  return { ...figures, groups: figures.groups.filter((group) => shown.includes(group)) };
+}
+
 const casesByName = ({ form, byLabel = [] }: Figures): ReadonlyMap<string, number> =>
   new Map(
     form ? form.fields.map(({ name, stated }) => [name, stated]) : byLabel.map(({ label, cases }) => [label, cases]),

@@ -2,12 +2,21 @@
 // test rows. Under terms without this part, hospitals send neither.
 
 import { z } from 'zod';
-import { isGenerative, type Task } from '../tasks/index.ts';
+import { hasTwoClasses, isGenerative, type Task } from '../tasks/index.ts';
 
 /** The id of a study, or of a hospital within a study. */
 export const nameInStudySchema = z
   .string()
   .regex(/^[a-z0-9][a-z0-9-]{0,62}$/, 'must be at most 63 lower-case letters, digits and hyphens');
+
+const visibleName = z.string().regex(/^\P{C}{1,100}$/u, 'must be a name of 1 to 100 visible characters');
+
+/** The spellings of each subgroup. The first is its name in the results. */
+export type Subgroups = readonly (readonly string[])[];
+
+/** Returns the name of the subgroup that a value of a dataset's subgroup column belongs to. Case is ignored. */
+export const subgroupOf = (subgroups: Subgroups, value = ''): string | undefined =>
+  subgroups.find((spellings) => spellings.some((one) => one.toLowerCase() === value.toLowerCase()))?.[0];
 
 export const countTermsSchema = z.strictObject({
   /** True if the hospitals' row and label counts are summed first, and training waits until the study office starts it. */
@@ -17,11 +26,9 @@ export const countTermsSchema = z.strictObject({
   /** True if each hospital also trains a local-only model for comparison. */
   alone: z.literal(true).optional(),
   /** The fields of JSON responses whose F1 is pooled. A nested field is written as `dose.mg`. Nothing is sent about other fields. */
-  jsonFields: z
-    .array(z.string().regex(/^\P{C}{1,100}$/u, 'must be a name of 1 to 100 visible characters'))
-    .min(1)
-    .max(100)
-    .optional(),
+  jsonFields: z.array(visibleName).min(1).max(100).optional(),
+  /** The subgroups in which the study model's sensitivity and specificity are pooled. Nothing is sent about others. */
+  subgroups: z.array(z.array(visibleName).min(1).max(20)).min(1).max(50).optional(),
   /** The hospitals that do not train, and only test the final model on all their rows. */
   validators: z.array(nameInStudySchema).min(1).max(10_000).optional(),
   /** Present if the study trains nothing and all hospitals validate this adapter. Its files are sent in place of the initial adapter. */
@@ -88,23 +95,28 @@ type Chosen = {
   readonly results: CountTerms['results'] | null;
   readonly compareAlone: boolean;
   readonly jsonFields: string | null;
+  readonly subgroups?: string | null;
   readonly validators: string | null;
   readonly validate: string | null;
 };
 
+const namesIn = (list: string, separator: string): string[] => [
+  ...new Set(list.split(separator).flatMap((name) => name.trim() || [])),
+];
+
 /** Builds the `counts` part of the terms from the options. `given.name` holds the adapter's path until the study is created. */
 export function countTermsOf(chosen: Chosen): { readonly counts?: CountTerms } {
-  const { feasibility, compareAlone, jsonFields, validators, validate } = chosen;
-  const results = chosen.results ?? (compareAlone || (jsonFields ?? validators ?? validate) !== null ? 'pooled' : null);
+  const { feasibility, compareAlone, jsonFields, subgroups = null, validators, validate } = chosen;
+  const results =
+    chosen.results ?? (compareAlone || (jsonFields ?? subgroups ?? validators ?? validate) !== null ? 'pooled' : null);
   if (!feasibility && results === null) return {};
   return {
     counts: {
       ...(feasibility && { feasibility }),
       ...(results !== null && { results, countsUnits: true }),
       ...(compareAlone && { alone: true }),
-      ...(jsonFields !== null && {
-        jsonFields: [...new Set(jsonFields.split(',').flatMap((name) => name.trim() || []))],
-      }),
+      ...(jsonFields !== null && { jsonFields: namesIn(jsonFields, ',') }),
+      ...(subgroups !== null && { subgroups: namesIn(subgroups, ',').map((one) => namesIn(one, '|')) }),
       ...(validators !== null && { validators: validators.split(',').map((name) => name.trim()) }),
       ...(validate !== null && { given: { name: validate } }),
       hidesSmallCounts: true,
@@ -114,7 +126,7 @@ export function countTermsOf(chosen: Chosen): { readonly counts?: CountTerms } {
 
 type Study = Terms & {
   readonly flower?: unknown;
-  readonly recipe: { readonly task: Task };
+  readonly recipe: { readonly task: Task; readonly labels: readonly string[] };
   readonly mode: string;
   readonly privacy: unknown;
   readonly keepsModel: boolean;
@@ -124,7 +136,8 @@ type Study = Terms & {
 export function countsProblem(terms: Study): string | null {
   const { counts, hospitals, flower, recipe, mode, privacy, keepsModel } = terms;
   if (counts === undefined) return null;
-  const { feasibility, results, alone, validators, given } = counts;
+  const { feasibility, results, alone, validators, given, subgroups } = counts;
+  const spellings = subgroups?.flatMap((own) => [...new Set(own.map((one) => one.toLowerCase()))]) ?? [];
   const problems = [
     flower !== undefined && 'cannot be aggregated on Flower. Remove --feasibility, --results and --validators',
     results !== undefined &&
@@ -134,6 +147,8 @@ export function countsProblem(terms: Study): string | null {
     counts.jsonFields &&
       !isGenerative(recipe.task) &&
       'by JSON field need a task that generates text. Remove --json-fields',
+    subgroups && !hasTwoClasses(recipe) && 'by subgroup need a classifier with two labels. Remove --subgroups',
+    new Set(spellings).size < spellings.length && 'require each value in --subgroups to belong to one subgroup',
     alone &&
       privacy !== undefined &&
       'from local-only models are not covered by differential privacy and could reveal training data. Remove --compare-alone',

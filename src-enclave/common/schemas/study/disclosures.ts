@@ -153,6 +153,11 @@ function testResults({ terms: { counts, recipe, privacy, linear }, mode, hasNois
   return clauses(
     sentence('disclosures.withUnits', { content: all }),
     hasScores && sentence('disclosures.withOwnAuroc', { smallest: minShownCount }),
+    counts.subgroups &&
+      sentence('disclosures.withSubgroups', {
+        subgroups: counts.subgroups.map((own) => own.join(' | ')),
+        smallest: minShownCount,
+      }),
     isTraining && !hasNoise && sentence('disclosures.withLeakedRows', { smallest: minShownCount }),
   );
 }

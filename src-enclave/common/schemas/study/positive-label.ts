@@ -19,7 +19,8 @@ function figuresFor(figures: Figures, label: string): Figures {
   const calibration = figures.calibration
     ?.map(({ rows, predicted, observed }) => ({ rows, predicted: 1 - predicted, observed: 1 - observed }))
     .toReversed();
-  return { ...withPositiveLabel(figures, label), ...(calibration && { calibration }) };
+  const groups = figures.groups?.map((group) => withPositiveLabel(group, label));
+  return { ...withPositiveLabel(figures, label), ...(calibration && { calibration }), ...(groups && { groups }) };
 }
 
 function pooledFor(pooled: Pooled, label: string): Pooled {

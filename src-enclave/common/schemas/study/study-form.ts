@@ -11,9 +11,10 @@ import { defaultModel } from '../../options/built-in-models.ts';
 import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { schemaFileSchema, formSchema } from '../tasks/fields/form.ts';
 import { isLinearExtractor } from '../tasks/fields/options.ts';
-import { classifiesOneText, hasFields, specOf, isGenerative } from '../tasks/index.ts';
+import { classifiesOneText, hasFields, hasTwoClasses, specOf, isGenerative } from '../tasks/index.ts';
 import { defaultAggregation } from '../../wire/aggregation-rule.ts';
 import { expectedSizeSchema, isServerAddress, termsSchema } from './study.ts';
+import { targetSensitivitySchema } from '../results/decision.ts';
 import { runIdSchema } from '../results/run-record.ts';
 import { likeTopicSchema } from './like-topics.ts';
 import { nameProblem, tidyName } from './real-names.ts';
@@ -66,6 +67,9 @@ export const studyFormSchema = z.strictObject({
   compareAlone: z.boolean(),
   /** The fields of JSON responses whose F1 is pooled, separated by commas. */
   jsonFields: z.string().max(4000).optional(),
+  /** The subgroups whose results are pooled, as for `--subgroups`. */
+  subgroups: z.string().max(4000).optional(),
+  targetSensitivity: targetSensitivitySchema.optional(),
   together: z.enum(['steps', 'rounds']),
   hasMasks: z.boolean(),
   epsilon: epsilonSchema.nullable(),
@@ -91,6 +95,7 @@ const problemCodes = [
   'namesAlike',
   'fewHospitals',
   'needsResults',
+  'noThreshold',
   'badAddress',
   'plainAddress',
   'portTaken',
@@ -124,6 +129,8 @@ export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =
   (isGenerative(task) || hasFields(task) ? [] : labels)
     .map(({ name, meaning }) => ({ name: name.trim(), meaning: meaning.trim() }))
     .filter(({ name, meaning }) => name !== '' || meaning !== '');
+
+export const isBinaryForm = (form: StudyForm): boolean => hasTwoClasses({ ...form, labels: labelsOfForm(form) });
 
 /** Returns those of the training settings that apply to the chosen task, model and method. The form hides the others. */
 function trainingOf({ task, model, adapter, together, method, patientLevel, question = '' }: StudyForm) {
@@ -219,6 +226,11 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
     ...(wrong && wrongIn ? [[wrongIn, wrong.code, wrong.what] as const] : []),
     ['hospitals', 'fewHospitals', hospitals.length < 2],
     ['results', 'needsResults', form.results === 'none' && (validators.length > 0 || form.compareAlone)],
+    [
+      'targetSensitivity',
+      'noThreshold',
+      isBinaryForm(form) && form.targetSensitivity !== undefined && form.epsilon !== null,
+    ],
     ...refusalsOf(choicesOfForm(form)).map(
       ({ reason, settings }) =>
         [settings.flatMap((setting) => fieldOf[setting] ?? [])[0] ?? 'task', 'combination', reason] as const,
@@ -241,6 +253,7 @@ export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | t
   const { task, model, licence, method, channel, maxTokens, epsilon, results } = form;
   const validators = typedNames(form.validators).join(',');
   const jsonFields = form.jsonFields?.trim() ?? '';
+  const { subgroups = '', targetSensitivity } = isBinaryForm(form) ? form : {};
   return {
     title: form.title.trim(),
     office: form.office.trim(),
@@ -262,6 +275,8 @@ export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | t
     ...(results !== 'none' && { results }),
     ...(form.compareAlone && { compareAlone: true }),
     ...(isGenerative(task) && results !== 'none' && jsonFields !== '' && { jsonFields }),
+    ...(results !== 'none' && subgroups.trim() !== '' && { subgroups }),
+    ...(targetSensitivity !== undefined && { targetSensitivity: String(targetSensitivity) }),
     ...(form.hasMasks && method.kind !== 'split' && { secureAggregation: true }),
     ...(epsilon !== null && { epsilon: String(epsilon) }),
     ...((form.serving === 'here' || form.serving === 'simulated') && { simulated: true }),

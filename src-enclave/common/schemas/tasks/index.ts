@@ -83,3 +83,11 @@ const refusals = {
 export function expectSupport(task: Task, feature: keyof typeof refusals): void {
   if (!supports(task, feature)) throw new Failure('option-invalid', refusals[feature](task));
 }
+
+export const hasTwoClasses = ({
+  task,
+  labels,
+}: {
+  readonly task: Task;
+  readonly labels: readonly unknown[];
+}): boolean => specOf(task).target.kind === 'class' && labels.length === 2;

@@ -72,7 +72,7 @@ export function judgeLogits(
     labels.length,
     said,
   );
-  const answered = decided.map(({ label, probabilities: ofText }, index): ScoredPrediction => ({
+  const answered = decided.map(({ label, probabilities: ofText }, index) => ({
     person: texts[index]?.person,
     truth: truth[index] ?? 0,
     isRight: label === truth[index],

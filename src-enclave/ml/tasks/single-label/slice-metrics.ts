@@ -11,13 +11,15 @@ import { designEffectOf, rowsByPatient, type OfPerson } from '../../training/eva
 export type ScoredPrediction = OfPerson & {
   readonly truth: number;
   readonly isRight: boolean;
-  readonly sure: number;
+
   readonly group: string | undefined;
 };
 
 const maxGroups = 50;
 
-export function confidentPredictions(answers: readonly ScoredPrediction[]): Pick<Metrics, 'sure'> {
+export function confidentPredictions(
+  answers: readonly (ScoredPrediction & { readonly sure: number })[],
+): Pick<Metrics, 'sure'> {
   const sure = answers.filter((answer) => answer.sure >= confidentThreshold);
   if (sure.length === 0) return { sure: { examples: 0, right: 0, mean: 0 } };
   const mean = sure.reduce((sum, answer) => sum + answer.sure, 0) / sure.length;
