@@ -1,7 +1,8 @@
 // The classifier's recipe (docs/explanations/recipe.md) behind the cut of a split model. The server holds the rows of all hospitals, so it fits the
-// linear stage as one site. Whichever round's adapter is kept, it is combined with that stage, so published word
-// weights always come from the current rows (docs/decisions/0031-a-split-server-is-one-site.md).
+// linear stage as one site. Whichever round's adapter is kept, it is combined with that stage
+// (docs/decisions/0031-a-split-server-is-one-site.md).
 
+import { isDeepStrictEqual } from 'node:util';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { flatParameters, splitParameters } from '../../ml/engine/parameter-layout.ts';
 import type { TrainingResult } from '../participants/participant.ts';
@@ -22,7 +23,7 @@ import { asLearned } from '../../ml/training/head-first/learned.ts';
 import { chooseModel, chooseOnCurrentRows } from '../../ml/training/linear/choose-model.ts';
 import { fitLinearStage } from '../../ml/training/linear/fit-linear.ts';
 import { mixOf, priorOffsets } from '../../ml/training/linear/label-prior.ts';
-import { historyAfter, packModel, unpackModel } from '../../ml/training/linear/published-model.ts';
+import { historyAfter, packModel, unpackModel, type PublishedModel } from '../../ml/training/linear/published-model.ts';
 import { BagSite, type ProgressOptions } from '../../ml/training/linear/site.ts';
 import { offsetsByHospital } from '../../ml/training/linear/site-intercepts.ts';
 import { planTuning, type TuningPlan } from '../../ml/training/linear/tuning-plan.ts';
@@ -57,10 +58,20 @@ export type SplitInputs = {
   readonly examples: SplitExamples;
 };
 
-/** Fits the linear stage, and plans fine-tuning from its result. @throws Failure cancelled, engine-failed. */
+/** Returns what identifies the rows behind a published model's word lists. Every stage that counted words has a baseline. */
+function wordListOf({ baseline }: PublishedModel) {
+  return [baseline?.words, baseline?.words.chars].map((list) => list && [[...list.terms], [...list.idf]]);
+}
+
+/**
+ * Fits the linear stage, and plans fine-tuning from its result.
+ * @param latest The newest published model, or the initial adapter.
+ * @throws Failure cancelled, engine-failed.
+ */
 export async function planWithLinearStage(
   frozen: FrozenModel,
   { recipe, linear, rounds, examples: { texts, heldOut, states } }: SplitInputs & { readonly linear: SplitLinear },
+  latest: NamedTensors,
   whileFitting: ProgressOptions,
 ): Promise<SplitPlan> {
   const { layout, config, headParameterNames } = frozen.session.definition;
@@ -80,10 +91,21 @@ export async function planWithLinearStage(
   };
   const train = linearRows(texts, linear, { width: config.hiddenSize });
   const site = new BagSite({ ...labelSpace, train, validation: heldOut, encoder, revision, hasIntercepts });
-  const fit = fitLinearStage(task, splitParameters(layout, frozen.initial), linear.words);
-  const stage = await site.run(fit, whileFitting);
-  const packed = packModel(stage.model, stage.baseline, { fineTuning: 'not-reached' });
   const unpack = (tensors: NamedTensors) => unpackModel(tensors, labelSpace.classes);
+  const fit = async (countsWords: boolean) => {
+    const stage = await site.run(
+      fitLinearStage(task, splitParameters(layout, frozen.initial), countsWords),
+      whileFitting,
+    );
+    return { stage, packed: packModel(stage.model, stage.baseline, { fineTuning: 'not-reached' }) };
+  };
+  const [fitted, before] = [await fit(linear.words), unpack(latest)];
+  // The difference of two word lists gives the words of the patients who have left or joined, so a study publishes only one.
+  const isSecondList =
+    before.isComplete &&
+    !recipe.split?.keepsModel &&
+    !isDeepStrictEqual(wordListOf(before), wordListOf(unpack(fitted.packed)));
+  const { stage, packed } = isSecondList ? await fit(false) : fitted;
 
   const layerSaving = config.layers / (config.layers - states.cut);
   const plan = planTuning({ ...linear, ...task, mode: 'split', layerSaving }, stage.facts);

@@ -114,7 +114,7 @@ export class SplitTrainer {
     progress: ProgressOptions,
   ): AsyncGenerator<Event, TrainingResult, void> {
     const { recipe, rounds, privacy, examples } = this.#training;
-    const plan = await this.#planFor(progress);
+    const plan = await this.#planFor(published, progress);
     const { linearRound, steps, options, tuning } = plan;
     if (linearRound && round === 1) return linearRound;
     const skipped = linearRound ? 1 : 0;
@@ -175,18 +175,23 @@ export class SplitTrainer {
   async evaluate(published: NamedTensors, progress: ProgressOptions): Promise<Evaluation | null> {
     const { examples, privacy } = this.#training;
     if (examples.heldOut.length === 0 || privacy) return null;
-    return await (await this.#planFor(progress)).evaluate(published, progress);
+    return await (await this.#planFor(published, progress)).evaluate(published, progress);
   }
 
   async dispose(): Promise<void> {
     await this.#session.dispose();
   }
 
-  async #planFor(progress: ProgressOptions): Promise<SplitPlan> {
+  async #planFor(published: NamedTensors, progress: ProgressOptions): Promise<SplitPlan> {
     const { recipe, initial } = this.#training;
     const linear = recipe.split?.linear;
     return (this.#plan ??= linear
-      ? await planWithLinearStage(new FrozenModel(this.#session, initial), { ...this.#training, linear }, progress)
+      ? await planWithLinearStage(
+          new FrozenModel(this.#session, initial),
+          { ...this.#training, linear },
+          published,
+          progress,
+        )
       : plainPlan(this.#session, this.#training));
   }
 

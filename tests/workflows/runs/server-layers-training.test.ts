@@ -116,19 +116,16 @@ it('restarts after a collapse, and keeps the lower learning rates if it is stopp
   expect(await lossesWith([70, 45])).toEqual(calm);
 });
 
-it('stops publishing a word when a withdrawal leaves fewer than five people who have it', async () => {
+it('publishes no second word list after a withdrawal, even if it restarts or the rows change again', async () => {
   const { examples, train } = await openStudy(true);
-  const results = await train([examples, examples, { ...examples, texts: examples.texts.slice(2) }]);
+  const without = (rows: number) => ({ ...examples, heldOut: [], texts: examples.texts.slice(0, -rows) });
+  const results = await train([examples, without(1), without(2)], [3]);
   const [rare = 0] = countTerms('words', ['rare']).keys();
   const listed = results.map(({ adapter }) => {
-    const { words, baseline } = unpackModel(adapter, 2);
-    return [words, baseline?.words].map((head) => head?.terms.includes(rare));
+    const { words, baseline, linear: replaced } = unpackModel(adapter, 2);
+    return [words, baseline?.words, replaced?.words].flatMap((head) => head?.terms.includes(rare) ?? []);
   });
-  expect(listed).toEqual([
-    [true, true],
-    [true, true],
-    [false, false],
-  ]);
+  expect(listed).toEqual([[true, true], [], []]);
 });
 
 it.each(termKinds)('counts the same %s in a bag of words as in its text', (kind) => {

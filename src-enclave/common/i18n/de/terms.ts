@@ -79,6 +79,7 @@ export const terms = {
     passes: 'das Folgende gilt nur, wenn die lineare Stufe abgebrochen wird',
     intercepts:
       'Weicht Ihre Prävalenz deutlich von der der Studie ab, trainieren Sie mit einem eigenen Achsenabschnitt, der nicht gesendet wird',
+    oneWordList: 'Ändern sich die Trainingszeilen nach der ersten Runde, läuft die Studie ohne Wortmerkmale weiter',
     serverIntercepts:
       'Weicht Ihre Prävalenz deutlich von der der Studie ab, werden Ihre Zeilen mit einem eigenen Achsenabschnitt trainiert, der nicht Teil des Modells ist',
     target:

@@ -77,6 +77,7 @@ export const terms = {
     passes: 'the following applies only if the linear stage is abandoned',
     intercepts:
       'If your prevalence clearly differs from the study’s, you train with an intercept of your own, which is not sent',
+    oneWordList: 'If the training rows change after the first round, the study continues without word features',
     serverIntercepts:
       'If your prevalence clearly differs from the study’s, your rows are trained with an intercept of their own, which is not part of the model',
     target: 'The threshold is set for a sensitivity of {{target}}% for “{{label}}” on held-out rows',

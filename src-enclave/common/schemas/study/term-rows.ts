@@ -328,10 +328,14 @@ function splitPasses({ recipe: { batch, task }, totalEpochs: passes, fitted }: D
 function splitRows(terms: TermsIn<'split'>): Rows {
   const { deadlineSeconds: time, minimumHospitals: minimum, linear, fitsHeadFirst, keepsModel } = terms;
   const { cut: layer, format, noise } = terms.split;
+  const oneList = linear?.words && !keepsModel && sentence('terms.linear.oneWordList');
   const intercepts = linear?.hasIntercepts && sentence('terms.linear.serverIntercepts');
   const stage = sentence(linear?.words ? 'terms.linear.stage' : 'terms.linear.headOnly');
   return [
-    ['first', linear && sentences(stage, thenTuned(linear, terms.recipe), intercepts, thresholdRule(terms.recipe))],
+    [
+      'first',
+      linear && sentences(stage, thenTuned(linear, terms.recipe), intercepts, oneList, thresholdRule(terms.recipe)),
+    ],
     ['caution', linear?.words && sentence('terms.linear.wordList', { people: minTermPeople })],
     ['states', sentence(noise > 0 ? 'terms.noisyStates' : 'terms.states', { format, noise })],
     [
