@@ -98,7 +98,12 @@ it('keeps the words of a replacement if the original has not left, and then hold
   expect((await site.study('check', '--validate', 'run', '--results', 'pooled', ...site.unlock)).last).toMatchObject(
     refused,
   );
-  expect((await site.exported('run')).text).toContain('could not be compared with those that were shared before');
+  const locked = await site.cloister('export', 'run', '--format', 'onnx', '--out', 'old');
+  expect(locked.last).toMatchObject({ code: 'vault-locked' });
+  expect(existsSync(site.at('old'))).toBe(false);
+  expect((await site.exported('run', '--unchecked')).text).toContain(
+    'could not be compared with those that were shared before',
+  );
 });
 
 it.each([

@@ -21,7 +21,11 @@ export const exportFlags: readonly FlagGroup[] = [
       'the adapter’s base model',
     ],
   ],
-  ['Withdrawal check:', passphraseFlag],
+  [
+    'Withdrawal check:',
+    passphraseFlag,
+    ['--unchecked', 'if the stored data is locked, export a word list without comparing it with earlier ones'],
+  ],
   ['Output:', ['--out <path>', 'new folder or .gguf file to write'], jsonFlag],
 ];
 

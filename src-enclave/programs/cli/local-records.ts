@@ -15,6 +15,7 @@ export function localRecords(asked: Invocation, store?: () => Promise<HospitalDa
   const log = openAuditLog(dataFolders(dataRoot).ledger, nowMs);
   return {
     log,
+    allowsUnchecked: asked.given['unchecked'] === true,
     async lookUp(run) {
       const read = async ({ vault, datasets }: HospitalData) => ({
         certificates: listCertificates(vault),
@@ -28,7 +29,7 @@ export function localRecords(asked: Invocation, store?: () => Promise<HospitalDa
         return await withHospital(asked, { allowsSharedAccess: true }, read);
       } catch (error) {
         if (error instanceof Failure && error.code === 'dataset-missing') return { certificates: [], close: [] };
-        // Scripts that export without a passphrase keep working. They get a warning that nothing was checked.
+        // The caller decides whether a warning is enough.
         if (error instanceof Failure && error.code === 'vault-locked') return null;
         throw error;
       }

@@ -3,6 +3,7 @@
 // audit entry.
 
 import { basename, resolve } from 'node:path';
+import { Failure } from '../../../common/base/failure.ts';
 import { failureFor, phrase } from '../../../common/i18n/failure-messages.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { auditName } from '../../../common/schemas/datasets/audit-event.ts';
@@ -19,7 +20,7 @@ import {
   textStatements,
   withdrawalStatements,
 } from './privacy-statements.ts';
-import { historyOf, type LocalRecords } from './withdrawals.ts';
+import { historyOf, otherReleases, type LocalRecords } from './withdrawals.ts';
 
 export type ReleaseRequest = {
   /** The folder of a run, of a hospital's study or of an adapter. Null stands for a base model as it was published. */
@@ -58,7 +59,7 @@ export const auditIdOf = (path: string): string => auditName(basename(folderArou
 
 /**
  * @param deliver Writes the model to its destination. It is not called if the model may not leave.
- * @throws Failure not-permitted, versions-too-close, adapter-invalid, those of the audit log and the stored data, and whatever `deliver` throws.
+ * @throws Failure not-permitted, versions-too-close, vault-locked, adapter-invalid, those of the audit log and the stored data, and whatever `deliver` throws.
  */
 export async function releaseModel<Result>(
   request: ReleaseRequest,
@@ -86,7 +87,11 @@ export async function releaseModel<Result>(
       ...(study !== undefined && { study }),
       object: request.object ?? { kind: 'adapter', id: auditIdOf(folder ?? '') },
       ids: { format, ...(run !== '' && { run }), ...(certificate !== undefined && { certificate }) },
-      counts: { bytes: sizeBytes, ...(adapter && run !== '' && { listsWords: Number(listsWords(adapter)) }) },
+      counts: {
+        bytes: sizeBytes,
+        ...(adapter && run !== '' && { listsWords: Number(listsWords(adapter)) }),
+        ...(close === null && { unchecked: 1 }),
+      },
       hashes: { weights: sha256 },
     });
     isLogged = true;
@@ -104,10 +109,22 @@ async function inspect(folder: string, { fallback, format }: ReleaseRequest, rec
   const adapter = adapterFacts(folder, lineage, format === 'study-from');
   const isCompared = adapter.filesWithoutNoise.length > 0 || guaranteeOf(lineage) === null;
   const { withdrawals, close } = await historyOf(folder, lineage, records, isCompared);
-  if (listsWords(adapter)) expectNoWordListConflict(close ?? [], remedyFor(adapter));
+  if (listsWords(adapter)) {
+    if (close === null) await expectComparisonWaived(lineage, records);
+    else expectNoWordListConflict(close, remedyFor(adapter));
+  }
   // The difference of two text profiles is a projection of the missing texts' tokens.
   const filesWithoutNoise = adapter.filesWithoutNoise.filter((name) => name !== profileFileName || close?.length === 0);
   return { adapter: { ...adapter, filesWithoutNoise }, withdrawals, close };
+}
+
+/** A comparison that could not be made has not passed, unless the audit log shows that no other word list has left. */
+async function expectComparisonWaived([{ run }]: Lineage, { log, allowsUnchecked }: LocalRecords): Promise<void> {
+  if (allowsUnchecked || (await otherReleases(log, run)).every((one) => one.listsWords === 0)) return;
+  throw new Failure(
+    'vault-locked',
+    'This model lists words, and must first be compared with the models that were shared before. Unlock the stored data, for example with --passphrase-file. To skip the comparison, use cloister export --unchecked, which the audit log records.',
+  );
 }
 
 function remedyFor({ hasWords, hasEmbeddings, sidecar }: AdapterFacts): string {

@@ -12,6 +12,8 @@ import type { Withdrawals } from './privacy-statements.ts';
 /** The records of this computer that are consulted and written when a model leaves. */
 export type LocalRecords = {
   readonly log: AuditLog;
+  /** True if the user has decided to pass a word list on although it cannot be compared with earlier ones. */
+  readonly allowsUnchecked?: boolean;
   /** Returns all withdrawal certificates and the released models that are close to a run's, or null while the stored data is locked. */
   readonly lookUp: (
     run: string | null,
@@ -59,6 +61,10 @@ async function loggedWithdrawals(log: AuditLog): Promise<readonly string[] | nul
   });
 }
 
+/** Returns the releases of other runs. Only a run on a registered dataset has a name, and can be compared with them. */
+export const otherReleases = async (log: AuditLog, run: string | undefined) =>
+  run === undefined ? [] : (await loggedReleases(log)).filter((one) => one.run !== auditName(run));
+
 /** Returns true if a withdrawal could affect this training. Withdrawals do not apply to plain files or to the samples. */
 const mayHaveRegisteredData = ({ kind, datasets }: Training): boolean =>
   kind === 'unknown' || datasets.some((one) => one.kind === 'registered' || one.kind === 'hospitals');
@@ -75,9 +81,8 @@ export async function historyOf(
 ): Promise<{ readonly withdrawals: Withdrawals; readonly close: readonly CloseRelease[] | null }> {
   const logged = lineage.some(mayHaveRegisteredData) ? await loggedWithdrawals(records.log) : null;
   const { run } = lineage[0];
-  const hasOthers =
-    isCompared && run !== undefined && (await loggedReleases(records.log)).some((one) => one.run !== auditName(run));
-  const stored = logged !== null || hasOthers ? await records.lookUp(hasOthers ? run : null) : null;
+  const hasOthers = isCompared && (await otherReleases(records.log, run)).length > 0;
+  const stored = logged !== null || hasOthers ? await records.lookUp(hasOthers ? (run ?? null) : null) : null;
   if (stored === null)
     return { withdrawals: { certificates: logged ?? [], isChecked: logged === null }, close: hasOthers ? null : [] };
   const certificates = certificatesConcerning(adapter, lineage, stored.certificates).map(({ id }) => id);
