@@ -37,6 +37,12 @@ export function softwareOfPolicy(bytes: Uint8Array): Software {
   );
 }
 
+/** Returns the weakest kind of server that is accepted. A quote of a plain TPM passes only if its key is listed (tpm2/verify.ts). */
+export function weakestServer(software: Software): 'tpm' | 'debug' | 'confidential' {
+  if ((software['akPublicSha256']?.length ?? 0) > 0) return 'tpm';
+  return software['allows']?.includes('allowdebug') ? 'debug' : 'confidential';
+}
+
 export const softwareDigest = (software: Software): string => sha256OfJson(software);
 
 /**

@@ -14,6 +14,7 @@ import {
   softwareDigest,
   softwareOfPolicy,
   softwareSchema,
+  weakestServer,
 } from '../../security/attestation/policy-software.ts';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { orFail, whileDoing } from '../../common/base/failure.ts';
@@ -59,11 +60,13 @@ export async function softwareOfStudy(folder: string, invited: Invited): Promise
   try {
     const policy = await policyIn(folder, invited);
     const { releases, hasUnnamed } = acceptedSoftware(policy);
+    const software = softwareOfPolicy(policy);
     return {
       releases: releases.map((release) => ({ ...release, isOwn: release.digest === (own ??= ownRelease()).digest })),
       hasUnnamed,
+      server: weakestServer(software),
       isSimulated: describePolicy(policy).policy.allowSimulated === true,
-      digest: softwareDigest(softwareOfPolicy(policy)),
+      digest: softwareDigest(software),
       isApproved: await isApproved(folder, policy),
     };
   } catch (error) {

@@ -25,30 +25,36 @@ export function canWorkOutOthers(terms: Terms): boolean {
 }
 
 type Seen = {
-  readonly operator: 'operatorAll' | 'operatorSealed';
+  readonly operator: 'operatorAll' | 'operatorMemory' | 'operatorSealed';
   readonly others: 'othersKept' | 'othersSplit' | 'othersSteps' | 'othersRounds';
   /** Null for a study on a Flower SuperLink, which has no Cloister study office. */
   readonly office: 'officeKept' | 'officeSums' | 'officeCounts' | null;
 };
 
-export function seenBy(terms: Terms): Seen {
+export function seenBy({ terms, software }: Pick<StudyView, 'terms' | 'software'>): Seen {
   const { mode, keepsModel, isSecure, isSimulated, flower } = decodeTerms(terms);
+  const ifAttested = software && software.server !== 'confidential' ? 'operatorMemory' : 'operatorSealed';
   const othersIn = { rounds: 'othersRounds', steps: 'othersSteps', split: 'othersSplit' } as const;
   return {
-    operator: isSimulated || lacksEvidence(terms) ? 'operatorAll' : 'operatorSealed',
+    operator: isSimulated || lacksEvidence(terms) ? 'operatorAll' : ifAttested,
     others: keepsModel ? 'othersKept' : othersIn[mode],
     office: flower !== undefined ? null : keepsModel ? 'officeKept' : isSecure ? 'officeSums' : 'officeCounts',
   };
 }
 
-export function WhoSees({ study }: { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon'> }): ReactElement {
+export function WhoSees({
+  study,
+}: {
+  readonly study: Pick<StudyView, 'terms' | 'software' | 'hidingEpsilon'>;
+}): ReactElement {
   const { t, format, language } = useTexts();
   const { terms, hidingEpsilon: epsilon } = study;
-  const seen = seenBy(terms);
+  const seen = seenBy(study);
   const line = (who: 'server' | 'operator' | 'others' | 'office' | 'model' | 'counts', value: string): KeyValue => ({
     term: t(who === 'counts' ? 'counts.seers' : `privacy.sees.${who}`),
     value,
   });
+  const choice = decodeTerms(terms).mode === 'split' ? ` ${t('privacy.sees.officeChooses')}` : '';
   const others = t(`privacy.sees.${seen.others}`);
   return (
     <Card title={t('privacy.sees.title')} help={t('privacy.sees.help')}>
@@ -60,7 +66,7 @@ export function WhoSees({ study }: { readonly study: Pick<StudyView, 'terms' | '
           ),
           line('operator', t(`privacy.sees.${seen.operator}`)),
           line('others', canWorkOutOthers(terms) ? `${others} ${t('privacy.sees.othersTwo')}` : others),
-          ...(seen.office === null ? [] : [line('office', t(`privacy.sees.${seen.office}`))]),
+          ...(seen.office === null ? [] : [line('office', t(`privacy.sees.${seen.office}`) + choice)]),
           ...(terms.counts ? [line('counts', t('counts.sees'))] : []),
           line(
             'model',

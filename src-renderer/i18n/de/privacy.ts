@@ -32,6 +32,8 @@ export const privacy: Texts<typeof english> = {
     operatorSealed:
       'nur Größe und Zeitpunkt verschlüsselter Nachrichten, soweit auf die Attestierung des Servers Verlass ist.',
     operatorAll: 'alles, was der Server sieht, denn der Server ist nicht attestiert.',
+    operatorMemory:
+      'alles, was der Server sieht, denn die Richtlinie akzeptiert einen Server mit ungeschütztem Arbeitsspeicher.',
     othersRounds: 'den gemeinsamen Adapter nach jeder Runde.',
     othersSteps:
       'die aktualisierten Gewichte nach jedem Schritt und damit den mittleren Gradienten aller beteiligten Krankenhäuser.',
@@ -41,6 +43,7 @@ export const privacy: Texts<typeof english> = {
     officeCounts: 'den gemeinsamen Adapter jeder Runde und mit wie vielen Zeilen jedes Krankenhaus trainiert hat.',
     officeSums:
       'den gemeinsamen Adapter jeder Runde und mit wie vielen Zeilen alle Krankenhäuser zusammen trainiert haben.',
+    officeChooses: 'Sie wählt auch die Serversoftware, die jeden Text rekonstruieren kann.',
     officeKept: 'mit wie vielen Zeilen jedes Krankenhaus trainiert hat.',
     unbounded: 'möglicherweise Informationen über einzelne Patienten, da keine Differential Privacy verwendet wird.',
     bounded:

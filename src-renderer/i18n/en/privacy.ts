@@ -31,6 +31,7 @@ export const privacy = defineTexts({
     operatorSealed:
       'only the size and timing of encrypted messages, as far as the server’s attestation can be relied on.',
     operatorAll: 'everything that the server sees, because the server is not attested.',
+    operatorMemory: 'everything that the server sees, because the policy accepts a server with unprotected memory.',
     othersRounds: 'the combined adapter after each round.',
     othersSteps: 'the updated weights after each step, and from them the mean gradient of all participating hospitals.',
     othersSplit: 'the adapter that the server trained.',
@@ -38,6 +39,7 @@ export const privacy = defineTexts({
     othersTwo: 'With two hospitals, each can work out the other’s update.',
     officeCounts: 'the combined adapter of each round, and how many rows each hospital trained on.',
     officeSums: 'the combined adapter of each round, and how many rows all hospitals trained on in total.',
+    officeChooses: 'It also chooses the server’s software, which can recover every text.',
     officeKept: 'how many rows each hospital trained on.',
     unbounded: 'possibly information about individual patients, because differential privacy is not used.',
     bounded:

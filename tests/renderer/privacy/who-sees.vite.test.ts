@@ -6,12 +6,14 @@ import { hardwareStudy, invitedStudy, keptStudy, noisyStudy, sendingStudy } from
 import { unattested } from '../../support/screens/unattested-scenarios.ts';
 
 it('says of each way to train together what the server’s operator, the other hospitals and the office see', () => {
-  const of = (study: ReturnType<typeof hardwareStudy>) => Object.values(seenBy(study.terms));
+  const of = (study: ReturnType<typeof hardwareStudy>) => Object.values(seenBy(study));
   expect(of(hardwareStudy())).toEqual(['operatorSealed', 'othersRounds', 'officeCounts']);
   expect(of(invitedStudy())).toEqual(['operatorAll', 'othersRounds', 'officeCounts']);
   expect(of(noisyStudy())).toEqual(['operatorAll', 'othersRounds', 'officeSums']);
   expect(of(sendingStudy())).toEqual(['operatorSealed', 'othersSplit', 'officeCounts']);
   expect(of(unattested(hardwareStudy()))).toEqual(['operatorAll', 'othersRounds', 'officeSums']);
+  const software = { releases: [], hasUnnamed: true, isSimulated: false, digest: '', isApproved: true };
+  expect(of({ ...hardwareStudy(), software: { ...software, server: 'tpm' } })[0]).toBe('operatorMemory');
   expect(of(keptStudy())).toEqual(['operatorAll', 'othersKept', 'officeKept']);
 });
 

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { isWithin, softwareOfPolicy } from '../../../src-enclave/security/attestation/policy-software.ts';
+import {
+  isWithin,
+  softwareOfPolicy,
+  weakestServer,
+} from '../../../src-enclave/security/attestation/policy-software.ts';
 import { saySoftware } from '../../../src-enclave/common/i18n/software-messages.ts';
 
 const dates = { validFrom: '2026-01-01T00:00:00Z', validUntil: '2027-01-01T00:00:00Z' };
@@ -46,8 +50,24 @@ describe('the software of a policy', () => {
       digest: `${index}`.repeat(64),
       isOwn,
     }));
-    expect(saySoftware({ releases, hasUnnamed: true, isSimulated: false, digest: '', isApproved: true }, 'en')).toBe(
-      'Cloister 0.0.0 (000000000000), the same release as on this computer. Cloister 0.1.0 (111111111111), a different release from the one on this computer. The attestation policy does not name a release for this software. Ask the study office what it is.',
+    const software = {
+      releases,
+      hasUnnamed: true,
+      server: 'tpm',
+      isSimulated: false,
+      digest: '',
+      isApproved: true,
+    } as const;
+    expect(saySoftware(software, 'en')).toMatch(
+      /^Cloister 0.0.0 \(0{12}\), the same release .* Cloister 0.1.0 \(1{12}\), a different release .* office’s claim.* does not name a release .* The operator can read/,
     );
+  });
+
+  it.each([
+    ['tpm', {}],
+    ['debug', { akPublicSha256: undefined, allowDebug: true }],
+    ['confidential', { akPublicSha256: undefined }],
+  ])('has the weakest server %s with %j', (kind, changed) => {
+    expect(weakestServer(softwareOf(changed))).toBe(kind);
   });
 });

@@ -148,7 +148,14 @@ export const studyScenarios: readonly Scenario[] = [
     place: `#/studies/${id}`,
     state: () => {
       const releases = [{ version: '0.2.0', digest: '5c'.repeat(32), isOwn: false }];
-      const software = { releases, hasUnnamed: false, isSimulated: false, digest: 'e1'.repeat(32), isApproved: false };
+      const software = {
+        releases,
+        hasUnnamed: false,
+        server: 'tpm' as const,
+        isSimulated: false,
+        digest: 'e1'.repeat(32),
+        isApproved: false,
+      };
       return withDatasets({
         ...stopped,
         agreement,

@@ -57,6 +57,8 @@ const studySoftwareSchema = z.object({
   /** The accepted releases. `isOwn` is true if this computer runs the same files. */
   releases: z.array(z.object({ version: z.string(), digest: z.string(), isOwn: z.boolean() })),
   hasUnnamed: z.boolean(),
+  /** The weakest kind of server that is accepted. Only `confidential` hides its memory from the operator. */
+  server: z.enum(['tpm', 'debug', 'confidential']),
   isSimulated: z.boolean(),
   /** The digest that identifies this software in an approval. */
   digest: z.string(),
