@@ -53,7 +53,7 @@ async function study(seed: number, hasLetterheads: boolean): Promise<string> {
     const rows = [200, 40, 20].flatMap((count) => take(count, prevalence));
     return [name, [...write(name, rows, [letterhead]), '--split', 'split.json']] as const;
   });
-  const mode = flags.includes('split') ? [] : ['--secure-aggregation', '--together', 'steps'];
+  const mode = flags.includes('--cut') ? [] : ['--secure-aggregation', '--together', 'steps'];
   const terms = ['--task', 'classification', '--labels', 'no,yes', ...mode];
   const { view } = await runRealStudy({ folder, study: [...terms, ...flags], hospitals: Object.fromEntries(joins) });
   const fourth = take(600, 0.25);

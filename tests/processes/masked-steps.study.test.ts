@@ -90,7 +90,7 @@ it('makes studies that mean what they meant, and says what their server sees', a
     return { terms, said: `${context.stdout.text}${context.stderr.text}`.replaceAll(/\s+/g, ' ') };
   }
   expect((await study('--together steps')).said).toContain(
-    'The server sees each hospital’s gradients. To reveal only the total of all hospitals, use --together steps --secure-aggregation.',
+    'The server sees each hospital’s gradients. To reveal only the total of all hospitals, use --recommended.',
   );
   expect((await study('--secure-aggregation')).terms).not.toHaveProperty('steps');
   const { terms, said } = await study('--together steps --epsilon 3');

@@ -345,6 +345,9 @@ export const studyOptions = {
   keepModel: toggle(
     'in split training, keep the adapter on the server, which serves predictions instead of sending it; the operator can read it unless the state disk is encrypted',
   ),
+  recommended: toggle(
+    'use the app’s defaults: secure aggregation with the hospitals’ own keys, synchronous training and pooled results',
+  ),
   secureAggregation: toggle(
     `${protectionOptions.secureAggregation.help}; same as --aggregate secure. Trains in rounds unless you pass --together steps`,
   ),

@@ -1,6 +1,7 @@
 // Formats a study's terms for the terminal, where the user reads them before approving.
 
 import { decodeTerms, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
+import { describeServerView } from '../../common/schemas/study/server-view.ts';
 import { termRows } from '../../common/schemas/study/term-rows.ts';
 import { renderMessage, sentence } from '../../common/i18n/sentence.ts';
 
@@ -16,6 +17,7 @@ export function describeTerms(
       ? ['SIMULATED: the server is not attested, so you cannot verify which software it runs.']
       : []),
     `Study     ${terms.title}`,
+    `Server    sees the following. ${renderMessage(describeServerView(terms, { ...reader, hasNoise: privacy !== undefined }))}`,
     ...termRows(terms, privacy, reader).map(({ topic, says }) => {
       const line = `${renderMessage(sentence(`terms.topics.${topic}`)).padEnd(10)}${renderMessage(says)}`;
       return topic === 'people' ? line + asking : line;

@@ -22,7 +22,7 @@ export const commonFlags = {
   evaluate: flags('data task text pair label split dataset study adapter model part json'),
   predict: flags('adapter model data sheet text pair id label out language resume overwrite'),
   study: flags(
-    'title office purpose hospitals task labels model together secure-aggregation epsilon simulated server policy',
+    'title office purpose hospitals task labels model recommended together secure-aggregation epsilon simulated server policy',
   ),
   join: flags('approve resume estimate data text pair label person dataset sign hours threads'),
 };
@@ -175,19 +175,15 @@ export const auditNotes = `Exit codes:
 
 export const studyExamples: Examples = [
   [
-    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch --simulated',
-    "create a simulated study with two hospitals, the built-in model and the sample's labels",
+    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --recommended --simulated',
+    "create a simulated study with the built-in model and the sample's labels",
   ],
   [
-    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --simulated --mode steps --secure-aggregation',
-    'the server sees only the sum of all gradients; with --epsilon, each hospital adds part of the noise',
-  ],
-  [
-    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch --task pair --labels no,yes --server wss://study.example.org --policy policy.json',
+    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --recommended --task pair --labels no,yes --server wss://study.example.org --policy policy.json',
     'also create the invitations and the server file in pilots/pairs/send',
   ],
   [
-    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --task pair --labels no,yes --server wss://study.example.org --unattested',
+    'study pilots/pairs --title "Question pairs" --office "Study office" --purpose "Match questions" --hospitals ash,birch,cedar --recommended --task pair --labels no,yes --server wss://study.example.org --unattested',
     'create a real study for an ordinary server that is not attested',
   ],
 ];

@@ -88,6 +88,16 @@ function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
   return { ...(isInSteps && { together: 'steps' }), ...given, aggregate: [...words, 'secure'].join(',') };
 }
 
+/** Expands `--recommended`. A training mode or results that the user chose stay. @throws Failure option-invalid. */
+function withRecommended({ recommended, ...given }: GivenFlags): GivenFlags {
+  if (recommended !== true) return given;
+  const obstacle =
+    (given['cut'] !== undefined && 'A split study has no secure aggregation. Use --results pooled') ||
+    (given['flower'] !== undefined && 'A study on Flower has no pooled results. Use --secure-aggregation');
+  if (obstacle) throw new Failure('option-invalid', `${obstacle} instead of --recommended.`);
+  return { together: 'steps', results: 'pooled', ...given, secureAggregation: true };
+}
+
 /** Reads the training flags as `cloister train` does, with one pass in each round unless differential privacy needs more. */
 function trainingOf(given: GivenFlags, chosen: Chosen, context: Machine): TrainOptions {
   const { task, model, epsilon, delta } = chosen;
@@ -195,7 +205,8 @@ export async function planStudy(
   const { storeRoot } = context;
   const folder = optionalText(flags, 'like');
   const like = folder === null ? null : await likeRun(await earlierRun(folder, context), flags, storeRoot);
-  const given = withSecure(await withEarlierFlags(await withGivenFlags(like?.flags ?? flags, storeRoot), storeRoot));
+  const completed = await withEarlierFlags(await withGivenFlags(like?.flags ?? flags, storeRoot), storeRoot);
+  const given = withSecure(withRecommended(completed));
   const chosen = withDefaultModel(parse(studySchema, given), given);
   const { title, office, purpose, cut, deadline, channel, model, line } = chosen;
   expectCombinable(chosen, chosen.task, Object.keys(flags));

@@ -111,3 +111,15 @@ it('passes on a target sensitivity and subgroups only for two labels', async () 
   const labels = named('a', 'b', 'c');
   expect(flagsOfForm({ ...form, labels })).toEqual(flagsOfForm(studyForm({ labels, results: 'pooled' })));
 });
+
+it('gives --recommended the protections of the app’s form, and refuses it where they do not exist', async () => {
+  const { secureAggregation, together, results, ...bare } = flagsOfForm(
+    studyForm({ hasMasks: true, together: 'steps', results: 'pooled' }),
+  );
+  const plan = async (flags: object) => (await planStudy({ ...bare, ...flags }, fakeContext(), ['no', 'yes'])).choices;
+  const recommended = await plan({ recommended: true });
+  expect(recommended).toEqual(await plan({ secureAggregation, together, results }));
+  expect(recommended).toMatchObject({ ownKeys: true, counts: { results: 'pooled' } });
+  expect((await plan({ recommended: true, together: 'rounds' })).recipe.federation?.mode).toBe('rounds');
+  await expect(plan({ recommended: true, cut: '2' })).rejects.toThrow('A split study has no secure aggregation');
+});
