@@ -104,15 +104,17 @@ export function recipeInStudy(
 }
 
 /**
- * Returns the hyperparameters of a simulation's baselines. After a linear stage, those that the user did not choose are the defaults of
- * `cloister train`. Otherwise they are the federation's.
+ * Returns the hyperparameters of a simulation's baselines. After a linear stage and in synchronous training, those that the user
+ * did not choose are the defaults of `cloister train`. Otherwise they are the federation's.
  */
 export function numbersInSimulation(
   options: SimulateOptions,
-  { data, training, federation }: RunPlan,
+  { data, training, federation, privacy }: RunPlan,
 ): Pick<LocalRecipe, 'numbers'> & { readonly isTuningAsked: boolean } {
   const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
-  if (training.headFirst === undefined) return { numbers: () => ofFederation, isTuningAsked: true };
+  // Runs of release 0.3.0 have no policy, and must resume with the federation's numbers.
+  const isFitted = federation?.together === 'steps' && !privacy && training.tuningPolicy !== undefined;
+  if (training.headFirst === undefined && !isFitted) return { numbers: () => ofFederation, isTuningAsked: true };
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
   const arePassesOpen = options.together === 'steps' || (options.dpSgd ?? federation?.split?.linear) !== undefined;
   const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);

@@ -1,6 +1,5 @@
 // Trains the baselines that a simulated federation is compared with: a local-only model for each hospital, and a centralised model on all
-// rows. Both train as `cloister train` would on their rows. If the plan has no `headFirst`, they use the federation's hyperparameters
-// instead.
+// rows. Both train as `cloister train` would on their rows. `numbersInSimulation` has the exceptions.
 
 import { expectDefined } from '../../common/base/expect.ts';
 import type { RunEvent, Setting } from '../../common/schemas/results/run-events.ts';

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import type { StudyTerms } from '../../../src-enclave/common/schemas/study/study.ts';
-import { localOptions, recipeInStudy } from '../../../src-enclave/federation/local/local-only.ts';
+import { localOptions, numbersInSimulation, recipeInStudy } from '../../../src-enclave/federation/local/local-only.ts';
 import type { EncodedText } from '../../../src-enclave/ml/training/batching/encode.ts';
+import { parseSimulateOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
+import { planIn, simulateEvents } from '../../support/run-events.ts';
 import { sampleTerms } from '../../support/federation/sample-terms.ts';
 import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
 
@@ -34,3 +36,25 @@ it('uses the defaults of train after a linear stage, whatever the study’s leng
   const options = optionsOf(sampleTerms({ rounds: 9 }), 10_000, true);
   expect(options).toMatchObject({ epochs: 3, batchSize: 16, headLearningRate: 5e-3 });
 });
+
+it.each([
+  [3, 16],
+  [undefined, 3],
+] as const)(
+  'a synchronous simulation without a linear stage and with policy %s trains 96 rows for %i epochs',
+  (tuningPolicy, epochs) => {
+    const options = parseSimulateOptions({ together: 'steps' }, { cores: 1, storeRoot: 'store' });
+    const { federation, training, ...plan } = planIn(simulateEvents());
+    const { numbers } = numbersInSimulation(options, {
+      ...plan,
+      federation: federation && { ...federation, together: 'steps' },
+      training: { ...training, headFirst: undefined, tuningPolicy },
+    });
+    expect(
+      numbers(
+        Array.from({ length: 96 }, () => text),
+        planTuning({ mode: 'local-only' }, null),
+      ).epochs,
+    ).toBe(epochs);
+  },
+);
