@@ -28,7 +28,7 @@ export const units = {
   subgroups: 'Ergebnisse nach Subgruppe',
   subgroupsHelp:
     'In Klammern: 95-%-KI. Subgruppen werden beim Schwellenwert aus dem Training ausgewertet; kleine werden nicht gezeigt.',
-  inSubgroup: 'In der Subgruppe {{group}}',
+  inSubgroup: 'Modell der Studie, Subgruppe {{group}}',
   subgroupRest:
     'In den Ergebnissen nach Subgruppe fehlen {{rest}} der {{rows}} Zeilen. Sie gehören zu keiner genannten Subgruppe oder fallen in ihrem Krankenhaus unter die Regel für kleine Fallzahlen.',
   subgroup: 'Subgruppe',

@@ -26,7 +26,7 @@ export const units = {
   subgroups: 'Results by subgroup',
   subgroupsHelp:
     'Brackets show 95% confidence intervals. Subgroups are evaluated at the threshold from training, and small ones are not shown.',
-  inSubgroup: 'In the subgroup {{group}}',
+  inSubgroup: 'Study model, subgroup {{group}}',
   subgroupRest:
     'The results by subgroup leave out {{rest}} of the {{rows}} rows, which have no listed subgroup or fall under the small-count rule at their hospital.',
   subgroup: 'Subgroup',
