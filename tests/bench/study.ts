@@ -1,8 +1,8 @@
 // `npm run study` compares the paper's two methods with local-only, centralised and plain federated training (docs/reference/study/README.md).
-// Usage: npm run study -- DATA_FOLDER [--out docs/reference/study] [--writer MODEL] [--tasks cancer,ade] [--columns plain,split] [--seeds 1] [--threads 1]
-// With --even, it compares only the linear stage with local-only training on evenly divided rows, and records that in OUT/even.jsonl.
+// Usage: npm run study -- DATA_FOLDER [--out docs/reference/study] [--writer MODEL] [--python PYTHON] [--tasks ade,ncbi] [--columns plain,split] [--seeds 1] [--threads 1]
 // It skips the runs that OUT/runs.jsonl already has, resumes an interrupted one, and rewrites OUT/table.md after every run.
 
+import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
@@ -11,21 +11,30 @@ import { sha256OfJson } from '../../src-enclave/common/base/digest.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { defaultModel } from '../../src-enclave/common/options/built-in-models.ts';
 import type { Metrics } from '../../src-enclave/common/schemas/results/run-events.ts';
+import { isGenerative } from '../../src-enclave/common/schemas/tasks/index.ts';
 import { chooseRows, datasets, readRows } from './comparison/datasets.ts';
-import { measuredRun, type MeasuredRun } from './comparison/measured-run.ts';
+import { measuredRun } from './comparison/measured-run.ts';
 import { columns, readResults, scoresSchema, type Column, type Result } from './comparison/results.ts';
+import { scoreModel } from './comparison/score-model.ts';
 import { comparisonPage } from './comparison/table.ts';
 
-/** Everything else has its default. The local-only models are part of the plain simulation. */
-const commands: Readonly<Record<Exclude<Column, 'local'>, string>> = {
+const even = 'simulate --partition iid';
+const skewed = 'simulate --partition dirichlet:0.5';
+/** Everything else has its default. */
+const commands: Readonly<Record<Exclude<Column, 'words'>, string>> = {
+  frozen: `${even} --no-local --adapter head`,
+  'local-skewed': skewed,
+  local: even,
   centralised: 'train',
-  plain: 'simulate',
-  shielded: 'simulate --no-local --shielded',
-  'shielded-prefix': 'simulate --no-local --shielded --adapter prefix',
-  split: 'simulate --no-local --method split',
-  'split-spf': 'simulate --no-local --method split --spf 0.5',
+  skewed: `${skewed} --no-local`,
+  plain: `${even} --no-local`,
+  shielded: `${even} --no-local --shielded`,
+  'shielded-prefix': `${even} --no-local --shielded --adapter prefix`,
+  split: `${even} --no-local --method split`,
+  'split-spf': `${even} --no-local --method split --spf 0.5`,
 };
-const evenCommand = 'simulate --partition iid --adapter head --arithmetic float32';
+/** The simulation that trains local-only models also fills this column. */
+const federatedColumns: Partial<Record<Column, Column>> = { local: 'plain', 'local-skewed': 'skewed' };
 const retiredFlags = ['ways', 'partitions', 'methods', 'rounds', 'longest'];
 
 const { positionals, values } = parseArgs({
@@ -33,19 +42,19 @@ const { positionals, values } = parseArgs({
   options: {
     out: { type: 'string', default: 'docs/reference/study' },
     seeds: { type: 'string', default: '1' },
-    tasks: { type: 'string', default: 'cancer,abstracts,ade,rqe,symptoms,answers' },
+    tasks: { type: 'string', default: 'ade,ncbi,notes,codiesp' },
     columns: { type: 'string', default: columns.join() },
     threads: { type: 'string', default: '1' },
-    even: { type: 'boolean', default: false },
+    even: { type: 'boolean' },
+    python: { type: 'string' },
     writer: { type: 'string' },
     ...Object.fromEntries(retiredFlags.map((name) => [name, { type: 'string' }] as const)),
   },
 });
-const resultsFile = join(values.out, values.even ? 'even.jsonl' : 'runs.jsonl');
+const resultsFile = join(values.out, 'runs.jsonl');
 const work = join(values.out, 'unfinished');
 const say = (line: string): boolean => process.stderr.write(`${line}\n`);
-const page = (): string =>
-  comparisonPage(readResults(join(values.out, 'runs.jsonl')), readResults(join(values.out, 'even.jsonl')));
+const page = (): string => comparisonPage(readResults(resultsFile));
 const writeTable = (): void => writeFileSync(join(values.out, 'table.md'), page());
 
 function chosenNames<Name extends string>(flag: 'tasks' | 'columns', known: readonly Name[]): readonly Name[] {
@@ -72,10 +81,33 @@ function prepare(dataFolder: string, name: string) {
     split,
     JSON.stringify({ train: places.splice(0, train.length), val: places.splice(0, validation.length), test: places }),
   );
-  const { task } = dataset;
-  const model = task === 'generation' ? expectDefined(values.writer, '--writer') : defaultModel(task);
-  const settings = { data, split, task, ...dataset.columns, model, threads: values.threads };
-  return { dataset: name, rows, flags: Object.entries(settings).flatMap(([flag, value]) => [`--${flag}`, value]) };
+  const { task, system } = dataset;
+  const model = isGenerative(task) ? expectDefined(values.writer, '--writer') : defaultModel(task);
+  // The table shows no generated responses.
+  const ofWriter = isGenerative(task) && { answers: '0', ...(system && { system }) };
+  const settings = { data, split, task, ...dataset.columns, model, threads: values.threads, ...ofWriter };
+  const flags = Object.entries(settings).flatMap(([flag, value]) => [`--${flag}`, value]);
+  return { name, dataset, rows, test, model, flags };
+}
+type Prepared = ReturnType<typeof prepare>;
+
+const isRecorded = ({ name }: Prepared, column: Column, seed: number): boolean =>
+  readResults(resultsFile).some((run) => run.dataset === name && run.column === column && run.seed === seed);
+
+function record(prepared: Prepared, run: Pick<Result, 'column' | 'seed' | 'model' | 'test'> & Partial<Result>): void {
+  if (isRecorded(prepared, run.column, run.seed)) return;
+  const result: Result = {
+    dataset: prepared.name,
+    rows: prepared.rows,
+    score: run.score ?? expectDefined(run.test[prepared.dataset.measure], 'score'),
+    cpuSeconds: null,
+    bytes: 0,
+    machine: cpus()[0]?.model.trim() ?? 'unknown processor',
+    date: new Date().toISOString().slice(0, 10),
+    ...run,
+  };
+  appendFileSync(resultsFile, `${JSON.stringify(result)}\n`);
+  writeTable();
 }
 
 function figures(metrics: Metrics, cpuSeconds: number | undefined) {
@@ -88,10 +120,11 @@ function figures(metrics: Metrics, cpuSeconds: number | undefined) {
   };
 }
 
-function resultsOf(
-  run: Pick<Result, 'dataset' | 'column' | 'seed' | 'rows'>,
-  { events, cpu }: MeasuredRun,
-): readonly Result[] {
+async function measureRun(prepared: Prepared, column: keyof typeof commands, seed: number): Promise<void> {
+  const { name, dataset, flags } = prepared;
+  say(`Running ${name}, ${column}, seed ${seed}.`);
+  const folder = join(work, `${name}-${prepared.rows}-${column}-${seed}`);
+  const { events, cpu } = await measuredRun([...commands[column].split(' '), ...flags, '--seed', String(seed)], folder);
   const { plan } = expectDefined(
     events.find((event) => event.kind === 'started'),
     'plan',
@@ -101,33 +134,36 @@ function resultsOf(
     'result',
   );
   const rounds = events.filter((event) => event.kind === 'round');
-  const main: Result = {
+  const run = { column: federatedColumns[column] ?? column, seed, model: plan.model.name };
+  const saved = { adapter: folder, model: prepared.model, threads: Number(values.threads) };
+  record(prepared, {
     ...run,
-    model: plan.model.name,
     ...figures(expectDefined(federated ?? test, 'test metrics'), cpu?.main),
     bytes: rounds.reduce((sum, { bytesUp = 0, bytesDown = 0 }) => sum + bytesUp + bytesDown, 0),
-    machine: cpus()[0]?.model.trim() ?? 'unknown processor',
-    date: new Date().toISOString().slice(0, 10),
-  };
-  return localOnly ? [main, { ...main, column: 'local', ...figures(localOnly, cpu?.local), bytes: 0 }] : [main];
+    ...(await scoreModel(saved, dataset, prepared.test)),
+  });
+  if (localOnly) record(prepared, { ...run, column, ...figures(localOnly, cpu?.local) });
+  if (run.column === 'plain' && isGenerative(dataset.task)) {
+    const untrained = await scoreModel({ ...saved, isUntrained: true }, dataset, prepared.test);
+    record(prepared, { ...run, column: 'frozen', test: {}, ...untrained });
+  }
+  rmSync(folder, { recursive: true });
 }
 
-async function measure(
-  { dataset, rows, flags }: ReturnType<typeof prepare>,
-  column: keyof typeof commands,
-  seed: number,
-): Promise<void> {
-  const isSame = (result: Result): boolean =>
-    result.dataset === dataset && result.column === column && result.seed === seed;
-  if (readResults(resultsFile).some(isSame)) return;
-  say(`Running ${dataset}, ${column}, seed ${seed}.`);
-  const folder = join(work, `${dataset}-${values.even ? 'even' : column}-${seed}`);
-  const command = values.even ? evenCommand : commands[column];
-  const run = await measuredRun([...command.split(' '), ...flags, '--seed', String(seed)], folder);
-  const results = resultsOf({ dataset, column, seed, rows }, run);
-  appendFileSync(resultsFile, results.map((result) => `${JSON.stringify(result)}\n`).join(''));
-  writeTable();
-  rmSync(folder, { recursive: true });
+function measureWords(prepared: Prepared, python: string): void {
+  const script = join(import.meta.dirname, 'comparison/word_baselines.py');
+  const printed = execFileSync(python, [script, ...prepared.flags], { encoding: 'utf8' });
+  const model = prepared.dataset.task === 'spans' ? 'CRF' : 'TF-IDF';
+  record(prepared, { column: 'words', seed: 1, model, test: scoresSchema.parse(JSON.parse(printed)) });
+}
+
+async function measure(prepared: Prepared, column: Column, seed: number): Promise<void> {
+  // Word counts cannot generate text, and the plain run measures the frozen generative model.
+  if (isGenerative(prepared.dataset.task) && ['words', 'frozen'].includes(column)) return;
+  if (isRecorded(prepared, column, column === 'words' ? 1 : seed)) return;
+  if (column !== 'words') await measureRun(prepared, column, seed);
+  else if (values.python !== undefined) measureWords(prepared, values.python);
+  else say(`The word counts of ${prepared.name} are skipped, because --python does not name an interpreter.`);
 }
 
 async function compare(dataFolder: string | undefined): Promise<void> {
@@ -136,9 +172,8 @@ async function compare(dataFolder: string | undefined): Promise<void> {
   for (const name of retiredFlags)
     if (name in values) say(`--${name} has no effect any more. Choose runs with --tasks and --columns.`);
   const asked = chosenNames('tasks', Object.keys(datasets));
-  const chosen: readonly Column[] = values.even ? ['plain'] : chosenNames('columns', columns);
-  const wanted = chosen.map((column) => (column === 'local' ? 'plain' : column));
-  const tasks = asked.filter((name) => datasets[name]?.task !== 'generation' || values.writer !== undefined);
+  const wanted: readonly Column[] = values.even ? ['frozen', 'local'] : chosenNames('columns', columns);
+  const tasks = asked.filter((name) => datasets[name]?.measure !== 'perplexity' || values.writer !== undefined);
   if (tasks.length < asked.length) say('The generative row is skipped, because --writer does not name a model.');
   mkdirSync(work, { recursive: true });
   // All files are checked before the first run, which may take hours.

@@ -3,49 +3,94 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { createRandom } from '../../src-enclave/common/base/random.ts';
+import { meanOf } from '../../src-enclave/common/base/sums.ts';
 import { chooseRows, type Dataset } from '../bench/comparison/datasets.ts';
+import { sentencesOfAbstract } from '../bench/comparison/entity-rows.ts';
+import { jackknifed, meanDifference } from '../bench/comparison/jackknife.ts';
 import { readResults, type Column, type Result } from '../bench/comparison/results.ts';
-import { comparisonPage, scoreTable, summaryTable } from '../bench/comparison/table.ts';
+import { comparisonPage, summaryTable } from '../bench/comparison/table.ts';
 
 const root = join(import.meta.dirname, '../..');
 const committed = readResults(join(root, 'docs/reference/study/runs.jsonl'));
-const even = readResults(join(root, 'docs/reference/study/even.jsonl'));
 const unpadded = (markdown: string): string => markdown.replaceAll(/([ -])\1+/g, '$1');
 
 it('docs/reference/study/table.md shows the committed results', () => {
-  expect(readFileSync(join(root, 'docs/reference/study/table.md'), 'utf8')).toBe(comparisonPage(committed, even));
+  expect(readFileSync(join(root, 'docs/reference/study/table.md'), 'utf8')).toBe(comparisonPage(committed));
 });
 
-it('the README shows their accuracy', () => {
+it('the README shows their summary', () => {
   expect(unpadded(readFileSync(join(root, 'README.md'), 'utf8'))).toContain(unpadded(summaryTable(committed)));
 });
 
-it('the README names the partition, and takes the gain over local-only training from evenly divided rows', () => {
-  const readme = readFileSync(join(root, 'README.md'), 'utf8').replaceAll(/\s+/g, ' ');
-  const auroc = (column: Column) =>
-    even.find((run) => run.dataset === 'ade' && run.column === column)?.test.auroc?.toFixed(2);
-  expect(readme).toContain('Dirichlet');
-  expect(readme).not.toContain('| local-only');
-  expect(readme).toContain(`${auroc('local')} local-only and ${auroc('plain')} federated`);
-  expect(summaryTable(committed)).toContain('| CodiEsp cancer | 82.8 | 88.8 | 90.0 | 90.0 | 89.6 |');
+it('the README names the partition, and gives local-only training under an even one too', () => {
+  expect(readFileSync(join(root, 'README.md'), 'utf8')).toMatch(
+    /Dirichlet[^]*\| local-only, skewed.*\n\| local-only, even/,
+  );
 });
 
-function result(dataset: string, column: Column, accuracy: number, fineTuning = 'kept'): Result {
-  const facts = { seed: 1, rows: '', model: '', cpuSeconds: null, bytes: 0, machine: '', date: '2026-01-01' };
-  return { ...facts, dataset, column, test: { accuracy }, fineTuning };
+it('the published baseline for pairs is as good as scikit-learn’s, which has the cosine of the two texts', () => {
+  const of = (column: Column) => committed.find((run) => run.dataset === 'rqe' && run.column === column);
+  expect(of('plain')?.baseline?.accuracy).toBeGreaterThan(Number(of('words')?.score) - 0.01);
+});
+
+const meanScore = (values: readonly number[], articles: readonly number[] = [...values.keys()]) =>
+  jackknifed(articles, (rows) => meanOf(rows.map((row) => Number(values[row]))));
+
+function result(column: Column, seed: number, right: number, fineTuning = 'kept'): Result {
+  const { score, jackknife } = meanScore(Array.from({ length: 40 }, (_, row) => Number(row < right)));
+  const facts = {
+    dataset: 'rqe',
+    rows: '',
+    model: '',
+    test: {},
+    cpuSeconds: null,
+    bytes: 0,
+    machine: '',
+    date: '2026-01-01',
+  };
+  return { ...facts, column, seed, score, jackknife, fineTuning };
 }
 
-it('a table averages seeds, marks a linear model, and gives no mean for an incomplete column', () => {
+it('a table averages seeds, marks a linear model, and pairs runs by their seed', () => {
   const results = [
-    result('ade', 'plain', 0.6),
-    result('ade', 'plain', 0.8),
-    result('rqe', 'plain', 0.9, 'discarded'),
-    result('rqe', 'split', 0),
+    result('plain', 1, 30),
+    result('plain', 2, 20, 'discarded'),
+    result('shielded', 1, 30),
+    result('split', 2, 10),
   ];
-  expect(unpadded(scoreTable(results, 'accuracy')).split('\n').slice(2)).toEqual([
-    '| Adverse drug effects | | | 70.0 | | | | |',
-    '| RQE question pairs | | | 90.0† | | | 0.0 | |',
-    '| **mean** | | | 80.0 | | | | |',
+  // The margin is that of a paired t-test: 2.0227 · √(0.25 · 0.75 / 39).
+  expect(summaryTable(results).split('\n').slice(2)).toEqual([
+    '| plain federated | 62.5† |',
+    '| method 1, LoRA | 0.0 ± 0.0 |',
+    '| method 2, LoRA | **−25.0 ± 14.0** |',
+  ]);
+});
+
+it('the interval of a difference covers 92 to 99% if the rows of an article are correlated', () => {
+  const random = createRandom(1, 'articles');
+  const articles = Array.from({ length: 120 }, (_, row) => row % 60);
+  const run = () => {
+    const effects = articles.map(() => random.normal());
+    return meanScore(
+      articles.map((article) => Number(effects[article]) + 0.3 * random.normal()),
+      articles,
+    );
+  };
+  const covered = Array.from({ length: 300 }, () => meanDifference([[run(), run()]])).filter(
+    ({ low, high }) => low < 0 && high > 0,
+  );
+  expect(covered.length).toBeGreaterThanOrEqual(276);
+  expect(covered.length).toBeLessThanOrEqual(297);
+});
+
+it('an abstract is never split within an entity', () => {
+  const spans = [{ start: 19, end: 41, label: 'Disease' }];
+  expect(
+    sentencesOfAbstract({ id: '1', part: 'test', text: 'He came in. He had St. Louis encephalitis.', spans }),
+  ).toMatchObject([
+    { text: 'He came in. ', spans: '[]' },
+    { text: 'He had St. Louis encephalitis.', spans: '[{"start":7,"end":29,"label":"Disease"}]' },
   ]);
 });
 
@@ -54,6 +99,7 @@ describe('the choice of rows', () => {
     title: 'Notes',
     file: 'notes.csv',
     task: 'classification',
+    measure: 'accuracy',
     columns: { text: 'text', label: 'label' },
     group: 'article',
     sizes: { train: 10, validation: 4, test: 6 },

@@ -8,17 +8,23 @@ import { z } from 'zod';
 import { sha256OfJson } from '../../../src-enclave/common/base/digest.ts';
 import { groupBy } from '../../../src-enclave/common/base/group-by.ts';
 import type { Task } from '../../../src-enclave/common/schemas/tasks/index.ts';
+import { sentencesOfAbstract } from './entity-rows.ts';
 
 type Part = 'train' | 'validation' | 'test';
-type Row = Readonly<Record<string, string>>;
+export type Row = Readonly<Record<string, string>>;
 
 export type Dataset = {
   readonly title: string;
   readonly file: string;
   readonly task: Task;
+  readonly measure: 'auroc' | 'accuracy' | 'microF1' | 'perplexity';
+  /** Turns a row of the file into the rows to choose from. */
+  readonly derive?: (row: unknown) => readonly Row[];
+  /** The system prompt of a generative model. */
+  readonly system?: string;
   /** The file's column for each flag of `cloister simulate`. */
   readonly columns: { readonly text: string } & Row;
-  /** Only one row is taken for each value of this column, so that the rows are independent. The default is the text. */
+  /** The column that dependent rows share, by default the text. Without a published split, only one row of each group is taken. */
   readonly group?: string;
   /** The column that holds the publisher's own split. */
   readonly part?: string;
@@ -29,34 +35,66 @@ export type Dataset = {
 const shortTexts = { train: 400, validation: 100, test: 600 };
 const longTexts = { train: 240, validation: 60, test: 300 };
 
+const codiEsp = {
+  file: 'codiesp-en.jsonl',
+  task: 'classification',
+  columns: { text: 'text', label: 'label' },
+  part: 'part',
+} as const;
+
 export const datasets: Readonly<Record<string, Dataset>> = {
-  cancer: {
-    title: 'CodiEsp cancer',
-    file: 'codiesp-en.jsonl',
+  ade: {
+    title: 'Adverse drug effects',
+    file: 'ade.csv',
     task: 'classification',
-    columns: { text: 'text', label: 'label' },
+    measure: 'auroc',
+    columns: { text: 'sentence', label: 'adverse' },
+    group: 'pmid',
+    sizes: shortTexts,
+  },
+  ncbi: {
+    title: 'NCBI diseases',
+    file: 'ncbi-disease.jsonl',
+    derive: sentencesOfAbstract,
+    task: 'spans',
+    measure: 'microF1',
+    columns: { text: 'text', label: 'spans' },
+    group: 'article',
     part: 'part',
+    sizes: { train: 400, validation: 60, test: 300 },
+  },
+  notes: {
+    title: 'MTS-Dialog notes',
+    file: 'mts-dialog.jsonl',
+    task: 'chat',
+    measure: 'perplexity',
+    system: 'Write the clinical note.',
+    columns: { text: 'text', answer: 'answer' },
+    part: 'part',
+    sizes: { train: 80, validation: 12, test: 60 },
+    isEligible: ({ text = '', answer = '' }) => text.length + answer.length <= 200,
+  },
+  codiesp: { ...codiEsp, title: 'CodiEsp cancer', measure: 'auroc', sizes: { ...longTexts, test: 250 } },
+  cancer: {
+    ...codiEsp,
+    title: 'CodiEsp cancer, all reports',
+    measure: 'accuracy',
     sizes: { train: 500, validation: 250, test: 250 },
   },
   abstracts: {
     title: 'Medical Abstracts',
     file: 'medical_abstracts.csv',
     task: 'classification',
+    measure: 'accuracy',
     columns: { text: 'medical_abstract', label: 'condition_label' },
     sizes: longTexts,
   },
-  ade: {
-    title: 'Adverse drug effects',
-    file: 'ade.csv',
-    task: 'classification',
-    columns: { text: 'sentence', label: 'adverse' },
-    group: 'pmid',
-    sizes: shortTexts,
-  },
+
   rqe: {
     title: 'RQE question pairs',
     file: 'rqe_train.csv',
     task: 'pair',
+    measure: 'accuracy',
     columns: { text: 'chq', pair: 'faq', label: 'entails' },
     sizes: shortTexts,
   },
@@ -64,6 +102,7 @@ export const datasets: Readonly<Record<string, Dataset>> = {
     title: 'Symptom2Disease',
     file: 'symptoms.csv',
     task: 'classification',
+    measure: 'accuracy',
     columns: { text: 'symptoms', label: 'condition' },
     sizes: shortTexts,
   },
@@ -71,6 +110,7 @@ export const datasets: Readonly<Record<string, Dataset>> = {
     title: 'MedQuAD question types',
     file: 'medquad.jsonl',
     task: 'classification',
+    measure: 'accuracy',
     columns: { text: 'question', label: 'qtype' },
     group: 'focus',
     sizes: shortTexts,
@@ -79,6 +119,7 @@ export const datasets: Readonly<Record<string, Dataset>> = {
     title: 'PubMedQA',
     file: 'pubmedqa.jsonl',
     task: 'context',
+    measure: 'accuracy',
     columns: { text: 'question', pair: 'context', label: 'decision' },
     sizes: longTexts,
   },
@@ -86,6 +127,7 @@ export const datasets: Readonly<Record<string, Dataset>> = {
     title: 'MedQuAD answers',
     file: 'medquad.jsonl',
     task: 'generation',
+    measure: 'perplexity',
     columns: { text: 'question', answer: 'answer' },
     group: 'focus',
     sizes: { train: 120, validation: 16, test: 40 },
@@ -94,11 +136,15 @@ export const datasets: Readonly<Record<string, Dataset>> = {
 };
 
 /** @throws Error if a row lacks a column that the dataset needs. */
-export function readRows(folder: string, { file, columns, group, part }: Dataset): readonly Row[] {
+export function readRows(folder: string, { file, columns, group, part, derive }: Dataset): readonly Row[] {
   const content = readFileSync(join(folder, file), 'utf8');
-  const rows: unknown = file.endsWith('.csv')
+  const stored: readonly unknown[] = file.endsWith('.csv')
     ? parse(content, { columns: true, bom: true })
-    : JSON.parse(`[${content.trim().replaceAll('\n', ',')}]`);
+    : content
+        .trim()
+        .split('\n')
+        .map((line): unknown => JSON.parse(line));
+  const rows = derive ? stored.flatMap(derive) : stored;
   const needed = [...Object.values(columns), group ?? [], part ?? []].flat();
   const read = z.array(z.object(Object.fromEntries(needed.map((name) => [name, z.string().trim()])))).safeParse(rows);
   if (!read.success) throw new Error(`Every row of ${file} needs text in the columns ${needed.join(', ')}.`);
@@ -128,7 +174,10 @@ export function chooseRows(all: readonly Row[], dataset: Dataset): Readonly<Reco
   const candidates = distinct(byHash(all.filter(isEligible)), columns);
   const unused = byHash(firstOfEach(groupBy(candidates, groupOf).values()), groupOf);
   const take = (part: Part): readonly Row[] => {
-    const pool = published === undefined ? unused : all.filter((row) => row[published] === part);
+    const isInPart = (row: Row): boolean => published !== undefined && row[published] === part;
+    const whole = all.filter(isInPart);
+    if (whole.length === sizes[part]) return whole;
+    const pool = published === undefined ? unused : candidates.filter(isInPart);
     if (pool.length < sizes[part])
       throw new Error(`${file} has only ${pool.length} of ${sizes[part]} rows for the ${part} set.`);
     return pool.splice(0, sizes[part]);

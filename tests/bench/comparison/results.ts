@@ -4,8 +4,12 @@ import { existsSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
 
 export const columnTitles = {
-  local: 'local-only',
+  words: 'tuned word counts',
+  frozen: 'frozen model',
+  'local-skewed': 'local-only, skewed',
+  local: 'local-only, even',
   centralised: 'centralised',
+  skewed: 'plain federated, skewed',
   plain: 'plain federated',
   shielded: 'method 1, LoRA',
   'shielded-prefix': 'method 1, P-tuning v2',
@@ -18,10 +22,10 @@ export const columns = Object.keys(columnTitles).filter((name): name is Column =
 export const scoresSchema = z.object({
   accuracy: z.number().optional(),
   macroF1: z.number().optional(),
+  microF1: z.number().optional(),
   auroc: z.number().optional(),
   perplexity: z.number().optional(),
 });
-export type Scores = z.infer<typeof scoresSchema>;
 
 const resultSchema = z.strictObject({
   dataset: z.string(),
@@ -30,6 +34,11 @@ const resultSchema = z.strictObject({
   /** The beginning of the SHA-256 of the chosen rows. */
   rows: z.string(),
   model: z.string(),
+  /** The dataset's measure. Release 0.3.0 did not record it, and its columns had other meanings. */
+  score: z.number().optional(),
+  /** Absent for models that no run saves. */
+  jackknife: z.array(z.number()).readonly().optional(),
+  /** The scores that the run itself reported. */
   test: scoresSchema,
   linearStage: scoresSchema.optional(),
   baseline: scoresSchema.optional(),
@@ -41,9 +50,13 @@ const resultSchema = z.strictObject({
   machine: z.string(),
   date: z.iso.date(),
 });
-export type Result = z.infer<typeof resultSchema>;
+export type Result = z.infer<typeof resultSchema> & { readonly score: number };
 
+/** Returns the file's results, except those of release 0.3.0. */
 export function readResults(file: string): readonly Result[] {
   const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
-  return lines.filter((line) => line !== '').map((line) => resultSchema.parse(JSON.parse(line)));
+  return lines
+    .filter((line) => line !== '')
+    .map((line) => resultSchema.parse(JSON.parse(line)))
+    .filter((result): result is Result => result.score !== undefined);
 }

@@ -11,7 +11,6 @@ import { designEffectOf, rowsByPatient, type OfPerson } from '../../training/eva
 export type ScoredPrediction = OfPerson & {
   readonly truth: number;
   readonly isRight: boolean;
-
   readonly group: string | undefined;
 };
 
