@@ -1,20 +1,20 @@
 // Times `cloister dataset add` with 1,000 letters on a dataset of 50,000 beside `cloister import` of those letters alone, and the first
 // page of that dataset's table with a prediction for every row. The letters are mixed from the sample's.
+// The page is timed in the built app, from the click to the first painted row.
 // Usage: node tests/bench/growing-table.ts [PAIRS]
 
+import { cp } from 'node:fs/promises';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { rowsOf } from '../../src-enclave/data/registry/card-facts.ts';
-import { DatasetTable } from '../../src-enclave/data/registry/table/dataset-table.ts';
 import type { RowValue } from '../../src-enclave/data/import/build-content.ts';
-import { TableView } from '../../src-enclave/programs/desktop/data/table-view.ts';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { loadSample } from '../../src-enclave/workflows/runs/run-data.ts';
-import { noLabelFilter } from '../../src-enclave/common/schemas/datasets/label-review.ts';
-import { openStewardData, questionAnswers, writePassphrase } from '../support/steward.ts';
+import { openStewardData, questionAnswers, writePassphrase, passphrase } from '../support/steward.ts';
 import { putRowValues } from '../../src-enclave/data/registry/row-values.ts';
+import { withApp } from '../e2e/app/app-fixture.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-growing-'));
 const env = { ...process.env, CLOISTER_HOME: join(folder, 'home'), CLOISTER_PASSPHRASE_FILE: writePassphrase(folder) };
@@ -75,14 +75,21 @@ try {
     card,
     Array.from({ length: rowsOf(card) }, (_, row): RowValue => [row, prediction, null, null]),
   );
-  const startMs = performance.now();
-  const view = new TableView(new DatasetTable(data, 'large', Date.now));
-  view.table.summary();
-  const { total } = await view.page(noLabelFilter, 0);
-  print(
-    `first page of ${total} rows (${(card.contentBytes / 1e6).toFixed(0)} MB): ${((performance.now() - startMs) / 1000).toFixed(2)} s`,
-  );
   data.close();
+  for (let run = 0; run < 3; run++)
+    await withApp(
+      async ({ page, api }) => {
+        await api.vault.unlock({ passphrase });
+        const question = page.getByRole('link', { name: 'large', exact: true });
+        await question.waitFor();
+        const startMs = performance.now();
+        await question.click();
+        await page.waitForFunction(() => document.querySelector('tbody th, [role=rowheader]')?.textContent === 'N0');
+        await page.evaluate(async () => await new Promise(requestAnimationFrame));
+        print(`first page of ${rowsOf(card)} rows: ${((performance.now() - startMs) / 1000).toFixed(2)} s`);
+      },
+      { prepare: async (home) => await cp(env.CLOISTER_HOME, home, { recursive: true }) },
+    );
 } finally {
   rmSync(folder, { recursive: true });
 }
