@@ -7,8 +7,6 @@ import { readFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { startBrowserServer } from '../../src-main/browser-shell/server.ts';
-import type { AppServices } from '../../src-main/services/app-services.ts';
 
 const rootFolder = join(import.meta.dirname, '../..');
 const builtShell = join(rootFolder, 'dist', 'browser-shell.js');
@@ -124,28 +122,4 @@ async function childrenOf(pid: number): Promise<readonly number[]> {
     .split(' ')
     .filter((part) => part !== '')
     .map(Number);
-}
-
-export type ServedDouble = {
-  /** Opens the page once. */
-  readonly url: string;
-  readonly stop: () => Promise<void>;
-};
-
-/** The built renderer and these services behind the browser shell's own server. */
-export async function serveDouble(services: AppServices): Promise<ServedDouble> {
-  const uploadsFolder = await mkdtemp(join(tmpdir(), 'cloister-uploads-'));
-  const server = await startBrowserServer({
-    services,
-    rendererFolder: join(rootFolder, 'dist', 'renderer'),
-    uploads: { folder: uploadsFolder },
-    port: 0,
-  });
-  return {
-    url: server.newLink(),
-    stop: async () => {
-      await server.close();
-      await rm(uploadsFolder, { recursive: true, force: true });
-    },
-  };
 }

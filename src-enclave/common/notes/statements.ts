@@ -7,6 +7,7 @@ import { denials, verdictSentence, verdictWord } from './cues.ts';
 import { linesOf, listMarker, type Line } from './lines.ts';
 import { isHeadingWord, sentencesOf } from './sentences.ts';
 import { endsWithColon, lengthOf, textOf, type Word } from './words.ts';
+import { recordSeparator } from '../schemas/datasets/patient-notes.ts';
 
 export type Statement = {
   /** The offsets of its sentence in the note, in UTF-16 code units. The items of a check list on one line share them. */
@@ -21,8 +22,7 @@ export type Statement = {
 /** `line` holds the title, and `first` is the first line under it. */
 type Section = { readonly title: Statement; readonly line: Line; first: Line | null };
 
-/** This control character, the record separator, stands between the notes of one patient. */
-const notePattern = new RegExp(String.raw`[^\x1e]+`, 'g');
+const notePattern = new RegExp(`[^${recordSeparator}]+`, 'g');
 const maxTitleWords = 6;
 const labelPattern = /^((?:[^ :：☐☒]{1,30} ){0,5}[^ :：☐☒]{1,30}) ?[:：] /u;
 

@@ -127,10 +127,15 @@ export const trainingOptions = {
     otherwise: '1; 5 with --adapter head',
     recorded: 'always',
   }),
-  batch: whole(1, 1024, 'number of examples per training step', {
-    otherwise: '16, or fewer for small datasets; 8 for generative tasks',
-    recorded: 'always',
-  }),
+  batch: whole(
+    1,
+    1024,
+    'number of examples per training step; a synchronous step with secure aggregation has at least 16',
+    {
+      otherwise: '16, or fewer for small datasets; 8 for generative tasks',
+      recorded: 'always',
+    },
+  ),
   learningRate: real(1e-8, 10, 'learning rate of the adapter', {
     otherwise: '0.002 for LoRA, 0.001 for generative tasks; 0.01 for prefix and prompt',
     recorded: 'always',

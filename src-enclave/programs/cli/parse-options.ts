@@ -81,6 +81,7 @@ export function parse<Schema extends z.ZodType>(schema: Schema, given: GivenFlag
 }
 
 function describe(issue: z.core.$ZodIssue, given: GivenFlags): string {
+  if (issue.code === 'unrecognized_keys') return `Unknown option: ${issue.keys.map(flagOf).join(', ')}.`;
   const option = String(issue.path[0] ?? '');
   const value = given[option];
   const shown = typeof value === 'string' && issue.message.startsWith('must be') ? `, not ${quote(value)}` : '';

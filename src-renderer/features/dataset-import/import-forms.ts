@@ -77,7 +77,7 @@ export function formsOf({ answers, suggestions }: ImportView, hospital: string):
   };
 }
 
-export function stepsOfPage(page: ImportPage): readonly ImportStepId[] {
+function stepsOfPage(page: ImportPage): readonly ImportStepId[] {
   return importSteps.filter((step) => step.page === page).map(({ id }) => id);
 }
 

@@ -32,18 +32,17 @@ import { WorkLine } from './work-line.tsx';
 import type { PageProps } from './page-props.ts';
 
 export function SignOffPage(props: PageProps): ReactElement {
-  const { view, forms, change, save, isSaving, frame } = props;
+  const { view, forms, change, save, frame } = props;
   const { t } = useTexts();
-  const words = useProblemMessages();
+
   const form = forms['sign-off'];
   const needsSecond = needsSecondSignature(view);
   const second = form.secondName ?? view.answers.identifiers?.override?.confirmedBy ?? '';
   const set = (changed: Partial<ImportAnswer<'sign-off'>>): void => change({ 'sign-off': { ...form, ...changed } });
   const { noOtherIdentifiers, mayWithdraw } = form.statements;
   const unticked = [noOtherIdentifiers, mayWithdraw].filter((isTicked) => !isTicked).length;
-  const earlier = earlierProblem(view);
+
   const blockedReason = ((): string | undefined => {
-    if (earlier !== undefined) return words(earlier);
     if (unticked > 0) return t('importing.signOff.blockedStatements', { count: unticked });
     if (form.name.trim() === '') return t('importing.signOff.blockedName');
     if (!needsSecond) return undefined;
@@ -61,16 +60,7 @@ export function SignOffPage(props: PageProps): ReactElement {
       page="sign-off"
       title={t('importing.signOff.title')}
       help={t('importing.signOff.help')}
-      next={
-        <Button
-          variant="primary"
-          isPending={isSaving || view.state === 'working'}
-          onPress={() => void sign()}
-          blockedReason={blockedReason}
-        >
-          {t('importing.signOff.sign')}
-        </Button>
-      }
+      next={<SignButton {...props} label={t('importing.signOff.sign')} blockedReason={blockedReason} sign={sign} />}
     >
       <div className={forms.permission.when === 'now' ? 'split' : 'stack'}>
         <div className="stack loose">
@@ -115,7 +105,29 @@ export function SignOffPage(props: PageProps): ReactElement {
   );
 }
 
-export const earlierProblem = ({ problems }: ImportView): ImportProblem | undefined =>
+type SignProps = PageProps & {
+  readonly label: string;
+  /** What this page still lacks. A problem on an earlier page is named first. */
+  readonly blockedReason: string | undefined;
+  readonly sign: () => Promise<void>;
+};
+
+export function SignButton({ view, isSaving, label, blockedReason, sign }: SignProps): ReactElement {
+  const words = useProblemMessages();
+  const earlier = earlierProblem(view);
+  return (
+    <Button
+      variant="primary"
+      isPending={isSaving || view.state === 'working'}
+      onPress={() => void sign()}
+      blockedReason={earlier ? words(earlier) : blockedReason}
+    >
+      {label}
+    </Button>
+  );
+}
+
+const earlierProblem = ({ problems }: ImportView): ImportProblem | undefined =>
   problems.find(({ step, isBlocking }) => isBlocking && step !== 'sign-off');
 
 /** `isJoining` is true if the same page asks for the permission. */

@@ -99,7 +99,7 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
   };
 }
 
-/** Returns the form from which these terms would be created again. The server is chosen anew. */
+/** Returns the form from which these terms would be created again. It does not copy the server. */
 export function repeatedForm(first: StudyForm, terms: StudyTerms, offices: Known['offices']): StudyForm {
   const { mode, recipe, split, privacy, isSecure, modelFor } = decodeTerms(terms);
   const { title, office, purpose, model, channel, counts } = terms;

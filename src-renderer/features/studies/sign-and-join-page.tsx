@@ -1,11 +1,10 @@
 // The last page of an import that was begun from an invitation. One signature covers the import, the permission and the study's terms.
 
 import { type ReactElement, useState } from 'react';
-import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { ImportFrame } from '../dataset-import/import-frame.tsx';
-import { ImportSummary, earlierProblem } from '../dataset-import/sign-off-page.tsx';
+import { ImportSummary, SignButton } from '../dataset-import/sign-off-page.tsx';
 import { KeyCheck, useIsKeyKnown } from './agree-card.tsx';
 import type { PageProps } from '../dataset-import/page-props.ts';
 import { SigningFields } from './signing-fields.tsx';
@@ -15,14 +14,12 @@ import { attempt } from '../../app/attempt.ts';
 import { changeDraft, datasetSource, useDraft } from './joining-draft.ts';
 import { knownSigning, signed } from './signing.ts';
 import { useApp } from '../../app/use-app.ts';
-import { useProblemMessages } from '../dataset-import/problem-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 export function SignAndJoinPage({ study, ...props }: PageProps & { readonly study: StudyView }): ReactElement {
-  const { view, forms, save, isSaving, frame } = props;
+  const { view, forms, save, frame } = props;
   const { id, terms, termsHash } = study;
   const { t } = useTexts();
-  const words = useProblemMessages();
   const { signing: typed, isKeyCompared } = useDraft(id);
   const isKeyKnown = useIsKeyKnown(study);
   const [isDeclared, setDeclared] = useState(false);
@@ -45,8 +42,7 @@ export function SignAndJoinPage({ study, ...props }: PageProps & { readonly stud
   };
   const form = { ...knownSigning(joining, hospitalNameIn(terms, study.hospital)), ...typed };
   const blockedReason = ((): string | undefined => {
-    const [earlier, records] = [earlierProblem(view), signed(joining, form)];
-    if (earlier !== undefined) return words(earlier);
+    const records = signed(joining, form);
     if (typeof records === 'string') return t(`studies.sign.needs.${records}`);
     const count = [isDeclared, isKeyKnown || isKeyCompared].filter((isTicked) => !isTicked).length;
     return count > 0 ? t('importing.signOff.blockedStatements', { count }) : undefined;
@@ -68,14 +64,12 @@ export function SignAndJoinPage({ study, ...props }: PageProps & { readonly stud
       page="sign-off"
       title={t('importing.signOff.title')}
       next={
-        <Button
-          variant="primary"
-          isPending={isSaving || view.state === 'working'}
-          onPress={() => void sign()}
+        <SignButton
+          {...props}
+          label={t(forms.fields.toLabel ? 'importing.signOff.sign' : 'joining.signAndJoin')}
           blockedReason={blockedReason}
-        >
-          {t(forms.fields.toLabel ? 'importing.signOff.sign' : 'joining.signAndJoin')}
-        </Button>
+          sign={sign}
+        />
       }
     >
       <ImportSummary {...props} isJoining />

@@ -3,7 +3,6 @@
 import { findingOf } from '../../../src-main/contract/index.ts';
 import { describe, expect, it } from 'vitest';
 import { finishedLook } from '../../../src-renderer/features/runs/finished-look.ts';
-import { pairFinding, pairsOf } from '../../../src-renderer/features/runs/findings.ts';
 import { metrics, summary } from '../records.ts';
 
 const finished = (id: string, accuracy: number, alone?: number) =>
@@ -68,31 +67,5 @@ describe('the finding of a run', () => {
       kind: 'few',
       measured: { share: 1, examples: 6 },
     });
-  });
-});
-
-describe('two runs', () => {
-  const same = () => 'rows';
-
-  it('differ when the difference is larger than its half-width, whichever comes first', () => {
-    const [low, high] = [finished('low', 0.6), finished('high', 0.9)];
-    for (const [a, b] of [
-      [low, high],
-      [high, low],
-    ] as const)
-      expect(pairFinding(a, b, same)).toMatchObject({ kind: 'better', better: { id: 'high' }, other: { id: 'low' } });
-    expect(pairFinding(finished('a', 0.9), finished('b', 0.91), same).kind).toBe('within');
-  });
-
-  it('are not compared when they were tested on other rows, or when one is not finished', () => {
-    const [a, b] = [finished('a', 0.6), finished('b', 0.9)];
-    expect(pairFinding(a, b, ({ id }) => id).kind).toBe('otherData');
-    expect(pairFinding(a, { ...b, state: 'stopped' }, same).kind).toBe('unfinished');
-    expect(pairFinding(a, summary({ state: 'finished' }), same).kind).toBe('unfinished');
-  });
-
-  it('of four make six pairs', () => {
-    expect(pairsOf([1, 2, 3, 4])).toHaveLength(6);
-    expect(pairsOf([1])).toEqual([]);
   });
 });

@@ -113,7 +113,13 @@ export const studyScenarios: readonly Scenario[] = [
       const state = withData({ registered: [{ ...entry, card: { ...entry.card, task, labels } }] });
       const signed = { ...consent, signatures: consent.signatures.slice(0, 1), needsSecondSignature: false };
       const meanings = { no: 'Can wait for the next visit', yes: 'A physician should read it today' };
-      const studies = [{ ...invitedStudy(), terms: { ...terms, meanings } }];
+      const study = wordCountingStudy();
+      const recommended = {
+        aggregation: { rule: 'mean', secure: true },
+        counts: { results: 'pooled', hidesSmallCounts: true },
+        minimumHospitals: terms.hospitals.length,
+      } as const;
+      const studies = [{ ...study, terms: { ...study.terms, ...recommended, meanings } }];
       return { ...state, studies, hospital: { ...state.hospital, records: [...state.hospital.records, signed] } };
     },
   },

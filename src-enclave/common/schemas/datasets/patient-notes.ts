@@ -1,9 +1,9 @@
 // The format of a patient's joined notes, which a patient-level model reads as one text (docs/guides/patient-labels.md).
 
 /** U+001E is the record separator. No section or statement continues across it. */
-const boundary = '\u001E';
+export const recordSeparator = '\u001E';
 
-export const noteSeparator = `\n\n${boundary}\n\n`;
+export const noteSeparator = `\n\n${recordSeparator}\n\n`;
 
 const hasText = (note: string): boolean => note.trim() !== '';
 
@@ -12,7 +12,7 @@ export const joinNotes = (notes: readonly string[]): string => notes.filter(hasT
 
 /** Returns the index of the note that each part of `joinNotes(notes)` comes from. A note that contains separators has several parts. */
 export const notesOfParts = (notes: readonly string[]): number[] =>
-  notes.flatMap((note, index) => (hasText(note) ? note.split(boundary).map(() => index) : []));
+  notes.flatMap((note, index) => (hasText(note) ? note.split(recordSeparator).map(() => index) : []));
 
 /** Returns the notes that a passage of the joined text overlaps. @param parts The note of each part, as from `notesOfParts`. */
 export function notesOfPassage(
@@ -20,14 +20,16 @@ export function notesOfPassage(
   { start = 0, text }: { readonly start?: number; readonly text: string },
   parts: readonly number[],
 ): number[] {
-  const first = joined.slice(0, start).split(boundary).length - 1;
-  return [...new Set(text.split(boundary).flatMap((part, at) => (hasText(part) ? (parts[first + at] ?? []) : [])))];
+  const first = joined.slice(0, start).split(recordSeparator).length - 1;
+  return [
+    ...new Set(text.split(recordSeparator).flatMap((part, at) => (hasText(part) ? (parts[first + at] ?? []) : []))),
+  ];
 }
 
 /** Shows the boundaries between notes as " | ", because the separator is not printable. */
 export const withVisibleBoundaries = (text: string): string =>
   text
-    .split(boundary)
+    .split(recordSeparator)
     .filter(hasText)
     .map((part) => part.trim())
     .join(' | ');

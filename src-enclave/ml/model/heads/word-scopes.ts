@@ -55,7 +55,7 @@ type Row = {
 export const wordSourcesOf = ({ source, hasStatements, bags }: Row): readonly WordSource[] | undefined =>
   hasStatements ? source?.map((note) => ({ note })) : (source ?? bags);
 
-export const isWordBag = (source: WordSource): source is WordBag => Array.isArray(source);
+const isWordBag = (source: WordSource): source is WordBag => Array.isArray(source);
 
 /** Writes each statement as one sentence after its heading. The answer "no" moves to the front, where it governs the words of its item. */
 function asSentences(note: string): string {

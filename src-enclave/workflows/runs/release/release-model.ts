@@ -21,7 +21,7 @@ import {
   withdrawalStatements,
   memorisationStatements,
 } from './privacy-statements.ts';
-import { historyOf, otherReleases, type LocalRecords } from './withdrawals.ts';
+import { historyOf, type LocalRecords } from './withdrawals.ts';
 import { expectMayTake } from '../../../ml/model/adapters/sealed-adapter.ts';
 import { readMemorisation } from '../../../ml/model/adapters/memorisation-file.ts';
 
@@ -123,10 +123,10 @@ async function inspect(folder: string, { fallback, format }: ReleaseRequest, rec
   // A study that continues an adapter sends only its trained tensors.
   const adapter = adapterFacts(folder, lineage, format === 'study-from');
   const isCompared = adapter.filesWithoutNoise.length > 0 || guaranteeOf(lineage) === null;
-  const { withdrawals, close } = await historyOf(folder, lineage, records, isCompared);
+  const { withdrawals, close, hasOtherWordList } = await historyOf(folder, lineage, records, isCompared);
   if (listsWords(adapter)) {
-    if (close === null) await expectComparisonWaived(lineage, records);
-    else expectNoWordListConflict(close, remedyFor(adapter));
+    if (close !== null) expectNoWordListConflict(close, remedyFor(adapter));
+    else if (hasOtherWordList) expectComparisonWaived(records);
   }
   // The difference of two text profiles is a projection of the missing texts' tokens.
   const filesWithoutNoise = adapter.filesWithoutNoise.filter((name) => name !== profileFileName || close?.length === 0);
@@ -138,9 +138,9 @@ async function inspect(folder: string, { fallback, format }: ReleaseRequest, rec
   };
 }
 
-/** A comparison that could not be made has not passed, unless the audit log shows that no other word list has left. */
-async function expectComparisonWaived([{ run }]: Lineage, { log, allowsUnchecked }: LocalRecords): Promise<void> {
-  if (allowsUnchecked || (await otherReleases(log, run)).every((one) => one.listsWords === 0)) return;
+/** A comparison that could not be made has not passed. */
+function expectComparisonWaived({ allowsUnchecked }: LocalRecords): void {
+  if (allowsUnchecked) return;
   throw new Failure(
     'vault-locked',
     'This model lists words, and must first be compared with the models that were shared before. Unlock the stored data, for example with --passphrase-file. To skip the comparison, use cloister export --unchecked, which the audit log records.',

@@ -62,12 +62,19 @@ async function loggedWithdrawals(log: AuditLog): Promise<readonly string[] | nul
 }
 
 /** Returns the releases of other runs. Only a run on a registered dataset has a name, and can be compared with them. */
-export const otherReleases = async (log: AuditLog, run: string | undefined) =>
+const otherReleases = async (log: AuditLog, run: string | undefined) =>
   run === undefined ? [] : (await loggedReleases(log)).filter((one) => one.run !== auditName(run));
 
 /** Returns true if a withdrawal could affect this training. Withdrawals do not apply to plain files or to the samples. */
 const mayHaveRegisteredData = ({ kind, datasets }: Training): boolean =>
   kind === 'unknown' || datasets.some((one) => one.kind === 'registered' || one.kind === 'hospitals');
+
+type History = {
+  readonly withdrawals: Withdrawals;
+  readonly close: readonly CloseRelease[] | null;
+  /** True if the audit log shows a released model of another run that may list words. */
+  readonly hasOtherWordList: boolean;
+};
 
 /**
  * Returns the withdrawals that affect an adapter. The stored data is opened only if necessary, because that may require a passphrase.
@@ -78,15 +85,21 @@ export async function historyOf(
   lineage: Lineage,
   records: LocalRecords,
   isCompared = false,
-): Promise<{ readonly withdrawals: Withdrawals; readonly close: readonly CloseRelease[] | null }> {
+): Promise<History> {
   const logged = lineage.some(mayHaveRegisteredData) ? await loggedWithdrawals(records.log) : null;
   const { run } = lineage[0];
-  const hasOthers = isCompared && (await otherReleases(records.log, run)).length > 0;
+  const others = isCompared ? await otherReleases(records.log, run) : [];
+  const hasOthers = others.length > 0;
+  const hasOtherWordList = others.some(({ listsWords }) => listsWords !== 0);
   const stored = logged !== null || hasOthers ? await records.lookUp(hasOthers ? (run ?? null) : null) : null;
   if (stored === null)
-    return { withdrawals: { certificates: logged ?? [], isChecked: logged === null }, close: hasOthers ? null : [] };
+    return {
+      withdrawals: { certificates: logged ?? [], isChecked: logged === null },
+      close: hasOthers ? null : [],
+      hasOtherWordList,
+    };
   const certificates = certificatesConcerning(adapter, lineage, stored.certificates).map(({ id }) => id);
-  return { withdrawals: { certificates, isChecked: true }, close: stored.close };
+  return { withdrawals: { certificates, isChecked: true }, close: stored.close, hasOtherWordList };
 }
 
 type Descendant = { readonly kind: 'run' | 'study'; readonly id: string; readonly rounds: number };
