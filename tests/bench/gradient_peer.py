@@ -31,5 +31,5 @@ def gradient(dtype):
 
 
 exact = gradient(torch.float32)
-for name, rounded in [("int16", torch.tensor(job["gradients"])), ("bfloat16", gradient(torch.bfloat16))]:
+for name, rounded in [*((name, torch.tensor(one)) for name, one in job["gradients"].items()), ("bfloat16", gradient(torch.bfloat16))]:
     print(f"{name}: gradient error {(rounded - exact).norm() / exact.norm():.2%}")

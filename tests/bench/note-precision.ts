@@ -1,5 +1,5 @@
-// Measures what int16 costs a decoder on MTS-Dialog. With PYTHON, it compares the error of one LoRA gradient with that of bfloat16 in
-// PyTorch. Without it, it trains on 60 short rows for one epoch in int16 and in float32, and prints the perplexity of 30 test rows.
+// Measures what integers cost a decoder on MTS-Dialog. With PYTHON, it compares the error of one LoRA gradient with that of bfloat16 in
+// PyTorch. Without it, it trains on 60 short rows for one epoch in each arithmetic, and prints the perplexity of 30 test rows.
 // Usage: node tests/bench/note-precision.ts DATA_FOLDER MODEL_FOLDER [PYTHON]
 
 import { execFileSync } from 'node:child_process';
@@ -8,7 +8,11 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { resolveRunOptions, trainSchema } from '../../src-enclave/common/options/run-options.ts';
-import { runEventSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
+import {
+  runEventSchema,
+  integersSchema,
+  arithmeticSchema,
+} from '../../src-enclave/common/schemas/results/run-events.ts';
 import { cpuExecutor } from '../../src-enclave/ml/engine/processor-executor.ts';
 import { weightSource } from '../../src-enclave/ml/model/weights/weight-source.ts';
 import { ModelSession } from '../../src-enclave/ml/training/model-session.ts';
@@ -41,16 +45,20 @@ async function compareGradients(program: string): Promise<void> {
     .filter(({ length }) => length === tokens)
     .slice(0, rows)
     .map((ids) => ({ ids, typeIds: ids.map(() => 0), target: { kind: 'completion', start: 1 } as const }));
-  const executor = cpuExecutor('int16', weightSource(checkpoint.weights), { threads });
-  const session = new ModelSession(definition, executor);
-  const { gradients } = await session.step(texts, rows, rows * (tokens - 1), parameters, { seed: 1, step: 0 });
-  await executor.dispose();
+  const gradients = new Map<string, readonly number[]>();
+  for (const integers of integersSchema.options) {
+    const executor = cpuExecutor(integers, weightSource(checkpoint.weights), { threads });
+    const session = new ModelSession(definition, executor);
+    const step = await session.step(texts, rows, rows * (tokens - 1), parameters, { seed: 1, step: 0 });
+    gradients.set(integers, [...step.gradients]);
+    await executor.dispose();
+  }
   const job = {
     model,
     ids: texts.map(({ ids }) => [...ids]),
     names: definition.layout.entries.map(({ name }) => name),
     parameters: [...parameters],
-    gradients: [...gradients],
+    gradients: Object.fromEntries(gradients),
   };
   process.stdout.write(
     execFileSync(program, [join(import.meta.dirname, 'gradient_peer.py')], { input: JSON.stringify(job) }),
@@ -64,7 +72,7 @@ function compareRuns(): void {
   writeFileSync(join(folder, 'rows.jsonl'), all.map((messages) => `${JSON.stringify({ messages })}\n`).join(''));
   writeFileSync(join(folder, 'split.json'), JSON.stringify(split));
   const main = join(import.meta.dirname, '../../src-enclave/programs/cli/main.ts');
-  for (const arithmetic of ['int16', 'float32']) {
+  for (const arithmetic of arithmeticSchema.options) {
     const flags = `--task chat --data rows.jsonl --split split.json --epochs 1 --answers 0 --json --arithmetic ${arithmetic} --out ${arithmetic}`;
     const printed = execFileSync(process.execPath, [main, 'train', '--model', resolve(model), ...flags.split(' ')], {
       cwd: folder,

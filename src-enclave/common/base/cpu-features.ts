@@ -4,8 +4,11 @@
 import { readFileSync } from 'node:fs';
 import { Failure } from './failure.ts';
 
-/** The flags of each feature in /proc/cpuinfo (Linux, arch/x86/include/asm/cpufeatures.h). VNNI computes dot products of bytes. */
-const flagsOf = { avx2: ['avx2'], vnni: ['avx512_vnni', 'avx_vnni', 'amx_int8'] } as const;
+/**
+ * The flags of each feature in /proc/cpuinfo (Linux, arch/x86/include/asm/cpufeatures.h). VNNI computes dot products of bytes, and AMX
+ * multiplies small matrices of them.
+ */
+const flagsOf = { avx2: ['avx2'], vnni: ['avx512_vnni', 'avx_vnni', 'amx_int8'], amx: ['amx_int8'] } as const;
 type CpuFeature = keyof typeof flagsOf;
 
 function readCpuInfo(): string {
@@ -28,6 +31,9 @@ export function declaredCpuFeature(feature: CpuFeature): boolean | null {
   if (declared === '') return null;
   const names = declared === 'none' ? [] : declared.split(',');
   if (!names.every((name) => Object.hasOwn(flagsOf, name)))
-    throw new Failure('option-invalid', 'CLOISTER_CPU_FEATURES must be "none", "avx2", "vnni" or "avx2,vnni".');
+    throw new Failure(
+      'option-invalid',
+      'CLOISTER_CPU_FEATURES must be "none", or a list from avx2, vnni and amx, such as "avx2,vnni".',
+    );
   return names.includes(feature);
 }

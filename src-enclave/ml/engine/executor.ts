@@ -27,6 +27,8 @@ export type WeightSource = {
    * shared memory. `read` returns the same matrix as float32.
    */
   int8Rows(name: string): Int8Rows | null;
+  /** True if a matrix is stored as int8 rows or in groups. Unlike `int8Rows` and `groups`, this reads nothing. */
+  readonly isRounded?: (name: string) => boolean;
   /**
    * Returns a group-quantised matrix in memory that the caller owns, or null for any other tensor. Absent if the source has no such
    * matrices.

@@ -1,11 +1,10 @@
 // Rewrites a program so that it reads a large frozen matrix as several matrices of consecutive rows. Electron cannot allocate 2 GiB at once,
 // neither for an array nor inside ONNX Runtime, and the embeddings of a large vocabulary exceed that as float32.
 
-import { expectDefined } from '../../common/base/expect.ts';
-import { Graph, reachableNodes, type GraphNode, type Tensor } from '../tensor/graph.ts';
-import { lowerGraph } from '../tensor/lowering.ts';
+import type { Graph, GraphNode, Tensor } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
 import type { Program, WeightPiece } from './executor.ts';
+import { rewriteWeights } from './rewrite-weights.ts';
 
 type Piece = WeightPiece & { readonly matrix: Tensor };
 
@@ -35,36 +34,17 @@ function multiplied(graph: Graph, pieces: readonly Piece[], x: Tensor, isTranspo
 export function withWeightPieces(program: Program, piecesOf: (name: string) => readonly WeightPiece[] | null): Program {
   const piecesIn = ({ operation }: GraphNode) => (operation.kind === 'weight' ? piecesOf(operation.name) : null);
   if (!program.graph.nodes.some(piecesIn)) return program;
-  // Once the loss is lowered, only lookups and products read a frozen matrix.
-  const kept = new Set(program.graph.nodes.map(({ operation }) => operation.kind));
-  kept.delete('linearCrossEntropy');
-  const source = lowerGraph(program.graph, [...program.outputs.values(), ...program.gradients], kept);
-  const graph = new Graph();
-  const op = operators(graph);
-  const made = new Map<Tensor, Tensor>();
-  const of = (tensor: Tensor | undefined): Tensor => expectDefined(tensor && made.get(tensor), 'whole tensor');
-  const split = (tensor: Tensor | undefined): readonly Piece[] | undefined =>
-    tensor &&
-    piecesIn(tensor.node)?.map((piece) => ({
-      ...piece,
-      matrix: graph.weight(piece.name, tensor.shape.with(0, piece.to - piece.from)),
-    }));
-  const rebuilt = ({ operation, inputs }: GraphNode): readonly Tensor[] => {
-    const [first, second, addend] = inputs;
-    if (operation.kind === 'constant')
-      return [graph.constant(operation.label, operation.shape, source.graph.table(operation.label))];
-    const pieces = split(operation.kind === 'frozenLinear' ? second : first);
-    if (pieces && operation.kind === 'gather') return [gathered(graph, pieces, of(second))];
-    if (!pieces || operation.kind !== 'frozenLinear') return graph.applyAll(operation, ...inputs.map(of));
-    const product = multiplied(graph, pieces, of(first), operation.transposed);
-    return [addend ? op.add(product, of(addend)) : product];
-  };
-  for (const node of reachableNodes(source.graph, source.outputs)) {
-    if (piecesIn(node)) continue;
-    const built = rebuilt(node);
-    for (const [index, output] of node.outputs.entries()) made.set(output, expectDefined(built[index], 'output'));
-  }
-  const results = source.outputs.map(of);
-  const outputs = [...program.outputs.keys()].map((name, at) => [name, expectDefined(results[at], name)] as const);
-  return { ...program, graph, outputs: new Map(outputs), gradients: results.slice(outputs.length) };
+  return rewriteWeights(program, ({ operation, inputs: [first, second, addend] }, graph, copyOf) => {
+    const whole = operation.kind === 'frozenLinear' ? second : first;
+    const pieces =
+      whole &&
+      piecesIn(whole.node)?.map((piece) => ({
+        ...piece,
+        matrix: graph.weight(piece.name, whole.shape.with(0, piece.to - piece.from)),
+      }));
+    if (pieces && operation.kind === 'gather') return gathered(graph, pieces, copyOf(second));
+    if (!pieces || operation.kind !== 'frozenLinear') return null;
+    const product = multiplied(graph, pieces, copyOf(first), operation.transposed);
+    return addend ? operators(graph).add(product, copyOf(addend)) : product;
+  });
 }

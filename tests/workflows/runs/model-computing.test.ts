@@ -12,6 +12,8 @@ import {
 } from '../../../src-enclave/workflows/runs/compute/model-computing.ts';
 import { openNamedModel } from '../../../src-enclave/workflows/runs/run-model.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { openGolden } from '../../support/golden-models.ts';
+import { fastServerEngine } from '../../../src-enclave/workflows/runs/compute/server-engine.ts';
 
 it('8 bits are for models that bear to be rounded, and not for one with a few huge numbers in each row', async () => {
   const storeRoot = temporaryFolder();
@@ -88,4 +90,17 @@ it('uses int8 only for the gradients of a new run, and lets a resumed run keep i
   const littleMemory = 1e8;
   expect(await chooseArithmetic(model, choice, undefined, littleMemory)).toBe('int16');
   expect(await chooseInferenceArithmetic(model, choice, littleMemory)).toBeUndefined();
+});
+
+it('trains a wide model in int8 only with AMX, also on the server of a split study', async () => {
+  const choice = { storeRoot: temporaryFolder(), engine: 'auto', arithmetic: 'auto' } as const;
+  const narrow = openGolden('llama_tied');
+  onTestFinished(() => narrow.close());
+  const wide = { ...narrow, parameters: 2e8, config: { ...narrow.config, hiddenSize: 2048 } };
+  vi.stubEnv('CLOISTER_CPU_FEATURES', 'avx2,vnni');
+  expect(await chooseArithmetic(wide, choice)).toBe('int16');
+  vi.stubEnv('CLOISTER_CPU_FEATURES', 'avx2,vnni,amx');
+  expect(await chooseArithmetic(narrow, choice)).toBe('int16');
+  expect(await trainingComputing(wide, choice)).toMatchObject({ arithmetic: 'int8', inferenceArithmetic: 'int16' });
+  expect(await fastServerEngine(wide, choice.storeRoot)).toMatchObject({ arithmetic: 'int8' });
 });

@@ -36,6 +36,8 @@ export type EmitOptions = {
   readonly hasFixedSizes: boolean;
   /** The activation range for integer products with int8-row matrices. Null to dequantise those matrices to float32. */
   readonly largestStep: MaxQuantisedValue | null;
+  /** True to give each activation of an integer product two bytes. */
+  readonly hasSecondByte?: boolean;
   /** True if int8-row matrices are session constants loaded from memory, rather than inputs. */
   readonly hasOwnIntegers?: boolean;
 };
@@ -76,7 +78,7 @@ export class Emitter {
   constructor(
     graph: Graph,
     placement: WeightPlacement,
-    { hasFixedSizes, largestStep, hasOwnIntegers = false, provider = 'cpu' }: EmitOptions,
+    { hasFixedSizes, largestStep, hasOwnIntegers = false, hasSecondByte = false, provider = 'cpu' }: EmitOptions,
   ) {
     this.#graph = graph;
     this.#placement = placement;
@@ -87,7 +89,7 @@ export class Emitter {
     this.#writer = { provider, add, name: (tensor) => this.name(tensor), integers, sizes, byte, float, bytes };
     this.#held = new QuantisedWeights(this.#writer, hasOwnIntegers);
     this.#scaled = new ScaledTensors(this.#writer);
-    this.#integerProducts = largestStep === null ? null : new IntegerProducts(this.#writer, largestStep);
+    this.#integerProducts = largestStep === null ? null : new IntegerProducts(this.#writer, largestStep, hasSecondByte);
   }
 
   countUses(nodes: readonly GraphNode[], outputs: readonly Tensor[]): void {

@@ -144,17 +144,18 @@ export class QuantisedWeights {
     const { add, bytes, name } = this.#writer;
     const held = name(tensor);
     const scales = `${held}_scales`;
+    const outputs = expectDefined(tensor.shape[side === 'rows' ? 1 : 0], 'width');
     const constant = this.#constants.get(tensor);
     if (constant !== undefined) {
-      if (side === 'rows') return { integers: this.#integers(tensor), scales };
+      if (side === 'rows') return { integers: this.#integers(tensor), scales, outputs };
       // Only the columns are registered, so a session that does not need the rows never loads them.
       bytes(`${held}_columns`, tensor.shape.toReversed(), columnsOf(constant));
-      return { integers: `${held}_columns`, scales };
+      return { integers: `${held}_columns`, scales, outputs };
     }
     const rows = this.#delayed(held, tensor.shape, output, x);
-    if (side === 'rows') return { integers: rows, scales };
+    if (side === 'rows') return { integers: rows, scales, outputs };
     add('Transpose', [rows], [`${rows}_columns`], { perm: [{ int: 1 }, { int: 0 }] });
-    return { integers: `${rows}_columns`, scales };
+    return { integers: `${rows}_columns`, scales, outputs };
   }
 
   /** Returns the name of the scales of an int8-row matrix, or null for any other tensor. */

@@ -1,6 +1,7 @@
 // Emits integer products with frozen matrices that are stored as int8 rows (int8-rows.ts; Jacob et al. 2018, section 2.2). Activations are
 // quantised with one scale per row, so large values in one text do not reduce the precision of the others. The sums are exact integers and
-// so do not depend on the number of threads.
+// so do not depend on the number of threads. A second byte can hold each activation's rounding error
+// (docs/decisions/0055-int8-training-is-rotated.md).
 
 import type { ScaledRows } from './scaled-rows.ts';
 import type { NodeWriter } from './node-writer.ts';
@@ -8,10 +9,18 @@ import type { NodeWriter } from './node-writer.ts';
 /** The largest magnitude of a quantised activation: 127 if the CPU accumulates such products exactly, otherwise 63. */
 export type MaxQuantisedValue = 63 | 127;
 
+/** A wider model is trained with two bytes for each activation. In a narrower one, the extra passes would cost more than the products. */
+export const maxOneByteWidth = 512;
+
 type Rounded = { readonly integers: string; readonly scale: string };
 
 /** The ONNX names of a quantised matrix's integers and of its scales (one per output of the layer). */
-export type IntegerMatrix = { readonly integers: string; readonly scales: string };
+export type IntegerMatrix = {
+  readonly integers: string;
+  readonly scales: string;
+  /** The width of the product. */
+  readonly outputs: number;
+};
 
 /** A lower bound on a row's magnitude, which avoids division by zero for a row of zeros. */
 const smallestMagnitude = 1e-30;
@@ -19,14 +28,16 @@ const smallestMagnitude = 1e-30;
 export class IntegerProducts {
   readonly #writer: NodeWriter;
   readonly #largest: MaxQuantisedValue;
+  readonly #hasSecondByte: boolean;
   readonly #rounded = new Map<string, Rounded>();
 
-  constructor(writer: NodeWriter, largest: MaxQuantisedValue) {
+  constructor(writer: NodeWriter, largest: MaxQuantisedValue, hasSecondByte: boolean) {
     this.#writer = writer;
     this.#largest = largest;
+    this.#hasSecondByte = hasSecondByte;
   }
 
-  /** Quantises rows [n, width] to bytes around a zero point, with one scale per row [n, 1]. */
+  /** Quantises rows [n, width] to bytes around a zero point, with one scale per row [n, 1]. Second bytes follow as n more rows. */
   #round(rows: string): Rounded {
     const known = this.#rounded.get(rows);
     if (known) return known;
@@ -42,9 +53,40 @@ export class IntegerProducts {
     add('Shape', [`${name}_scales`], [`${name}_count`]);
     add('Expand', [this.#zero, `${name}_count`], [`${name}_zeros`]);
     add('QuantizeLinear', [rows, `${name}_scales`, `${name}_zeros`], [name], { axis: { int: 0 } });
-    const rounded = { integers: name, scale };
+    const rounded = { integers: this.#hasSecondByte ? this.#withSecondBytes(rows, name) : name, scale };
     this.#rounded.set(rows, rounded);
     return rounded;
+  }
+
+  /** A rounding error is at most half a step, so the second byte's step is this fraction of the first one's. */
+  get #secondStep(): number {
+    return 1 / (2 * this.#largest);
+  }
+
+  /** Stacks both bytes, so that one product reads the matrix once for both. */
+  #withSecondBytes(rows: string, first: string): string {
+    const { add, float } = this.#writer;
+    const byRow = { axis: { int: 0 } };
+    add('DequantizeLinear', [first, `${first}_scales`, `${first}_zeros`], [`${first}_value`], byRow);
+    add('Sub', [rows, `${first}_value`], [`${first}_error`]);
+    add('Mul', [`${first}_scales`, float(this.#secondStep)], [`${first}_fine`]);
+    add('QuantizeLinear', [`${first}_error`, `${first}_fine`, `${first}_zeros`], [`${first}_second`], byRow);
+    add('Concat', [first, `${first}_second`], [`${first}_both`], byRow);
+    return `${first}_both`;
+  }
+
+  /** Adds the products of both bytes in one pass, by multiplying them with the vector of their steps. */
+  #addBytes(stacked: string, width: number): string {
+    const { add, float, integers } = this.#writer;
+    const steps = [1, this.#secondStep].map((step, byte) => {
+      add('Reshape', [float(step), integers([1, 1])], [`${stacked}_step${byte}`]);
+      return `${stacked}_step${byte}`;
+    });
+    add('Concat', steps, [`${stacked}_weights`], { axis: { int: 1 } });
+    add('Reshape', [stacked, integers([2, -1])], [`${stacked}_halves`]);
+    add('MatMul', [`${stacked}_weights`, `${stacked}_halves`], [`${stacked}_flat`]);
+    add('Reshape', [`${stacked}_flat`, integers([-1, width])], [`${stacked}_sum`]);
+    return `${stacked}_sum`;
   }
 
   get #zero(): string {
@@ -57,7 +99,7 @@ export class IntegerProducts {
    */
   product(
     x: ScaledRows,
-    { integers: matrix, scales }: IntegerMatrix,
+    { integers: matrix, scales, outputs }: IntegerMatrix,
     isTransposed: boolean,
     next: string | null,
     output: string,
@@ -71,8 +113,9 @@ export class IntegerProducts {
     }
     const columnScales = isTransposed ? (next ?? float(1)) : scales;
     const { integers, scale } = this.#round(rows);
-    const sums = `${output}_steps`;
-    add('MatMulIntegerToFloat', [integers, matrix, float(1), columnScales, this.#zero], [sums], {}, 'com.microsoft');
+    const steps = `${output}_steps`;
+    add('MatMulIntegerToFloat', [integers, matrix, float(1), columnScales, this.#zero], [steps], {}, 'com.microsoft');
+    const sums = this.#hasSecondByte ? this.#addBytes(steps, outputs) : steps;
     if (x.scale === null) return { rows: sums, scale, isWeighted: next !== null };
     add('Mul', [scale, x.scale], [`${output}_scale`]);
     return { rows: sums, scale: `${output}_scale`, isWeighted: next !== null };

@@ -23,7 +23,7 @@ import { columnsOfRows, quantiseRows, sharedRows, type Int8Rows } from '../int8-
 import { withWeightPieces } from '../weight-pieces.ts';
 import { emitOnnx } from './emit.ts';
 import { packGroups } from './held-weights.ts';
-import type { MaxQuantisedValue } from './integer-products.ts';
+import { type MaxQuantisedValue, maxOneByteWidth } from './integer-products.ts';
 import {
   columnsOf,
   integersOf,
@@ -35,6 +35,7 @@ import {
 import type { MemorySetting, Provider, WorkerAnswer, WorkerOptions, WorkerRequest } from './messages.ts';
 import { writeOnnxModel } from './model-writer.ts';
 import { onnxRuntimeVersion } from './runtime-version.ts';
+import { withRotatedWeights, rotateBlocks } from '../rotated-weights.ts';
 
 export type OnnxExecutorOptions = {
   /** The number of intra-operator threads. Results are bit-identical for the same number of threads. */
@@ -66,6 +67,12 @@ function multipliedWeights({ nodes }: Graph): ReadonlySet<string> {
   const weights = products.map(({ inputs }) => inputs[1]?.node.operation);
   return new Set(weights.flatMap((weight) => (weight?.kind === 'weight' ? [weight.name] : [])));
 }
+
+const isWide = ({ nodes }: Graph): boolean =>
+  nodes.some(
+    ({ operation, inputs }) =>
+      operation.kind === 'frozenLinear' && inputs[1]?.shape.every((size) => size > maxOneByteWidth),
+  );
 
 /** Returns the names of the weights that are used only as lookup tables. */
 function lookedUpWeights({ nodes }: Graph): ReadonlySet<string> {
@@ -151,6 +158,20 @@ export class OnnxExecutor implements Executor {
     return this.#holdRows(name, this.#weights.int8Rows(name) ?? quantiseRows(this.#weights.read(name), shape[0] ?? 0));
   }
 
+  /** Rounds rotated copies of a program's matrices. A matrix that is stored in integers stays as it is. */
+  #withRotation(program: Program): Program {
+    let buffer: Float32Array | undefined;
+    return withRotatedWeights(program, (name, shape) => {
+      const copy = `${name} rotated`;
+      if (this.#forms.has(copy)) return copy;
+      if (this.#weights.isRounded?.(name)) return null;
+      const values = this.#weights.readOwn?.(name, buffer) ?? this.#weights.read(name).slice();
+      if (values.length > (buffer?.length ?? 0)) buffer = values;
+      this.#holdRows(copy, quantiseRows(rotateBlocks(values), shape[0] ?? 0));
+      return copy;
+    });
+  }
+
   async findMaxQuantisedValue(): Promise<MaxQuantisedValue> {
     const answer = await this.#thread.ask({ kind: 'largest-step' });
     if (answer.kind !== 'largest-step') throw new TypeError(`unexpected response ${answer.kind}`);
@@ -158,7 +179,10 @@ export class OnnxExecutor implements Executor {
   }
 
   async compile(whole: Program): Promise<CompiledProgram> {
-    const program = withWeightPieces(whole, (name) => this.#weights.pieces?.(name, false) ?? null);
+    const inPieces = withWeightPieces(whole, (name) => this.#weights.pieces?.(name, false) ?? null);
+    const trainsInIntegers =
+      this.#arithmetic === 'int8' && whole.gradients.length > 0 && multipliedWeights(whole.graph).size > 0;
+    const program = trainsInIntegers ? this.#withRotation(inPieces) : inPieces;
     let weightFolder: string | null = null;
     const memory = this.#memoryFor(program);
     const isOnGpu = this.#provider !== 'cpu';
@@ -192,6 +216,7 @@ export class OnnxExecutor implements Executor {
     const fed = emitOnnx(program, placement, {
       hasFixedSizes,
       largestStep,
+      hasSecondByte: trainsInIntegers && isWide(program.graph),
       provider: this.#provider,
       hasOwnIntegers: isFromMemory && !isOnGpu,
     });

@@ -7,6 +7,7 @@ import { maxFloats, type FloatMemory } from './float-buffer.ts';
 import { isBlockFormat } from './gguf-blocks.ts';
 import { rowRanges, storedRows } from './row-ranges.ts';
 import type { RowRange, WeightStore } from './weight-store.ts';
+import { groupingOfFormat } from './weight-bytes.ts';
 
 /** Splits a name such as `lm_head.weight@0-64` into the tensor's name and its rows. */
 function parsed(name: string): readonly [tensor: string, rows: RowRange | undefined] {
@@ -31,6 +32,10 @@ export function weightSource(store: WeightStore, maxValues = maxFloats): WeightS
     read: (name) => read(name, true),
     readOwn: (name, reused) => read(name, reused ?? false),
     int8Rows: (name) => store.int8Rows(...parsed(name)),
+    isRounded: (name) => {
+      const format = store.tensors.get(parsed(name)[0])?.format ?? 'F32';
+      return format === 'INT8_ROWS' || groupingOfFormat(format) !== null;
+    },
     groups: (name) => store.groups?.(...parsed(name)) ?? null,
     pieces: (name, keepsGroups) => {
       const { shape = [], format = 'F32' } = store.tensors.get(name) ?? {};

@@ -1,6 +1,6 @@
 // Chooses the engine and arithmetic for a model. int8 does not suit every model, because a few outliers in a row can leave almost no
-// quantisation levels for the other values (Dettmers et al. 2022, LLM.int8(), section 3). A model is therefore tested before int8 is
-// chosen, by running sample texts in both float32 and int8.
+// quantisation levels for the other values (Dettmers et al. 2022, LLM.int8(), section 3). A narrow model is therefore tested before
+// int8 is chosen, by running sample texts in both float32 and int8.
 
 import { bufferBytes } from '../../../common/base/memory.ts';
 import { suitsComputer, toleratesInt8 } from '../../../ml/engine/choose-arithmetic.ts';
@@ -23,6 +23,8 @@ import { ModelSession } from '../../../ml/training/model-session.ts';
 import { initialParameters } from '../run-model.ts';
 import { encodeExamples } from '../../../ml/tasks/index.ts';
 import { embeddedModels } from '../../../ml/model/built-in.ts';
+import { maxOneByteWidth } from '../../../ml/engine/onnx/integer-products.ts';
+import { declaredCpuFeature, detectCpuFeature } from '../../../common/base/cpu-features.ts';
 
 const texts = [
   'The patient was admitted with chest pain and shortness of breath.',
@@ -84,8 +86,12 @@ export function heldWeightBytes(
 const fitsTwice = (checkpoint: Checkpoint, inferenceArithmetic: PreciseArithmetic, memory: number): boolean =>
   leavesRoomForStep(heldWeightBytes(checkpoint, { arithmetic: 'int8', inferenceArithmetic }), memory);
 
+const isWide = ({ config }: Checkpoint): boolean => config.hiddenSize > maxOneByteWidth;
+
 async function suitsInt8(checkpoint: Checkpoint, storeRoot: string, memory: number): Promise<boolean> {
   if (!fitsTwice(checkpoint, 'float32', memory)) return false;
+  // Two bytes for each activation need no test, but double the products, so only AMX leaves a clear gain over int16.
+  if (isWide(checkpoint)) return declaredCpuFeature('amx') ?? detectCpuFeature('amx') ?? false;
   if (Object.values(embeddedModels()).includes(checkpoint.path)) return true;
   // The test uses one thread, so that its cached result does not depend on the first run's --threads.
   return await toleratesInt8(storeRoot, checkpoint.sha256(), async () => await quantisationError(checkpoint, 1));
@@ -106,9 +112,9 @@ export async function chooseArithmetic(
   const inInt16 = weightBytes(checkpoint.weights, 'int16');
   const isTooLarge = !leavesRoomForStep(inFloat32, memory);
   if (isTooLarge && inFloat32 > 1.5 * inInt16 && among.includes('int16')) return 'int16';
-  // Only int16 generates text fast, and multiplies group-quantised weights without converting them to float32 or quantising them again.
+  // Only int16 multiplies group-quantised weights without converting them to float32 or quantising them again.
   const isGrouped = [...checkpoint.weights.tensors.values()].some(({ format }) => groupingOfFormat(format) !== null);
-  const prefersInt16 = isGrouped || !isEncoder(checkpoint.config);
+  const prefersInt16 = isGrouped || !(isEncoder(checkpoint.config) || isWide(checkpoint));
   const order: readonly Integers[] = prefersInt16 ? ['int16', 'int8'] : ['int8', 'int16'];
   for (const integers of order) {
     if (!among.includes(integers) || !(await suitsComputer(integers, storeRoot))) continue;

@@ -2,13 +2,18 @@
 
 import { createExecutor } from '../../../ml/engine/choose-engine.ts';
 import type { ChooseServerEngine } from '../split/server-layers-training.ts';
-import { chooseArithmetic } from './model-computing.ts';
+import { chooseArithmetic, chooseInferenceArithmetic } from './model-computing.ts';
 
 /** Smaller models take float32, as they do in the minimal image. */
-const minInt16Parameters = 1e8;
+const minIntegerParameters = 1e8;
 
 export const fastServerEngine: ChooseServerEngine = async (checkpoint, storeRoot) => {
-  const isLarge = checkpoint.parameters >= minInt16Parameters;
-  const arithmetic = isLarge ? await chooseArithmetic(checkpoint, { storeRoot }, ['int16']) : 'float32';
-  return { arithmetic, open: (weights, threads) => createExecutor({ engine: 'onnx', arithmetic }, weights, threads) };
+  const isLarge = checkpoint.parameters >= minIntegerParameters;
+  const arithmetic = isLarge ? await chooseArithmetic(checkpoint, { storeRoot }) : 'float32';
+  const inferenceArithmetic =
+    arithmetic === 'int8' ? await chooseInferenceArithmetic(checkpoint, { storeRoot, engine: 'auto' }) : undefined;
+  return {
+    arithmetic,
+    open: (weights, threads) => createExecutor({ engine: 'onnx', arithmetic, inferenceArithmetic }, weights, threads),
+  };
 };
