@@ -80,7 +80,7 @@ export const help: Texts<typeof english> = {
       import:
         '„Datensatz importieren …“ unter „Daten“ liest eine aus Ihren Krankenhaussystemen exportierte Datei, prüft sie auf Identifikatoren wie Namen und Kennnummern und speichert den Datensatz verschlüsselt auf diesem Computer.',
       permission:
-        'Bevor eine Studie mit einem Datensatz trainieren darf, trägt eine datenverantwortliche Person das Votum, das Projekt und ein Enddatum ein. Läuft diese Freigabe ab, endet das Training. Labelvergabe und Testläufe auf diesem Computer brauchen kein Votum.',
+        'Bevor eine Studie mit einem Datensatz trainieren darf, trägt eine datenverantwortliche Person das Votum, das Projekt und ein Enddatum ein. Läuft diese Erlaubnis ab, endet das Training. Labelvergabe und Testläufe auf diesem Computer brauchen kein Votum.',
       where:
         'Cloister sendet nie die Zeilen Ihrer Datensätze. Eine Studie sendet Modell-Updates und Statistiken. Eine Studie mit Split-Training sendet verschlüsselte Hidden States. Wer diese entschlüsseln kann, kann den Text rekonstruieren.',
     },

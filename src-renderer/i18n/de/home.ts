@@ -22,7 +22,7 @@ export const home: Texts<typeof english> = {
     plan: 'Grundriss eines Kreuzgangs: vier Räume um einen Hof, umgeben von einer Mauer mit einem Tor.',
     virtual: 'virtuelles Haus',
     gate: 'getrennt',
-    combined: 'Gesamtadapter',
+    combined: 'Gesamtmodell',
     waitsForEnclave: 'Der isolierte Prozess startet. Bitte warten Sie.',
   },
   simulation: {

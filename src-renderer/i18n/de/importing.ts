@@ -12,7 +12,7 @@ export const importing: Texts<typeof english> = {
     source: 'Quelle',
     fields: 'Felder',
     identifiers: 'Identifikatoren',
-    permission: 'Votum und Freigabe',
+    permission: 'Votum und Erlaubnis',
     split: 'Vorschau und Größe',
     'sign-off': 'Unterschrift',
   },
@@ -143,12 +143,12 @@ export const importing: Texts<typeof english> = {
   },
   identifiers: {
     reading: 'Identifikatoren werden gesucht',
-    readingHelp: 'Prüft auf diesem Computer die 18 Identifikatortypen nach HIPAA Safe Harbor.',
+    readingHelp: 'Prüft auf diesem Computer die Identifikatortypen nach HIPAA Safe Harbor.',
     decide_one: '{{kinds}} Identifikatortyp braucht eine Entscheidung',
     decide_other: '{{kinds}} Identifikatortypen brauchen eine Entscheidung',
     decided: 'Alle Identifikatortypen sind bearbeitet',
     clean: 'Keine Identifikatoren gefunden',
-    checked: '{{rows}} Zeilen auf diesem Computer auf die 18 Identifikatortypen nach HIPAA Safe Harbor geprüft.',
+    checked: '{{rows}} Zeilen auf diesem Computer auf die Identifikatortypen nach HIPAA Safe Harbor geprüft.',
     blockedTitle: 'Sie können noch nicht fortfahren.',
     blocked:
       'Schwärzen Sie die Identifikatoren oder schließen Sie die Zeilen aus. Behalten erfordert eine Begründung und eine zweite datenverantwortliche Person.',
@@ -245,14 +245,14 @@ export const importing: Texts<typeof english> = {
     next: 'Weiter',
   },
   permission: {
-    title: 'Votum und Freigabe',
-    help: 'Ohne Votum und Freigabe können Sie nur Labels vergeben und einen Testlauf starten. Sie unterschreiben den Eintrag im letzten Schritt; er bleibt auf diesem Computer.',
+    title: 'Votum und Erlaubnis',
+    help: 'Ohne Votum und Erlaubnis können Sie nur Labels vergeben und einen Testlauf starten. Sie unterschreiben den Eintrag im letzten Schritt; er bleibt auf diesem Computer.',
     when: 'Erlaubnis',
     now: 'Jetzt ein Projekt erlauben',
     nowHelp: 'Ethikvotum, Rechtsgrundlage und erlaubte Nutzung.',
     later: 'Später',
     laterHelp:
-      'Der Datensatz wird registriert. Studien und reguläres Training brauchen eine Freigabe, die Sie nachtragen können.',
+      'Der Datensatz wird registriert. Studien und reguläres Training brauchen eine Erlaubnis, die Sie nachtragen können.',
     ethics: 'Projekt und Ethikvotum',
     hospital: 'Name des Krankenhauses',
     study: 'Projekt',
@@ -270,7 +270,7 @@ export const importing: Texts<typeof english> = {
     fits: 'Passt zum Projekt',
     conflicts: 'Das Projekt verstößt gegen: {{use}}',
     undecided: 'Prüfen Sie diese Bedingung selbst: {{use}}',
-    record: 'Entwurf der Freigabe',
+    record: 'Entwurf der Erlaubnis',
     years: ' von {{years}}',
     rows: 'Zeilen',
     statement:
@@ -343,7 +343,7 @@ export const importing: Texts<typeof english> = {
       '{{names}}: enthält identifizierende Angaben ({{kind}}), die gespeichert und ungeschwärzt exportiert werden',
     columnsValue: '{{names}}; {{dropped}} ausgeschlossen',
     identifiersNone: 'keine gefunden',
-    noPermission: 'noch keine: Studien und reguläres Training brauchen zuerst eine Freigabe',
+    noPermission: 'noch keine: Studien und reguläres Training brauchen zuerst eine Erlaubnis',
     statements: 'Erklärungen',
     noOther: catalogues.de.prompts.noOther,
     mayRegister: 'Ich bin befugt, diesen Datensatz zu registrieren.',
@@ -360,7 +360,7 @@ export const importing: Texts<typeof english> = {
   signed: {
     ready: 'Der Datensatz {{title}}, Version {{version}}, ist bereit.',
     later:
-      'Der Datensatz {{title}}, Version {{version}}, ist registriert. Studien und reguläres Training brauchen zuerst eine Freigabe.',
+      'Der Datensatz {{title}}, Version {{version}}, ist registriert. Studien und reguläres Training brauchen zuerst eine Erlaubnis.',
     train: 'Modell trainieren',
     another: 'Weiteren importieren',
   },

@@ -64,9 +64,9 @@ export const labels: Texts<typeof english> = {
     noIds: 'Dieser Datensatz wurde ohne Record-IDs importiert.',
     text: 'Geschwärzte Texte aufnehmen',
     unsignedValues:
-      'Texte und Freitextwerte werden ausgelassen, bis der Datensatz unterschrieben ist und eine gültige Freigabe hat.',
+      'Texte und Freitextwerte werden ausgelassen, bis der Datensatz unterschrieben ist und eine gültige Erlaubnis hat.',
     unsigned:
-      'Texte lassen sich erst exportieren, wenn der Datensatz unterschrieben ist und eine gültige Freigabe hat.',
+      'Texte lassen sich erst exportieren, wenn der Datensatz unterschrieben ist und eine gültige Erlaubnis hat.',
     patientData: 'Die exportierte Datei enthält Patientendaten und ist nicht verschlüsselt.',
     save: 'Exportieren',
   },

@@ -51,8 +51,8 @@ export const newStudy: Texts<typeof english> = {
   subgroupsHelp: 'Nennen Sie Werte der Subgruppen-Spalte mit ihren Schreibweisen: weiblich|W, männlich|M.',
   owners: {
     everyone: 'Alle',
-    everyoneHelp: 'Jedes Krankenhaus und die Studienzentrale können es exportieren.',
-    office: 'Nur die Studienzentrale',
+    everyoneHelp: 'Jedes Krankenhaus und die Studienleitung können es exportieren.',
+    office: 'Nur die Studienleitung',
     officeHelp: 'Die Krankenhäuser nutzen es in Cloister. Vor ihren Administratoren schützt das nicht.',
     server: 'Niemand außer dem Server',
     serverHelp: 'Die Krankenhäuser senden Anfragen und können keine Testergebnisse zusammenführen.',

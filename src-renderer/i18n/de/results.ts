@@ -34,16 +34,16 @@ export const results: Texts<typeof english> = {
     typed: 'Vorhersage für einen eingegebenen Text',
     typedHelp: 'Geben Sie einen fiktiven Fall ein. Der Text wird nicht gespeichert.',
     export: 'Modell exportieren',
-    officeOnly: 'Nach den Bedingungen dieser Studie darf nur die Studienzentrale das Modell exportieren.',
+    officeOnly: 'Nach den Bedingungen dieser Studie darf nur die Studienleitung das Modell exportieren.',
     saveResults: 'Ergebnisse der Studie speichern …',
     study: 'Andere Krankenhäuser können dieses Modell mit Ihnen trainieren.',
   },
   keep: {
     button: 'Dieses Modell behalten …',
     ofLabels:
-      'Das Modell eines Testlaufs lässt sich nicht exportieren. Sobald Sie die Freigabe des Datensatzes erfasst haben, können Sie es ohne neues Training behalten und exportieren.',
+      'Das Modell eines Testlaufs lässt sich nicht exportieren. Sobald Sie die Erlaubnis des Datensatzes erfasst haben, können Sie es ohne neues Training behalten und exportieren.',
     ofFile:
-      'Das Modell eines Testlaufs lässt sich nicht exportieren. Importieren Sie die Datei mit ihrer Freigabe und trainieren Sie dann mit dem Datensatz.',
+      'Das Modell eines Testlaufs lässt sich nicht exportieren. Importieren Sie die Datei mit ihrer Erlaubnis und trainieren Sie dann mit dem Datensatz.',
     done: 'Das Modell bleibt nun dauerhaft erhalten und lässt sich exportieren.',
   },
   threshold: {

@@ -233,8 +233,8 @@ export const studies: Texts<typeof english> = {
   },
   notPermitted: {
     who: 'Datenverantwortliche',
-    title: 'Freigabe erneuern',
-    text: 'Fügen Sie das neue Ethikvotum und eine zugehörige Freigabe hinzu, und versuchen Sie es erneut. Die Studie wird an derselben Stelle fortgesetzt.',
+    title: 'Erlaubnis erneuern',
+    text: 'Fügen Sie das neue Ethikvotum und eine zugehörige Erlaubnis hinzu, und versuchen Sie es erneut. Die Studie wird an derselben Stelle fortgesetzt.',
   },
   software: {
     runs: 'Serversoftware: {{software}}',

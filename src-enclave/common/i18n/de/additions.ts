@@ -5,7 +5,7 @@ export const additions = {
   byId: 'Zeilen werden an „{{column}}“ erkannt.',
   changedTexts: 'Texte, die ersetzt werden, während eingegebene Werte bleiben: {{rows}}.',
   keptValues: 'Zeilen, in denen ein eingegebener Wert bleibt, obwohl die Datei einen anderen enthält: {{rows}}.',
-  absentColumns: 'Neue Zeilen haben keinen Wert, weil in der Datei Folgendes fehlt: {{columns}}.',
+  absentColumns: 'Neue Zeilen haben keinen Wert, weil der Datei diese Spalten fehlen: {{columns}}.',
   newColumns: 'Diese neuen Spalten werden nicht gelesen: {{columns}}.',
   manualRedaction:
     'In der ersten Datei wurden weitere Identifikatoren von Hand geschwärzt. In den neuen Texten werden sie nicht geschwärzt.',

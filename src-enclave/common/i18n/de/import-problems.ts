@@ -84,7 +84,7 @@ export const importProblems = {
     'approval-ends-before-study':
       'Das Votum endet am {{approval}}, vor dem Projektende am {{study}}. Läufe halten am {{approval}} an.',
     'permission-later':
-      'Studien und reguläres Training brauchen eine Freigabe. Bis dahin können Sie nur Labels vergeben und Testläufe starten.',
+      'Studien und reguläres Training brauchen eine Erlaubnis. Bis dahin können Sie nur Labels vergeben und Testläufe starten.',
     'no-test-rows': 'Der Testdatensatz ist leer. Erhöhen Sie seinen Anteil an den Zeilen.',
     'duplicates-across':
       'Einige Zeilen kommen im Trainings- und im Testdatensatz vor (gleiche Paare: {{exact}}, fast gleiche Paare: {{near}}). Ordnen Sie jedes Paar nur einem der beiden zu.',

@@ -57,7 +57,7 @@ export const methods = {
     rounds_other:
       'Das Modell wurde von {{sites}} mit Federated Averaging (FedAvg; McMahan et al. 2017) in {{count}} Runden trainiert.',
     split:
-      'Das Modell wurde mit Split Learning trainiert: Die unteren Schichten wurden von {{sites}} berechnet, und ein Server trainierte die oberen Schichten mit den entstandenen Hidden States.',
+      'Das Modell wurde mit Split-Training trainiert: Die unteren Schichten wurden von {{sites}} berechnet, und ein Server trainierte die oberen Schichten mit den entstandenen Hidden States.',
   },
   aggregation: 'Die Einstellungen der Aggregation waren „{{rule}}“.',
   secure:

@@ -2,7 +2,7 @@
 
 export const registryFailures = {
   consentUnsignedData:
-    'Die Freigabe lässt sich nicht speichern, weil keine datenverantwortliche Person Version {{version}} von {{dataset}} unterschrieben hat. Unterschreiben Sie den Datensatz unter „Daten“ und verwenden Sie seine neueste Version.',
+    'Die Erlaubnis lässt sich nicht speichern, weil keine datenverantwortliche Person Version {{version}} von {{dataset}} unterschrieben hat. Unterschreiben Sie den Datensatz unter „Daten“ und verwenden Sie seine neueste Version.',
   backupOutdated:
     'Nach dieser Sicherung wurden Patientendaten widerrufen ({{certificates}}), und das Wiederherstellen würde diese Zeilen zurückbringen. Stellen Sie eine neuere Sicherung wieder her, oder importieren Sie die Daten erneut.',
   resumeWithdrawn:
@@ -12,7 +12,7 @@ export const registryFailures = {
   studyWithdrawn:
     'Dieses Krankenhaus hat das Training angehalten, wie es die Studie verlangt, weil {{why}}. Sie können ohne diese Zeilen fortfahren.',
   consentOtherTerms:
-    'Die Freigabe von {{dataset}} für die Studie {{study}} deckt die Bedingungen dieser Einladung nicht ab. Eine datenverantwortliche Person kann eine Freigabe für diese Bedingungen unterschreiben.',
+    'Die Erlaubnis von {{dataset}} für die Studie {{study}} deckt die Bedingungen dieser Einladung nicht ab. Eine datenverantwortliche Person kann eine Erlaubnis für diese Bedingungen unterschreiben.',
   versionExists: 'Version {{version}} von {{dataset}} existiert bereits. Starten Sie den Import erneut.',
   datasetMissing: 'Auf diesem Computer gibt es keinen Datensatz {{dataset}}{{version}}.',
   inVersion: ' in Version {{version}}',
@@ -77,7 +77,7 @@ export const registryFailures = {
   sealedModelNeedsDataset:
     'In dieser Studie speichern die Krankenhäuser das Modell verschlüsselt mit dem Schlüssel ihrer gespeicherten Daten. Importieren Sie zuerst die Daten, und nehmen Sie mit diesem Datensatz teil.',
   studyNeedsDataset:
-    'Diese Studie akzeptiert nur registrierte Datensätze. Importieren Sie die Datei mit Ethikvotum und Freigabe und treten Sie dann mit dem Datensatz bei. Es wurden keine Daten gelesen oder gesendet.',
+    'Diese Studie akzeptiert nur registrierte Datensätze. Importieren Sie die Datei mit Ethikvotum und Erlaubnis und treten Sie dann mit dem Datensatz bei. Es wurden keine Daten gelesen oder gesendet.',
   onDay: ' am {{day}}',
   laterDate: 'einem späteren Tag',
   datasetUnknown: 'Der Datensatz ist nicht auf diesem Computer. Importieren Sie ihn zuerst.',
@@ -93,17 +93,17 @@ export const registryFailures = {
   projectNotStarted: 'Das Projekt {{record}} läuft erst ab {{firstDay}}.',
   projectEnded: 'Das Projekt {{record}} wurde{{on}} beendet.',
   consentMissing:
-    'Diese Version ist für das Projekt {{record}} nicht freigegeben. Eine datenverantwortliche Person kann eine Freigabe hinzufügen.',
-  consentUnsigned: 'Der Freigabe {{record}} fehlt die Unterschrift einer zweiten datenverantwortlichen Person.',
-  consentWithdrawn: 'Die Freigabe {{record}} wurde widerrufen und erlaubt keine Nutzung mehr.',
+    'Diese Version ist für das Projekt {{record}} nicht freigegeben. Eine datenverantwortliche Person kann eine Erlaubnis hinzufügen.',
+  consentUnsigned: 'Der Erlaubnis {{record}} fehlt die Unterschrift einer zweiten datenverantwortlichen Person.',
+  consentWithdrawn: 'Die Erlaubnis {{record}} wurde widerrufen und erlaubt keine Nutzung mehr.',
   consentExpired:
-    'Die Freigabe {{record}} gilt noch nicht oder ist abgelaufen (sie endet{{on}}). Eine datenverantwortliche Person kann eine neue Freigabe hinzufügen.',
+    'Die Erlaubnis {{record}} gilt noch nicht oder ist abgelaufen (sie endet{{on}}). Eine datenverantwortliche Person kann eine neue Erlaubnis hinzufügen.',
   approvalMissing: 'Das Ethikvotum {{record}} ist nicht registriert.',
   approvalNotYet: 'Das Ethikvotum {{record}} gilt erst ab {{firstDay}}.',
   approvalExpired:
-    'Das Ethikvotum {{record}} ist{{on}} abgelaufen. Fügen Sie das neue Votum und eine Freigabe hinzu, die darauf verweist.',
+    'Das Ethikvotum {{record}} ist{{on}} abgelaufen. Fügen Sie das neue Votum und eine Erlaubnis hinzu, die darauf verweist.',
   agreementExpired:
-    'Die Datennutzungsvereinbarung {{record}} {{problem}}. Fügen Sie eine gültige Vereinbarung und eine Freigabe hinzu, die darauf verweist.',
+    'Die Datennutzungsvereinbarung {{record}} {{problem}}. Fügen Sie eine gültige Vereinbarung und eine Erlaubnis hinzu, die darauf verweist.',
   notRegistered: 'ist nicht registriert',
   expired: 'ist{{on}} abgelaufen',
   useConflict: 'Der Projektzweck ist für diesen Datensatz nicht erlaubt ({{record}}).',
@@ -117,14 +117,14 @@ export const registryFailures = {
   diseaseNeeded: 'Für ein krankheitsspezifisches Projekt muss die Krankheit angegeben sein',
   approvalOrder: 'Das Votum endet vor seinem Beginn',
   agreementOrder: 'Die Vereinbarung endet vor ihrer Unterzeichnung',
-  consentOrder: 'Die Freigabe endet vor ihrem Beginn',
+  consentOrder: 'Die Erlaubnis endet vor ihrem Beginn',
   approvalOtherStudy: 'Das Votum {{approval}} gilt nicht für das Projekt {{study}}',
   consentOutlives:
-    'Eine Freigabe kann nicht länger gelten als ihr Votum: {{approval}} endet am {{until}}. Wählen Sie diesen Tag oder einen früheren',
+    'Eine Erlaubnis kann nicht länger gelten als ihr Votum: {{approval}} endet am {{until}}. Wählen Sie diesen Tag oder einen früheren',
   agreementOtherStudy: 'Die Vereinbarung {{agreement}} gilt nicht für das Projekt {{study}}',
   approvalNeeded: 'Nur öffentliche Daten können ohne Ethikvotum verwendet werden',
   sameSigner: 'Die beiden Unterschriften müssen von verschiedenen Personen stammen',
-  signedTwice: 'Die Freigabe hat bereits zwei Unterschriften',
+  signedTwice: 'Die Erlaubnis hat bereits zwei Unterschriften',
   recordInvalid: 'Der Eintrag lässt sich nicht speichern: {{problem}}.',
   onlyRegistered:
     'Ihre IT erlaubt Training und Auswertung auf diesem Computer nur mit registrierten Datensätzen. Importieren Sie die Datei zuerst unter „Daten“.',

@@ -140,7 +140,7 @@ export const runFailures = {
   keepNotPrivate:
     'Dieses Modell lässt sich nicht behalten, weil {{title}} ein Privacy-Budget hat und der Testlauf keine Differential Privacy verwendet hat. Trainieren Sie ein neues Modell mit Differential Privacy.',
   modelForOffice:
-    'Nach den Bedingungen der Studie darf nur die Studienzentrale dieses Modell entnehmen. Sie können damit hier vorhersagen und evaluieren, es aber nicht exportieren oder weitertrainieren. Bitten Sie die Studienzentrale um eine Kopie.',
+    'Nach den Bedingungen der Studie darf nur die Studienleitung dieses Modell entnehmen. Sie können damit hier vorhersagen und evaluieren, es aber nicht exportieren oder weitertrainieren. Bitten Sie die Studienleitung um eine Kopie.',
   testRunStays:
     '{{origin}} einem Testlauf und muss auf diesem Computer bleiben. Um ein Modell weiterzugeben, trainieren Sie es mit einem registrierten Datensatz, der für eine Studie freigegeben ist.',
   comesFrom: 'Dieser Adapter stammt aus',
@@ -164,7 +164,7 @@ export const runFailures = {
     'Texte lassen sich exportieren, sobald eine datenverantwortliche Person den Datensatz unterschrieben hat.',
   textsNeedPermission: 'Die Texte von {{dataset}} lassen sich nicht exportieren: {{why}}',
   noConsentYet:
-    'Für den Datensatz ist keine Freigabe erfasst. Erfassen Sie eine, oder exportieren Sie die Tabelle ohne Texte.',
+    'Für den Datensatz ist keine Erlaubnis erfasst. Erfassen Sie eine, oder exportieren Sie die Tabelle ohne Texte.',
   redcapWithoutTexts: 'Eine REDCap-Datei hat keine Spalte für die Texte. Exportieren Sie sie als CSV oder Excel.',
   nothingToExport: 'Noch keine Zeile hat einen Wert, der sich exportieren lässt. Prüfen Sie zuerst einige Zeilen.',
   notForRedcap: '{{why}} Exportieren Sie die Tabelle stattdessen als CSV oder Excel.',

@@ -129,9 +129,9 @@ export const terms = {
   beginsAt:
     'das Training beginnt, wenn alle Krankenhäuser ihre Hidden States gesendet haben, oder {{time, seconds}} nach dem ersten, wenn mindestens {{minimum}} gesendet haben; Krankenhäuser, die später senden, nehmen an späteren Runden teil',
   owner: {
-    everyone: 'Jedes Krankenhaus und die Studienzentrale dürfen das Modell kopieren und exportieren',
+    everyone: 'Jedes Krankenhaus und die Studienleitung dürfen das Modell kopieren und exportieren',
     office:
-      'Nur die Studienzentrale darf das Modell entnehmen. Die Krankenhäuser speichern es verschlüsselt und können es nur in Cloister nutzen. Das schützt vor normalen Benutzern und kopierten Ordnern, ohne attestierte Hardware im Krankenhaus aber nicht vor Administratoren oder einem veränderten Programm',
+      'Nur die Studienleitung darf das Modell entnehmen. Die Krankenhäuser speichern es verschlüsselt und können es nur in Cloister nutzen. Das schützt vor normalen Benutzern und kopierten Ordnern, ohne attestierte Hardware im Krankenhaus aber nicht vor Administratoren oder einem veränderten Programm',
     server: 'Niemand darf das Modell entnehmen, es bleibt auf dem Server',
     limit:
       'Seine Wahrscheinlichkeiten werden auf ganze Prozent gerundet, und das Tageslimit für Anfragen je Krankenhaus beträgt {{limit}}',

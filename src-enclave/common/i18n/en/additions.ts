@@ -5,7 +5,7 @@ export const additions = {
   byId: 'Rows are recognised by “{{column}}”.',
   changedTexts: 'Texts that are replaced, while the values that people entered stay: {{rows}}.',
   keptValues: 'Rows in which a person’s value stays, although the file has another: {{rows}}.',
-  absentColumns: 'New rows have no value, because the file lacks {{columns}}.',
+  absentColumns: 'New rows have no value, because the file lacks these columns: {{columns}}.',
   newColumns: 'These new columns are not read: {{columns}}.',
   manualRedaction:
     'A steward redacted further identifiers by hand in the first file. They are not redacted in the new texts.',
