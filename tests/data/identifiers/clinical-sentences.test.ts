@@ -120,3 +120,13 @@ describe('findIdentifiers in sentences of clinical letters', () => {
     expect(found(text)).toEqual([]);
   });
 });
+
+it.each([
+  ['We saw a woman of 91 with a cough.', ['91']],
+  ['This gentleman of\n102, who lives alone, fell.', ['102']],
+  ['She cares for her husband of 94 years.', ['94 years']],
+  ['We saw a man of 89.', []],
+  ['The dose suits a man of 95 kg with a creatinine of 98.', []],
+])('finds the ages that follow a word for a person in %j', (text, wanted) => {
+  expect(found(text)).toEqual(wanted.map((age) => `age: ${age}`));
+});

@@ -22,6 +22,10 @@ const ageWord =
   /(?<!\p{L})(?:aged?|who is|s?he is|he's|i am|i'm|ich bin|turn(?:s|ed|ing)|alter|wird|wurde|âgée?s?|âge|aura|a eu|edad|cumple|cumplió|年龄)(?:\s?(?:of|de|von|is|was))?[\s:：]{0,3}$/iu;
 const diedAt =
   /(?<!\p{L})(?:(?:died|deceased|passed away|death) at|lived to(?: be)?|(?:ver)?(?:starb(?:en)?|storben)(?: \p{L}+)? mit|gestorben mit|(?:décédée?|morte?) à|(?:murió|falleció|fallecid[oa]) (?:a los|con)) $/iu;
+/** "A woman of 91" states an age, but "a woman of 91 kg" and "a group of 91" do not. */
+const personOf =
+  /(?<!\p{L})(?:(?:wo|gentle)?man|lady|(?:fe)?male|patient|widow(?:er)?|resident|pensioner|husband|wife|(?:grand)?(?:mother|father))\s{1,2}of\s{1,2}$/iu;
+const measurement = /^\s?(?:kgs?|kilo\p{L}*|lbs?|pounds|cm|days|weeks|months|pack)(?!\p{L})/iu;
 const ageless =
   /(?:^|[^\p{L}])(?:for|over|than|last|past|within|every|about|to|durant|depuis|plus de|über|seit|unter|hace|durante|más de|desde hace)\s$/iu;
 /** A cheap pre-filter: `spelled` is run only on texts that contain one of these fragments. */
@@ -56,7 +60,9 @@ export const findAges: Detector = (whole, add) => {
   });
   matchAtNumbers(subject, 2, bareAge, ({ 0: found }, start) => {
     const before = text.slice(Math.max(0, start - 32), start);
-    if (ageWord.test(before) || diedAt.test(before)) put(start, start + found.length);
+    const end = start + found.length;
+    const isOfPerson = personOf.test(before) && !measurement.test(text.slice(end, end + 16));
+    if (isOfPerson || ageWord.test(before) || diedAt.test(before)) put(start, end);
   });
   // A bare number is an age if it follows a name ("Stan (96)", "Wilhelmine, 97, wants", "Ellis, 96 years,") or is joined to another age
   // ("95 y 97 años").
