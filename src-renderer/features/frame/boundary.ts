@@ -48,14 +48,14 @@ export function insideOf(
   hasRuns: boolean,
   registered: readonly DatasetEntry[] = [],
 ): InsideWords {
-  if (run?.kind === 'train' && run.rows !== null) return { kind: 'training', rows: run.rows };
   const own = registered.filter(({ state }) => state !== 'removed');
-  if (own.length > 0 && (run === null || run.hospitals === 0))
+  if (own.length > 0 && (run === null || run.kind === 'train' || run.hospitals === 0))
     return {
       kind: 'own',
       datasets: own.length,
       rows: own.reduce((sum, dataset) => sum + rowsIn(dataset), 0),
     };
+  if (run?.kind === 'train' && run.rows !== null) return { kind: 'training', rows: run.rows };
   const rows = datasets?.reduce((sum, dataset) => sum + dataset.rows, 0) ?? 0;
   if (!hasRuns || rows === 0 || run?.kind === 'train') return { kind: 'none' };
   if (run !== null && run.hospitals > 0)

@@ -307,8 +307,9 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       {data.dataset === null ? null : <KindChoice value={ownKind} onChange={setOwnKind} />}
       {canJoinNotes && <PatientLevelChoice value={patientLevel} onChange={setPatientLevel} />}
       <FoldsChoice {...folds} />
-      {data.dataset !== null && (tuningCard || basics)}
+      {data.dataset !== null && !tuningCard && basics}
       {!(tuningCard && isTestRun) && settings}
+      {tuningCard}
     </form>
   );
 }

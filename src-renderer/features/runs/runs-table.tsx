@@ -59,7 +59,13 @@ export function RunsTable({ runs }: { readonly runs: readonly RunSummary[] }): R
   const results = useResultMessages();
 
   const notMeasured = <span className="t3">{t('runs.notMeasured')}</span>;
-  const accuracyCell = (run: RunSummary): ReactNode => results.brief(mainMetrics(run)) ?? notMeasured;
+  const accuracyCell = (run: RunSummary): ReactNode => {
+    const metrics = mainMetrics(run);
+    return (
+      results.brief(metrics) ??
+      (metrics?.perplexity ? t('runs.withPerplexity', { value: format.perplexity(metrics.perplexity) }) : notMeasured)
+    );
+  };
   return (
     <DataTable
       label={t('runs.title')}

@@ -55,7 +55,7 @@ export const labels: Texts<typeof english> = {
   export: {
     open: 'Exportieren …',
     title: 'Tabelle exportieren',
-    help: 'Jede Zeile nennt ihren Status. Ein manueller Wert ersetzt immer die Vorhersage.',
+    help: 'Jede Zeile nennt ihren Status. Ihr Wert ist der manuelle Wert oder, falls er fehlt, die Vorhersage.',
     format: 'Format',
     csv: 'CSV',
     xlsx: 'Excel-Arbeitsmappe',

@@ -65,9 +65,10 @@ export const question: Texts<typeof english> = {
   },
   sample: {
     checked: 'In einer Stichprobe neuer Briefe lag das Modell bei {{right}} von {{checked}} richtig.',
-    open_one: 'Prüfen Sie den als „Stichprobe“ markierten Brief, um zu sehen, ob das Modell noch richtig liegt.',
+    open_one:
+      'Prüfen Sie den als „Stichprobe“ markierten Brief, um zu sehen, ob das Modell noch richtig liegt. Die Vorhersage bleibt bis zu Ihrer Entscheidung verborgen.',
     open_other:
-      'Prüfen Sie die {{count}} als „Stichprobe“ markierten Briefe, um zu sehen, ob das Modell noch richtig liegt.',
+      'Prüfen Sie die {{count}} als „Stichprobe“ markierten Briefe, um zu sehen, ob das Modell noch richtig liegt. Die Vorhersage bleibt bis zu Ihrer Entscheidung verborgen.',
   },
   history: {
     title: 'Frühere Werte',

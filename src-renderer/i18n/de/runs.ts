@@ -29,6 +29,7 @@ export const runs: Texts<typeof english> = {
   gainPoints: '{{points}} Prozentpunkte',
   gainAuroc: '{{points}} AUROC',
   gainUnclear: { few: 'zu wenige Testzeilen', same: 'kein klarer Unterschied' },
+  withPerplexity: 'Perplexität {{value}}',
   notMeasured: 'nicht gemessen',
   adapter: {
     lora: 'LoRA Rang {{rank}}',

@@ -34,9 +34,9 @@ export const trial: Texts<typeof english> = {
   start: 'Testlauf starten',
   rowsHidden:
     'Ein Testlauf behandelt jede Zeile als einen Patienten. Differential Privacy schützt Patienten mit mehreren Zeilen daher schwächer.',
-  kept: 'Ein Testlauf gehört nie zu einer Studie. Ergebnis und Modell werden nach {{days}} Tagen oder beim Import der Datei gelöscht. Die Briefe werden nicht gespeichert.',
+  kept: 'Ein Testlauf gehört nie zu einer Studie. Ergebnis und Modell werden nach {{days}} Tagen gelöscht. Die Briefe werden nicht gespeichert.',
   keptCopy:
-    'Ein Testlauf gehört nie zu einer Studie. Ergebnis, Modell und diese Kopie der Datei werden nach {{days}} Tagen oder beim Import der Datei gelöscht.',
+    'Ein Testlauf gehört nie zu einer Studie. Ergebnis, Modell und diese Kopie der Datei werden nach {{days}} Tagen gelöscht.',
   how: 'Trainingseinstellungen',
   problems: {
     'no-text': 'Wählen Sie die Textspalte.',
@@ -109,7 +109,7 @@ export const trial: Texts<typeof english> = {
     title: 'Testlauf mit eigener Datei.',
     sample: 'Testlauf mit einem Beispiel.',
     dataset: 'Testlauf mit Ihrem Datensatz.',
-    text: 'Der Lauf bleibt auf diesem Computer und gehört zu keiner Studie. Er wird am {{until}} oder beim Import der Datei gelöscht.',
+    text: 'Der Lauf bleibt auf diesem Computer und gehört zu keiner Studie. Er wird am {{until}} gelöscht, oder wenn Sie seine Datei hier importieren.',
     import: 'Als Datensatz importieren …',
   },
   import: {

@@ -43,7 +43,7 @@ export const data = defineTexts({
     misread: 'Possible import error',
     version: 'version {{version}}',
     identifiers: 'Identifiers',
-    identifiersValue: '{{found}} found, {{kept}} kept',
+    identifiersValue: '{{found}} found at import, {{kept}} kept',
     approval: 'Permission',
     optOuts: 'Withdrawn',
     people_one: '{{people}} patient',

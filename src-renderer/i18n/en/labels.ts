@@ -54,7 +54,7 @@ export const labels = defineTexts({
   export: {
     open: 'Export…',
     title: 'Export the table',
-    help: 'Every row has its status. A human value always replaces the prediction.',
+    help: 'Every row has its status. Its value is the human value or, without one, the prediction.',
     format: 'Format',
     csv: 'CSV',
     xlsx: 'Excel workbook',

@@ -63,8 +63,10 @@ export const question = defineTexts({
   },
   sample: {
     checked: 'In a random check of new letters, the model was right on {{right}} of {{checked}}.',
-    open_one: 'Review the letter that is marked “Random check” to see whether the model is still right.',
-    open_other: 'Review the {{count}} letters that are marked “Random check” to see whether the model is still right.',
+    open_one:
+      'Review the letter that is marked “Random check” to see whether the model is still right. The prediction is hidden until you decide.',
+    open_other:
+      'Review the {{count}} letters that are marked “Random check” to see whether the model is still right. The prediction is hidden until you decide.',
   },
   history: {
     title: 'Earlier values',

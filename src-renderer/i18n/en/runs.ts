@@ -28,6 +28,7 @@ export const runs = defineTexts({
   gainPoints: '{{points}} points',
   gainAuroc: '{{points}} AUROC',
   gainUnclear: { few: 'too few test rows', same: 'no clear difference' },
+  withPerplexity: 'Perplexity {{value}}',
   notMeasured: 'not measured',
   adapter: {
     lora: 'LoRA rank {{rank}}',

@@ -33,9 +33,9 @@ export const trial = defineTexts({
   start: 'Start test run',
   rowsHidden:
     'A test run treats each row as one patient, so differential privacy gives less protection to patients with several rows.',
-  kept: 'A test run is never part of a study. The result and model are deleted after {{days}} days, or when you import the file. The letters are not stored.',
+  kept: 'A test run is never part of a study. The result and model are deleted after {{days}} days. The letters are not stored.',
   keptCopy:
-    'A test run is never part of a study. The result, the model and this copy of the file are deleted after {{days}} days, or when you import the file.',
+    'A test run is never part of a study. The result, the model and this copy of the file are deleted after {{days}} days.',
   how: 'Training settings',
   problems: {
     'no-text': 'Choose the text column.',
@@ -103,7 +103,7 @@ export const trial = defineTexts({
     title: 'Test run on your own file.',
     sample: 'Test run on a sample.',
     dataset: 'Test run on your dataset.',
-    text: 'The run stays on this computer and is not part of a study. It is deleted on {{until}}, or when you import the file.',
+    text: 'The run stays on this computer and is not part of a study. It is deleted on {{until}}, or when you import its file here.',
     import: 'Import as dataset…',
   },
   import: {
