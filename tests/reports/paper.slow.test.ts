@@ -114,7 +114,16 @@ describe('the report of a study office', () => {
     expect((await partsOf(writeManuscript(several, {}, 'de'))).get('word/document.xml')).not.toMatch(/NaN|undefined/);
   });
 
-  it('is written into the results with the saved texts, and never replaces a Word file', async () => {
+  it('replaces the Word file from before the pooled results', async () => {
+    const [study, results, source] = [temporaryFolder(), temporaryFolder(), officeSource({ results: 'pooled' })];
+    await writeOfficeReport(study, results, { ...source, view: { ...source.view, counts: [] } });
+    const early = readFileSync(join(results, 'report.docx'));
+    await writeOfficeReport(study, results, source);
+    expect(readFileSync(join(results, 'report.docx')).length).toBeGreaterThan(early.length + 1000);
+    expect(readdirSync(results)).not.toContain('report-2.docx');
+  });
+
+  it('is written into the results with the saved texts, and never replaces an edited Word file', async () => {
     const [study, results, source] = [temporaryFolder(), temporaryFolder(), officeSource({ results: 'pooled' })];
     await writeOfficeReport(study, results, source);
     writeFileSync(join(results, 'report.docx'), 'edited in Word');

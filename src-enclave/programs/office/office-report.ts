@@ -1,6 +1,7 @@
 // Writes the report for a journal into a study office's results, with the texts that the authors have saved in the app.
 
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { hash } from 'node:crypto';
+import { mkdir, rm, writeFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { whileDoing } from '../../common/base/failure.ts';
@@ -18,8 +19,20 @@ const makeFolder = async (path: string): Promise<unknown> =>
   await whileDoing(`creating ${path}`, mkdir(path, { recursive: true, mode: 0o700 }), 'run the same command again');
 
 /**
- * Stores the report's source for the app's editor, and writes the report in each language in which it has changed. A Word file is never
- * replaced, because somebody may have edited it: the new one gets the next free name.
+ * Replaces the last Word file only if nobody has edited it. Otherwise the new one gets the next free name.
+ * @param sources The folder that keeps the hash of the last file.
+ */
+async function saveWordFile(results: string, sources: string, name: string, word: string | Uint8Array): Promise<void> {
+  const [path, hashFile] = [join(results, name + paperExtensions.word), join(sources, `${name}.sha256`)];
+  // Windows locks a file that is open in Word, which then stays too.
+  const earlier = await readFile(path).catch(() => null);
+  if (earlier && hash('sha256', earlier) === (await readTextIfThere(hashFile))) await rm(path).catch(() => {});
+  await underFreeName(results, [name, paperExtensions.word], (free) => writeFile(free, word, { flag: 'wx' }));
+  await writeFileAtomically(hashFile, hash('sha256', word));
+}
+
+/**
+ * Stores the report's source for the app's editor, and writes the report in each language in which it has changed.
  * @throws Failure disk-full, no-permission; run-invalid if the saved texts are damaged.
  */
 export async function writeOfficeReport(studyFolder: string, results: string, source: OfficeSource): Promise<void> {
@@ -36,7 +49,7 @@ export async function writeOfficeReport(studyFolder: string, results: string, so
     await rm(figures, { recursive: true, force: true });
     await makeFolder(figures);
     for (const [file, svg] of figureFiles(manuscript)) await writeFileAtomically(join(figures, file), svg);
-    await underFreeName(results, [name, paperExtensions.word], (free) => writeFile(free, word, { flag: 'wx' }));
+    await saveWordFile(results, sources, name, word);
     // The HTML file is written last, so that an interrupted export is repeated.
     await writeFileAtomically(path, page);
   }
