@@ -181,6 +181,9 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
   lines.push(
     `Model    ${model.name} (${model.modelType}, ${model.weights}, ${formatCount(model.parameters)} parameters)`,
     `Adapter  ${adapterWithTargets(adapter)}, ${formatCount(adapter.trainableParameters)} trainable parameters`,
+    ...(adapter.sparse
+      ? [`         these include base weights that SPF trains, with the ratio ${adapter.sparse.ratio}`]
+      : []),
     ...(adapter.classifier === undefined ? [] : [`Head     ${headOf(adapter.classifier, data.labels.length)}`]),
     rows,
     ...fields,

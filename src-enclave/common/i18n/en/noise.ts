@@ -10,7 +10,7 @@ export const noise = {
   needsPositives:
     'At ε {{epsilon, epsilon}}, training needs about {{fewest}} patients in total, and about {{positives}} with each label. The model may learn little or nothing about a rarer label.',
   described:
-    'Training starts from the descriptions of these labels, which helps with rare findings and uses no privacy budget: {{labels}}.',
+    'Training starts from the descriptions of these labels: {{labels}}. That helps with rare findings and uses no privacy budget.',
   undescribed:
     'Training without descriptions of the labels lowered AUROC by {{min}} to {{max}} points in benchmarks at ε 3, most for rare findings. Describing the labels is better and uses no privacy budget.',
   rounds:

@@ -11,7 +11,7 @@ export const units = {
     better: 'is better',
     worse: 'is worse',
     same: 'shows no clear gain',
-    trivial: 'scores higher, but only than a model that is no better than chance',
+    trivial: 'scores higher, but the other model is no better than chance',
   },
   leftOut:
     'These results leave out {{rows}} test rows that share a patient or a text with their hospital’s training set.',
