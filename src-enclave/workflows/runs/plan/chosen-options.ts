@@ -96,8 +96,14 @@ function withoutWordModels(plan: RunPlan): RunPlan {
   return copy;
 }
 
+/** If another run began in the same second, this one takes the next free second, so that the names still sort by age. */
+export function newRunFolder(command: string, atMs: number, isTaken: (path: string) => boolean = existsSync): string {
+  const path = join(runsFolder, `${timestamp(new Date(atMs))}-${command}`);
+  return isTaken(path) ? newRunFolder(command, atMs + 1000, isTaken) : path;
+}
+
 function withPlace<T extends Options>(options: T, command: string): T {
-  const out = options.out ?? join(runsFolder, `${timestamp(new Date())}-${command}`);
+  const out = options.out ?? newRunFolder(command, Date.now());
   return { ...options, out, run: options.run ?? newRunId(out) };
 }
 
