@@ -70,7 +70,7 @@ function tensorsIn(folder: string, file: string): NamedTensors {
 }
 
 /** These hold settings, calibration and results, and no number that belongs to a word. They are compared as text. */
-const textFiles = ['README.md', 'adapter_config.json', 'cloister.json', 'decision.json'];
+const textFiles = ['memorisation.json', 'README.md', 'adapter_config.json', 'cloister.json', 'decision.json'];
 
 export async function openReader(model: string) {
   const checkpoint = await openNamedModel(model, model);

@@ -163,7 +163,7 @@ export async function expectTrueRecord(event: LifeEvent, others = ['ash', 'birch
   const trainers = everyoneIn([...linear, ...steps]);
   expect(card).toContain(`trained on data from: ${trainers.join(', ')}.`);
   expect(card.includes('fitted the linear models')).toBe(!isAbandoned);
-  expect(report).toContain(`trained by ${trainers.length} hospitals`);
+  expect(report).toContain(`${steps.length > 0 ? 'trained' : 'fitted'} by ${trainers.length} hospitals`);
   expect(/development came from [^.]*elm/.test(report)).toBe(trainers.includes('elm'));
   expect(/regressions? w\w+ fitted/.test(report)).toBe(!isAbandoned);
   // Each hospital has 24 training rows. After an abandoned stage, the server has only a randomised total.

@@ -154,7 +154,7 @@ describe('an accelerator that misbehaves', () => {
   const source = {
     region: () => null,
     read: () => new Float32Array(),
-    int8Rows: () => ({ values, scales: new Float32Array(outer).fill(0.01) }),
+    int8Rows: () => ({ values: values.slice(), scales: new Float32Array(outer).fill(0.01) }),
   };
 
   /** How many of so many tampered exchanges are refused. */
