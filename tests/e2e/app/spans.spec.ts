@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { writeMarkedNotes } from '../../support/marked-notes.ts';
 import { expect, test, withApp } from './app-fixture.ts';
 import { untilState } from './tiny-runs.ts';
+import { openDetails } from '../result-details.ts';
 
 let folder = '';
 test.beforeAll(async () => {
@@ -26,6 +27,8 @@ test('spans are learned in a trial, and shown in a typed text', { tag: '@release
     await expect.poll(async () => (await api.runs.list()).length).toBe(1);
     const id = (await api.runs.list())[0]?.id ?? '';
     await untilState(app, id, 'finished');
+    await page.getByRole('button', { name: 'View result' }).click();
+    await openDetails(page);
     await expect(page.getByText('If partly overlapping spans count as correct').first()).toBeVisible();
     await page.evaluate((run) => (window.location.hash = `#/try/${run}`), id);
     await page.getByRole('textbox', { name: 'Text' }).fill('Dr. Okafor saw lung cancer and gave aspirin for 3 days.');
