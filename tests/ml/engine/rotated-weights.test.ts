@@ -12,8 +12,10 @@ import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 import { relativeDistance } from '../../../src-enclave/ml/engine/relative-distance.ts';
 import { rotateBlocks } from '../../../src-enclave/ml/engine/rotated-weights.ts';
 import { dequantiseRows, quantiseRows } from '../../../src-enclave/ml/engine/int8-rows.ts';
+import { minBatchRows } from '../../../src-enclave/ml/engine/executor.ts';
 
-const rows = 32;
+/** Even a batch this small is trained in integers. */
+const rows = minBatchRows - 1;
 
 function withOutliers(count: number, width: number, column: number, factor: number): Float32Array {
   const random = createRandom(column, 'outliers');

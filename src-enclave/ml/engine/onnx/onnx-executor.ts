@@ -60,10 +60,14 @@ const maxPackedValues = 50_000_000;
 
 const workerFile = ownModule(import.meta.url, './worker.ts', 'onnx-worker');
 
-/** Returns the names of the frozen matrices used in products, or none if every product has fewer than `minBatchRows` rows. */
-function multipliedWeights({ nodes }: Graph): ReadonlySet<string> {
+/**
+ * Returns the names of the frozen matrices used in products. Inference has none if every product has fewer than `minBatchRows` rows. A
+ * small training batch still uses integers, because it would otherwise load all matrices again without their rotation.
+ */
+function multipliedWeights({ graph: { nodes }, gradients }: Program): ReadonlySet<string> {
   const products = nodes.filter(({ operation: { kind } }) => kind === 'frozenLinear' || kind === 'linearCrossEntropy');
-  if (products.every(({ inputs }) => (inputs[0]?.shape[0] ?? 0) < minBatchRows)) return new Set();
+  if (gradients.length === 0 && products.every(({ inputs }) => (inputs[0]?.shape[0] ?? 0) < minBatchRows))
+    return new Set();
   const weights = products.map(({ inputs }) => inputs[1]?.node.operation);
   return new Set(weights.flatMap((weight) => (weight?.kind === 'weight' ? [weight.name] : [])));
 }
@@ -180,8 +184,7 @@ export class OnnxExecutor implements Executor {
 
   async compile(whole: Program): Promise<CompiledProgram> {
     const inPieces = withWeightPieces(whole, (name) => this.#weights.pieces?.(name, false) ?? null);
-    const trainsInIntegers =
-      this.#arithmetic === 'int8' && whole.gradients.length > 0 && multipliedWeights(whole.graph).size > 0;
+    const trainsInIntegers = this.#arithmetic === 'int8' && whole.gradients.length > 0;
     const program = trainsInIntegers ? this.#withRotation(inPieces) : inPieces;
     let weightFolder: string | null = null;
     const memory = this.#memoryFor(program);
@@ -192,7 +195,7 @@ export class OnnxExecutor implements Executor {
       program.graph.nodes.some(
         ({ operation }) => operation.kind === 'weight' && this.#weights.region(operation.name) === null,
       );
-    const multiplied = this.#arithmetic === 'int8' ? multipliedWeights(program.graph) : new Set<string>();
+    const multiplied = this.#arithmetic === 'int8' ? multipliedWeights(program) : new Set<string>();
     // Without an arena, the runtime needs fixed shapes to know which results can share memory. DirectML and Core ML compile for fixed
     // shapes. On other GPUs, one session with one copy of the weights serves all shapes.
     const hasFixedSizes = isOnGpu ? isDirectMl(this.#provider) || this.#provider === 'coreml' : memory === 'low';
