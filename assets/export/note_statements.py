@@ -351,7 +351,10 @@ def headed(sentences: list[str], section: str) -> Iterator[Statement]:
         label = label_of(sentence)
         rest = re.sub(LABEL, "", sentence) if label else sentence
         own = label if is_known_heading(label) else with_heading(section, label)
-        yield from (Statement(own if label else carried, text) for text in items_of(rest) if text and has_content(label + text))
+        items = [text for text in items_of(rest) if text and has_content(label + text)]
+        yield from (Statement(own if label else carried, text) for text in items)
+        if not items and has_content(label):
+            yield Statement(section, label)
         if label:
             carried = own if is_known_heading(label) or not (has_denial(rest) or re.search(VERDICT, rest, re.I)) else section
 
@@ -370,7 +373,10 @@ def statements_of_lines(lines: list[Line]) -> Iterator[Statement]:
             if section and not section.first:
                 yield Statement("", section.title)
             section = None
-        yield from headed(sentences, section.title if section else "")
+        statements = list(headed(sentences, section.title if section else ""))
+        if section and section.first is line and not any(heading.startswith(section.title) for heading, _ in statements):
+            yield Statement("", section.title)
+        yield from statements
         if opens_section:
             section = Section(re.sub(" ?[:：]$", "", title), line)
     if section and not section.first:

@@ -78,8 +78,9 @@ function* headed(sentences: readonly Statement[], section: string): Generator<St
     const label = labelOf(sentence.text);
     const rest = label === '' ? sentence.text : sentence.text.replace(labelPattern, '');
     const own = isKnownHeading(label) ? label : withHeading({ heading: section, text: label });
-    for (const text of itemsOf(rest))
-      if (text !== '' && hasContent(label + text)) yield { ...sentence, heading: label === '' ? carried : own, text };
+    const items = itemsOf(rest).filter((text) => text !== '' && hasContent(label + text));
+    for (const text of items) yield { ...sentence, heading: label === '' ? carried : own, text };
+    if (items.length === 0 && hasContent(label)) yield { ...sentence, heading: section, text: label };
     if (label !== '') carried = isKnownHeading(label) || !(hasDenial(rest) || verdictWord.test(rest)) ? own : section;
   }
 }
@@ -97,7 +98,11 @@ function* statementsOfLines(lines: readonly Line[]): Generator<Statement> {
       if (section?.first === null) yield section.title;
       section = null;
     }
-    yield* headed(sentences, section?.title.text ?? '');
+    const heading = section?.title.text ?? '';
+    const statements = [...headed(sentences, heading)];
+    // A title would be lost if its first line has only punctuation, or a heading of its own.
+    if (section?.first === line && !statements.some((one) => one.heading.startsWith(heading))) yield section.title;
+    yield* statements;
     if (title) section = { title: { ...title, text: title.text.replace(/ ?[:：]$/, '') }, line, first: null };
   }
   if (section?.first === null) yield section.title;

@@ -4,6 +4,9 @@ import fc from 'fast-check';
 
 export const examples: Readonly<Record<string, readonly [note: string, ...statements: string[]]>> = {
   'lines without full stops': ['no rash\nno cough\nAF since Monday', 'no rash', 'no cough', 'AF since Monday'],
+  'a heading over punctuation': ['Embolism:\n?. Risks:', 'Embolism', 'Risks'],
+  'a title over an item with its own heading': ['Embolism\n- PMH: gout', 'Embolism', 'PMH: gout'],
+  'a label before an empty cell': ['Embolism: |', 'Embolism'],
   'long lines in lower case': [
     'no fever overnight and eating well today\nulcer on the left heel',
     'no fever overnight and eating well today',
