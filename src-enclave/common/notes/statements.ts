@@ -7,7 +7,7 @@ import { denials, verdictSentence, verdictWord } from './cues.ts';
 import { linesOf, listMarker, type Line } from './lines.ts';
 import { isHeadingWord, sentencesOf } from './sentences.ts';
 import { endsWithColon, lengthOf, textOf, type Word } from './words.ts';
-import { recordSeparator } from '../schemas/datasets/patient-notes.ts';
+import { recordSeparator } from '../base/record-separator.ts';
 
 export type Statement = {
   /** The offsets of its sentence in the note, in UTF-16 code units. The items of a check list on one line share them. */

@@ -1,7 +1,6 @@
 // The format of a patient's joined notes, which a patient-level model reads as one text (docs/guides/patient-labels.md).
 
-/** U+001E is the record separator. No section or statement continues across it. */
-export const recordSeparator = '\u001E';
+import { recordSeparator } from '../../base/record-separator.ts';
 
 export const noteSeparator = `\n\n${recordSeparator}\n\n`;
 
