@@ -44,7 +44,7 @@ export const data: Texts<typeof english> = {
     misread: 'Möglicher Importfehler',
     version: 'Version {{version}}',
     identifiers: 'Identifikatoren',
-    identifiersValue: '{{found}} beim Import gefunden, {{kept}} behalten',
+    identifiersValue: '{{found}} im Import, {{kept}} behalten',
     approval: 'Erlaubnis',
     optOuts: 'Widerrufen',
     people_one: '{{people}} Patient',
