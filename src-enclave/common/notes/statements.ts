@@ -85,6 +85,14 @@ function* headed(sentences: readonly Statement[], section: string): Generator<St
   }
 }
 
+function* inSection(sentences: readonly Statement[], line: Line, section: Section | null): Generator<Statement> {
+  const heading = section?.title.text ?? '';
+  const statements = [...headed(sentences, heading)];
+  // A title would be lost if its first line has only punctuation, or a heading of its own.
+  if (section?.first === line && !statements.some((one) => one.heading.startsWith(heading))) yield section.title;
+  yield* statements;
+}
+
 function* statementsOfLines(lines: readonly Line[]): Generator<Statement> {
   let section: Section | null = null;
   for (const [at, line] of lines.entries()) {
@@ -98,11 +106,7 @@ function* statementsOfLines(lines: readonly Line[]): Generator<Statement> {
       if (section?.first === null) yield section.title;
       section = null;
     }
-    const heading = section?.title.text ?? '';
-    const statements = [...headed(sentences, heading)];
-    // A title would be lost if its first line has only punctuation, or a heading of its own.
-    if (section?.first === line && !statements.some((one) => one.heading.startsWith(heading))) yield section.title;
-    yield* statements;
+    yield* inSection(sentences, line, section);
     if (title) section = { title: { ...title, text: title.text.replace(/ ?[:：]$/, '') }, line, first: null };
   }
   if (section?.first === null) yield section.title;
