@@ -97,7 +97,7 @@ export function sentencesOfDataset(
     count(sumOf(Object.values(rowsLeft))),
     ...Object.values(rowsLeft).map(count),
     `${learned} of ${columns.length}`,
-    `${count(identifiers.findings)} found, ${count(sumOf(keptFindings.map(({ findings }) => findings)))} kept`,
+    `${count(identifiers.findings)} found at import, ${count(sumOf(keptFindings.map(({ findings }) => findings)))} kept`,
     several(withdrawn, 'patient'),
     `${several(withdrawn, 'patient')}, excluded from all runs since withdrawal`,
     several(uses.length, 'run'),
