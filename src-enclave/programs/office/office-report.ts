@@ -1,7 +1,6 @@
 // Writes the report for a journal into a study office's results, with the texts that the authors have saved in the app.
 
-import { hash } from 'node:crypto';
-import { mkdir, rm, writeFile, readFile } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { whileDoing } from '../../common/base/failure.ts';
@@ -14,6 +13,7 @@ import { factsOfOffice, officeSourceFile, type OfficeSource } from '../../report
 import { writeManuscript } from '../../reports/paper/manuscript.ts';
 import { figureFiles, paperExtensions, renderPaper } from '../../reports/paper/paper-files.ts';
 import { renderHtml } from '../../reports/paper/render-html.ts';
+import { sha256Hex, sha256OfFile } from '../../common/base/digest.ts';
 
 const makeFolder = async (path: string): Promise<unknown> =>
   await whileDoing(`creating ${path}`, mkdir(path, { recursive: true, mode: 0o700 }), 'run the same command again');
@@ -25,10 +25,10 @@ const makeFolder = async (path: string): Promise<unknown> =>
 async function saveWordFile(results: string, sources: string, name: string, word: string | Uint8Array): Promise<void> {
   const [path, hashFile] = [join(results, name + paperExtensions.word), join(sources, `${name}.sha256`)];
   // Windows locks a file that is open in Word, which then stays too.
-  const earlier = await readFile(path).catch(() => null);
-  if (earlier && hash('sha256', earlier) === (await readTextIfThere(hashFile))) await rm(path).catch(() => {});
+  const earlier = await sha256OfFile(path).catch(() => null);
+  if (earlier && earlier === (await readTextIfThere(hashFile))) await rm(path).catch(() => {});
   await underFreeName(results, [name, paperExtensions.word], (free) => writeFile(free, word, { flag: 'wx' }));
-  await writeFileAtomically(hashFile, hash('sha256', word));
+  await writeFileAtomically(hashFile, sha256Hex(word));
 }
 
 /**
