@@ -84,9 +84,19 @@ export class Emitter {
     this.#placement = placement;
     this.#hasFixedSizes = hasFixedSizes;
     this.#constants = new GraphConstants(hasFixedSizes, this.leaves);
-    const { integers, sizes, byte, float, bytes } = this.#constants;
+    const { integers, sizes, byte, float, floatRow, bytes } = this.#constants;
     const add: NodeWriter['add'] = (...node) => this.#add(...node);
-    this.#writer = { provider, add, name: (tensor) => this.name(tensor), integers, sizes, byte, float, bytes };
+    this.#writer = {
+      provider,
+      add,
+      name: (tensor) => this.name(tensor),
+      integers,
+      sizes,
+      byte,
+      float,
+      floatRow,
+      bytes,
+    };
     this.#held = new QuantisedWeights(this.#writer, hasOwnIntegers);
     this.#scaled = new ScaledTensors(this.#writer);
     this.#integerProducts = largestStep === null ? null : new IntegerProducts(this.#writer, largestStep, hasSecondByte);

@@ -53,10 +53,14 @@ export class GraphConstants {
     });
   };
 
-  readonly float = (value: number): string => {
-    const name = `float_${value}`;
-    const bytes = new Uint8Array(Float32Array.of(value).buffer);
-    this.initializers.set(name, { name, type: 'float32', shape: [], data: { bytes } });
+  readonly float = (value: number): string => this.#floats(`float_${value}`, [], [value]);
+
+  readonly floatRow = (values: readonly number[]): string =>
+    this.#floats(`row_${values.join('_')}`, [1, values.length], values);
+
+  #floats(name: string, shape: readonly number[], values: readonly number[]): string {
+    const bytes = new Uint8Array(Float32Array.from(values).buffer);
+    this.initializers.set(name, { name, type: 'float32', shape, data: { bytes } });
     return name;
-  };
+  }
 }

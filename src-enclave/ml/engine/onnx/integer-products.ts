@@ -10,7 +10,8 @@ import type { NodeWriter } from './node-writer.ts';
 export type MaxQuantisedValue = 63 | 127;
 
 /** A wider model is trained with two bytes for each activation. In a narrower one, the extra passes would cost more than the products. */
-export const maxOneByteWidth = 512;
+const maxOneByteWidth = 512;
+export const needsSecondByte = (width: number): boolean => width > maxOneByteWidth;
 
 type Rounded = { readonly integers: string; readonly scale: string };
 
@@ -77,14 +78,9 @@ export class IntegerProducts {
 
   /** Adds the products of both bytes in one pass, by multiplying them with the vector of their steps. */
   #addBytes(stacked: string, width: number): string {
-    const { add, float, integers } = this.#writer;
-    const steps = [1, this.#secondStep].map((step, byte) => {
-      add('Reshape', [float(step), integers([1, 1])], [`${stacked}_step${byte}`]);
-      return `${stacked}_step${byte}`;
-    });
-    add('Concat', steps, [`${stacked}_weights`], { axis: { int: 1 } });
+    const { add, floatRow, integers } = this.#writer;
     add('Reshape', [stacked, integers([2, -1])], [`${stacked}_halves`]);
-    add('MatMul', [`${stacked}_weights`, `${stacked}_halves`], [`${stacked}_flat`]);
+    add('MatMul', [floatRow([1, this.#secondStep]), `${stacked}_halves`], [`${stacked}_flat`]);
     add('Reshape', [`${stacked}_flat`, integers([-1, width])], [`${stacked}_sum`]);
     return `${stacked}_sum`;
   }

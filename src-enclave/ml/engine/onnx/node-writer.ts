@@ -20,6 +20,8 @@ export type NodeWriter = {
   readonly sizes: (values: readonly number[]) => string;
   readonly byte: (value: number) => string;
   readonly float: (value: number) => string;
+  /** Adds a constant float32 matrix of one row. */
+  readonly floatRow: (values: readonly number[]) => string;
   readonly name: (tensor: Tensor) => string;
   /** Adds a constant int8 matrix whose data is supplied from memory under the external file name `file`. */
   readonly bytes: (name: string, shape: readonly number[], file: string) => void;

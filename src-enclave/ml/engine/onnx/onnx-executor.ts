@@ -23,7 +23,7 @@ import { columnsOfRows, quantiseRows, sharedRows, type Int8Rows } from '../int8-
 import { withWeightPieces } from '../weight-pieces.ts';
 import { emitOnnx } from './emit.ts';
 import { packGroups } from './held-weights.ts';
-import { type MaxQuantisedValue, maxOneByteWidth } from './integer-products.ts';
+import { type MaxQuantisedValue, needsSecondByte } from './integer-products.ts';
 import {
   columnsOf,
   integersOf,
@@ -73,10 +73,7 @@ function multipliedWeights({ graph: { nodes }, gradients }: Program): ReadonlySe
 }
 
 const isWide = ({ nodes }: Graph): boolean =>
-  nodes.some(
-    ({ operation, inputs }) =>
-      operation.kind === 'frozenLinear' && inputs[1]?.shape.every((size) => size > maxOneByteWidth),
-  );
+  nodes.some(({ operation, inputs }) => operation.kind === 'frozenLinear' && inputs[1]?.shape.every(needsSecondByte));
 
 /** Returns the names of the weights that are used only as lookup tables. */
 function lookedUpWeights({ nodes }: Graph): ReadonlySet<string> {

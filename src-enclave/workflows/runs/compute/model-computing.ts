@@ -23,7 +23,7 @@ import { ModelSession } from '../../../ml/training/model-session.ts';
 import { initialParameters } from '../run-model.ts';
 import { encodeExamples } from '../../../ml/tasks/index.ts';
 import { embeddedModels } from '../../../ml/model/built-in.ts';
-import { maxOneByteWidth } from '../../../ml/engine/onnx/integer-products.ts';
+import { needsSecondByte } from '../../../ml/engine/onnx/integer-products.ts';
 import { declaredCpuFeature, detectCpuFeature } from '../../../common/base/cpu-features.ts';
 
 const texts = [
@@ -86,7 +86,7 @@ export function heldWeightBytes(
 const fitsTwice = (checkpoint: Checkpoint, inferenceArithmetic: PreciseArithmetic, memory: number): boolean =>
   leavesRoomForStep(heldWeightBytes(checkpoint, { arithmetic: 'int8', inferenceArithmetic }), memory);
 
-const isWide = ({ config }: Checkpoint): boolean => config.hiddenSize > maxOneByteWidth;
+const isWide = ({ config }: Checkpoint): boolean => needsSecondByte(config.hiddenSize);
 
 async function suitsInt8(checkpoint: Checkpoint, storeRoot: string, memory: number): Promise<boolean> {
   if (!fitsTwice(checkpoint, 'float32', memory)) return false;
