@@ -8,12 +8,10 @@ import { flatParameters, splitParameters } from '../../ml/engine/parameter-layou
 import type { TrainingResult } from '../participants/participant.ts';
 import { withoutDetails } from '../../common/schemas/results/case-figures.ts';
 import type { SplitLinear } from '../../common/schemas/results/run-events.ts';
-import { hasPair } from '../../common/schemas/tasks/index.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { linearRows } from '../../ml/recipe/linear-rows.ts';
 import { trainerNumbers, trainerOptions } from '../../ml/recipe/schedule.ts';
 import { splitNumbers } from '../../ml/recipe/split.ts';
-import { logitEvaluatorOf } from '../../ml/tasks/heads.ts';
 import type { CutStates } from '../../ml/training/activations/cut-states.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { areLong } from '../../ml/training/batching/windows.ts';
@@ -28,6 +26,7 @@ import { BagSite, type ProgressOptions } from '../../ml/training/linear/site.ts'
 import { offsetsByHospital } from '../../ml/training/linear/site-intercepts.ts';
 import { planTuning, type TuningPlan } from '../../ml/training/linear/tuning-plan.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
+import { linearTaskOf } from './linear-task.ts';
 
 /** Training examples without their input tokens, together with access to their hidden states. */
 export type SplitExamples = {
@@ -77,18 +76,8 @@ export async function planWithLinearStage(
   const { layout, config, headParameterNames } = frozen.session.definition;
   const { labelSpace, encoder } = frozen;
   const { revision, hasIntercepts } = linear;
-  const { tuningPolicy } = recipe;
   const rows = texts.length;
-  const task = {
-    ...logitEvaluatorOf(recipe),
-    ...labelSpace,
-    isPair: hasPair(recipe.task),
-    describedLabels: recipe.describedLabels,
-    headTensors: [...headParameterNames],
-    revision,
-    hasIntercepts,
-    tuningPolicy,
-  };
+  const task = linearTaskOf(recipe, linear, [...headParameterNames]);
   const train = linearRows(texts, linear, { width: config.hiddenSize });
   const site = new BagSite({ ...labelSpace, train, validation: heldOut, encoder, revision, hasIntercepts });
   const unpack = (tensors: NamedTensors) => unpackModel(tensors, labelSpace.classes);
