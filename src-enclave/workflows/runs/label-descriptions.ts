@@ -1,4 +1,4 @@
-// Reads `--meanings` and decides which descriptions a head starts from (training/dp/described-head.ts).
+// Reads `--meanings` and decides which descriptions a head starts from (training/head-first/described-head.ts).
 // `train`, `simulate` and `study` all set the initial adapter here, so a server needs to know only which labels are described.
 
 import { Failure } from '../../common/base/failure.ts';
@@ -15,7 +15,7 @@ import type { RunPlan } from '../../common/schemas/results/run-events.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { maxDenseLabels } from '../../common/wire/linear-sums.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
-import { describeHead } from '../../ml/training/dp/described-head.ts';
+import { describeHead } from '../../ml/training/head-first/described-head.ts';
 import { hasLinearHead, isLinearProbe } from '../../ml/training/head-first/frozen-model.ts';
 import { withPlainSession } from '../../federation/local/open-model.ts';
 

@@ -6,7 +6,7 @@ import { sumBy } from '../../../common/base/sums.ts';
 import { classTarget } from '../../model/objectives/objective.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { ModelSession } from '../model-session.ts';
-import { backgroundPassages } from './description-texts.ts';
+import { backgroundPassages } from '../head-first/description-texts.ts';
 
 const passages = 8;
 const decimals = 4;
