@@ -7,11 +7,11 @@ import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
 import { weightsFileName } from '../../ml/model/adapters/revealing-files.ts';
 import type { SimulateOptions, TrainOptions } from '../../common/options/run-options.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
-import { chosenOptions } from '../../workflows/runs/plan/chosen-options.ts';
 import { readLineage, storedRunOptions } from '../../workflows/runs/provenance/read-lineage.ts';
 import { plainText, withdrawalStatements } from '../../workflows/runs/release/privacy-statements.ts';
 import { auditIdOf } from '../../workflows/runs/release/release-model.ts';
 import { historyOf, logAncestors, type LocalRecords } from '../../workflows/runs/release/withdrawals.ts';
+import { commandOf, reserveRunFolder } from '../../workflows/runs/folder/run-names.ts';
 
 type Options = SimulateOptions | TrainOptions;
 type Events = AsyncIterable<RunEvent>;
@@ -35,7 +35,7 @@ export async function descentOf(options: Options, records: LocalRecords): Promis
   const parent = adapterFolder(resolve(options.from));
   // The run itself reports a missing parent.
   if (!existsSync(join(parent, weightsFileName))) return null;
-  const out = options.out ?? (await chosenOptions(options)).options.out ?? '';
+  const out = options.out ?? (await reserveRunFolder(commandOf(options)));
   const parents = readLineage(parent);
   const warnings = withdrawalStatements((await historyOf(parent, parents, records)).withdrawals).map(plainText);
   async function* follow(events: Events): Events {

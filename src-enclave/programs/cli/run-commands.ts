@@ -82,7 +82,8 @@ async function descentOfRun(
  */
 async function placesOf(given: RunOptions, flags: GivenFlags): Promise<CommandPlaces> {
   if (!('resume' in given)) return { named: [given, flags] };
-  const { chosenOptions, runsFolder } = await import('../../workflows/runs/plan/chosen-options.ts');
+  const { runsFolder } = await import('../../workflows/runs/folder/run-names.ts');
+  const { chosenOptions } = await import('../../workflows/runs/plan/chosen-options.ts');
   const chosen = given.resume.kind === 'no' ? null : await chosenOptions(given).catch(() => null);
   const options = chosen?.options ?? given;
   const folder = chosen?.resumed ?? (given.resume.kind === 'folder' ? given.resume.path : given.out) ?? runsFolder;

@@ -22,7 +22,7 @@ import { isPlainInRun } from '../../../security/storage/plain-files.ts';
 
 const writing = (path: string): string => `writing the run folder ${path}`;
 
-async function asRunFailure<T>(path: string, work: Promise<T>): Promise<T> {
+export async function asRunFailure<T>(path: string, work: Promise<T>): Promise<T> {
   try {
     return await work;
   } catch (error) {

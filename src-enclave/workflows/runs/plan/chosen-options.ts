@@ -1,8 +1,7 @@
-// Determines the effective options of a run. A new run gets a folder and a name, and a resumed run gets the options that it began with.
+// Determines the effective options of a run. A resumed run gets the options that it began with.
 
-import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Failure } from '../../../common/base/failure.ts';
 import type { SimulateOptions, TrainOptions } from '../../../common/options/run-options.ts';
@@ -11,8 +10,7 @@ import { newestRun, readRunOptions, readRunPlan } from '../folder/run-folder.ts'
 import { flagOf } from '../../../common/options/option.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { isBuiltInModel, isDistilledModel } from '../../../common/options/built-in-models.ts';
-
-export const runsFolder = 'runs';
+import { commandOf, newRunId, runsFolder } from '../folder/run-names.ts';
 
 /** Options that control where and how a run executes, not what it computes. They may differ when a run is resumed. */
 const free: ReadonlySet<string> = new Set(['resume', 'out', 'storeRoot', 'given', 'budget', 'faults']);
@@ -26,17 +24,16 @@ const movable: ReadonlySet<string> = new Set(['data', 'labelTable', 'dataset', '
 type Options = SimulateOptions | TrainOptions;
 
 /**
- * Returns the options with the run's folder and name added. With --resume, the saved options apply wherever the user gave none.
+ * With --resume, the saved options apply wherever the user gave none.
  * @throws Failure option-invalid if the user changed an option that affects the results.
  */
 export async function chosenOptions<T extends Options>(options: T): Promise<{ options: T; resumed: string | null }> {
-  const command = 'hospitals' in options ? 'simulate' : 'train';
   if (options.resume.kind === 'no') {
     const drawn = options.epsilon === null ? options : { ...options, splitsByHash: true, hashesTexts: true };
-    return { options: withPlace(drawn, command), resumed: null };
+    return { options: drawn, resumed: null };
   }
   const path = await earlierFolder(options.resume);
-  const saved = await readRunOptions(path, command);
+  const saved = await readRunOptions(path, commandOf(options));
   const current: Readonly<Record<string, unknown>> = options;
   for (const name of options.given) {
     if (name === 'arithmetic' && current[name] === 'auto') continue;
@@ -66,7 +63,7 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
   // When a run is repeated after a withdrawal, `--from` names the retrained version of its starting adapter and overrides the saved path.
   const parent = options.from === null ? {} : { from: options.from };
   return {
-    options: withPlace({ ...options, ...same, ...parent, ...(!options.words && { words: false }) }, command),
+    options: { ...options, ...same, ...parent, ...(!options.words && { words: false }) },
     resumed: null,
   };
 }
@@ -94,29 +91,4 @@ function withoutWordModels(plan: RunPlan): RunPlan {
   for (const stage of [copy.training.headFirst, copy.federation?.linear, copy.federation?.split?.linear])
     if (stage) stage.words = false;
   return copy;
-}
-
-/** If another run began in the same second, this one takes the next free second, so that the names still sort by age. */
-export function newRunFolder(command: string, atMs: number, isTaken: (path: string) => boolean = existsSync): string {
-  const path = join(runsFolder, `${timestamp(new Date(atMs))}-${command}`);
-  return isTaken(path) ? newRunFolder(command, atMs + 1000, isTaken) : path;
-}
-
-function withPlace<T extends Options>(options: T, command: string): T {
-  const out = options.out ?? newRunFolder(command, Date.now());
-  return { ...options, out, run: options.run ?? newRunId(out) };
-}
-
-/**
- * Returns the run's name for records and the audit log. It is the folder's name, with a random suffix unless that name is a timestamp,
- * because a name that the user chose may be reused.
- */
-function newRunId(path: string): string {
-  const name = basename(resolve(path));
-  const plain = name.replaceAll(/[^A-Za-z0-9._-]+/g, '-').slice(0, 100);
-  return /^\d{4}-\d{2}-\d{2}\D\d/.test(name) ? plain : `run-${plain}-${randomBytes(4).toString('hex')}`;
-}
-
-function timestamp(now: Date): string {
-  return now.toISOString().slice(0, 19).replaceAll(':', '-');
 }
