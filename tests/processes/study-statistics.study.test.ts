@@ -94,7 +94,7 @@ it.each([
 
 it.each([
   ['--labels a,b,c', 'needs a classifier with two labels'],
-  ['--labels no,yes --epsilon 3', 'needs a linear stage'],
+  ['--labels no,yes --learning-rate 0.001', 'needs a linear stage'],
 ])('refuses a target sensitivity with %s', async (flags, reason) => {
   const folder = temporaryFolder();
   await writeTinyModel(join(folder, 'tiny'));

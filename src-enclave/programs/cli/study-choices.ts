@@ -89,13 +89,9 @@ function withSecure({ secureAggregation, ...given }: GivenFlags): GivenFlags {
   return { ...(isInSteps && { together: 'steps' }), ...given, aggregate: [...words, 'secure'].join(',') };
 }
 
-/** Expands `--recommended`. A training mode or results that the user chose stay. @throws Failure option-invalid. */
-function withRecommended({ recommended, ...given }: GivenFlags): GivenFlags {
-  if (recommended !== true) return given;
-  const obstacle =
-    (given['cut'] !== undefined && 'A split study has no secure aggregation. Use --results pooled') ||
-    (given['flower'] !== undefined && 'A study on Flower has no pooled results. Use --secure-aggregation');
-  if (obstacle) throw new Failure('option-invalid', `${obstacle} instead of --recommended.`);
+/** Expands `--recommended`. A training mode or results that the user chose stay. */
+function withRecommended(given: GivenFlags): GivenFlags {
+  if (given['recommended'] !== true) return given;
   return { together: 'steps', results: 'pooled', ...given, secureAggregation: true };
 }
 
@@ -174,7 +170,7 @@ function withTargetSensitivity(recipe: Recipe, { targetSensitivity, validate }: 
   if (!recipe.federation?.linear || validate !== null)
     throw new Failure(
       'option-invalid',
-      '--target-sensitivity needs a linear stage, which fits the shared threshold. A study has none with --epsilon, --from, --validate, a learning rate that you set, or robust aggregation.',
+      '--target-sensitivity needs a linear stage, which fits the shared threshold. A study has none with --from, --validate, a learning rate that you set, or robust aggregation.',
     );
   return { ...recipe, targetSensitivity };
 }

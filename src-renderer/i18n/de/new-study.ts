@@ -139,8 +139,6 @@ export const newStudy: Texts<typeof english> = {
     nameTwice: '{{what}} kommt doppelt vor. Geben Sie jedem Krankenhaus einen eigenen Namen.',
     fewHospitals: 'Geben Sie mindestens zwei Krankenhäuser ein, eines je Zeile.',
     needsSplit: 'Der Server kann das Modell nur beim Split-Training behalten.',
-    noThreshold:
-      'Eine Studie mit Differential Privacy bestimmt keinen Schwellenwert. Entfernen Sie die Ziel-Sensitivität.',
     needsResults:
       'Validierende Krankenhäuser und der Vergleich brauchen Testergebnisse. Wählen Sie, welche die Studienleitung erhält, oder entfernen Sie beide Optionen.',
     badAddress: 'Geben Sie die Adresse als ws://NAME:PORT ein, mit TLS als wss://NAME:PORT.',

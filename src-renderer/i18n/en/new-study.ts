@@ -127,7 +127,6 @@ export const newStudy = defineTexts({
     nameTwice: '{{what}} appears twice. Give each hospital a unique name.',
     fewHospitals: 'Enter at least two hospitals, one per line.',
     needsSplit: 'The server can keep the model only in split training.',
-    noThreshold: 'A study with differential privacy fits no threshold. Remove the target sensitivity.',
     needsResults:
       'Validation-only hospitals and the comparison need test results. Choose which results the study office gets, or remove both options.',
     badAddress: 'Enter the address as ws://NAME:PORT, or as wss://NAME:PORT for TLS.',

@@ -59,6 +59,7 @@ const examples = (command: Command): Partial<Record<Setting, string>> => ({
   results: '--results pooled',
   validate: '--validate adapter',
   like: '--like run',
+  targetSensitivity: '--target-sensitivity 90',
   batch: '--batch 8',
   folds: '--folds 3',
   patience: '--patience 1',

@@ -19,7 +19,7 @@ it.each<[Partial<StudyForm>, string]>([
   [{ labels: named('yes', 'no', 'Yes') }, 'labels labelTwice Yes'],
   [{ labels: [...named('yes', 'no'), { name: '', meaning: 'unsure' }] }, 'labels meaningAlone unsure'],
   [{ task: 'spans', labels: [] }, 'labels noLabel '],
-  [{ targetSensitivity: 90, epsilon: 3 }, 'targetSensitivity noThreshold '],
+  [{ targetSensitivity: 90, epsilon: 3 }, 'targetSensitivity combination dpThreshold'],
   [{ task: 'generation' }, 'adapter combination noHead'],
   [{ method: split, serving: 'unattested' }, 'method combination unattestedStates'],
   [{ method: split, epsilon: 3 }, 'epsilon combination dpGradients'],

@@ -1,6 +1,10 @@
 // German reasons why settings cannot be combined (combinations/table.ts). The app shows them too, so they name no flags.
 
 export const combinations = {
+  recommendedSplit:
+    'Im Split-Training gibt es keine sichere Aggregation. Wählen Sie stattdessen nur die gepoolten Ergebnisse.',
+  recommendedFlower:
+    'Eine Studie auf Flower hat keine gepoolten Ergebnisse. Wählen Sie stattdessen nur die sichere Aggregation.',
   linearIsFitted:
     'Der lineare Extraktor wird in einer Stufe angepasst. Fine-Tuning gibt es nur für ein generatives Modell.',
   linearIsExact:
@@ -69,6 +73,8 @@ export const combinations = {
   dpStopping: 'Der Zeitpunkt des Abbruchs könnte Informationen über einzelne Patienten preisgeben.',
   dpLocalOnly:
     'Das eigene Modell eines Krankenhauses wird ohne Differential Privacy trainiert. Seine Ergebnisse könnten daher Trainingsdaten preisgeben.',
+  dpThreshold:
+    'Eine Studie mit Differential Privacy bestimmt keinen Schwellenwert. Entfernen Sie die Ziel-Sensitivität.',
   ownServerOnly: 'Dies ist nur auf Cloisters eigenem Server implementiert.',
   flowerAggregates:
     'Die Flower-Server-App aggregiert Runden nach ihrer eigenen Strategie. Sichere Aggregation braucht auf Flower synchrones Training.',

@@ -1,6 +1,8 @@
 // English reasons why settings cannot be combined (combinations/table.ts). The app shows them too, so they name no flags.
 
 export const combinations = {
+  recommendedSplit: 'A split study has no secure aggregation. Choose only pooled results instead.',
+  recommendedFlower: 'A study on Flower has no pooled results. Choose only secure aggregation instead.',
   linearIsFitted: 'The linear extractor is fitted in one stage. Only a generative model is fine-tuned.',
   linearIsExact:
     'The linear extractor is fitted on exact sums. Only a generative model can extract with differential privacy.',
@@ -60,6 +62,7 @@ export const combinations = {
   dpStopping: 'The stopping point could reveal information about individual patients.',
   dpLocalOnly:
     'A hospital’s own model is trained without differential privacy, so its results could reveal training data.',
+  dpThreshold: 'A study with differential privacy fits no threshold. Remove the target sensitivity.',
   ownServerOnly: 'This is implemented only on Cloister’s own server.',
   flowerAggregates:
     'The Flower server app aggregates rounds by its own strategy. Secure aggregation on Flower needs synchronous training.',

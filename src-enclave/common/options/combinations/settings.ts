@@ -41,6 +41,8 @@ type Values = {
   compareAlone: boolean;
   jsonFields: string;
   subgroups: string;
+  targetSensitivity: number;
+  recommended: boolean;
   validate: string;
   like: string;
   batch: number;
@@ -186,6 +188,8 @@ const definitions = {
   compareAlone: flag('--compare-alone', ({ compareAlone }) => compareAlone),
   validators: flag('--validators', ({ validators }) => validators),
   validate: flag('--validate', ({ validate }) => validate),
+  targetSensitivity: flag('--target-sensitivity', ({ targetSensitivity }) => targetSensitivity),
+  recommended: flag('--recommended', ({ recommended }) => recommended),
   like: flag('--like', ({ like }) => like),
   batch: flag('--batch', ({ batch }) => batch),
   folds: flag('--folds', ({ folds }) => folds),

@@ -7,7 +7,7 @@ import type { Feature } from '../../schemas/tasks/spec.ts';
 import type { Catalogue } from '../../i18n/en/index.ts';
 import type { Setting } from './settings.ts';
 
-/** The key of a reason's text in words/en/combinations.ts. */
+/** The key of a reason's text in i18n/en/combinations.ts. */
 export type Reason = keyof Catalogue['combinations'];
 
 type AnyOf = readonly Setting[];
@@ -26,6 +26,10 @@ const tasksWithout = (feature: Feature): AnyOf => taskNames.filter((task) => !su
 
 /** If several rules apply, the first one is reported. */
 export const rules: readonly Rule[] = [
+  // These come first, because other rules would name the settings that `--recommended` stands for.
+  inherent('recommendedSplit', ['recommended'], ['split']),
+  notImplemented('recommendedFlower', ['recommended'], ['flower']),
+
   // Tasks
   inherent('linearIsFitted', ['tuning'], ['linearExtractor']),
   inherent('linearIsExact', ['dp'], ['linearExtractor']),
@@ -86,6 +90,7 @@ export const rules: readonly Rule[] = [
   inherent('dpFolds', ['folds'], ['dp']),
   inherent('dpStopping', ['patience'], ['dp']),
   inherent('dpLocalOnly', ['compareAlone'], ['dp']),
+  notImplemented('dpThreshold', ['targetSensitivity'], ['dp']),
 
   // Flower and validation studies
   notImplemented('ownServerOnly', ['fields', 'split', 'pad', 'feasibility', 'results', 'modelForOffice'], ['flower']),

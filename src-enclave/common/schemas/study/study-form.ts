@@ -98,7 +98,6 @@ const problemCodes = [
   'namesAlike',
   'fewHospitals',
   'needsResults',
-  'noThreshold',
   'needsSplit',
   'badAddress',
   'plainAddress',
@@ -166,6 +165,7 @@ export function choicesOfForm(form: StudyForm): Choices {
     hospitals: typedNames(form.hospitals).length,
     validators: typedNames(form.validators).length,
     results: results === 'none' ? null : results,
+    targetSensitivity: isBinaryForm(form) ? form.targetSensitivity : null,
     compareAlone,
     feasibility,
   };
@@ -198,6 +198,7 @@ const fieldOf: Partial<Record<Setting, FormProblem['field']>> = {
   compareAlone: 'results',
   dp: 'epsilon',
   keepModel: 'results',
+  targetSensitivity: 'targetSensitivity',
 };
 
 type Found = readonly [FormProblem['field'], FormProblem['code'], found: boolean | string | undefined];
@@ -232,11 +233,6 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
     ...(wrong && wrongIn ? [[wrongIn, wrong.code, wrong.what] as const] : []),
     ['hospitals', 'fewHospitals', hospitals.length < 2],
     ['results', 'needsResults', form.results === 'none' && (validators.length > 0 || form.compareAlone)],
-    [
-      'targetSensitivity',
-      'noThreshold',
-      isBinaryForm(form) && form.targetSensitivity !== undefined && form.epsilon !== null,
-    ],
     ['modelFor', 'needsSplit', form.modelFor === 'server' && form.method.kind !== 'split'],
     ...refusalsOf(choicesOfForm(form)).map(
       ({ reason, settings }) =>
