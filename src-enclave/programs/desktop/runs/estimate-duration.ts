@@ -12,9 +12,8 @@ import {
   defaultFolds,
   promptTokens,
   shieldedFactor,
-  statementTokens,
-  windowFill,
   type RunShape,
+  assumedPassages,
 } from '../../../workflows/runs/plan/expected-work.ts';
 import { openNamedModel } from '../../../workflows/runs/run-model.ts';
 import type { ChoiceSurroundings } from './choice-options.ts';
@@ -35,9 +34,8 @@ function shapeOf({ choice, task, train, heldOut, tokens }: RunEstimateRequest, c
   const hasStatements = readsStatements(choice.model, task);
   const isAsked = choice.question !== undefined;
   const window = isAsked ? askedWindow : (windowFor(choice.model, task) ?? longTokens);
-  const passage = hasStatements ? statementTokens : windowFill * window;
-  const isLong =
-    !isGenerative(task) && !isInOnePiece && tokens > (hasStatements ? 2 * passage : isAsked ? window : longTokens);
+  const { passage, maxWhole } = assumedPassages(window, hasStatements);
+  const isLong = !isGenerative(task) && !isInOnePiece && tokens > (hasStatements || isAsked ? maxWhole : longTokens);
   const trainedShare = method.kind === 'split' ? 1 - (method.cut ?? config.layers / 2) / config.layers : 1;
   const isReadOnce = choice.epsilon === null ? isHeadFirst && isPlain : isEncoder(config) || isAsked;
   return {

@@ -14,7 +14,7 @@ import { windowsAtOnce } from '../../../ml/training/batching/window-steps.ts';
 import { planTuning, type TuningPlan } from '../../../ml/training/linear/tuning-plan.ts';
 import { quickCheckRows } from '../evaluation/evaluated-rows.ts';
 import { evaluationBatch } from '../../../ml/training/evaluation/evaluation.ts';
-import { keyWindows, promptTokens, responseCost, stepCost, statementTokens, windowFill } from './expected-work.ts';
+import { keyWindows, promptTokens, responseCost, stepCost, assumedPassages } from './expected-work.ts';
 
 export type HospitalSize = {
   /** This hospital's training rows, or all of its rows if it only validates. */
@@ -52,8 +52,8 @@ function readingOf(
   const isContinued = extractor !== undefined || (isGenerative(task) && specOf(task).window !== null);
   const read = isContinued ? tokens : Math.min(tokens, maxTokens);
   const longest = window ?? maxTokens;
-  const isPooled = read > (statements ? 2 * statementTokens : longest) && supports(task, 'head-first');
-  const passage = statements ? statementTokens : windowFill * longest;
+  const { passage, maxWhole } = assumedPassages(longest, Boolean(statements));
+  const isPooled = read > maxWhole && supports(task, 'head-first');
   const sequence = isPooled ? passage : Math.min(read, longest);
   // Every passage has its own two special tokens.
   return {
