@@ -30,7 +30,7 @@ import { openedModels, type OpenedModelsOptions } from './opened-models.ts';
 import { tryCase, wordsOfCase } from './try-it.ts';
 import type { TestRows } from '../studies/study-rows.ts';
 import { compareRows, rightRows } from '../../../workflows/runs/table/compare-models.ts';
-import { modelsOfDataset, scoringOf } from '../../../workflows/runs/table/table-models.ts';
+import { scoringOf, scorableModel } from '../../../workflows/runs/table/table-models.ts';
 import { tableModelOf } from '../../../data/registry/table/stored-predictions.ts';
 
 type TestRunCalls = keyof typeof tryingCalls | keyof typeof formReviewCalls | 'fileColumns' | 'predict' | 'predictRest';
@@ -73,8 +73,8 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
     if (dataset === null) return null;
     const data = await storedData();
     const name = findDataset(data, dataset).dataset;
-    const model = modelsOfDataset(data, dataRoot, name).find((one) => one.id === id && one.from === from);
-    const trained = model?.canBeScored ? data.datasets.version(name, model.version).card : null;
+    const model = scorableModel(data, dataRoot, name, { id, from });
+    const trained = model && data.datasets.version(name, model.version).card;
     return trained && hasTarget(trained.task) ? trained : null;
   };
   const predicting = async <T>(

@@ -40,10 +40,14 @@ export function modelsOfDataset(
     .toReversed();
 }
 
-/** Returns a model's number, and the test for the rows that it has not seen. @throws Failure option-invalid if they cannot be told. */
-export async function scoringOf(data: HospitalData, dataRoot: string, dataset: string, { id, from }: Trained) {
-  const model = modelsOfDataset(data, dataRoot, dataset).find((one) => one.id === id && one.from === from);
-  if (!model?.canBeScored) throw failureFor('option-invalid', 'otherTexts');
+/** Returns undefined unless the model was trained on the dataset and the rows that it has seen can be identified. */
+export const scorableModel = (data: HospitalData, dataRoot: string, dataset: string, { id, from }: Trained) =>
+  modelsOfDataset(data, dataRoot, dataset).find((one) => one.id === id && one.from === from && one.canBeScored);
+
+/** Returns a model's number, and the test for the rows that it has not seen. @throws Failure option-invalid if they cannot be identified. */
+export async function scoringOf(data: HospitalData, dataRoot: string, dataset: string, trained: Trained) {
+  const model = scorableModel(data, dataRoot, dataset, trained);
+  if (!model) throw failureFor('option-invalid', 'otherTexts');
   const parents =
     readSidecar(adapterFolder(folderOfModel(dataRoot, model)))?.provenance?.lineage.flatMap(({ run }) => run ?? []) ??
     [];
