@@ -213,10 +213,12 @@ function Boundary(): ReactElement {
   const isConnected = useApp(({ link }) => link.isConnected);
   const studies = useApp((state) => state.studies);
   const offices = useApp((state) => state.offices);
+  const isDownloading = useApp(({ jobs, updates }) => [...jobs, updates].some((one) => one?.state === 'downloading'));
   const gate = connectionSummaryOf(studies ?? [], offices ?? []);
   const gateLabel = ((): string => {
     switch (gate.state) {
       case 'closed':
+        if (isDownloading) return t('app.boundary.downloading');
         return t(liveRun(runs ?? [])?.kind === 'simulate' ? 'live.noNetwork' : 'app.boundary.gateClosed');
       case 'opening':
         return t('app.boundary.gateOpening');
@@ -289,7 +291,7 @@ function Boundary(): ReactElement {
     <BoundaryBar
       inside={{ detail: insideDetail }}
       gate={{
-        state: gate.state,
+        state: gate.state === 'closed' && isDownloading ? 'opening' : gate.state,
         label: gateLabel,
         onPress: () => go({ kind: 'trust', tab: 'left' }),
       }}

@@ -66,6 +66,7 @@ export const app: Texts<typeof english> = {
       unknown: 'Status unbekannt',
     },
     gateClosed: 'Nicht verbunden',
+    downloading: 'Nur für einen Download verbunden',
     gateOpening: 'Verbindungsaufbau: Server wird geprüft',
     gateOpen: 'Mit 1 Server verbunden',
     gateOpenMany: 'Mit {{servers}} Servern verbunden',

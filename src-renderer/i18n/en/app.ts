@@ -66,6 +66,7 @@ export const app = defineTexts({
       unknown: 'status unknown',
     },
     gateClosed: 'Not connected',
+    downloading: 'Connected only for a download',
     gateOpening: 'Connecting: checking the server',
     gateOpen: 'Connected to 1 server',
     gateOpenMany: 'Connected to {{servers}} servers',

@@ -1,4 +1,4 @@
-// What only the contract's double or the browser shell can show: a model that is too large, and a slow upload.
+// What only the contract's double or the browser shell can show: a model that is too large, and a slow download or upload.
 
 import { join } from 'node:path';
 import type { Route } from '@playwright/test';
@@ -6,6 +6,8 @@ import { openScenario } from '../../support/app-pages.ts';
 import { tooLittleMemory } from '../../support/screens/quick-start-scenarios.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
 import { expect, test, withApp } from '../app/app-fixture.ts';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
+import { scenarios } from '../../support/screens/app-scenarios.ts';
 
 test('too little memory is stated before the start, with a next step', async ({ page }) => {
   await using _opened = await openScenario(page, tooLittleMemory);
@@ -14,6 +16,12 @@ test('too little memory is stated before the start, with a next step', async ({ 
   await expect(page.getByRole('button', { name: 'Start test run' })).toBeDisabled();
   await page.getByRole('button', { name: 'Add another model…' }).click();
   await expect(page).toHaveURL(/add-model$/);
+});
+
+test('the status bar shows the connection of a download', async ({ page }) => {
+  const downloading = scenarios.find(({ name }) => name === 'models-jobs');
+  await using _opened = await openScenario(page, expectDefined(downloading, 'scenario'));
+  await expect(page.getByRole('contentinfo')).toContainText('Connected only for a download');
 });
 
 test('a model is still added if the user leaves the form during its upload', async () => {
