@@ -88,12 +88,12 @@ export async function planWithLinearStage(
     );
     return { stage, packed: packModel(stage.model, stage.baseline, { fineTuning: 'not-reached' }) };
   };
-  const [fitted, before] = [await fit(linear.words), unpack(latest)];
+  const before = unpack(latest);
   // The difference of two word lists gives the words of the patients who have left or joined, so a study publishes only one.
-  const isSecondList =
-    before.isComplete &&
-    !recipe.split?.keepsModel &&
-    !isDeepStrictEqual(wordListOf(before), wordListOf(unpack(fitted.packed)));
+  const hasPublished = before.isComplete && !recipe.split?.keepsModel;
+  const hasDroppedWords = hasPublished && !before.baseline;
+  const fitted = await fit(linear.words && !hasDroppedWords);
+  const isSecondList = hasPublished && !isDeepStrictEqual(wordListOf(before), wordListOf(unpack(fitted.packed)));
   const { stage, packed } = isSecondList ? await fit(false) : fitted;
 
   const layerSaving = config.layers / (config.layers - states.cut);
