@@ -1,7 +1,7 @@
 // Confines a command's own process before it reads any records. The process keeps access to the data folder, the paths named on its command
 // line and the folders that it writes to. A relay keeps network access, but can reach fewer files.
 
-import { mkdirSync, mkdtempSync, rmdirSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { dataFolders } from '../../common/base/data-root.ts';
@@ -12,6 +12,7 @@ import { entriesOf, pathsNamedIn, textsIn } from '../../security/confinement/all
 import { startAcceleratorRelay } from '../../workflows/host/accelerator-host.ts';
 import type { CommandPlaces, RelayPlaces } from './cli-context.ts';
 import { adapterFolder } from '../../ml/model/adapters/adapter-folder.ts';
+import { removeIfEmpty } from '../../common/base/remove-if-empty.ts';
 
 /**
  * Creates a folder and returns all folders that had to be created, deepest first. Errors are ignored, because the command reports them
@@ -24,14 +25,6 @@ function make(folder: string): readonly string[] {
     return first === undefined ? [] : upTo(folder);
   } catch {
     return [];
-  }
-}
-
-function removeIfEmpty(folder: string): void {
-  try {
-    rmdirSync(folder);
-  } catch {
-    // The folder is not empty, so it stays.
   }
 }
 

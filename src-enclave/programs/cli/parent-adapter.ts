@@ -11,19 +11,17 @@ import { readLineage, storedRunOptions } from '../../workflows/runs/provenance/r
 import { plainText, withdrawalStatements } from '../../workflows/runs/release/privacy-statements.ts';
 import { auditIdOf } from '../../workflows/runs/release/release-model.ts';
 import { historyOf, logAncestors, type LocalRecords } from '../../workflows/runs/release/withdrawals.ts';
-import { commandOf, reserveRunFolder } from '../../workflows/runs/folder/run-names.ts';
 
 type Options = SimulateOptions | TrainOptions;
 type Events = AsyncIterable<RunEvent>;
 
 export type Descent = {
-  /** The folder of the new run. It is chosen here, because the run's name is read from it. */
-  readonly out: string;
   /**
    * Wraps the run's event stream. When the run starts, it records in the audit log which earlier adapters the run builds on, and adds a
    * warning if they learned from withdrawn data.
+   * @param out The run's folder, from which its name is read.
    */
-  readonly follow: (events: Events) => Events;
+  readonly follow: (events: Events, out: string) => Events;
 };
 
 /**
@@ -35,10 +33,9 @@ export async function descentOf(options: Options, records: LocalRecords): Promis
   const parent = adapterFolder(resolve(options.from));
   // The run itself reports a missing parent.
   if (!existsSync(join(parent, weightsFileName))) return null;
-  const out = options.out ?? (await reserveRunFolder(commandOf(options)));
   const parents = readLineage(parent);
   const warnings = withdrawalStatements((await historyOf(parent, parents, records)).withdrawals).map(plainText);
-  async function* follow(events: Events): Events {
+  async function* follow(events: Events, out: string): Events {
     for await (const event of events) {
       if (event.kind !== 'started') {
         yield event;
@@ -50,5 +47,5 @@ export async function descentOf(options: Options, records: LocalRecords): Promis
       for (const message of warnings) yield { kind: 'warning', code: 'earlier-adapter-withdrawn', message };
     }
   }
-  return { out, follow };
+  return { follow };
 }

@@ -47,7 +47,7 @@ async function retrain(retraining: Retraining, data: HospitalData, asked: Invoca
       'hospitals' in options
         ? context.commands.simulate(options, signal, open)
         : context.commands.train(options, signal, open);
-    return descent?.follow(events) ?? events;
+    return descent?.follow(events, out) ?? events;
   };
   const resumeCommand = `cloister ${kind} --resume ${shellWord(out)}`;
   return await runToEnd({ command: kind, isJson, data: null, resumeCommand, start }, context);

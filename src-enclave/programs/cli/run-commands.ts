@@ -32,13 +32,14 @@ const runCommand =
       const all = await withEarlierFlags(flags, context.storeRoot);
       const chosen = await parsed(all, context, () => parse(all, machine));
       const descent = await descentOfRun(chosen, asked, store);
-      const options = descent === null ? chosen : { ...chosen, out: descent.out };
-      const { engine, arithmetic, threads } = options;
+      const { engine, arithmetic, threads } = chosen;
       const triesGpu = command !== 'evaluate' && (engine === 'gpu' || (engine === 'auto' && arithmetic === 'auto'));
       await context.confine?.({
-        ...(await placesOf(options, asked.given)),
+        ...(await placesOf(chosen, asked.given)),
         ...(triesGpu && { gpuAgainstThreads: threads }),
       });
+      const out = descent && (await folderOfNewRun(command, chosen));
+      const options = out === null ? chosen : { ...chosen, out };
       return await runToEnd(
         {
           command,
@@ -47,7 +48,7 @@ const runCommand =
           data: options.data,
           start: (signal, onReading) => {
             const events = orStoredResult(commands[command](options, signal, open, onReading), options);
-            return descent?.follow(events) ?? events;
+            return descent && out ? descent.follow(events, out) : events;
           },
           resumeCommand: resumeCommandOf(command, options),
         },
@@ -63,7 +64,7 @@ export const runCommands = {
 };
 
 /**
- * For a run that starts from an earlier adapter (`--from`), returns its output folder and an event wrapper that records the adapter in the
+ * For a run that starts from an earlier adapter (`--from`), returns an event wrapper that records the adapter in the
  * audit log. Returns null for other runs, and loads the modules for this only with `--from`.
  */
 async function descentOfRun(
@@ -74,6 +75,12 @@ async function descentOfRun(
   if (!('from' in options) || options.from === null) return null;
   const [{ descentOf }, { localRecords }] = [await import('./parent-adapter.ts'), await import('./local-records.ts')];
   return await descentOf(options, localRecords(asked, store));
+}
+
+/** Call this after the confinement, which could not remove an unused folder that was reserved before it. */
+async function folderOfNewRun(command: string, options: RunOptions): Promise<string> {
+  const { reserveRunFolder } = await import('../../workflows/runs/folder/run-names.ts');
+  return ('out' in options ? options.out : null) ?? (await reserveRunFolder(command));
 }
 
 /**

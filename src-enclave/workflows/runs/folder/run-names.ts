@@ -1,12 +1,12 @@
 // Names a new run and, if the user has chosen none, its folder.
 
 import { randomBytes } from 'node:crypto';
-import { rmdirSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { hasCode } from '../../../common/base/failure.ts';
 import type { SimulateOptions, TrainOptions } from '../../../common/options/run-options.ts';
 import { asRunFailure } from './run-folder.ts';
+import { removeIfEmpty } from '../../../common/base/remove-if-empty.ts';
 
 export const runsFolder = 'runs';
 
@@ -14,13 +14,7 @@ const reserved: string[] = [];
 
 /** A run that was refused before it wrote anything leaves no folder behind. */
 function removeUnusedFolders(): void {
-  for (const path of reserved) {
-    try {
-      rmdirSync(path);
-    } catch {
-      // The folder holds a run, or the user has moved it.
-    }
-  }
+  for (const path of reserved) removeIfEmpty(path);
 }
 
 export const commandOf = (options: SimulateOptions | TrainOptions) => ('hospitals' in options ? 'simulate' : 'train');
@@ -34,7 +28,8 @@ export async function reserveRunFolder(command: string, atMs = Date.now(), runs 
   const path = join(runs, `${timestamp(new Date(atMs))}-${command}`);
   await asRunFailure(path, mkdir(runs, { recursive: true, mode: 0o700 }));
   if (!(await asRunFailure(path, createIfFree(path)))) return await reserveRunFolder(command, atMs + 1000, runs);
-  if (reserved.length === 0) process.once('exit', removeUnusedFolders);
+  // This listener comes first, because the command line then removes `runs` itself if that is empty.
+  if (reserved.length === 0) process.prependOnceListener('exit', removeUnusedFolders);
   reserved.push(resolve(path));
   return path;
 }

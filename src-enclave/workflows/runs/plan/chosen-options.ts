@@ -24,7 +24,7 @@ const movable: ReadonlySet<string> = new Set(['data', 'labelTable', 'dataset', '
 type Options = SimulateOptions | TrainOptions;
 
 /**
- * With --resume, the saved options apply wherever the user gave none.
+ * Returns the options to use. With --resume, the saved options apply wherever the user gave none.
  * @throws Failure option-invalid if the user changed an option that affects the results.
  */
 export async function chosenOptions<T extends Options>(options: T): Promise<{ options: T; resumed: string | null }> {
