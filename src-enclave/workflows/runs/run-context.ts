@@ -3,6 +3,7 @@
 
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { expectDefined } from '../../common/base/expect.ts';
 import { privacySummaryOf, type PrivacySpend } from '../../common/schemas/dp/dp-plan.ts';
 import type { Metrics, RunEvent, RunResult, Task } from '../../common/schemas/results/run-events.ts';
 import type { SimulateOptions, TrainOptions } from '../../common/options/run-options.ts';
@@ -47,7 +48,6 @@ import type { AfterStep } from '../../ml/training/safeguards.ts';
 import type { FolderKey } from '../../common/base/sealed-bytes.ts';
 import { writeMemorisation } from '../../ml/model/adapters/memorisation-file.ts';
 import { testMemorisation } from '../../ml/training/evaluation/memorisation.ts';
-import { commandOf, newRunId, reserveRunFolder } from './folder/run-names.ts';
 
 /** The maximum number of steps between journal entries. A crash can cost this much work, but never changes the result. */
 export const journalEvery = 10;
@@ -159,14 +159,13 @@ export class RunContext {
 
   static async #open(
     prepared: PreparedRun,
-    given: Options,
+    options: Options,
     resumed: string | null,
     handles: RunHandles,
   ): Promise<RunContext> {
-    const path = resumed ?? given.out ?? (await reserveRunFolder(commandOf(given)));
-    const options = { ...given, out: path, run: given.run ?? newRunId(path) };
+    const path = expectDefined(resumed ?? options.out, 'folder');
     const run = await prepared.registered?.begin({
-      run: options.run,
+      run: expectDefined(options.run, 'run'),
       folder: resolve(path),
       isResumed: resumed !== null,
       again: options.again,

@@ -15,7 +15,7 @@ import { FrozenModel } from '../../ml/training/head-first/frozen-model.ts';
 import { ModelSession } from '../../ml/training/model-session.ts';
 import { withTuningPlan } from '../../ml/training/scale-to-dataset.ts';
 import { Trainer, type TrainerOptions } from '../../ml/training/trainer.ts';
-import { chosenOptions } from './plan/chosen-options.ts';
+import { startingOptions } from './plan/chosen-options.ts';
 import { computeStates } from './split/compute-states.ts';
 import { hiddenStatesFolder } from '../../security/storage/sent-states.ts';
 import { crossValidate, crossValidated, withFoldsIfFew, type FoldedOptions } from './evaluation/cross-validation.ts';
@@ -151,7 +151,7 @@ export async function* train(
   onReading?: DataControls['onReading'],
   { pausePoint = async () => undefined, ...handles }: Partial<Omit<RunHandles, 'signal'>> = {},
 ): AsyncGenerator<RunEvent, void, void> {
-  const { options: asked, resumed } = await chosenOptions(given);
+  const { options: asked, resumed } = await startingOptions(given);
   const prepared = withFoldsIfFew(await prepareRun(asked, datasets, openEngine, { signal, onReading }), asked);
   const options = withResolved(asked, prepared.recipe);
   if (options.patience > 0 && prepared.texts.validation.length === 0) {

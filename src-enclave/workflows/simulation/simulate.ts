@@ -10,7 +10,7 @@ import { serialExecutor } from '../../ml/engine/serial-executor.ts';
 import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
 import { isDemoDefault, type SimulateOptions } from '../../common/options/run-options.ts';
-import { chosenOptions } from '../runs/plan/chosen-options.ts';
+import { startingOptions } from '../runs/plan/chosen-options.ts';
 import { localOnlyTestRows, quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import { readOnce } from '../runs/centralised.ts';
 import type { Trained } from '../runs/evaluation/run-evaluator.ts';
@@ -177,7 +177,7 @@ export async function* simulate(
     onReading,
   }: SimulationParts = {},
 ): AsyncGenerator<RunEvent, void, void> {
-  const { options: asked, resumed } = await chosenOptions(given);
+  const { options: asked, resumed } = await startingOptions(given);
   const notes = protectionNotes(asked, runRounds !== undefined);
   // Shielded hospitals run in this process, which owns the accelerators, unless they need real connections. They then borrow its engine.
   const lendsShielded = asked.shielding !== null && (asked.channel === 'pad' || asked.faults.length > 0);

@@ -4,7 +4,6 @@ import { randomBytes } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { hasCode } from '../../../common/base/failure.ts';
-import type { SimulateOptions, TrainOptions } from '../../../common/options/run-options.ts';
 import { asRunFailure } from './run-folder.ts';
 import { removeIfEmpty } from '../../../common/base/remove-if-empty.ts';
 
@@ -16,8 +15,6 @@ const reserved: string[] = [];
 function removeUnusedFolders(): void {
   for (const path of reserved) removeIfEmpty(path);
 }
-
-export const commandOf = (options: SimulateOptions | TrainOptions) => ('hospitals' in options ? 'simulate' : 'train');
 
 /**
  * Creates an empty folder for a new run, and returns its path. If another run began in the same second, this one takes the next free

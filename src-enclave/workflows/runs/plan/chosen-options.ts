@@ -10,7 +10,7 @@ import { newestRun, readRunOptions, readRunPlan } from '../folder/run-folder.ts'
 import { flagOf } from '../../../common/options/option.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { isBuiltInModel, isDistilledModel } from '../../../common/options/built-in-models.ts';
-import { commandOf, newRunId, runsFolder } from '../folder/run-names.ts';
+import { newRunId, runsFolder, reserveRunFolder } from '../folder/run-names.ts';
 
 /** Options that control where and how a run executes, not what it computes. They may differ when a run is resumed. */
 const free: ReadonlySet<string> = new Set(['resume', 'out', 'storeRoot', 'given', 'budget', 'faults']);
@@ -22,6 +22,8 @@ const free: ReadonlySet<string> = new Set(['resume', 'out', 'storeRoot', 'given'
 const movable: ReadonlySet<string> = new Set(['data', 'labelTable', 'dataset', 'split', 'accelerator']);
 
 type Options = SimulateOptions | TrainOptions;
+
+const commandOf = (options: Options) => ('hospitals' in options ? 'simulate' : 'train');
 
 /**
  * Returns the options to use. With --resume, the saved options apply wherever the user gave none.
@@ -66,6 +68,18 @@ export async function chosenOptions<T extends Options>(options: T): Promise<{ op
     options: { ...options, ...same, ...parent, ...(!options.words && { words: false }) },
     resumed: null,
   };
+}
+
+/**
+ * Returns the chosen options of a run that is about to start. A new run also gets its folder and name, because the audit log may have to
+ * name it as soon as its engine opens.
+ * @throws The failures of `chosenOptions` and `reserveRunFolder`.
+ */
+export async function startingOptions<T extends Options>(given: T): Promise<{ options: T; resumed: string | null }> {
+  const { options, resumed } = await chosenOptions(given);
+  if (resumed !== null) return { options, resumed };
+  const out = options.out ?? (await reserveRunFolder(commandOf(options)));
+  return { options: { ...options, out, run: options.run ?? newRunId(out) }, resumed };
 }
 
 async function earlierFolder(resume: Exclude<Options['resume'], { kind: 'no' }>): Promise<string> {
