@@ -46,7 +46,7 @@ const permitted = {
     paths: names(
       'federation/coordinators/ federation/server/ programs/server/ data/rows/conversation.ts reports/format.ts reports/local-time.ts',
       'workflows/runs/split/ workflows/runs/run-model.ts workflows/runs/plan/memory-need.ts',
-      'federation/local/split-trainer.ts federation/local/linear-course.ts',
+      'federation/local/split-trainer.ts federation/local/linear-course.ts federation/local/linear-task.ts',
       ...names(
         'serve-command evidence-flags read-flags invocation interrupts keep-awake report-error exit-codes own-process',
       ).map((name) => `programs/cli/${name}.ts`),
