@@ -30,17 +30,12 @@ const loaded = new Map<string, WeakRef<TextTokenizer>>();
  * @throws Failure tokenizer-invalid if the tokenizer is missing, is damaged, is of an unknown kind or belongs to another model.
  */
 export function loadFolderTokenizer(folder: string, modelVocabSize: number): TextTokenizer {
-  const load = (): TextTokenizer => loadFrom(() => readFolderSource(folder, modelVocabSize));
-  const path = resolve(folder, 'tokenizer.json');
-  if (!existsSync(path) || statSync(path).size > MAX_FILE_BYTES) return load();
-  const key = JSON.stringify([
-    folder,
-    path,
-    hash('sha256', readFileSync(path)),
-    modelVocabSize,
-    readChatSource(folder),
-  ]);
-  const tokenizer = loaded.get(key)?.deref() ?? load();
+  const files = readFolderFiles(folder);
+  const readAgain = () => folderSource(readFolderFiles(folder), modelVocabSize);
+  if (files.bytes === null) return loadFrom(readAgain, folderSource(files, modelVocabSize));
+  for (const [key, known] of loaded) if (known.deref() === undefined) loaded.delete(key);
+  const key = JSON.stringify([folder, resolve(folder), hash('sha256', files.bytes), modelVocabSize, files.chat]);
+  const tokenizer = loaded.get(key)?.deref() ?? loadFrom(readAgain, folderSource(files, modelVocabSize));
   loaded.set(key, new WeakRef(tokenizer));
   return tokenizer;
 }
@@ -48,8 +43,8 @@ export function loadFolderTokenizer(folder: string, modelVocabSize: number): Tex
 type TokenizerSource = Parameters<typeof tokenizerFromJson>;
 
 /** The source is read again for `serialise`, because it can take hundreds of MB. */
-const loadFrom = (read: () => TokenizerSource): TextTokenizer => ({
-  ...tokenizerFromJson(...read()),
+const loadFrom = (read: () => TokenizerSource, source = read()): TextTokenizer => ({
+  ...tokenizerFromJson(...source),
   serialise: () => JSON.stringify(read()),
 });
 
@@ -58,20 +53,32 @@ export function restoreTokenizer(serialised: string): TextTokenizer {
   return tokenizerFromJson(...source);
 }
 
-function readFolderSource(folder: string, modelVocabSize: number): TokenizerSource {
+type FolderFiles = {
+  readonly folder: string;
+  readonly shownName: string;
+  /** The content of tokenizer.json, or null if the folder has none. */
+  readonly bytes: Buffer | null;
+  readonly chat: ChatSource;
+};
+
+function readFolderFiles(folder: string): FolderFiles {
   const path = join(folder, 'tokenizer.json');
   const hasFile = existsSync(path);
   const shownName = hasFile ? join(basename(folder), 'tokenizer.json') : `in ${basename(folder)}`;
   if (hasFile && statSync(path).size > MAX_FILE_BYTES) throw invalid(shownName, 'it is too large');
-  const json = hasFile
-    ? parseJson(readFileSync(path, 'utf8'), shownName)
+  return { folder, shownName, bytes: hasFile ? readFileSync(path) : null, chat: readChatSource(folder) };
+}
+
+function folderSource({ folder, shownName, bytes, chat }: FolderFiles, modelVocabSize: number): TokenizerSource {
+  const json = bytes
+    ? parseJson(bytes.toString('utf8'), shownName)
     : withReason(shownName, () => tokenizerJsonOfVocabulary(folder));
   if (json === null)
     throw new Failure(
       'tokenizer-invalid',
       `There is no tokenizer in ${basename(folder)}. Add the model's tokenizer.json, or its vocabulary files (vocab.txt, or vocab.json and merges.txt).`,
     );
-  return [withoutImageToken(json, modelVocabSize), shownName, modelVocabSize, readChatSource(folder)];
+  return [withoutImageToken(json, modelVocabSize), shownName, modelVocabSize, chat];
 }
 
 const addedSchema = z.looseObject({ added_tokens: z.array(z.looseObject({ id: z.number(), content: z.string() })) });
