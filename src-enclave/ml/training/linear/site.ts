@@ -258,7 +258,9 @@ export class BagSite {
     const labelWeights = tensorIn(tensors, 'labelWeights', 2 * count).values;
     const [wide, narrow]: [Float64Array[], Float64Array[]] = [[], []];
     const { train } = this.#options;
-    const groups = this.#byIntercepts(outputs, tensors, train);
+    const groups = await this.#remembered('groups', [query.positive, tensors.get(priorTensor)?.values.join(',')], () =>
+      this.#byIntercepts(outputs, tensors, train),
+    );
     for (const part of query.parts) {
       const { rows, weights: shared } = await this.#model(part, tensors, count);
       const { units, rounded } = roundingOf(tensors, tensorIn(tensors, `${part}/units`, 1).values[0] ?? 0);
@@ -412,7 +414,11 @@ export class BagSite {
   }
 
   /** Caches a value, and computes it again only if one of its inputs is a different object than last time. */
-  async #remembered<Value>(name: string, inputs: readonly unknown[], compute: () => Promise<Value>): Promise<Value> {
+  async #remembered<Value>(
+    name: string,
+    inputs: readonly unknown[],
+    compute: () => Value | Promise<Value>,
+  ): Promise<Value> {
     const known = this.#cache.get(name);
     if (known?.inputs.length === inputs.length && known.inputs.every((input, at) => input === inputs[at]))
       // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- each name is used with one type
