@@ -157,7 +157,7 @@ export async function takeFolder(folder: string, inUse: string, patienceMs = 0):
       }
       // Two processes may have seen each other's claims. Both withdraw, and a random delay lets one of them retry first.
       release();
-      if ((found.others === 'holding' && performance.now() >= deadline) || attempt === maxAttempts)
+      if (performance.now() >= deadline && (found.others === 'holding' || attempt >= maxAttempts))
         throw new Failure('data-folder-in-use', inUse);
       await wait(retryMs * (0.5 + Math.random()));
     }

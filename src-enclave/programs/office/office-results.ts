@@ -5,6 +5,7 @@ import { cp, mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { asFailure, Failure, whileDoing } from '../../common/base/failure.ts';
+import { takeFolder } from '../../common/base/folder-lock.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { rename } from '../../common/base/rename.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
@@ -26,6 +27,10 @@ import { withFineTuning } from '../../common/schemas/results/provenance.ts';
 import { DeltaFiles } from '../../federation/shared/sparse-deltas.ts';
 
 const endFile = 'study-ended.json';
+/** The process that holds the lock may be downloading a large adapter. */
+const lockPatienceMs = 1_800_000;
+
+type AdapterOf = (delta?: number) => Promise<NamedTensors>;
 
 export class OfficeResults {
   readonly #study: OfficeFolder;
@@ -53,16 +58,28 @@ export class OfficeResults {
 
   /**
    * Saves a round's adapter and returns its folder. Returns null if the round has no adapter or is already saved.
-   * @throws Failure disk-full, no-permission, model-missing, model-corrupt.
+   * @throws Failure disk-full, no-permission, model-missing, model-corrupt, data-folder-in-use.
    */
-  async save(
-    round: OfficeRound,
-    view: OfficeView,
-    adapterOf: (delta?: number) => Promise<NamedTensors>,
-  ): Promise<string | null> {
+  async save(round: OfficeRound, view: OfficeView, adapterOf: AdapterOf): Promise<string | null> {
+    const isSaved = (): boolean => existsSync(this.#folderOf(round));
+    if (!round.hasAdapter || isSaved()) return null;
+    return await this.#whileLocked(async () => (isSaved() ? null : await this.#download(round, view, adapterOf)));
+  }
+
+  /** The app and `cloister office follow` may follow one study at the same time, so they take turns to write its results. */
+  async #whileLocked<Result>(write: () => Promise<Result>): Promise<Result> {
+    const inUse = `Another process is still saving results in ${this.#folder}. Close it, and try again.`;
+    const lock = await takeFolder(this.#folder, inUse, lockPatienceMs);
+    try {
+      return await write();
+    } finally {
+      lock.release();
+    }
+  }
+
+  async #download(round: OfficeRound, view: OfficeView, adapterOf: AdapterOf): Promise<string> {
     const { terms } = this.#study;
     const folder = this.#folderOf(round);
-    if (!round.hasAdapter || existsSync(folder)) return null;
     const adapter = await adapterOf();
     if (adapterHash(adapter) !== round.adapterHash)
       throw new Failure(
@@ -101,9 +118,11 @@ export class OfficeResults {
    */
   async keepEnd(view: OfficeView): Promise<string> {
     const { path, terms } = this.#study;
-    await whileDoing('saving the final model', this.#copyFinalModel(view), 'run the same command again');
-    await writeFileAtomically(join(this.#folder, endFile), `${JSON.stringify(view, null, 2)}\n`);
-    await writeOfficeReport(path, this.#folder, { terms, view, threshold: this.#thresholdOf(view) });
+    await this.#whileLocked(async () => {
+      await whileDoing('saving the final model', this.#copyFinalModel(view), 'run the same command again');
+      await writeFileAtomically(join(this.#folder, endFile), `${JSON.stringify(view, null, 2)}\n`);
+      await writeOfficeReport(path, this.#folder, { terms, view, threshold: this.#thresholdOf(view) });
+    });
     return join(this.#folder, reportFiles.en);
   }
 

@@ -131,11 +131,12 @@ export type HospitalProcess = {
 
 /** The error for a process that exited without reporting a failure. */
 export class HospitalKilled extends Failure {
-  constructor({ code, isOutOfMemory }: ProcessExit) {
+  constructor({ code, isOutOfMemory }: ProcessExit, isOffice: boolean) {
+    const name = isOffice ? 'study office’s process' : 'hospital’s enclave process';
     const how = isOutOfMemory ? 'out of memory' : code === null ? 'killed' : `exit code ${code}`;
     super(
       'engine-failed',
-      `The hospital’s enclave process stopped unexpectedly (${how}). Run the same command again to resume from the last saved step.`,
+      `The ${name} stopped unexpectedly (${how}). Run the same command again to resume from the last saved step.`,
     );
   }
 }
@@ -299,7 +300,7 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
       if (failure !== null) return reject(failure);
       if (exit.code === 0) return resolve();
       if (isStopping) return reject(new Failure('cancelled', 'Stopped. You can resume from the last saved step.'));
-      reject(new HospitalKilled(exit));
+      reject(new HospitalKilled(exit, 'isOffice' in job));
     });
   });
   ended.catch(() => {});
