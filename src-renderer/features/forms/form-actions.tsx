@@ -27,16 +27,19 @@ type TestRunProps = {
   readonly dataset: string;
   /** The forms are counted again whenever this changes. */
   readonly step?: number;
+  /** Awaited first, so that a form that is still being saved is included. */
+  readonly before?: () => Promise<unknown>;
   /** Called if the run does not start. The dataset may have a new version by then. */
   readonly onFailed?: () => void;
 };
 
-export function TestRunButton({ dataset, step, onFailed }: TestRunProps): ReactElement {
+export function TestRunButton({ dataset, step, before, onFailed }: TestRunProps): ReactElement {
   const { t } = useTexts();
   const [isPending, setPending] = useState(false);
   const { answer: count } = useCallResult(async () => await api.models.missingForms({ dataset }), String(step), true);
   const start = async (): Promise<void> => {
     setPending(true);
+    await before?.();
     const started = api.labelling
       .keep({ dataset })
       .then(async ({ version }) => await api.trials.onLabels({ dataset: `${dataset}@${version}` }));

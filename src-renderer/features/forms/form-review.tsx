@@ -1,6 +1,6 @@
 // Leads a person through the forms of a dataset's letters.
 
-import { useEffect, useState, type ReactElement, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactElement, type ReactNode } from 'react';
 import type { FormFiller, FormQueue } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
@@ -9,7 +9,6 @@ import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
-import { useApp } from '../../app/use-app.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Loading } from '../frame/loading.tsx';
@@ -32,20 +31,24 @@ export function FormReview({ tried, dataset, onLeave, children }: FormReviewProp
   const [at, setAt] = useState(0);
   const [name, setName] = useState<string | null>(null);
   const [isKeeping, setKeeping] = useState(false);
-  const hasNewLabels = useApp(
-    ({ registered }) => registered?.find(({ card }) => card.dataset === dataset)?.hasNewLabels,
-  );
+  const lastSave = useRef(Promise.resolve(true));
   const { answer: queue, failure } = useCallResult(
     async () => await api.models.formQueue({ filler: tried, dataset, start }),
     String(start),
   );
   useEffect(() => (tried === null ? undefined : () => void api.models.stopTrying().catch(() => undefined)), []);
-  const finish = async (): Promise<void> => {
-    if (hasNewLabels !== true) return onLeave();
-    setKeeping(true);
-    if (!(await succeeds(api.labelling.keep({ dataset })))) return setKeeping(false);
+  const keepAndLeave = async (): Promise<void> => {
+    await lastSave.current;
+    // The app's own list of datasets may not yet include a form that was saved a moment ago.
+    const entry = (await api.datasets.list()).find(({ card }) => card.dataset === dataset);
+    if (entry?.hasNewLabels !== true) return onLeave();
+    await api.labelling.keep({ dataset });
     onLeave();
     go({ kind: 'dataset', name: dataset });
+  };
+  const finish = async (): Promise<void> => {
+    setKeeping(true);
+    if (!(await succeeds(keepAndLeave()))) setKeeping(false);
   };
   const rows = [...before, ...(queue?.rows ?? [])];
   const row = rows[at];
@@ -67,7 +70,7 @@ export function FormReview({ tried, dataset, onLeave, children }: FormReviewProp
         <Button isPending={isKeeping} onPress={() => void finish()}>
           {t('labelling.finish')}
         </Button>
-        <TestRunButton dataset={dataset} step={at} onFailed={onLeave} />
+        <TestRunButton dataset={dataset} step={at} before={async () => await lastSave.current} onFailed={onLeave} />
       </div>
       {failure !== null ? (
         <FailureNote failure={failure} />
@@ -84,6 +87,9 @@ export function FormReview({ tried, dataset, onLeave, children }: FormReviewProp
           place={{ dataset, version: queue.version, row }}
           by={name?.trim() || queue.by}
           onNext={next}
+          onSaving={(saving) => {
+            lastSave.current = saving;
+          }}
           previous={previous}
         />
       )}
@@ -95,10 +101,11 @@ type LetterProps = Pick<FormQueue, 'by'> & {
   readonly tried: FormReviewProps['tried'];
   readonly place: { readonly dataset: string; readonly version: number; readonly row: number };
   readonly onNext: () => void;
+  readonly onSaving: (saving: Promise<boolean>) => void;
   readonly previous: ReactNode;
 };
 
-function Letter({ tried, place, by, onNext, previous }: LetterProps): ReactElement {
+function Letter({ tried, place, by, onNext, onSaving, previous }: LetterProps): ReactElement {
   const { t } = useTexts();
   const { answer: form, failure } = useCallResult(async () => await api.models.showForm({ filler: tried, ...place }));
   const moves = (
@@ -120,7 +127,9 @@ function Letter({ tried, place, by, onNext, previous }: LetterProps): ReactEleme
       form={form}
       onDraft={async (entries) => await succeeds(api.models.draftForm({ ...place, entries }))}
       onSave={async (entries) => {
-        if (await succeeds(api.models.saveForm({ ...place, by, entries }))) onNext();
+        const saving = succeeds(api.models.saveForm({ ...place, by, entries }));
+        onSaving(saving);
+        if (await saving) onNext();
       }}
     >
       {moves}

@@ -2,6 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Route } from '@playwright/test';
 import { parse } from 'csv-parse/sync';
 import { assetPath } from '../../../src-enclave/common/base/assets.ts';
 import { asJsonLines } from '../../support/filled-forms.ts';
@@ -128,6 +129,25 @@ test(
     });
   },
 );
+
+test('Finish includes a form that is still being saved', async () => {
+  await withApp(async (app) => {
+    const { page } = app;
+    await page.getByRole('button', { name: /sample…$/ }).click();
+    await page.getByText('Fill a form', { exact: true }).click();
+    await press(app, 'Use the sample');
+    await start(app);
+    await page.getByLabel(/^Age/).fill('70');
+    // Only the browser shell sends its calls over HTTP, where they can be held back.
+    const held: Route[] = [];
+    await page.route('**/call/models.saveForm', (route) => void held.push(route));
+    await press(app, 'Save and next');
+    await press(app, 'Finish');
+    if (app.electron === null) await expect.poll(() => held.length).toBe(1);
+    await held[0]?.continue();
+    await expect.poll(async () => await app.api.datasets.list()).toMatchObject([{ card: { reviewed: { forms: 1 } } }]);
+  });
+});
 
 test('the sample opens a blank form, and has enough filled ones for a test run', async () => {
   await withApp(async (app) => {
