@@ -32,13 +32,12 @@ test('the tutorial leads from a file to a model in use', { tag: '@release' }, as
     for (const name of ['View', 'Data'])
       await page
         .getByRole('menuitem', { name: named(name) })
-
         .first()
         .click();
     await press('Import dataset…');
     await page.getByLabel('New passphrase').fill(passphrase);
     await page.getByLabel('Confirm passphrase').fill(passphrase);
-    await page.keyboard.press('Enter');
+    await press('Set passphrase');
     await pickSample('Choose file…', 'tutorial-ash.csv');
     await fill('Title', 'Thrombosis in letters');
     await press('Choose columns');
