@@ -238,10 +238,11 @@ test(
           async () => await chooseMadeUpData(lakeside.page),
         );
         expect.soft(validating).toEqual({ clicks: 7, fields: 0 });
+        await expect.poll(async () => (await office.api.office.list())[0]?.state).toBe('over');
+        await openDetails(page);
         await see(page, /on \d+ rows from Lakeside/);
       });
 
-      await expect.poll(async () => (await office.api.office.list())[0]?.state).toBe('over');
       const reporting = await effortOf('report', page, async () => {
         await press(page, 'Report');
         const report = join(await saved(office, 'Export HTML', /^SIMULATED-report-/), 'SIMULATED-report.html');
