@@ -166,3 +166,18 @@ export async function takeFolder(folder: string, inUse: string, patienceMs = 0):
     throw asFailure(error, `locking the folder ${basename(folder)}`, 'try again');
   }
 }
+
+/** Runs `work` while this process holds the folder's lock. The other parameters and the failures are those of `takeFolder`. */
+export async function withFolderLock<Result>(
+  folder: string,
+  inUse: string,
+  work: () => Result | Promise<Result>,
+  patienceMs = 0,
+): Promise<Result> {
+  const lock = await takeFolder(folder, inUse, patienceMs);
+  try {
+    return await work();
+  } finally {
+    lock.release();
+  }
+}

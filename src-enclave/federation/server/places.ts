@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '../../common/base/failure.ts';
-import { takeFolder } from '../../common/base/folder-lock.ts';
+import { withFolderLock } from '../../common/base/folder-lock.ts';
 import { StudyDatabase, studyDatabaseFile } from './study-database.ts';
 
 export type Place = {
@@ -23,20 +23,16 @@ async function withDatabase<T>(stateFolder: string, work: (database: StudyDataba
       'run-missing',
       `No server has run in ${stateFolder} yet. Use the same state folder as for cloister serve.`,
     );
-  const lock = await takeFolder(
-    stateFolder,
-    'The study’s server is running. Stop it first; hospitals will reconnect automatically when it restarts.',
-  );
-  try {
+  const inUse =
+    'The study’s server is running. Stop it first; hospitals will reconnect automatically when it restarts.';
+  return await withFolderLock(stateFolder, inUse, () => {
     const database = StudyDatabase.open(file);
     try {
       return work(database);
     } finally {
       database.close();
     }
-  } finally {
-    lock.release();
-  }
+  });
 }
 
 function placesIn(database: StudyDatabase): readonly Place[] {

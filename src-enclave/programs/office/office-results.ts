@@ -5,7 +5,7 @@ import { cp, mkdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { asFailure, Failure, whileDoing } from '../../common/base/failure.ts';
-import { takeFolder } from '../../common/base/folder-lock.ts';
+import { withFolderLock } from '../../common/base/folder-lock.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { rename } from '../../common/base/rename.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
@@ -69,12 +69,7 @@ export class OfficeResults {
   /** The app and `cloister office follow` may follow one study at the same time, so they take turns to write its results. */
   async #whileLocked<Result>(write: () => Promise<Result>): Promise<Result> {
     const inUse = `Another process is still saving results in ${this.#folder}. Close it, and try again.`;
-    const lock = await takeFolder(this.#folder, inUse, lockPatienceMs);
-    try {
-      return await write();
-    } finally {
-      lock.release();
-    }
+    return await withFolderLock(this.#folder, inUse, write, lockPatienceMs);
   }
 
   async #download(round: OfficeRound, view: OfficeView, adapterOf: AdapterOf): Promise<string> {

@@ -2,7 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { isLockFile, takeFolder } from '../../../src-enclave/common/base/folder-lock.ts';
+import { isLockFile, takeFolder, withFolderLock } from '../../../src-enclave/common/base/folder-lock.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const moduleUrl = new URL('../../../src-enclave/common/base/folder-lock.ts', import.meta.url).href;
@@ -52,6 +52,26 @@ describe('the lock of a folder', () => {
     await vi.waitFor(() => expect(readdirSync(folder).filter(isLockFile)).toHaveLength(2), { interval: 1 });
     first.release();
     (await second).release();
+  });
+
+  it('waits as long as the caller allows, however many attempts that takes', async () => {
+    const folder = temporaryFolder();
+    const first = await takeFolder(folder, 'In use.');
+    let attempts = 0;
+    // Each failed attempt draws a random delay, which this value reduces to zero.
+    const random = vi.spyOn(Math, 'random').mockImplementation(() => {
+      if (++attempts === 300) first.release();
+      return -0.5;
+    });
+    onTestFinished(() => random.mockRestore());
+    expect(await withFolderLock(folder, 'In use.', () => attempts, 600_000)).toBe(300);
+  });
+
+  it('is held during the work, and released if the work fails', async () => {
+    const folder = temporaryFolder();
+    const work = async () => await takeFolder(folder, 'Held during the work.');
+    await expect(withFolderLock(folder, 'In use.', work)).rejects.toThrow('Held during the work.');
+    expect(readdirSync(folder)).toEqual([]);
   });
 
   it('lets exactly one of many that come at once in', async () => {

@@ -7,7 +7,7 @@ import { appendFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { Failure, whileDoing } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
-import { takeFolder } from '../../../common/base/folder-lock.ts';
+import { withFolderLock } from '../../../common/base/folder-lock.ts';
 import { readDecision, writeDecision } from '../../../ml/model/adapters/decision-file.ts';
 import { caseFigures, withConfusion } from '../../../common/schemas/results/case-figures.ts';
 import {
@@ -95,8 +95,8 @@ function resultAt(events: readonly RunEvent[], decision: Fitted): readonly RunEv
 }
 
 async function moveInStudy(folder: string, adapter: string, decision: Fitted): Promise<Metrics | null> {
-  const lock = await takeFolder(folder, 'Another process is using this study folder. Close that process first.');
-  try {
+  const inUse = 'Another process is using this study folder. Close that process first.';
+  return await withFolderLock(folder, inUse, async () => {
     const events = (await eventsOfFolder(folder)).map(({ event }) => event);
     const before = events.filter((event) => event.kind === 'evaluation').findLast(isAsTrained);
     await writeDecision(adapter, decision);
@@ -104,9 +104,7 @@ async function moveInStudy(folder: string, adapter: string, decision: Fitted): P
     const tested = atThreshold(before, decision);
     await appendFile(join(folder, studyEventsFile), `${JSON.stringify({ atMs: Date.now(), ...before, ...tested })}\n`);
     return tested.metrics;
-  } finally {
-    lock.release();
-  }
+  });
 }
 
 async function save(adapter: string, decision: Fitted): Promise<Metrics | null> {
