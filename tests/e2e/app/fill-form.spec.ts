@@ -43,6 +43,13 @@ async function start(app: RunningApp): Promise<void> {
   await press(app, 'Fill forms');
 }
 
+async function startSample(app: RunningApp): Promise<void> {
+  await app.page.getByRole('button', { name: /sample…$/ }).click();
+  await app.page.getByText('Fill a form', { exact: true }).click();
+  await press(app, 'Use the sample');
+  await start(app);
+}
+
 async function defineFields(app: RunningApp): Promise<void> {
   const { page } = app;
   const buffer = Buffer.from('name,ward\nA,3\n');
@@ -130,31 +137,28 @@ test(
   },
 );
 
-test('Finish includes a form that is still being saved', async () => {
-  await withApp(async (app) => {
-    const { page } = app;
-    await page.getByRole('button', { name: /sample…$/ }).click();
-    await page.getByText('Fill a form', { exact: true }).click();
-    await press(app, 'Use the sample');
-    await start(app);
-    await page.getByLabel(/^Age/).fill('70');
-    // Only the browser shell sends its calls over HTTP, where they can be held back.
-    const held: Route[] = [];
-    await page.route('**/call/models.saveForm', (route) => void held.push(route));
-    await press(app, 'Save and next');
-    await press(app, 'Finish');
-    if (app.electron === null) await expect.poll(() => held.length).toBe(1);
-    await held[0]?.continue();
-    await expect.poll(async () => await app.api.datasets.list()).toMatchObject([{ card: { reviewed: { forms: 1 } } }]);
+for (const button of ['Finish', 'Start test run'])
+  test(`${button} includes a form that is still being saved`, async () => {
+    await withApp(async (app) => {
+      const { page } = app;
+      await startSample(app);
+      await page.getByLabel(/^Age/).fill('70');
+      // Only the browser shell sends its calls over HTTP, where they can be held back.
+      const held: Route[] = [];
+      await page.route('**/call/models.saveForm', (route) => void held.push(route));
+      await press(app, 'Save and next');
+      await press(app, button);
+      if (app.electron === null) await expect.poll(() => held.length).toBe(1);
+      await held[0]?.continue();
+      await expect
+        .poll(async () => await app.api.datasets.list())
+        .toMatchObject([{ card: { reviewed: { forms: 1 } } }]);
+    });
   });
-});
 
 test('the sample opens a blank form, and has enough filled ones for a test run', async () => {
   await withApp(async (app) => {
-    await app.page.getByRole('button', { name: /sample…$/ }).click();
-    await app.page.getByText('Fill a form', { exact: true }).click();
-    await press(app, 'Use the sample');
-    await start(app);
+    await startSample(app);
     await see(app, 'Letter 1 of 80');
     await expect(app.page.getByLabel(/^Age/)).toHaveValue('');
     await testRun(app);
