@@ -49,3 +49,13 @@ export function findStudy(all: readonly StudyRoles[], id: string): StudyRoles | 
 /** Returns a hospital's real name, or its identifier if no name is known. Only the office knows the names of hospitals added later. */
 export const hospitalNameOf = ({ terms, office }: StudyRoles, id: string): string =>
   hospitalNameIn({ names: office?.names ?? terms?.names }, id);
+
+/** Returns a study's title for a list. It names the hospital if this computer joined a study of that title as another hospital too. */
+export function listedTitle(roles: StudyRoles, studies: readonly StudyView[] | null): string {
+  const { title, study } = roles;
+  if (study === null) return title;
+  const isAmbiguous = (studies ?? []).some(
+    ({ terms, hospital }) => terms.title === title && hospital !== study.hospital,
+  );
+  return isAmbiguous ? `${title} (${hospitalNameOf(roles, study.hospital)})` : title;
+}

@@ -9,7 +9,7 @@ import { create } from 'zustand';
 import { Dialog } from '../../components/dialog.tsx';
 import { go, type Place } from '../../app/places.ts';
 import { useRunMessages } from '../../app/run-messages.ts';
-import { allStudies } from '../../app/study-roles.ts';
+import { allStudies, listedTitle } from '../../app/study-roles.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import '../../styles/overlay.css';
@@ -31,11 +31,11 @@ function useEverything(): readonly Found[] {
   const offices = useApp((state) => state.offices);
   const registered = useApp((state) => state.registered) ?? [];
   return [
-    ...allStudies(studies, offices).map(({ id, title }): Found => ({
-      id: `study ${id}`,
-      name: title,
+    ...allStudies(studies, offices).map((roles): Found => ({
+      id: `study ${roles.id}`,
+      name: listedTitle(roles, studies),
       kind: t('common.study'),
-      place: { kind: 'study', id, tab: null },
+      place: { kind: 'study', id: roles.id, tab: null },
     })),
     ...runs.map((run): Found => ({
       id: `run ${run.id}`,

@@ -7,7 +7,7 @@ import { Card } from '../../components/card.tsx';
 import { go, type Place } from '../../app/places.ts';
 import { isLive } from '../../app/run-facts.ts';
 import { useRunMessages } from '../../app/run-messages.ts';
-import { allStudies } from '../../app/study-roles.ts';
+import { allStudies, listedTitle } from '../../app/study-roles.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useStudyStatusMessages } from '../studies/study-status-line.tsx';
@@ -35,7 +35,7 @@ export function AlsoGoingOn({ shown }: { readonly shown?: string }): ReactElemen
   const others: readonly Other[] = [
     ...active.map((roles): Other => ({
       id: roles.id,
-      name: roles.title,
+      name: listedTitle(roles, studies),
       state: roles.study?.state === 'running' ? <StudySentence study={roles.study} /> : t(stateKey(roles)),
       place: { kind: 'study', id: roles.id, tab: null },
     })),

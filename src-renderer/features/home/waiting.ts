@@ -3,7 +3,7 @@
 import { unfitModelOf, type RunSummary } from '../../../src-main/contract/index.ts';
 import type { AppState } from '../../app/app-state.ts';
 import { canResume, liveRun } from '../../app/run-facts.ts';
-import { allStudies } from '../../app/study-roles.ts';
+import { allStudies, listedTitle } from '../../app/study-roles.ts';
 import { finishedAtMs, nextSteps, type StudyStep } from '../study-page/next-steps.ts';
 
 export type WaitingItem =
@@ -31,13 +31,18 @@ const canContinue = ({ state, failure }: RunSummary): boolean => canResume(state
 export function waitingItems(state: WaitingState, seen: readonly string[], nowMs: number): readonly WaitingItem[] {
   const studies = allStudies(state.studies, state.offices);
   const steps = studies
-    .flatMap((roles) => nextSteps(roles, nowMs).map((step) => ({ ...step, title: roles.title })))
+    .flatMap((roles) =>
+      nextSteps(roles, nowMs).map((step) => ({
+        ...step,
+        title: step.id === roles.id ? listedTitle(roles, state.studies) : roles.title,
+      })),
+    )
     // An office that joined as two hospitals appears in two entries.
     .filter(({ id }, at, all) => all.findIndex((other) => other.id === id) === at);
   const results = studies.flatMap((roles): WaitingItem[] => {
     const atMs = finishedAtMs(roles);
     const isNew = atMs !== null && nowMs - atMs < resultListedMs && !seen.includes(roles.id);
-    return isNew ? [{ kind: 'result', id: roles.id, title: roles.title }] : [];
+    return isNew ? [{ kind: 'result', id: roles.id, title: listedTitle(roles, state.studies) }] : [];
   });
   const runs = state.runs ?? [];
   // Only one run can be active at a time.

@@ -61,6 +61,18 @@ it('lists an office’s step once, even if it joined as two hospitals', () => {
   expect(kinds({ studies, offices: [officeOf(study, { state: 'paused' })] })).toEqual(['resumeAll']);
 });
 
+it.each([
+  ['an invitation', invitedStudy()],
+  ['a result', finishedStudy()],
+])('names the hospital of %s only if this computer is several hospitals', (_, view) => {
+  const terms = { ...view.terms, title: 'Falls', names: { birch: 'Birch Clinic' } };
+  const both = ['alder', 'birch'].map((hospital) => ({ ...view, terms, hospital, id: hospital }));
+  const titles = (studies: WaitingState['studies']) =>
+    waitingItems({ ...unread, studies }, [], pictureNowMs).map((item) => 'title' in item && item.title);
+  expect(titles(both)).toEqual(['Falls (alder)', 'Falls (Birch Clinic)']);
+  expect(titles(both.slice(1))).toEqual(['Falls']);
+});
+
 it('lists a result until it is seen or a week old, and none of a cancelled study', () => {
   const studies = [finishedStudy()];
   const ended = (change = {}) => [officeOf(study, { state: 'finished', ...change }, { state: 'over' })];
