@@ -173,7 +173,7 @@ export function suggestAnswers(source: SourceFacts, fileName: string): ImportAns
       task,
       dataset: slug === '' ? 'dataset' : slug,
       title: stem.slice(0, 300) || 'Dataset',
-      noun: 'row',
+      noun: 'rows',
       description: '',
       licence: '',
     },

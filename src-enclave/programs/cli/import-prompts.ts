@@ -157,7 +157,7 @@ async function askTask({ answers, suggestions }: ImportView, prompter: Prompter)
       given?.dataset,
     ),
     title: await prompter.input('Title', given?.title),
-    noun: await prompter.input('What does one row contain? (such as letter, note or question)', given?.noun ?? 'row'),
+    noun: await prompter.input('Name for rows (plural, such as letters or notes)', given?.noun ?? 'rows'),
     description: given?.description ?? '',
     licence: await prompter.input(prompts.licence, given?.licence ?? ''),
   };

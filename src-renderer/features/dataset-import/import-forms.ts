@@ -45,7 +45,7 @@ export function formsOf({ answers, suggestions }: ImportView, hospital: string):
       task: 'classification',
       dataset: '',
       title: '',
-      noun: 'row',
+      noun: 'rows',
       description: '',
       licence: '',
     },

@@ -210,8 +210,8 @@ export function Draft({ view, forms }: Pick<PageProps, 'view' | 'forms'>): React
       caption={t('importing.permission.record')}
       hospital={permission.hospital}
       rows={format.count(rows)}
-      // `row` is the default and means that the user gave no noun for the rows, so a translated word is used.
-      noun={task.noun === 'row' ? t('importing.permission.rows') : task.noun}
+      // The default noun is translated. An answers file without a noun stores it in the singular.
+      noun={['rows', 'row'].includes(task.noun) ? t('importing.permission.rows') : task.noun}
       years={
         years === null
           ? ''

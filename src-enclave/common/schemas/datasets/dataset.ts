@@ -165,7 +165,7 @@ export const datasetCardSchema = z.strictObject({
   dataset: datasetIdSchema,
   version: z.int().positive(),
   title: line,
-  /** The noun for one row, such as "letter", "note" or "question". */
+  /** The plural noun for the rows, such as "letters" or "notes". */
   noun: z.string().trim().min(1).max(40),
   description: z.string().max(2000),
   licence: z.string().max(300),

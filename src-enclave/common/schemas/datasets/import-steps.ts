@@ -41,7 +41,7 @@ const taskAnswers = z.strictObject({
   task: taskSchema,
   dataset: datasetIdSchema,
   title: line,
-  /** The noun for one row, such as "letter". */
+  /** The plural noun for the rows, such as "letters". */
   noun: z.string().trim().min(1).max(40).default('row'),
   description: z.string().trim().max(2000).default(''),
   licence: z.string().trim().max(300).default(''),
