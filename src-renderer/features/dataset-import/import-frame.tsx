@@ -158,6 +158,7 @@ function useDetails(view: ImportView | null): (page: ImportPage) => string | und
           ? undefined
           : t('importing.details.split', {
               train: format.count(facts.split.rows.train),
+              validation: format.count(facts.split.rows.validation),
               test: format.count(facts.split.rows.test),
             });
       case 'sign-off':

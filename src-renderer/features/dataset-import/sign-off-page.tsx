@@ -215,6 +215,7 @@ function useRecord({ view, forms, frame, isJoining }: SummaryProps): KeyValueLis
         ? ''
         : t('importing.details.split', {
             train: format.count(facts.split.rows.train),
+            validation: format.count(facts.split.rows.validation),
             test: format.count(facts.split.rows.test),
           }),
     ),

@@ -246,8 +246,8 @@ function Boundary(): ReactElement {
   const process = t(`app.boundary.process.${processState(enclave, runs, isConnected, studies ?? [])}`);
   const insideDetail = ((): string => {
     if (study?.agreement != null && liveRun(known) === null)
-      return t('app.boundary.study', {
-        rows: format.count(study.agreement.trainRows + study.agreement.testRows),
+      return t(study.validates ? 'app.boundary.validator' : 'app.boundary.study', {
+        rows: format.count(study.agreement[study.validates ? 'testRows' : 'trainRows']),
         process: t(`app.boundary.process.${study.isRunning ? 'working' : 'ready'}`),
       });
     switch (inside.kind) {

@@ -26,7 +26,7 @@ const quietMs = 30_000;
 const duration = (ms: number): StatusValue => seconds(ms / 1000);
 
 export function studyStatus(study: StudyView, nowMs: number): StudyStatus {
-  const { state, progress, failure, agreement } = study;
+  const { state, progress, failure } = study;
   switch (state) {
     case 'invited':
       return {
@@ -67,7 +67,7 @@ export function studyStatus(study: StudyView, nowMs: number): StudyStatus {
   if (progress.phase === 'preparing' && progress.link.state === 'closed')
     return {
       tone: 'preparing',
-      first: say('preparing', { rows: count((agreement?.trainRows ?? 0) + (agreement?.testRows ?? 0)) }),
+      first: say('preparing'),
       second: [preparedSince(progress.phaseSinceMs, nowMs)],
     };
   if (progress.link.state !== 'open')

@@ -55,7 +55,8 @@ export const app: Texts<typeof english> = {
     training: '{{rows}} eigene Zeilen · {{process}}',
     own_one: '{{count}} Datensatz, {{rows}} Zeilen · {{process}}',
     own_other: '{{count}} Datensätze, {{rows}} Zeilen · {{process}}',
-    study: '{{rows}} Studienzeilen · {{process}}',
+    study: '{{rows}} Trainingszeilen · {{process}}',
+    validator: '{{rows}} Testzeilen · {{process}}',
     process: {
       starting: 'Prozess startet',
       ready: 'Prozess bereit',

@@ -43,7 +43,7 @@ export const importing: Texts<typeof english> = {
     fields: '{{used}} von {{all}} Spalten',
     identifiers: '{{found}} gefunden, {{kept}} behalten',
     later: 'später',
-    split: '{{train}} Training, {{test}} Test',
+    split: '{{train}} Training, {{validation}} Validierung, {{test}} Test',
   },
   source: {
     title: 'Daten wählen',

@@ -264,7 +264,7 @@ export const studies: Texts<typeof english> = {
     pausedAll: 'Die Studie braucht jedes Krankenhaus und wartet, bis Sie fortsetzen.',
     pausedNext:
       'Die anderen Krankenhäuser fahren fort. Eine Runde, deren Frist abläuft, wird ohne dieses Krankenhaus abgeschlossen.',
-    preparing: 'Vorbereitung: {{rows}} Zeilen werden im isolierten Prozess gelesen.',
+    preparing: 'Vorbereitung: Ihre Daten werden im isolierten Prozess gelesen.',
     preparingSince: 'Seit {{since}} ({{sofar}}).',
     checking: 'Der Server wird geprüft, bevor etwas gesendet wird.',
     connecting: 'Verbindung zu {{server}} wird aufgebaut.',

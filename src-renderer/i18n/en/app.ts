@@ -55,7 +55,8 @@ export const app = defineTexts({
     training: '{{rows}} rows of your data · {{process}}',
     own_one: '{{count}} dataset, {{rows}} rows · {{process}}',
     own_other: '{{count}} datasets, {{rows}} rows · {{process}}',
-    study: '{{rows}} rows in a study · {{process}}',
+    study: '{{rows}} training rows · {{process}}',
+    validator: '{{rows}} test rows · {{process}}',
     process: {
       starting: 'isolated process starting',
       ready: 'isolated process idle',

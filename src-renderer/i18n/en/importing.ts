@@ -39,7 +39,7 @@ export const importing = defineTexts({
     fields: '{{used}} of {{all}} columns',
     identifiers: '{{found}} found, {{kept}} kept',
     later: 'later',
-    split: '{{train}} training, {{test}} test',
+    split: '{{train}} training, {{validation}} validation, {{test}} test',
   },
   source: {
     title: 'Choose your data',

@@ -253,7 +253,7 @@ export const studies = defineTexts({
     paused: 'Paused. This hospital remains in the study.',
     pausedAll: 'The study needs every hospital, so it waits until you resume.',
     pausedNext: 'The other hospitals continue. A round that reaches its deadline is completed without this hospital.',
-    preparing: 'Preparing: reading {{rows}} rows in the isolated process.',
+    preparing: 'Preparing: reading your data in the isolated process.',
     preparingSince: 'Since {{since}} ({{sofar}}).',
     checking: 'Checking the server before anything is sent.',
     connecting: 'Connecting to {{server}}.',

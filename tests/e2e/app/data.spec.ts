@@ -282,6 +282,7 @@ test('a dataset can be imported with the keyboard alone', async () => {
     await tabTo(page, /^\s*Continue to sign-off/);
     await page.keyboard.press('Enter');
     await expect(heading('Sign the record')).toBeFocused();
+    await expect(page.getByText(/^\d+ training, \d+ validation, \d+ test Change$/)).toBeVisible();
     await tabTo(page, /I know of no other information/);
     await page.keyboard.press('Space');
     await tabTo(page, /I am authorised to register this dataset/);

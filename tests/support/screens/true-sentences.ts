@@ -236,7 +236,7 @@ export function sentencesOfStudy({ progress, terms, bytesOut, bytesIn, agreement
     ...joining,
     ...sentencesOfMistakes(progress.confusion),
     `No rows sent · ${bytes(bytesOut)} total traffic out`,
-    `${agreement.trainRows + agreement.testRows} rows in a study · isolated process idle`,
+    `${agreement.trainRows} training rows · isolated process idle`,
     ...rounds.flatMap(({ round, examples, hospitals, loss, own, shared, publishedAtMs }) => [
       String(round),
       count(examples ?? 0),

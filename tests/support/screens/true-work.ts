@@ -81,7 +81,7 @@ export function sentencesOfServer({ progress, agreement, bytesOut, bytesIn }: St
     ...(proof.validUntilMs === null ? [] : [moment(proof.validUntilMs)]),
     ...Object.values(proof.facts).map((fact) => (typeof fact === 'string' ? fact : JSON.stringify(fact))),
     ...proved.map(({ id }, index) => `${index + 1} ${checkNames[id]}`),
-    `${agreement.trainRows + agreement.testRows} rows in a study · isolated process running`,
+    `${agreement.trainRows} training rows · isolated process running`,
     'Connected to 1 server . Show data sent',
   ];
 }
