@@ -194,7 +194,7 @@ export class HospitalResult {
     if (job.evaluatesShared && !invitation.validates && !this.#isPrivate)
       await writeMemorisation(
         this.folder,
-        await testMemorisation(model.session(), parameters, model, this.#surroundings.signal),
+        await testMemorisation(model.session(), parameters, model, { signal: this.#surroundings.signal }),
       );
     if (!job.evaluatesShared || model.test.length === 0) return null;
     const { judgement, ...tested } = await this.#test(model, published, decision);

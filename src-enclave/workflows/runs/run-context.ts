@@ -381,8 +381,11 @@ export class RunContext {
       this.state.decision,
     );
     await writeProfile(adapter, profileOf(texts.train, plan.privacy !== undefined));
-    if (plan.privacy === undefined)
-      await writeMemorisation(adapter, await testMemorisation(session, parameters, texts, this.signal));
+    if (plan.privacy === undefined && definition.head.kind === 'languageModel') {
+      // With a large model, this test takes minutes.
+      yield { kind: 'status', message: 'Testing whether the model has memorised training texts.' };
+      await writeMemorisation(adapter, await testMemorisation(session, parameters, texts, this));
+    }
     await rm(join(this.folder.path, linearFolder), { recursive: true, force: true });
     const result: RunResult = {
       kind: 'result',

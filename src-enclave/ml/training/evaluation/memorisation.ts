@@ -4,6 +4,7 @@
 import { createRandom } from '../../../common/base/random.ts';
 import type { Memorisation } from '../../model/adapters/memorisation-file.ts';
 import type { EncodedText } from '../batching/encode.ts';
+import type { ProgressOptions } from '../generation/answers.ts';
 import type { ModelSession } from '../model-session.ts';
 import { evaluationBatch, evenlySpread } from './evaluation.ts';
 import { labelledCount } from '../batching/collate.ts';
@@ -24,12 +25,13 @@ export async function lossesByText(
   session: Predicting,
   texts: readonly EncodedText[],
   parameters: Float32Array,
-  signal?: AbortSignal,
+  { signal, onHeartbeat }: ProgressOptions,
 ): Promise<readonly Float32Array[]> {
   const losses: Float32Array[] = [];
   for (let start = 0; start < texts.length; start += evaluationBatch) {
     const batch = texts.slice(start, start + evaluationBatch);
     const { rowLosses } = await session.predict(batch, evaluationBatch, parameters, signal);
+    onHeartbeat?.();
     let row = 0;
     for (const text of batch)
       losses.push(rowLosses.slice(row, (row += labelledCount([text], session.definition.head))));
@@ -75,7 +77,7 @@ export async function testMemorisation(
   session: Predicting,
   parameters: Float32Array,
   { train, validation, test }: TextSets,
-  signal?: AbortSignal,
+  progress: ProgressOptions = {},
 ): Promise<Memorisation | null> {
   const { head } = session.definition;
   if (head.kind !== 'languageModel') return null;
@@ -84,7 +86,7 @@ export async function testMemorisation(
       texts.filter((text) => labelledCount([text], head) >= minPassageTokens),
       maxTexts,
     );
-    return (await lossesByText(session, chosen, parameters, signal)).map(verbatimShare);
+    return (await lossesByText(session, chosen, parameters, progress)).map(verbatimShare);
   };
   return compareShares(await sharesOf(train), await sharesOf([...validation, ...test]));
 }

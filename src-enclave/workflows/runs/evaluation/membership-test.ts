@@ -92,7 +92,7 @@ export async function auditAdapter(adapter: string, subject: Subject, signal: Ab
   const { parameters: named, definition } = loadAdapter(adapter, untrained.definition.config);
   const session = new ModelSession(definition, executor, untrained.states);
   const parameters = flatParameters(definition.layout, named);
-  const memorisation = await testMemorisation(session, parameters, texts, signal);
+  const memorisation = await testMemorisation(session, parameters, texts, { signal });
   const allowed = allowedGuesses(adapter, subject.rightGuesses);
   if (memorisation !== null && allowed === null) await writeMemorisation(adapter, memorisation);
   // Shuffle first, because the rows may follow an alternating pattern that would bias the split into even and odd below.
@@ -108,8 +108,8 @@ export async function auditAdapter(adapter: string, subject: Subject, signal: Ab
   const unseen = held.filter((_, index) => index % 2 === 1);
   const comparison = await reference(subject, unseen, signal);
   const scores = async (some: readonly EncodedText[]) => {
-    const own = await meanLosses(session, some, parameters, signal);
-    const plain = await meanLosses(untrained, some, comparison, signal);
+    const own = await meanLosses(session, some, parameters, { signal });
+    const plain = await meanLosses(untrained, some, comparison, { signal });
     return { loss: own.map((loss) => -loss), ratio: own.map((loss, i) => expectDefined(plain[i], 'loss') - loss) };
   };
   const [of, without] = [await scores(learned), await scores(others)];
