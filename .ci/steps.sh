@@ -89,6 +89,9 @@ can_run_electron() {
   is_root "$1"
 }
 
+# Installs with npm 10, which comes with Node 20 and 22. Unlike later versions, it does not link the included Node into node_modules/.bin.
+install_packages() { npx --yes npm@10.9.11 ci --loglevel error; }
+
 install_chromium() {
   local sudo=()
   if [ -n "${CHROMIUM_PATH:-}" ] || command -v chromium-headless-shell || command -v chromium; then return; fi
@@ -101,7 +104,7 @@ electron_runtime=$PWD/.cache/electron-rt
 install_electron() { .ci/tools/electron-runtime --apt && .ci/tools/electron-runtime; }
 
 # Bundles the programs that tests start. Otherwise every worker that needs them at the same time builds its own copy.
-build_test_programs() { npx --no-install node --eval "require('./tests/support/built-programs.ts').builtProgram('cloister')"; }
+build_test_programs() { node bin/run.js --eval "require('./tests/support/built-programs.ts').builtProgram('cloister')"; }
 
 # Downloads SmolLM2 and sets CLOISTER_SMOLLM2, which enables the tests that need a real language model.
 provide_smollm2() {
@@ -142,7 +145,7 @@ test_in_electron() {
     export ELECTRON_OVERRIDE_DIST_PATH=$PWD/.cache/electron-rt
   fi
   E2E_OUT=$folder/out/run CLOISTER_TEST_REPORT=$folder/out/electron.json CLOISTER_E2E=electron \
-    .ci/tools/isolate xvfb-run -a npx --no-install playwright test "$@"
+    .ci/tools/isolate xvfb-run -a node bin/run.js playwright test "$@"
   outcome=$?
   cp "$folder/out/electron.json" "$results/electron.json"
   # Playwright's output for failed tests is kept.
