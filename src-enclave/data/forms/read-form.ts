@@ -157,7 +157,8 @@ export async function* readFilledForms(
     columns,
   );
   notes.push(...readers.flatMap((reader) => reader.notes), ...incomplete.notes);
-  const canBeUnfilled = readers.length === 0 || readers.length >= minFieldsToBeUnfilled;
+  const canBeUnfilled =
+    options.isEmptyUnknown === true || readers.length === 0 || readers.length >= minFieldsToBeUnfilled;
   // REDCap also exports the boxes of an untouched form as unchecked, so the other fields decide if there are enough of them.
   const ignoresUnchecked = readers.filter(({ isBox }) => !isBox).length >= minFieldsToBeUnfilled;
   const advice = declared ? '' : phrase('otherFieldType');
@@ -165,6 +166,7 @@ export async function* readFilledForms(
     for await (const record of readRecords(path, withForm(options, [...heads.values()]), controls)) {
       const { fields, file, line } = record;
       let isUnfilled = canBeUnfilled;
+      const unknown: string[] = [];
       const values = readers.map(({ field: { name, type }, head, read, missing, isBox }) => {
         const written = fields.get(head) ?? fields.get(findColumn(fields.keys(), head) ?? head) ?? '';
         const cell = read(written);
@@ -177,6 +179,7 @@ export async function* readFilledForms(
             advice,
           });
         isUnfilled &&= isBox && cell.value === false ? ignoresUnchecked : written.trim() === '';
+        if (written.trim() === '') unknown.push(name);
         if (cell.code !== undefined) {
           missing.count++;
           missing.codes.add(cell.code);
@@ -184,7 +187,7 @@ export async function* readFilledForms(
         return [name, cell.value, type === 'text'] as const;
       });
       const outcome = isUnfilled || incomplete.events.has(eventOf(fields)) ? unfilled : outcomeOf(values);
-      yield { ...record, fields: new Map(fields).set(formColumn, outcome) };
+      yield { ...record, fields: new Map(fields).set(formColumn, outcome), ...(options.isEmptyUnknown && { unknown }) };
     }
   } finally {
     for (const { field, missing } of readers.filter((reader) => reader.missing.count > 0))

@@ -61,6 +61,7 @@ type ReadSourceOptions = {
   readonly onPerson?: (key: string, row: number) => void;
   /** True to keep the rows without a value, which are otherwise only counted. */
   readonly keepsUnlabelled?: boolean;
+  readonly isEmptyUnknown?: ReadOptions['isEmptyUnknown'];
   readonly stagingPath: string;
   readonly stagingKey: Uint8Array;
   readonly onProgress?: ((bytesDone: number, bytesTotal: number, rows: number) => void) | undefined;
@@ -141,6 +142,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     ...readOptionsOf(options.source),
     columns: wanted,
     isVerbatim: hasOffsets(task.task),
+    isEmptyUnknown: options.isEmptyUnknown,
     response: responseColumn(task.task, columns.outcome),
     codes: target.kind === 'class' && columns.outcome !== null ? [columns.outcome] : [],
   };
@@ -155,6 +157,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
   const labelSource: LabelSource = {
     ...labelSourceOf(options.fields),
     maxRows: minimise.mostRows,
+    mayLackLabels: options.keepsUnlabelled,
     check: options.plausibility,
     onValues: (explained) => labelValues.push(...explained),
   };
@@ -180,7 +183,8 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       const answer = target.offsets?.moved(read, [{ start: 0, end: text.indexOf(first), length: 0 }]) ?? read;
       const written = target.renamed(answer, (label) => numbers.of(label));
       const spelt = minimise.ignoreCase === true ? target.renamed(written, (label) => spelling.of(label)) : written;
-      const outcome = isToLabel ? '' : spelt;
+      const isUnknown = options.isEmptyUnknown === true && field(columns.outcome)?.trim() === '';
+      const outcome = isToLabel || isUnknown ? '' : spelt;
       const year = yearOf(field(columns.date));
       const { years, longestText } = minimise;
       if (first === '') tally.withoutText++;
@@ -201,6 +205,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
           first,
           second: pair,
           outcome,
+          unknown: record.unknown,
           person,
           ...(person === null || number === null ? {} : { stored: number }),
           year,

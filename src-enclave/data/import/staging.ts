@@ -23,6 +23,8 @@ const stagedRowSchema = z.strictObject({
   first: z.string(),
   second: z.string().nullable(),
   outcome: z.string(),
+  /** The labels or form fields about which the row says nothing. */
+  unknown: z.array(z.string()).optional(),
   person: z.string().nullable(),
   stored: z.string().optional(),
   year: z.int().nullable(),

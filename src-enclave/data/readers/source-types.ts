@@ -36,6 +36,8 @@ export type ReadOptions = {
   readonly isToAnswer?: boolean;
   /** The column with the responses that a generative model learns. They keep their HTML, and rows marked as bad are left out. */
   readonly response?: string | undefined;
+  /** If true, an empty cell of a label or a form field means that the value is unknown, and not that none applies. */
+  readonly isEmptyUnknown?: boolean | undefined;
   /** Whether an unreadable row stops the import, or is counted and skipped (the default). More than 1% of them stop it in either case. */
   readonly onRowError?: 'stop' | 'skip' | undefined;
 };
@@ -186,7 +188,11 @@ export type SourceRecord = {
   readonly place?: RedcapPlace;
 };
 /** A record with its row number, by which split files refer to it. `row` counts from 0 and includes unreadable rows. */
-export type NumberedRecord = SourceRecord & { readonly row: number };
+export type NumberedRecord = SourceRecord & {
+  readonly row: number;
+  /** The labels or form fields whose own cells are empty. It is set only if an empty cell means that the value is unknown. */
+  readonly unknown?: string[];
+};
 
 export type ColumnType = 'text' | 'number' | 'date' | 'boolean' | 'list' | 'empty';
 export type SourceColumn = {

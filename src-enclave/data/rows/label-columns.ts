@@ -43,6 +43,8 @@ const no = /^(?:0|-|n|no|f|false|unchecked|neg|negative?|absent|nein|falsch|nega
 /** Common answers besides yes and no. They show that a column holds answers, but their meaning is always asked for. */
 const otherAnswer =
   /^(?:-\d+|2|9|99|[u?+]|n\/?a|nan|unk(?:nown)?|unsure|uncertain|unclear|maybe|possible|probable|suspected|equivocal|not \w+|mild|moderate|severe|unbekannt|unklar|fraglich|verdacht|k\.? ?a\.?|leicht|schwer)$/;
+/** R and pandas write a missing list as one of these words. */
+const missingList = /^(?:NA|NaN|nan|<NA>)$/;
 const isYesOrNo = (value: string): boolean => yes.test(value) || no.test(value);
 const isAnswer = (value: string): boolean => isYesOrNo(value) || otherAnswer.test(value);
 const isCodeOrList = (value: string): boolean => /\p{L}\d|\d{3}|[;|\n[{#]/u.test(value);
@@ -154,6 +156,11 @@ export class LabelColumns {
     return lists.every((list) => list !== null) ? lists.flat() : null;
   }
 
+  /** Returns the label columns in which a record has no value. */
+  emptyIn({ fields }: NumberedRecord): readonly string[] {
+    return this.columns.filter((column) => (fields.get(column) ?? '').trim().replace(missingList, '') === '');
+  }
+
   /**
    * Returns the values that the user has explained, once all records are read.
    * @throws Failure data-invalid, which is `OpenValues` if the user can say what the values mean.
@@ -215,9 +222,8 @@ export class LabelColumns {
     const hasCommas = sample.size === 1 && areCommaSeparated(cells);
     const hasHashes = areHashSeparated(cells);
     const plain = cells.filter((cell) => bracketedList(cell) === null);
-    // R and pandas write a missing list as one of these words.
     const isMissing = (cell: string): boolean =>
-      plain.length < cells.length && (/^(?:NA|NaN|nan|<NA>)$/.test(cell) || (cell === 'None' && plain.length === 1));
+      plain.length < cells.length && (missingList.test(cell) || (cell === 'None' && plain.length === 1));
     const lists = listsOf(cells.filter((cell) => !isMissing(cell)));
     const length = vectorLength(lists);
     if (length !== null) {

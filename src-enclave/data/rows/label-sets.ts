@@ -29,6 +29,8 @@ export type LabelSource = LabelHints & {
   readonly table?: LabelTable | undefined;
   /** If set, reading ends after this many rows. */
   readonly maxRows?: number | null;
+  /** True to accept a source in which no row has a label. */
+  readonly mayLackLabels?: boolean | undefined;
   readonly check?: PlausibilityCheck | undefined;
   /** Receives the values of coded columns that the user has explained. */
   readonly onValues?: (questions: readonly ValueQuestion[]) => void;
@@ -143,14 +145,17 @@ export async function* readLabelSets(
     if (labels.hasOpenValues) continue;
     rows++;
     if (table === undefined) source.check?.addLabelRow(record, labels.columns, own ?? []);
-    if (own?.length === 0) count++;
-    yield { ...record, fields: new Map(record.fields).set(name, own === null ? unknownLabels : outcomeOf(own)) };
+    const unknown = given.isEmptyUnknown ? labels.emptyIn(record).map(labelOf) : undefined;
+    const isUnknown = own === null || (own.length === 0 && unknown?.length === labels.columns.length);
+    if (!isUnknown && own.length === 0) count++;
+    const fields = new Map(record.fields).set(name, isUnknown ? unknownLabels : outcomeOf(own));
+    yield { ...record, fields, ...(unknown && { unknown }) };
   }
   const explained = await labels.finish();
   source.onValues?.(explained);
   notes.push(...labels.notes);
   const file = basename(table?.path ?? path);
-  if (count === rows && maxRows === null)
+  if (count === rows && maxRows === null && !source.mayLackLabels)
     throw failureWith(
       'data-empty',
       table && unjoined.size === byId?.size

@@ -67,6 +67,7 @@ export async function runAddCommand(dataset: string, file: string, asked: Invoca
     const plan = await planAddition(data, dataset, file, context.nowMs(), {
       signal,
       openDetector: wordDetectors(context).open,
+      emptyMeansNone: given['emptyMeansNone'] === true,
     });
     const { summary } = plan;
     const [added, changed, unchanged] = [summary.added, summary.changed, summary.unchanged].map((rows) =>

@@ -21,6 +21,7 @@ export const addFlags: readonly FlagGroup[] = [
   [
     'Options:',
     ['--dry-run', 'only show what is new, changed and unchanged'],
+    ['--empty-means-none', 'read empty label cells as an import does, even if that erases stored values'],
     ['--replace-texts', 'confirm that known record IDs may get other texts, even if most of them do'],
   ],
   storedGroup,

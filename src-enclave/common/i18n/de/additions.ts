@@ -5,6 +5,10 @@ export const additions = {
   byId: 'Zeilen werden an „{{column}}“ erkannt.',
   changedTexts: 'Texte, die ersetzt werden, während eingegebene Werte bleiben: {{rows}}.',
   keptValues: 'Zeilen, in denen ein eingegebener Wert bleibt, obwohl die Datei einen anderen enthält: {{rows}}.',
+  withoutValue:
+    'Zeilen mit leeren Label-Zellen: {{rows}}. Gespeicherte Zeilen behalten ihre Werte, und neue Zeilen werden erst mit einem Wert zum Training verwendet.',
+  newLabels:
+    'Die Datei fügt diese neuen Labels hinzu: {{labels}}. Prüfen Sie, ob es andere Schreibweisen vorhandener Labels sind.',
   absentColumns: 'Neue Zeilen haben keinen Wert, weil der Datei diese Spalten fehlen: {{columns}}.',
   newColumns: 'Diese neuen Spalten werden nicht gelesen: {{columns}}.',
   manualRedaction:

@@ -5,6 +5,9 @@ export const additions = {
   byId: 'Rows are recognised by “{{column}}”.',
   changedTexts: 'Texts that are replaced, while the values that people entered stay: {{rows}}.',
   keptValues: 'Rows in which a person’s value stays, although the file has another: {{rows}}.',
+  withoutValue:
+    'Rows whose label cells are empty: {{rows}}. Stored rows keep their values, and new rows are not trained on until they have one.',
+  newLabels: 'The file adds these new labels: {{labels}}. Check that they are not other spellings of existing labels.',
   absentColumns: 'New rows have no value, because the file lacks these columns: {{columns}}.',
   newColumns: 'These new columns are not read: {{columns}}.',
   manualRedaction:

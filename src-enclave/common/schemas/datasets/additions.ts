@@ -1,4 +1,4 @@
-// Schemas for adding the rows of another file to a dataset (docs/guides/adding-letters.md). They hold counts and column names, but no text.
+// Schemas for adding the rows of another file to a dataset (docs/guides/adding-letters.md). They hold counts, column names and labels, but no text.
 
 import { z } from 'zod';
 import { dataNoteSchema } from './notes.ts';
@@ -17,6 +17,10 @@ export const additionSummarySchema = z.object({
   changedTexts: count,
   /** The rows in which a person's value stays although the file has another. */
   keptValues: count,
+  /** The rows whose label cells are all empty. */
+  withoutValue: count.optional(),
+  /** The labels that the dataset does not have yet. */
+  newLabels: z.array(z.string()).optional(),
   leftOut: z.object({
     withdrawn: count,
     repeated: count,

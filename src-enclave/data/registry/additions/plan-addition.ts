@@ -8,20 +8,21 @@ import { ContentTally } from '../../import/content-tally.ts';
 import { type DatasetCard, type DatasetRow, importedVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import { GivenLabels } from '../given-labels.ts';
 import type { HospitalData } from '../hospital-data.ts';
-import { type IncomingRow, readAddition } from './read-addition.ts';
+import { type AdditionControls, type IncomingRow, readAddition } from './read-addition.ts';
 import { type Matched, matchAddition, sameTextTest } from './match-addition.ts';
 import type { PooledRow } from '../labelled-versions.ts';
-import type { WorkControls } from '../import-context.ts';
 import { cardToReview } from '../label-list.ts';
 import { changeMark } from '../earlier/earlier-imports.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
-import { hasOffsets, supports } from '../../../common/schemas/tasks/index.ts';
+import { hasOffsets, specOf, supports } from '../../../common/schemas/tasks/index.ts';
 import { isAmong } from '../stored-rows.ts';
 import { leftOutOf } from '../left-out.ts';
 import { parts } from '../../import/arrange-rows.ts';
 import { rowsOf } from '../card-facts.ts';
 import { savedBy } from '../earlier/form-transfers.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
+import { withStoredValues } from './empty-cells.ts';
+import { defaultMasked } from '../../identifiers/default-redaction.ts';
 
 type Part = DatasetRow['part'];
 
@@ -73,9 +74,10 @@ function changesIn(data: HospitalData, card: DatasetCard, { rows }: Matched) {
   const outcomes = new GivenLabels(data.vault, card).outcomesIn(card);
   const changed: ChangedRow[] = [];
   let keptValues = 0;
-  for (const [incoming, before] of rows) {
+  for (const [inFile, before] of rows) {
     if (before === undefined) continue;
     const { row, ...stored } = before;
+    const incoming = withStoredValues(card, inFile, stored);
     const { first, second, outcome: given, sourceRow } = incoming.row;
     const hasOtherText = !isSame(before, incoming);
     if (
@@ -95,13 +97,21 @@ function changesIn(data: HospitalData, card: DatasetCard, { rows }: Matched) {
   return { changed, keptValues };
 }
 
+/** Returns the labels that these rows add to the dataset. They are redacted, because a shifted cell can hold anything. */
+function newLabelsIn({ task, labels, form }: DatasetCard, rows: readonly Pick<DatasetRow, 'outcome'>[]): string[] {
+  if (form !== undefined) return [];
+  const { labelsIn } = specOf(task).target;
+  const found = new Set(rows.flatMap(({ outcome }) => (outcome === unfilled ? [] : labelsIn(outcome))));
+  return [...found].filter((label) => !labels.includes(label)).map(defaultMasked);
+}
+
 /** @throws Failure dataset-missing, not-permitted, and those of `readAddition` and `matchAddition`. */
 export async function planAddition(
   data: HospitalData,
   dataset: string,
   path: string,
   atMs: number,
-  controls: WorkControls = {},
+  controls: AdditionControls = {},
 ): Promise<AdditionPlan> {
   const [card, mark] = [cardToReview(data, dataset, atMs), changeMark(data, dataset)];
   const { rows: read, reading, columns } = await readAddition(data, card, path, controls);
@@ -124,6 +134,7 @@ export async function planAddition(
   for (const { before, after } of changed) tally.replace(before, after);
   const known = matched.rows.size - added.length;
   const changedTexts = changed.filter(({ hasOtherText }) => hasOtherText).length;
+  const hasValues = columns.absentColumns.length === 0 && card.columns.some(({ use }) => use === 'answer');
   const summary: AdditionSummary = {
     ...columns,
     fileName: basename(path),
@@ -133,6 +144,8 @@ export async function planAddition(
     unchanged: known - changed.length,
     changedTexts,
     keptValues,
+    withoutValue: hasValues ? incoming.filter(({ row }) => row.outcome === unfilled).length : 0,
+    newLabels: newLabelsIn(card, [...added.map(({ row }) => row), ...changed.map(({ after }) => after)]),
     leftOut: {
       withdrawn: read.length - incoming.length,
       repeated: incoming.length - matched.rows.size,

@@ -31,6 +31,13 @@ export type IncomingRow = {
   readonly id: string | undefined;
   /** The row's REDCap event and instance, as JSON. */
   readonly place: string | undefined;
+  /** The labels or form fields whose own cells are empty. */
+  readonly unknown: readonly string[];
+};
+
+export type AdditionControls = WorkControls & {
+  /** True to read empty cells as an import does, so that they can mean "none applies" and replace stored values. */
+  readonly emptyMeansNone?: boolean;
 };
 
 /** The file's rows are compared in memory. */
@@ -90,7 +97,7 @@ export async function readAddition(
   data: HospitalData,
   card: DatasetCard,
   path: string,
-  { signal, openDetector }: WorkControls,
+  { signal, openDetector, emptyMeansNone = false }: AdditionControls,
 ) {
   const { vault } = data;
   const choices = choicesFor(vault, card);
@@ -117,6 +124,7 @@ export async function readAddition(
       stagingKey,
       signal,
       keepsUnlabelled: true,
+      isEmptyUnknown: !emptyMeansNone,
     };
     const reading = await withDetector(
       model,
@@ -130,7 +138,7 @@ export async function readAddition(
     let characters = 0;
     for await (const staged of readStaging(stagingPath, stagingKey)) {
       if (decisions.isDropped(staged, singlyDecidedSchema.parse({}))) continue;
-      const { first, second, id, place } = staged;
+      const { first, second, id, place, unknown = [] } = staged;
       const redacted = decisions.masked(staged, card.task);
       const outcome = staged.outcome === unfilled ? unfilled : spell(redacted.outcome, staged.row);
       rows.push({
@@ -138,6 +146,7 @@ export async function readAddition(
         original: { first, second },
         id,
         place: place && JSON.stringify(place),
+        unknown,
       });
       characters += first.length + (second?.length ?? 0);
       if (characters > maxCharacters) throw failureFor('data-invalid', 'addTooLarge');

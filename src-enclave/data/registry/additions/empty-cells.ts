@@ -1,0 +1,30 @@
+// Fills the empty cells of an added row from the stored row that it stands for, so that an empty cell never erases a stored value.
+
+import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
+import { LabelSpelling } from '../../../common/schemas/datasets/label-spelling.ts';
+import { outcomeOf as formOutcome, statedIn, unfilled } from '../../../common/schemas/tasks/fields/index.ts';
+import { multiLabel, outcomeOf as labelsOutcome } from '../../../common/schemas/tasks/multi-label/index.ts';
+import type { IncomingRow } from './read-addition.ts';
+
+function mergedOutcome({ form }: DatasetCard, { row: { outcome }, unknown }: IncomingRow, stored: string): string {
+  if (outcome === unfilled || unknown.length === 0) return outcome;
+  if (form !== undefined) {
+    const values = [...statedIn(outcome), ...statedIn(stored).filter(([name]) => unknown.includes(name))];
+    return formOutcome(form.fields.flatMap((field) => values.filter(([name]) => name === field.name)));
+  }
+  const { labelsIn } = multiLabel.target;
+  const headings = new LabelSpelling(unknown);
+  const kept = labelsIn(stored).filter((label) => unknown.includes(headings.of(label)));
+  return labelsOutcome([...labelsIn(outcome), ...kept]);
+}
+
+/** Returns the row with the stored values in its empty cells. A row without any value stays without one. */
+export function withStoredValues(card: DatasetCard, incoming: IncomingRow, stored: DatasetRow): IncomingRow {
+  const { row, original } = incoming;
+  const second = row.second === '' && { second: stored.second };
+  return {
+    ...incoming,
+    row: { ...row, ...second, outcome: mergedOutcome(card, incoming, stored.outcome) },
+    original: { ...original, ...second },
+  };
+}
