@@ -3,13 +3,13 @@
 // claimants must run on the same computer and be able to see each other's process ids.
 
 import { randomBytes } from 'node:crypto';
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
-import { uptime } from 'node:os';
 import { basename, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import { asFailure, Failure, hasCode } from './failure.ts';
+import { isRunning, ownIdentity, processIdentitySchema } from './process-identity.ts';
 import { rename } from './rename.ts';
 
 const claimPrefix = '.in-use-';
@@ -17,19 +17,11 @@ const draftSuffix = '.tmp';
 const retryMs = 50;
 const maxAttempts = 200;
 
-const claimSchema = z.object({
-  processId: z.int().positive(),
-  /** The process's start time, which tells apart processes that reuse an id. Null if the system does not report it. */
-  started: z.string().nullable(),
-  /** The computer's boot time, in seconds since 1970. */
-  bootedAtSeconds: z.number(),
+const claimSchema = processIdentitySchema.extend({
   /** True once the process holds the lock. False while it is still looking for other claims. */
   isHeld: z.boolean(),
 });
 type Claim = z.infer<typeof claimSchema>;
-
-/** Two readings of the boot time may differ by this much, because the clock may have been corrected in between. */
-const bootToleranceSeconds = 300;
 
 export type FolderLock = {
   readonly wasAbandoned: boolean;
@@ -40,39 +32,6 @@ export type FolderLock = {
 /** True if a file in the folder belongs to the lock rather than to the folder's contents. */
 export function isLockFile(name: string): boolean {
   return name.startsWith(claimPrefix);
-}
-
-function bootedAtSeconds(): number {
-  return Date.now() / 1000 - uptime();
-}
-
-/** Reads a process's state and start tick from /proc. Returns null if there is no /proc or no such process. */
-function processFacts(processId: number): { readonly state: string; readonly started: string } | null {
-  try {
-    const text = readFileSync(`/proc/${processId}/stat`, 'utf8');
-    // The command name in parentheses may contain any character, so fields are counted from the state, which follows it.
-    const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
-    return { state: fields[0] ?? '', started: fields[19] ?? '' };
-  } catch {
-    return null;
-  }
-}
-
-/** True if a process with this id is running. Ids are reused, so it may not be the process that made the claim. */
-function isProcessAlive(processId: number): boolean {
-  try {
-    process.kill(processId, 0);
-  } catch (error) {
-    // EPERM means that the process exists but belongs to another user.
-    if (!hasCode(error, 'EPERM')) return false;
-  }
-  return processFacts(processId)?.state !== 'Z';
-}
-
-function isAlive({ processId, started, bootedAtSeconds: bootedAt }: Claim): boolean {
-  if (Math.abs(bootedAt - bootedAtSeconds()) > bootToleranceSeconds || !isProcessAlive(processId)) return false;
-  const facts = processFacts(processId);
-  return facts === null || started === null || facts.started === started;
 }
 
 /** Reads a claim file. Returns null if the file is gone, or `unreadable`, which callers treat as a held lock. */
@@ -99,7 +58,7 @@ async function scanClaims(folder: string, own: string): Promise<Others> {
   for (const name of await readdir(folder)) {
     if (!isLockFile(name) || name === own || name.endsWith(draftSuffix)) continue;
     const claim = await readClaim(join(folder, name));
-    if (claim !== null && claim !== 'unreadable' && !isAlive(claim)) {
+    if (claim !== null && claim !== 'unreadable' && !(await isRunning(claim))) {
       wasAbandoned ||= claim.isHeld;
       rmSync(join(folder, name), { force: true });
     } else if (claim === 'unreadable' || claim?.isHeld === true) others = 'holding';
@@ -116,7 +75,7 @@ export async function isFolderTaken(folder: string): Promise<boolean> {
   for (const name of await readdir(folder)) {
     if (!isLockFile(name) || name.endsWith(draftSuffix)) continue;
     const claim = await readClaim(join(folder, name));
-    if (claim === 'unreadable' || (claim?.isHeld === true && isAlive(claim))) return true;
+    if (claim === 'unreadable' || (claim?.isHeld === true && (await isRunning(claim)))) return true;
   }
   return false;
 }
@@ -137,12 +96,7 @@ async function writeClaim(path: string, claim: Claim): Promise<void> {
 export async function takeFolder(folder: string, inUse: string, patienceMs = 0): Promise<FolderLock> {
   const own = `${claimPrefix}${process.pid}-${randomBytes(6).toString('hex')}`;
   const path = join(folder, own);
-  const claim: Claim = {
-    processId: process.pid,
-    started: processFacts(process.pid)?.started ?? null,
-    bootedAtSeconds: bootedAtSeconds(),
-    isHeld: false,
-  };
+  const claim: Claim = { ...(await ownIdentity()), isHeld: false };
   const release = (): void => rmSync(path, { force: true });
   const deadline = performance.now() + patienceMs;
   let wasAbandoned = false;

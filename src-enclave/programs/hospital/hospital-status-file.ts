@@ -27,7 +27,7 @@ export class HospitalStatusFile {
   readonly #place: StudyPlace;
   #progress = noProgress(Date.now());
   #lastMessage: string | null = null;
-  #lastMs = 0;
+  #lastMs = -Infinity;
   #written: Promise<void> = Promise.resolve();
 
   constructor(folder: string, place: StudyPlace) {
@@ -46,8 +46,9 @@ export class HospitalStatusFile {
     if (event.kind === 'status') this.#lastMessage = event.message;
     else if (!backgroundEventKinds.has(event.kind)) this.#lastMessage = null;
     const isProgress = ['step', 'alone-step', 'working'].includes(event.kind);
-    if (isProgress && activity === this.#progress.work?.activity && Date.now() - this.#lastMs < stepsEveryMs) return;
-    this.#lastMs = Date.now();
+    if (isProgress && activity === this.#progress.work?.activity && performance.now() - this.#lastMs < stepsEveryMs)
+      return;
+    this.#lastMs = performance.now();
     const text = statusFileText(process.pid, new Date(), {
       role: 'hospital',
       sentence: this.#lastMessage ?? describeStanding(this.#progress, this.#place),

@@ -155,7 +155,7 @@ class Conversation {
   readonly #job: OfficeJob;
   readonly #surroundings: OfficeSurroundings;
   #shown: OfficeView | null = null;
-  #shownAtMs = 0;
+  #shownAtMs = -Infinity;
 
   constructor(
     folder: OfficeFolder,
@@ -199,9 +199,9 @@ class Conversation {
 
   #show(view: OfficeView): void {
     // An unchanged view is reported again at intervals, because a long lack of change is itself worth showing.
-    if (isDeepStrictEqual(view, this.#shown) && Date.now() - this.#shownAtMs < repeatViewMs) return;
+    if (isDeepStrictEqual(view, this.#shown) && performance.now() - this.#shownAtMs < repeatViewMs) return;
     this.#shown = view;
-    this.#shownAtMs = Date.now();
+    this.#shownAtMs = performance.now();
     this.#surroundings.tell({ kind: 'view', view });
   }
 

@@ -2,8 +2,9 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { isLockFile, takeFolder, withFolderLock } from '../../../src-enclave/common/base/folder-lock.ts';
+import { isFolderTaken, isLockFile, takeFolder, withFolderLock } from '../../../src-enclave/common/base/folder-lock.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { ownIdentity } from '../../../src-enclave/common/base/process-identity.ts';
 
 const moduleUrl = new URL('../../../src-enclave/common/base/folder-lock.ts', import.meta.url).href;
 
@@ -93,13 +94,30 @@ describe('the lock of a folder', () => {
     lock.release();
   });
 
-  it('is not held by another process that has the id of one that is gone', async () => {
+  it.each([10, -10, 100_000])('stays with a live process when the clock jumps by %i minutes', async (minutes) => {
     const folder = temporaryFolder();
-    const claim = { processId: process.ppid, started: '1', bootedAtSeconds: Date.now() / 1000, isHeld: true };
-    const booted = { ...claim, bootedAtSeconds: 0 };
-    writeFileSync(join(folder, '.in-use-1-a'), JSON.stringify(booted));
-    (await takeFolder(folder, 'In use.')).release();
-    expect(readdirSync(folder)).toEqual([]);
+    expect(await claimant(folder).answer).toBe('taken');
+    const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + minutes * 60_000);
+    onTestFinished(() => clock.mockRestore());
+    await expect(takeFolder(folder, 'In use.')).rejects.toMatchObject({ code: 'data-folder-in-use' });
+    expect(await isFolderTaken(folder)).toBe(true);
+  });
+
+  it.each([
+    ['an ended process whose ID was reused', { started: '1' }, false],
+    ['an earlier boot, which only Linux identifies', { bootId: 'another' }, process.platform !== 'linux'],
+    ['a live earlier release, after a jump of the clock', { bootId: undefined, bootedAtSeconds: 0 }, true],
+    ['a live process without a start time', { bootId: undefined, started: null }, true],
+    ['an earlier boot without a start time', { bootId: undefined, started: null, bootedAtSeconds: 0 }, false],
+  ])('judges the claim of %s', async (_, changes, isHeld) => {
+    const folder = temporaryFolder();
+    writeFileSync(join(folder, '.in-use-1-a'), JSON.stringify({ ...(await ownIdentity()), ...changes, isHeld: true }));
+    expect(await isFolderTaken(folder)).toBe(isHeld);
+    await takeFolder(folder, 'In use.').then(
+      (lock) => lock.release(),
+      () => {},
+    );
+    expect(readdirSync(folder)).toEqual(isHeld ? ['.in-use-1-a'] : []);
   });
 
   it('that cannot be read is taken for held', async () => {
