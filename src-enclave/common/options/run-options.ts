@@ -13,7 +13,7 @@ import type { Retraining } from '../schemas/datasets/records.ts';
 import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } from '../schemas/results/run-events.ts';
 import { samples } from '../schemas/datasets/samples.ts';
 import { specOf } from '../schemas/tasks/index.ts';
-import { usualThreads } from './threads.ts';
+import { threadChoice, type ThreadChoice } from './threads.ts';
 import { commandOptions } from './commands.ts';
 import { checkConflicts, expectCombinable, impliesRounds, ruleOf } from './conflicts.ts';
 import { schemaOf } from './option-schemas.ts';
@@ -45,19 +45,19 @@ type TrainChoices = z.output<typeof trainSchema>;
 type EvaluateChoices = z.output<typeof evaluateSchema>;
 
 type Resolved<Choices, Fields extends keyof Choices> = Readonly<
-  Omit<Choices, Fields> & { [Field in Fields]: NonNullable<Choices[Field]> } & {
-    storeRoot: string;
-    /** The names of the options that the user gave. When a run resumes, the others come from its plan. */
-    given: readonly string[];
-    /** The run's id in a registered dataset's records, saved with the run. If absent, one is derived from the run's folder. */
-    run?: string;
-    /** The run that this one replaces, if it is a retraining after a withdrawal. */
-    again?: Retraining;
-    /** True if the run began on the sample dataset of an earlier version. */
-    isOfFormerSample?: true;
-    /** True if the run began on the sample letters of an earlier version, which it keeps reading. */
-    isOfFormerLetters?: true;
-  }
+  Omit<Choices, Fields> & { [Field in Fields]: NonNullable<Choices[Field]> } & ThreadChoice & {
+      storeRoot: string;
+      /** The names of the options that the user gave. When a run resumes, the others come from its plan. */
+      given: readonly string[];
+      /** The run's id in a registered dataset's records, saved with the run. If absent, one is derived from the run's folder. */
+      run?: string;
+      /** The run that this one replaces, if it is a retraining after a withdrawal. */
+      again?: Retraining;
+      /** True if the run began on the sample dataset of an earlier version. */
+      isOfFormerSample?: true;
+      /** True if the run began on the sample letters of an earlier version, which it keeps reading. */
+      isOfFormerLetters?: true;
+    }
 >;
 
 type Dependent = 'task' | 'alpha' | 'epochs' | 'batch' | 'learningRate' | 'headLearningRate' | 'threads';
@@ -116,7 +116,7 @@ export const isDemoDefault = ({ demoDefaults }: SimulateOptions, name: keyof Sim
 
 export type TrainOptions = Resolved<TrainChoices, Dependent> & ResolvedTrainingOptions;
 export type EvaluateOptions = Resolved<EvaluateChoices, 'task' | 'batch' | 'threads'>;
-type OnMachine<Choices> = Readonly<Omit<Choices, 'threads'>> & { readonly threads: number; readonly storeRoot: string };
+type OnMachine<Choices> = Readonly<Omit<Choices, 'threads'>> & ThreadChoice & { readonly storeRoot: string };
 export type GenerateOptions = OnMachine<z.output<typeof generateSchema>>;
 export type RunOptions = SimulateOptions | TrainOptions | EvaluateOptions;
 
@@ -130,7 +130,7 @@ export type RunSurroundings = {
 
 /**
  * Fills in every default that depends on another option: alpha = 2 · rank; 1 epoch per round or 3 epochs in `train` (5 for a head adapter);
- * learning rates by adapter and task; a batch size of 16 (8 for generation); one thread for each core; and an 80/10/10 split of a file. With few
+ * learning rates by adapter and task; a batch size of 16 (8 for generation); at most one thread for each core; and an 80/10/10 split of a file. With few
  * rows, the recipe later adjusts the hyperparameters listed in `open`.
  */
 export function resolveRunOptions(
@@ -227,7 +227,7 @@ function resolveShared(
     ...columnsOf(choices),
     split: choices.split ?? (choices.data === null ? null : defaultSplit),
     batch: choices.batch ?? defaultBatchSize(task),
-    threads: choices.threads ?? usualThreads(surroundings.cores),
+    ...threadChoice(choices.threads, surroundings.cores),
     storeRoot: surroundings.storeRoot,
     given: surroundings.given,
   };

@@ -182,7 +182,7 @@ export const trainingOptions = {
     recorded: 'if-chosen',
   }),
   seed: whole(0, 4_294_967_295, 'random seed', { default: 1, recorded: 'always' }),
-  threads: whole(1, 256, 'number of CPU threads', { otherwise: 'all cores' }),
+  threads: whole(1, 256, 'number of CPU threads', { otherwise: 'by cores, memory and model' }),
 };
 
 /** The options for differential privacy, which protects each person in the data. */

@@ -9,11 +9,13 @@ import { openRing } from '../../ml/engine/shielded/ring-choice.ts';
 import type { Invocation } from './invocation.ts';
 import { requiredAddress, wholeNumber } from './read-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
+import { threadsInMemory } from '../../ml/engine/engine-threads.ts';
+import { usualThreads } from '../../common/options/threads.ts';
 
 /** @throws Failure option-invalid, or engine-failed if no available backend multiplies integers exactly. */
 export async function runAccelerator({ given, context, tell }: Invocation): Promise<void> {
   const asked = requiredAddress(given, 'listen');
-  const threads = wholeNumber(given, 'threads', 256) ?? Math.min(context.cores, 256);
+  const threads = wholeNumber(given, 'threads', 256) ?? Math.min(usualThreads(context.cores), threadsInMemory());
   const ring = await openRing(threads, 'any');
   await ring.dispose();
   const watch = watchInterrupts(context, () => undefined);

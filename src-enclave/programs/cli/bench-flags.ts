@@ -47,7 +47,7 @@ export const acceleratorFlags: readonly FlagGroup[] = [
   [
     'Options:',
     ['--listen <host:port>', 'address to listen on; port 0 picks a free port'],
-    ['--threads <n>', 'number of CPU threads', 'all cores'],
+    ['--threads <n>', 'number of CPU threads', 'by cores and memory'],
   ],
   output,
 ];

@@ -51,11 +51,19 @@ const auditStudy: Audit = async (folder, { given, context }, { flags, machine, o
   const study = new StudyFolder(folder);
   const [{ invitation, termsHash }, agreement] = [await study.invitation(), await study.agreement()];
   if (agreement === null) throw failureFor('not-approved', 'termsNotAgreed');
-  const { threads } = parseTrainOptions(flags['threads'] === undefined ? {} : { threads: flags['threads'] }, machine);
+  const { threads, hasChosenThreads } = parseTrainOptions(
+    flags['threads'] === undefined ? {} : { threads: flags['threads'] },
+    machine,
+  );
   const text = Buffer.from(await study.invitationBytes()).toString();
   const place = { invitation: text, officeKey: null, folder, storeRoot: context.storeRoot, threads };
   const agreed = jobOfAgreement(agreement, invitation.terms, place, false);
-  const job = { ...agreed, threads, data: { ...agreed.data, data: optionalText(flags, 'data') ?? agreed.data.data } };
+  const job = {
+    ...agreed,
+    threads,
+    hasChosenThreads,
+    data: { ...agreed.data, data: optionalText(flags, 'data') ?? agreed.data.data },
+  };
   const registered = agreement.data !== null && 'dataset' in agreement.data ? agreement.data : undefined;
   const key = registered || (await isSealedStudy(folder)) ? (await store()).vault.folderKey(termsHash) : null;
   await context.confine?.({ named: [given, job.data, invitation.terms.model.name], own: [folder] });

@@ -18,7 +18,7 @@ import {
   trainSchema,
 } from '../../common/options/run-options.ts';
 import { defaultModel } from '../../common/options/built-in-models.ts';
-import { usualThreads } from '../../common/options/threads.ts';
+import { threadChoice } from '../../common/options/threads.ts';
 import { withDemoDefaults } from './demo-defaults.ts';
 
 type Machine = Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask'>;
@@ -64,7 +64,7 @@ export function parseOnMachine<Choices extends { readonly threads: number | null
   { cores, storeRoot }: Machine,
 ) {
   const choices = parse(schema, given);
-  return { ...choices, threads: choices.threads ?? usualThreads(cores), storeRoot };
+  return { ...choices, ...threadChoice(choices.threads, cores), storeRoot };
 }
 
 function surroundings(given: GivenFlags, machine: Machine): RunSurroundings {

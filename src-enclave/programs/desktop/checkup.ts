@@ -15,7 +15,7 @@ export async function checkComputer(dataRoot: string): Promise<readonly CheckLin
   return [
     await checkEngine(),
     await checkDisk(dataRoot),
-    checkMemory(),
+    await checkMemory(),
     checkProcessor(),
     checkRoots(),
     checkEvidence(),
@@ -42,8 +42,8 @@ async function checkDisk(dataRoot: string): Promise<CheckLine> {
   }
 }
 
-function checkMemory(): CheckLine {
-  const { state, freeBytes, totalBytes } = memoryFacts();
+async function checkMemory(): Promise<CheckLine> {
+  const { state, freeBytes, totalBytes } = await memoryFacts();
   return { id: 'memory', verdict: verdictOf(state), args: { freeBytes, totalBytes } };
 }
 

@@ -45,6 +45,7 @@ import { joinPatientExamples } from '../../data/rows/patient-examples.ts';
 import { expectMemory } from '../../workflows/runs/plan/memory-check.ts';
 import { holdingOfHospital } from '../../workflows/runs/plan/memory-need.ts';
 import { forQuestion } from '../../ml/model/asked-model.ts';
+import { engineThreads } from '../../ml/engine/engine-threads.ts';
 
 export type HospitalModel = {
   /** Returns the name of the engine in use, which is empty while none is open. */
@@ -109,7 +110,14 @@ async function rowsOf(
 /** Where models are stored on this computer, and which engine runs them. */
 type ModelPlace = Pick<
   HospitalJob,
-  'storeRoot' | 'weights' | 'threads' | 'engine' | 'arithmetic' | 'inferenceArithmetic' | 'accelerators'
+  | 'storeRoot'
+  | 'weights'
+  | 'threads'
+  | 'hasChosenThreads'
+  | 'engine'
+  | 'arithmetic'
+  | 'inferenceArithmetic'
+  | 'accelerators'
 > & {
   /** If given, the parent process computes instead of an engine in this process. */
   readonly lender?: AskLender;
@@ -163,7 +171,8 @@ export async function openStudyModel(
       );
     const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });
     expectRoom(definition, recipe);
-    const newExecutor = await executorsOf(weightSource(checkpoint.weights), place);
+    const threads = engineThreads(place, checkpoint.config);
+    const newExecutor = await executorsOf(weightSource(checkpoint.weights), { ...place, threads });
     let engine: { readonly session: ModelSession; readonly executor: Executor } | null = null;
     const opened = () => {
       if (engine === null) {
@@ -274,6 +283,7 @@ async function rowsFor(
     expectMemory(checkpoint, definition, train, job.accelerators ? 'float32' : (job.arithmetic ?? 'float32'), {
       rowBytes: space.memoryBytes,
       isStudy: true,
+      threads: engineThreads(job, checkpoint.config),
       holding: holdingOfHospital(checkpoint, terms, job.accelerators?.length),
       hasEngineFlags: job.accelerators === undefined,
     });

@@ -33,6 +33,7 @@ import { startFromDescriptions } from '../../workflows/runs/label-descriptions.t
 import { journalledTuning } from './local-only-training.ts';
 import { hasLabelSets } from '../../common/schemas/tasks/index.ts';
 import { withoutLeakedRows } from './independent-rows.ts';
+import { engineThreads } from '../../ml/engine/engine-threads.ts';
 
 /**
  * Trains the local-only model and evaluates it on the test set. It trains as `cloister train` would if the terms read whole texts and the
@@ -111,15 +112,16 @@ export async function evaluateLocalOnly(
  * @param decided Turns the adapter's saved thresholds into the ones to use.
  */
 export async function evaluateSavedAdapter(
-  { storeRoot, weights, threads, engine, arithmetic = 'float32', inferenceArithmetic }: HospitalJob,
+  job: HospitalJob,
   { adapter, model, test }: { readonly adapter: string; readonly model: string; readonly test: HospitalModel },
   signal: AbortSignal,
   decided: (saved: Decision | null) => Decision | null,
 ): Promise<Judgement> {
+  const { storeRoot, weights, engine, arithmetic = 'float32', inferenceArithmetic } = job;
   const { checkpoint, definition, parameters, decision } = await openAdapter({ adapter, model, weights, storeRoot });
   try {
     const computing = await resolveComputing({ storeRoot, engine: engine ?? 'auto', arithmetic, inferenceArithmetic });
-    const executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
+    const executor = createExecutor(computing, weightSource(checkpoint.weights), engineThreads(job, checkpoint.config));
     try {
       const session = new ModelSession(definition, executor);
       const values = flatParameters(definition.layout, parameters);

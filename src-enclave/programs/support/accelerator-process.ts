@@ -6,6 +6,7 @@ import { listenAsAccelerator } from '../../ml/engine/shielded/accelerator-server
 import { sharingThreads } from '../../ml/engine/shielded/multiplier.ts';
 import { openParentPort } from '../../common/base/enclave-port.ts';
 import { relayAccelerator } from '../../workflows/host/accelerator-relay.ts';
+import { threadsInMemory } from '../../ml/engine/engine-threads.ts';
 
 const [address, threads, elsewhere = ''] = process.argv.slice(2);
 const port = openParentPort();
@@ -13,7 +14,8 @@ port?.onClose(() => process.exit(0));
 try {
   if (address === undefined) throw new TypeError('the accelerator process needs an address to listen on');
   const remote = parseHostPort(elsewhere);
-  if (remote === null) await listenAsAccelerator(address, sharingThreads(Number(threads) || 1));
+  if (remote === null)
+    await listenAsAccelerator(address, sharingThreads(Math.min(Number(threads) || 1, threadsInMemory())));
   else await relayAccelerator(address, remote);
   port?.send('listening');
 } catch (error) {

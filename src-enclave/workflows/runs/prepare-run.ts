@@ -62,6 +62,7 @@ import { patientLevelSuggestion } from '../../data/rows/patient-examples.ts';
 import { expectSendable } from './plan/sent-adapter.ts';
 import { holdingOfRun } from './plan/memory-need.ts';
 import { forQuestion } from '../../ml/model/asked-model.ts';
+import { engineThreads } from '../../ml/engine/engine-threads.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
@@ -294,7 +295,11 @@ async function prepareWith(
     sizesOf(all),
     recipe.headFirst && { ...recipe.headFirst, width: config.hiddenSize },
   );
-  const needs = { rowBytes: space.memoryBytes, holding: holdingOfRun(checkpoint, options, recipe.split) };
+  const needs = {
+    rowBytes: space.memoryBytes,
+    holding: holdingOfRun(checkpoint, options, recipe.split),
+    threads: engineThreads(options, config),
+  };
   expectMemory(checkpoint, definition, all, computing.arithmetic, { ...needs, hasEngineFlags: shielding === null });
   const toAnswer = await textsToAnswer(
     dataset,

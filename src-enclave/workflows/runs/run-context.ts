@@ -48,6 +48,7 @@ import type { AfterStep } from '../../ml/training/safeguards.ts';
 import type { FolderKey } from '../../common/base/sealed-bytes.ts';
 import { writeMemorisation } from '../../ml/model/adapters/memorisation-file.ts';
 import { testMemorisation } from '../../ml/training/evaluation/memorisation.ts';
+import { engineThreads } from '../../ml/engine/engine-threads.ts';
 
 /** The maximum number of steps between journal entries. A crash can cost this much work, but never changes the result. */
 export const journalEvery = 10;
@@ -397,7 +398,7 @@ export class RunContext {
       ...(this.#isResumed ? { resumed: true } : {}),
       ...(plan.privacy === undefined ? {} : { hiding: privacySummaryOf(plan.privacy) }),
       peakMemoryBytes: this.#memory.peakBytes(),
-      environment: environment(executor.name, this.options.threads),
+      environment: environment(executor.name, engineThreads(this.options, definition.config)),
     };
     await this.folder.append(result);
     await this.folder.writeReport();

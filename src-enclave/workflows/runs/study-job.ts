@@ -16,6 +16,7 @@ import {
 import type { StudyRecipe, StudyTerms } from '../../common/schemas/study/study.ts';
 import { lacksEvidence } from '../../common/schemas/study/unattested.ts';
 import { agreementSchema, StudyFolder, type Agreement } from './study-folder.ts';
+import { threadChoice } from '../../common/options/threads.ts';
 
 /** The training, validation and test split for a file that has no split of its own. */
 const shares = { kind: 'ratio', train: 0.8, validation: 0.1, test: 0.1 } as const;
@@ -76,7 +77,7 @@ export function jobOfAgreement(
     ...routeOf(agreement),
     ...ownPrivacy(agreement),
     approved: termsHash,
-    threads: command?.threads ?? place.threads,
+    ...threadChoice(command?.threads ?? null, place.threads),
     engine: command?.engine,
     arithmetic: command?.arithmetic,
     // An accelerator multiplies integers. `join --shielded` has already chosen suitable weights.

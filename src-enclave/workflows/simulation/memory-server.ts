@@ -14,13 +14,14 @@ import { StudyServer } from '../../federation/server/study-server.ts';
 import type { StudyServerOptions } from '../../federation/server/study-server-options.ts';
 import type { SimulatedStudy } from './simulated-study.ts';
 import { fastServerEngine } from '../runs/compute/server-engine.ts';
+import type { ThreadChoice } from '../../common/options/threads.ts';
 
-type MemoryServerOptions = Pick<StudyServerOptions, 'makeEvidence'> & {
-  readonly storeRoot: string;
-  readonly threads: number;
-  /** In split training, the server waits for this between its steps. */
-  readonly mayCompute: () => Promise<void>;
-};
+type MemoryServerOptions = Pick<StudyServerOptions, 'makeEvidence'> &
+  ThreadChoice & {
+    readonly storeRoot: string;
+    /** In split training, the server waits for this between its steps. */
+    readonly mayCompute: () => Promise<void>;
+  };
 
 export type MemoryServer = {
   /** Returns the hospital's end of a new connection. `closed` resolves to the server's reason for ending it. */

@@ -123,6 +123,7 @@ export async function openSimulatedStudy(
         folder: join(folder, hospital),
         storeRoot: options.storeRoot,
         threads: options.threads,
+        hasChosenThreads: options.hasChosenThreads,
         ...prepared.computing,
         // This process runs the model for the hospitals, except with TensorFlow.js, which would block the thread that carries their
         // messages.

@@ -26,6 +26,7 @@ import { bytesPerToken } from '../../ml/training/activations/state-bytes.ts';
 import { stepBytes, tokensWithin } from '../../ml/training/batching/step-memory.ts';
 import { transferSeconds } from '../../ml/training/federated/recommend-mode.ts';
 import { forQuestion } from '../../ml/model/asked-model.ts';
+import { engineThreads } from '../../ml/engine/engine-threads.ts';
 
 type Request = CostRequest & { readonly shielded?: boolean; readonly megabitsPerSecond?: number };
 
@@ -141,11 +142,13 @@ export async function estimateCost(request: Request, computer: Computer, paceOf 
     const formats = { stored, int8: withInt8Weights(stored), int4: withInt4Weights(stored) };
     const computing = await trainingComputing(formats[request.weights ?? 'stored'], computer);
     const bytesOf = (weights: WeightsChoice): number => heldWeightBytes(formats[weights], computing);
+    // The pace is measured on the built-in encoder, with the threads that the study's model will get.
+    const threads = engineThreads(computer, stored.config);
     return studyCost(request, {
       config: stored.config,
       arithmetic: computing.arithmetic,
       weightBytes: { stored: bytesOf('stored'), int8: bytesOf('int8'), int4: bytesOf('int4') },
-      pace: await paceOf({ ...computer, ...computing }),
+      pace: await paceOf({ ...computer, ...computing, threads, hasChosenThreads: true }),
       availableBytes: bufferBytes(),
     });
   } finally {

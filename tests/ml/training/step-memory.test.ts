@@ -94,6 +94,10 @@ it('refuses what the memory cannot hold, with what would fit', () => {
   expect(fit(128, 20e9, 'int16')).not.toThrow();
   expect(fit(128, 16e9, 'int16')).toThrow(/needs at least 16\.4 GB/);
   expect(fit(128, 17e9, 'int16', 1e9)).toThrow(/at least 17\.4 GB .* GB for the rows .* or with fewer rows/);
+  const onThreads = (threads: number) => () =>
+    expectMemory(large, definition, [], 'int16', { memory: 16.8e9, threads });
+  expect(onThreads(64)).toThrow(/at least 17\.2 GB .* It would fit with --threads 32,/);
+  expect(onThreads(32)).not.toThrow();
   expect(fit(128, 8e9)).toThrow(/It would fit with --weights int4,/);
   expect(fit(128, 4e9)).toThrow(/It would fit with a smaller model/);
   expect(fit(60_000, 40e9)).toThrow(/It would fit with --max-tokens \d+,/);

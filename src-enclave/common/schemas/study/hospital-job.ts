@@ -101,6 +101,8 @@ export const hospitalJobSchema = z.strictObject({
   folder: text,
   storeRoot: text,
   threads: z.int().positive(),
+  /** True if the user chose `threads`. Otherwise the engine may use fewer. */
+  hasChosenThreads: z.literal(true).optional(),
   /** The engine to use. If absent, the first engine that passes its self-test is used. */
   engine: z.enum(['onnx', 'tfjs', ...gpuProviderSchema.options]).optional(),
   /** If absent, the arithmetic that suits this computer is chosen when the hospital begins the study. */

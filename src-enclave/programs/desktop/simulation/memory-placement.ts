@@ -58,10 +58,11 @@ export class MemoryPlacement implements Placement {
   }
 
   async startServer(study: SimulatedStudy): Promise<void> {
-    const { storeRoot, threads } = this.#context.options;
+    const { storeRoot, threads, hasChosenThreads } = this.#context.options;
     this.#server = await openMemoryServer(study, {
       storeRoot,
       threads,
+      hasChosenThreads,
       mayCompute: () => this.#mayCompute(),
       makeEvidence: async (reportData) => {
         if (this.#tampering !== null) this.#forgeries++;

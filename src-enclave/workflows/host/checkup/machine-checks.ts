@@ -5,6 +5,7 @@ import { describeBytes } from '../../../common/base/disk-space.ts';
 import { failedPrimitives, knownAnswers } from '../../../security/channel/self-test.ts';
 import { type Check, caution, codeOf, failed, fine, machineMessages, makeCheck, textsOf } from './check.ts';
 import { type MemoryFacts, memoryFacts, type ProcessorFacts, processorFacts } from './machine-facts.ts';
+import { threadsInMemory } from '../../../ml/engine/engine-threads.ts';
 
 /** Returns the engine's name and whether its results match the reference. */
 export type EngineTest = () => Promise<{ readonly name: string; readonly agrees: boolean }>;
@@ -20,10 +21,15 @@ const primitivesTexts = {
   why: 'The encrypted connection to the server depends on these algorithms. A library that computes them incorrectly must not be trusted with patient data.',
 } as const;
 
-function processorFinding({ state, cores, model, avx2 }: ProcessorFacts) {
+function processorFinding({ state, cores, model, avx2 }: ProcessorFacts, { totalBytes }: MemoryFacts) {
   const wide = { yes: ', with AVX2', no: ', without AVX2', unknown: '' }[avx2];
   const found = `${model === '' ? 'Unknown processor' : model}: ${cores} ${cores === 1 ? 'core' : 'cores'}${wide}`;
-  if (state === 'ok') return fine(`${found}.`);
+  const threads = threadsInMemory(totalBytes);
+  const limit =
+    threads < cores
+      ? ` The memory limits the default number of threads to ${threads}, and a small model uses fewer.`
+      : '';
+  if (state === 'ok') return fine(`${found}.${limit}`);
   return caution(
     `${found}. Training works, but slowly.`,
     'Please give this computer at least 2 cores and, if it is a virtual machine, pass AVX2 through to it (CPU type "host").',
@@ -35,7 +41,7 @@ function memoryFinding({ state, freeBytes, totalBytes }: MemoryFacts) {
   if (state === 'ok') return fine(machineMessages.memory.proved(sizes));
   return caution(
     machineMessages.memory.caution(sizes),
-    'Please close programs that use a lot of memory, or add memory to this computer. Cloister should have at least 2 GB free.',
+    'Please close programs that use a lot of memory, or add memory to this computer or container. Cloister should have at least 2 GB free.',
   );
 }
 
@@ -61,12 +67,20 @@ async function engineFinding(test: EngineTest) {
   }
 }
 
-export async function checkMachine(
-  engine: EngineTest,
-  facts = { processor: processorFacts(), memory: memoryFacts(), brokenPrimitives: failedPrimitives() },
-): Promise<readonly Check[]> {
+type MachineFacts = {
+  readonly processor: ProcessorFacts;
+  readonly memory: MemoryFacts;
+  readonly brokenPrimitives: readonly string[];
+};
+
+export async function checkMachine(engine: EngineTest, given?: MachineFacts): Promise<readonly Check[]> {
+  const facts = given ?? {
+    processor: processorFacts(),
+    memory: await memoryFacts(),
+    brokenPrimitives: failedPrimitives(),
+  };
   return [
-    await makeCheck(processorTexts, () => processorFinding(facts.processor)),
+    await makeCheck(processorTexts, () => processorFinding(facts.processor, facts.memory)),
     await makeCheck(textsOf('memory'), () => memoryFinding(facts.memory)),
     await makeCheck(primitivesTexts, () => primitivesFinding(facts.brokenPrimitives)),
     await makeCheck(textsOf('engine'), () => engineFinding(engine)),

@@ -1,10 +1,11 @@
 // Reads this computer's resources from the operating system and defines when they are too low. The app and the command line share it so
 // that their checks use the same thresholds. Nothing here throws.
 
-import { readFileSync } from 'node:fs';
-import { availableParallelism, cpus, freemem, totalmem } from 'node:os';
+import { availableParallelism, cpus } from 'node:os';
 import type { CheckState } from './check.ts';
 import { detectCpuFeature } from '../../../common/base/cpu-features.ts';
+import { memoryBytes } from '../../../common/base/memory.ts';
+import { availableMemoryBytes } from './available-memory.ts';
 
 export const lowDiskBytes = 2e9;
 const minDiskBytes = 2e8;
@@ -14,21 +15,12 @@ export function diskState(freeBytes: number): CheckState {
   return freeBytes < minDiskBytes ? 'failed' : freeBytes < lowDiskBytes ? 'caution' : 'ok';
 }
 
-/** Returns the memory that is available without swapping. On Linux, MemAvailable is a better estimate than free memory. */
-function availableMemoryBytes(): number {
-  try {
-    const [, kilobytes] = /^MemAvailable:\s+(\d+) kB$/m.exec(readFileSync('/proc/meminfo', 'utf8')) ?? [];
-    return kilobytes === undefined ? freemem() : 1024 * Number(kilobytes);
-  } catch {
-    return freemem();
-  }
-}
-
 export type MemoryFacts = { readonly state: CheckState; readonly freeBytes: number; readonly totalBytes: number };
 
-export function memoryFacts(): MemoryFacts {
-  const freeBytes = availableMemoryBytes();
-  return { state: freeBytes < lowMemoryBytes ? 'caution' : 'ok', freeBytes, totalBytes: totalmem() };
+/** In a container, both sizes respect its memory limit. */
+export async function memoryFacts(): Promise<MemoryFacts> {
+  const freeBytes = await availableMemoryBytes();
+  return { state: freeBytes < lowMemoryBytes ? 'caution' : 'ok', freeBytes, totalBytes: memoryBytes() };
 }
 
 export type ProcessorFacts = {

@@ -6,16 +6,17 @@ import { isEncoder, type ModelConfig } from '../../../ml/model/config.ts';
 import { ModelDefinition } from '../../../ml/model/model-definition.ts';
 import { classTarget } from '../../../ml/model/objectives/objective.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
-import { usualThreads } from '../../../common/options/threads.ts';
+import { usualThreads, type ThreadChoice } from '../../../common/options/threads.ts';
 import { adapterOptions } from '../../../common/options/table.ts';
 import { layerWeights } from '../../../ml/training/batching/step-memory.ts';
 import { initialParameters, openNamedModel } from '../run-model.ts';
 import { withSession } from '../../../federation/local/open-model.ts';
 import { madeUpTexts, timeStep } from '../../../federation/local/time-step.ts';
 import { expectDefined } from '../../../common/base/expect.ts';
+import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 
 /** The computing settings of a run, including the arithmetic that was chosen for it. */
-export type Computer = ComputingChoice & { readonly threads: number };
+export type Computer = ComputingChoice & ThreadChoice;
 
 export function usualComputer(storeRoot: string, cores: number): Computer {
   return { storeRoot, threads: usualThreads(cores), engine: 'auto', arithmetic: 'auto' };
@@ -42,13 +43,13 @@ export function sequenceProducts(config: ModelConfig, tokens: number, isGenerati
 
 /** Returns the seconds per multiplication, as counted by `tokenProducts`. */
 export async function measurePace(computer: Computer): Promise<number> {
-  const { storeRoot, threads } = computer;
-  const checkpoint = await openNamedModel(storeRoot, adapterOptions.model.default);
+  const checkpoint = await openNamedModel(computer.storeRoot, adapterOptions.model.default);
   try {
     const head = { kind: 'classification', pooling: 'mean', classes: 2, module: 'classifier', dropout: 0 } as const;
     const definition = new ModelDefinition(checkpoint.config, { kind: 'head' }, head);
     const parameters = initialParameters(definition, 0, checkpoint);
     const texts = madeUpTexts(probe.texts, probe.tokens, classTarget(0));
+    const threads = engineThreads(computer, checkpoint.config);
     const executor = createExecutor(await resolveComputing(computer), weightSource(checkpoint.weights), threads);
     const seconds = await withSession(definition, executor, (session) =>
       timeStep(() => session.predict(texts, probe.texts, parameters), { warmUps: 2, timed: probe.times }),

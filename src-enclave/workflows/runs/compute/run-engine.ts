@@ -10,13 +10,14 @@ import { isEncoder } from '../../../ml/model/config.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import type { MaskMode } from '../../../common/schemas/results/run-events.ts';
 import { layerWeights } from '../../../ml/training/batching/step-memory.ts';
+import { engineThreads } from '../../../ml/engine/engine-threads.ts';
+import type { ThreadChoice } from '../../../common/options/threads.ts';
 
 type RunEngine = { readonly executor: Executor; readonly dispose: () => Promise<void> };
 /** The settings of an engine. `shielding` comes from the plan, so a resumed run keeps its original mode. */
-type EngineChoice = {
+type EngineChoice = ThreadChoice & {
   /** The number of virtual hospitals, if the run is a simulation. */
   readonly hospitals?: number;
-  readonly threads: number;
   readonly shielding: MaskMode | null;
   /** The addresses of the accelerators. If the list is empty, accelerators are started on this computer. */
   readonly accelerator: readonly string[];
@@ -38,13 +39,15 @@ function simulationStepBytes({ config }: Checkpoint): number | undefined {
 }
 
 /** Opens an engine in this process, without accelerators. @throws Failure option-invalid for a shielded run. */
-export const openPlainEngine: OpenEngine = async (checkpoint, { hospitals, threads, shielding, computing }) => {
+export const openPlainEngine: OpenEngine = async (checkpoint, choice) => {
+  const { hospitals, shielding, computing } = choice;
   if (shielding !== null)
     throw new Failure(
       'option-invalid',
       'This process cannot use an accelerator for shielded training. Start or resume the run on the command line, with cloister train or cloister simulate.',
     );
   const stepBytes = hospitals === undefined ? undefined : simulationStepBytes(checkpoint);
+  const threads = engineThreads(choice, checkpoint.config);
   const executor = createExecutor(computing, weightSource(checkpoint.weights), threads, stepBytes);
   return { executor, dispose: async () => await executor.dispose() };
 };

@@ -21,6 +21,7 @@ import { createShieldedExecutor } from './shielded-engine.ts';
 import { withPooling } from '../choose-pooling.ts';
 import { defineModel, initialParameters, openNamedModel } from '../run-model.ts';
 import { kindOf } from '../../../ml/tasks/index.ts';
+import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 
 /**
  * The variants to measure. `plain` is unshielded, `book` uses one accelerator and prepares the one-time pads in a local thread, and
@@ -71,13 +72,14 @@ export async function measureShieldedCosts(
   options: TrainOptions,
   { steps, kinds, start }: CostRequest,
 ): Promise<CostTable> {
-  const { model, batch, threads, storeRoot } = options;
+  const { model, batch, storeRoot } = options;
   const tokens = options.maxTokens ?? plainReading.maxTokens;
   const checkpoint = await openNamedModel(storeRoot, model, options.weights);
   const task = checkpoint.config.modelType === 'bert' ? 'pair' : 'generation';
   const definition = defineModel(checkpoint, withPooling(checkpoint, options), { task, classes: 2 });
   expectRoom(definition, { maxTokens: tokens });
   const arithmetic = options.arithmetic === 'auto' ? await chooseArithmetic(checkpoint, options) : options.arithmetic;
+  const threads = engineThreads(options, checkpoint.config);
   const host = await start(kinds.includes('two-accelerators') ? 2 : 1, threads);
   const shielded = (count: number): ShieldedExecutor =>
     createShieldedExecutor(weightSource(withInt8Rows(checkpoint.weights)), {

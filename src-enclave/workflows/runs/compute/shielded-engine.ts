@@ -14,6 +14,7 @@ import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { auditName, type AuditEvent } from '../../../common/schemas/datasets/audit-event.ts';
 import type { MaskMode } from '../../../common/schemas/results/run-events.ts';
 import { openPlainEngine, type OpenEngine } from './run-engine.ts';
+import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 
 type ShieldingParts = {
   /** Starts accelerators on this computer. @throws Failure accelerator-failed. */
@@ -98,8 +99,9 @@ export function createShieldedExecutor(
 
 export function anyEngine(parts: ShieldingParts): OpenEngine {
   return async (checkpoint, choice) => {
-    const { threads, shielding: masks, accelerator: named, run } = choice;
+    const { shielding: masks, accelerator: named, run } = choice;
     if (masks === null) return await openPlainEngine(checkpoint, choice);
+    const threads = engineThreads(choice, checkpoint.config);
     const of = run === undefined ? {} : { object: { kind: 'run', id: run } };
     const { addresses, stop } = await openAccelerators(parts, { threads, masks, named, of });
     const executor = createShieldedExecutor(weightSource(checkpoint.weights), {

@@ -32,6 +32,7 @@ import { evaluatorOf, studyEvaluatorOf } from '../../../ml/tasks/index.ts';
 import { leakageOf, noLeakedRows } from '../../../data/rows/leakage/dataset-leakage.ts';
 import { leakageMetrics } from './leakage-result.ts';
 import { openWithRunSplit } from './run-split.ts';
+import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
@@ -142,10 +143,11 @@ export async function* evaluate(
       message: truncatedTextsMessage(truncated, texts.length, maxTokens),
     };
   }
+  const threads = engineThreads(options, checkpoint.config);
   const executor = createExecutor(
     await inferenceComputing(checkpoint, options),
     weightSource(checkpoint.weights),
-    options.threads,
+    threads,
   );
   const memory = new MemoryWatch();
   let hasResult = false;
@@ -195,7 +197,7 @@ export async function* evaluate(
       seconds: (performance.now() - startedMs) / 1000,
       out: null,
       peakMemoryBytes: memory.peakBytes(),
-      environment: environment(executor.name, options.threads),
+      environment: environment(executor.name, threads),
     };
   } finally {
     memory.end();

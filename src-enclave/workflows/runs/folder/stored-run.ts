@@ -28,6 +28,7 @@ import { decodeRunState } from './run-state.ts';
 import { sparseOf } from '../../../ml/recipe/recipe.ts';
 import { wordColumns } from '../../../ml/model/adapters/word-file.ts';
 import { forQuestion } from '../../../ml/model/asked-model.ts';
+import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 
 export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {
   readonly checkpoint: Checkpoint;
@@ -97,7 +98,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
     executor = createExecutor(
       await trainingComputing(checkpoint, options, plan),
       weightSource(checkpoint.weights),
-      options.threads,
+      engineThreads(options, checkpoint.config),
     );
     const session = new ModelSession(definition, executor);
     const initial = initialParameters(definition, plan.seed, checkpoint);

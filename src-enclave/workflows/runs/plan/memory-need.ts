@@ -11,9 +11,13 @@ import { largestBytes, programBytes, stepBytes, tokensWithin } from '../../../ml
 import type { ModelConfig } from '../../../ml/model/config.ts';
 import type { TrainOptions } from '../../../common/options/run-options.ts';
 import { decodeTerms, type StudyTerms } from '../../../common/schemas/study/study.ts';
+import { threadBytes } from '../../../ml/engine/engine-threads.ts';
 
 /** The memory limit for one step in int16. A step that needs more falls back to float32. */
 const maxInt16StepBytes = 2 ** 32;
+
+/** The number of threads whose memory is part of `programBytes`. */
+const includedThreads = 2;
 
 /** How many copies of the base model's weights and of the trained parameters this computer holds. */
 type Holding = { readonly weights: number; readonly trained: number };
@@ -54,14 +58,23 @@ export function memoryShortage(
   definition: ModelDefinition,
   texts: readonly EncodedText[],
   arithmetic: Arithmetic,
-  { memory = bufferBytes(), rowBytes = 0, isStudy = false, hasEngineFlags = true, holding = training } = {},
+  {
+    memory = bufferBytes(),
+    rowBytes = 0,
+    isStudy = false,
+    hasEngineFlags = true,
+    holding = training,
+    threads = 1,
+  } = {},
 ) {
   const step = largestBytes(definition, texts);
   const heldIn = (way: Arithmetic): number =>
     holding.weights * weightBytes(weights, step < maxInt16StepBytes ? way : 'float32');
   const held = heldIn(arithmetic);
   const trained = holding.trained * Float32Array.BYTES_PER_ELEMENT * definition.layout.length;
-  const room = memory - programBytes - rowBytes - trained;
+  // The threads of ONNX Runtime, which computes in float32, need hardly any memory.
+  const ofThreads = arithmetic === 'float32' ? 0 : Math.max(0, threads - includedThreads) * threadBytes;
+  const room = memory - programBytes - ofThreads - rowBytes - trained;
   if (held + step <= room) return null;
   const [form] = bytesPerParameter.find(([, bytes]) => holding.weights * parameters * bytes + step <= room) ?? [];
   const ofShort = holding.weights * weightBytes(weights, arithmetic);
@@ -69,7 +82,9 @@ export function memoryShortage(
   const tokens = tokensWithin(definition.config, left, true);
   const byOffice = isStudy ? ' in new terms from the study office' : '';
   const ratio = smallerRatio(definition, (room + trained - held - step) / trained);
+  const fewerThreads = threads - Math.ceil((held + step - room) / threadBytes);
   const ways = [
+    ...(held + step <= room + ofThreads ? [`--threads ${fewerThreads}`] : []),
     ...(ratio > 0 ? [`--spf ${ratio}${byOffice}`] : []),
     ...(hasEngineFlags && heldIn('int16') + step <= room ? ['--arithmetic int16'] : []),
     ...(hasEngineFlags && form !== undefined ? [`--weights ${form}`] : []),

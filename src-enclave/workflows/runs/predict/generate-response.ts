@@ -25,6 +25,7 @@ import { decide as decideEach } from '../../../ml/tasks/multi-label/decision.ts'
 import { formMessages } from '../../../common/i18n/form-messages.ts';
 import { valueCell } from '../fields/form-lines.ts';
 import { extractForms } from '../../../ml/tasks/fields/index.ts';
+import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 
 /**
  * Yields the output in pieces.
@@ -51,7 +52,11 @@ export async function* writeAnswer(
       options,
       definition.head.kind === 'languageModel' ? ['int16'] : [],
     );
-    const executor = createExecutor({ engine: 'onnx', arithmetic }, weightSource(checkpoint.weights), options.threads);
+    const executor = createExecutor(
+      { engine: 'onnx', arithmetic },
+      weightSource(checkpoint.weights),
+      engineThreads(options, checkpoint.config),
+    );
     try {
       const session = new ModelSession(definition, executor);
       const flat = flatParameters(definition.layout, parameters);

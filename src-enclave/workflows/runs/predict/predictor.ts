@@ -22,6 +22,7 @@ import { classesOf } from '../../../ml/model/model-definition.ts';
 import type { TrainedModel } from '../../../ml/tasks/task-kind.ts';
 import { readProfile } from './text-profile.ts';
 import { maskingFor } from '../../../common/schemas/tasks/fields/form.ts';
+import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 
 export type Predictor = TrainedModel & {
   /** How input texts are redacted. Null if they are not, because the model was trained on unredacted texts. */
@@ -34,7 +35,7 @@ export type Predictor = TrainedModel & {
 
 type PredictorChoice = Pick<
   EvaluateOptions,
-  'adapter' | 'model' | 'weights' | 'storeRoot' | 'engine' | 'arithmetic' | 'threads'
+  'adapter' | 'model' | 'weights' | 'storeRoot' | 'engine' | 'arithmetic' | 'threads' | 'hasChosenThreads'
 > & {
   /** Determines the task of a classifier that does not record what it was trained for. */
   readonly hasPair?: boolean;
@@ -72,13 +73,14 @@ export async function openPredictor(choice: PredictorChoice): Promise<Predictor>
       );
     const profile = choice.adapter === null ? null : await readProfile(adapterFolder(choice.adapter));
     const computing = await inferenceComputing(checkpoint, choice);
-    const executor = createExecutor(computing, weightSource(checkpoint.weights), choice.threads);
+    const threads = engineThreads(choice, checkpoint.config);
+    const executor = createExecutor(computing, weightSource(checkpoint.weights), threads);
     // A generative model gets no alternatives, because a second copy of it may not fit into memory.
     const hasAlternatives = choice.arithmetic === 'auto' && computing.engine === 'onnx' && isEncoder(checkpoint.config);
     const alternatives = arithmeticSchema.options
       .filter((arithmetic) => hasAlternatives && arithmetic !== computing.arithmetic)
       .map((arithmetic) => () => {
-        const other = createExecutor({ ...computing, arithmetic }, weightSource(checkpoint.weights), choice.threads);
+        const other = createExecutor({ ...computing, arithmetic }, weightSource(checkpoint.weights), threads);
         return { session: new ModelSession(definition, other), dispose: async () => await other.dispose() };
       });
     return {

@@ -32,6 +32,8 @@ import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
 import { forQuestion } from '../../../ml/model/asked-model.ts';
 import { roundedAnswer } from '../../../ml/training/activations/rounded-answer.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
+import { engineThreads } from '../../../ml/engine/engine-threads.ts';
+import type { ThreadChoice } from '../../../common/options/threads.ts';
 
 type ServerEngine = {
   readonly arithmetic: Arithmetic;
@@ -44,9 +46,8 @@ const float32Engine: ServerEngine = {
   open: (weights, threads) => new OnnxExecutor(weights, { threads }),
 };
 
-type BackSurroundings = {
+type BackSurroundings = ThreadChoice & {
   readonly storeRoot: string;
-  readonly threads: number;
   readonly folder: string;
   /** The default is ONNX Runtime in float32. */
   readonly chooseEngine?: ChooseServerEngine | undefined;
@@ -56,7 +57,7 @@ type BackSurroundings = {
 async function openUpperLayers(
   checkpoint: Checkpoint,
   terms: StudyTerms,
-  { storeRoot, threads, chooseEngine }: Omit<BackSurroundings, 'folder'>,
+  { storeRoot, chooseEngine, ...choice }: Omit<BackSurroundings, 'folder'>,
 ) {
   const { recipe, model } = terms;
   if (checkpoint.sha256() !== model.sha256)
@@ -77,7 +78,7 @@ async function openUpperLayers(
       'option-invalid',
       `The layers after the cut need at least ${formatBytes(shortage.needed)} of memory, but this server has ${formatBytes(shortage.memory)}. They would fit with ${shortage.ways}.`,
     );
-  return { definition, executor: open(weightSource(checkpoint.weights), threads) };
+  return { definition, executor: open(weightSource(checkpoint.weights), engineThreads(choice, checkpoint.config)) };
 }
 
 /**

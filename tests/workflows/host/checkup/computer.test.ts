@@ -138,6 +138,15 @@ describe('the machine', () => {
     expect(checks[3]).toMatchObject({ state: 'ok', found: expect.stringContaining('onnxruntime-node') });
   });
 
+  it('says how many threads fit into a container that reports many cores', async () => {
+    const [processor] = await checkMachine(engine, {
+      ...facts,
+      processor: { ...facts.processor, cores: 64 },
+      memory: { state: 'ok', freeBytes: 1.8e9, totalBytes: 2e9 },
+    });
+    expect(processor?.found).toContain('64 cores, with AVX2. The memory limits the default number of threads to 9,');
+  });
+
   it('that is weak is a caution with numbers', async () => {
     const [processor, memory] = await checkMachine(engine, {
       ...facts,
