@@ -93,6 +93,8 @@ nsis:
   differentialPackage: false
 
 mac:
+  # This also names the bundle, which would otherwise be cloister.app.
+  executableName: Cloister
   # The dmg for people, the zip for the updater. ONNX Runtime has no library for Intel Macs.
   target:
     - { target: dmg, arch: arm64 }
