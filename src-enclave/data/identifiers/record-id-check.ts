@@ -1,11 +1,12 @@
 // Decides whether a column of record IDs holds identifiers, such as national numbers. Every ID is a code, so looking like one is not enough.
-// An ID counts if it is a more specific identifier, or if it is redacted from its own row's text. Only classes and counts are kept.
+// An ID counts if it is a more specific identifier, or if it is redacted from its own row's text. Only classes and counts are reported.
 
 import type { IdentifyingIds } from '../../common/schemas/datasets/dataset.ts';
 import { sumOf } from '../../common/base/sums.ts';
 import { isNhsNumber } from './detectors/checksums.ts';
 import { findIdentifiers } from './find-identifiers.ts';
 import type { Finding, IdentifierClass } from './identifier-class.ts';
+import { SerialIds } from './serial-ids.ts';
 
 export type CheckedText = { readonly text: string; readonly findings: readonly Finding[] };
 
@@ -38,14 +39,15 @@ function matchInTexts(id: string, texts: readonly CheckedText[]): Match | null {
   return null;
 }
 
-function matchByValue({ text, findings }: CheckedText): Match | null {
+/** @param isSerial True if the ID counts up with the others, so that a valid check digit can be chance. */
+function matchByValue({ text, findings }: CheckedText, isSerial: boolean): Match | null {
   const certain = findings.find(
     ({ class: name, detector }) => name === 'email' || detector === 'us-ssn' || detector.startsWith('site:'),
   );
   if (certain !== undefined) return { class: certain.class, isCertain: true };
   // In a text, an NHS number without separators is recognised only after a label.
   if (/^\d{3}[ -]?\d{3}[ -]?\d{4}$/.test(text) && isNhsNumber(text.replaceAll(/\D/g, '')))
-    return { class: 'national-id', isCertain: text.includes(' ') };
+    return { class: 'national-id', isCertain: !isSerial && text.includes(' ') };
   const specific = findings.find(({ class: name }) => name !== 'other-code');
   return specific === undefined ? null : { class: specific.class, isCertain: false };
 }
@@ -57,11 +59,32 @@ function matchByHeading(column: string): Match | null {
   return isNational ? { class: 'national-id', isCertain: true } : null;
 }
 
-export class RecordIdCheck {
-  readonly #byHeading: Match | null;
+class MatchCounts {
   readonly #matches = new Map<IdentifierClass, number>();
   #ids = 0;
   #isCertain = false;
+
+  add(match: Match | null): void {
+    this.#ids++;
+    if (match === null) return;
+    this.#matches.set(match.class, (this.#matches.get(match.class) ?? 0) + 1);
+    this.#isCertain ||= match.isCertain;
+  }
+
+  result(): IdentifyingIds | null {
+    const [commonest] = [...this.#matches].toSorted(([, a], [, b]) => b - a);
+    const rows = sumOf([...this.#matches.values()]);
+    const isBeyondChance = this.#isCertain || rows > maxChanceShare * this.#ids;
+    return commonest !== undefined && isBeyondChance ? { class: commonest[0], rows } : null;
+  }
+}
+
+export class RecordIdCheck {
+  readonly #byHeading: Match | null;
+  readonly #serialIds = new SerialIds();
+  // Only the whole column shows whether its IDs are serial, so the matches are counted for both outcomes.
+  readonly #ifSerial = new MatchCounts();
+  readonly #otherwise = new MatchCounts();
 
   constructor(column: string) {
     this.#byHeading = matchByHeading(column);
@@ -69,18 +92,21 @@ export class RecordIdCheck {
 
   /** @param texts The texts of the ID's row. @param findings The identifiers that were found in the ID itself. */
   add(id: string, texts: readonly CheckedText[], findings = findIdentifiers(id)): void {
-    this.#ids++;
-    const match = this.#byHeading ?? matchInTexts(id, texts) ?? matchByValue({ text: id, findings });
-    if (match === null) return;
-    this.#matches.set(match.class, (this.#matches.get(match.class) ?? 0) + 1);
-    this.#isCertain ||= match.isCertain;
+    const byContext = this.#byHeading ?? matchInTexts(id, texts);
+    const mayBeSerial = this.#serialIds.add(id);
+    const remaining = mayBeSerial ? findings.filter((finding) => !this.#restsOnFormat(finding)) : findings;
+    this.#ifSerial.add(byContext ?? matchByValue({ text: id, findings: remaining }, mayBeSerial));
+    this.#otherwise.add(byContext ?? matchByValue({ text: id, findings }, false));
+  }
+
+  /** True if a serial ID could cause this finding merely by how its digits are grouped. */
+  #restsOnFormat({ class: name, detector }: Finding): boolean {
+    if (detector.startsWith('site:')) return false;
+    return detector === 'us-ssn' || (this.#serialIds.hasLowCounter && (name === 'phone' || name === 'date'));
   }
 
   /** Returns null if the IDs are not identifiers. */
   result(): IdentifyingIds | null {
-    const [commonest] = [...this.#matches].toSorted(([, a], [, b]) => b - a);
-    const rows = sumOf([...this.#matches.values()]);
-    const isBeyondChance = this.#isCertain || rows > maxChanceShare * this.#ids;
-    return commonest !== undefined && isBeyondChance ? { class: commonest[0], rows } : null;
+    return (this.#serialIds.areAllSerial ? this.#ifSerial : this.#otherwise).result();
   }
 }
