@@ -13,6 +13,7 @@ import { takeFolder } from '../../common/base/folder-lock.ts';
 import { readTerms } from '../../security/channel/invitation.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import { packFrames, unpackFrames } from '../../federation/flower/carried-frames.ts';
+import { requiredSchema } from '../../ml/model/adapters/sidecar-versions.ts';
 import { writeDecision } from '../../ml/model/adapters/decision-file.ts';
 import { wordFileName, writeWordHead } from '../../ml/model/adapters/word-file.ts';
 import { floatTensors, readSafetensorsFile, writeSafetensorsFile } from '../../ml/model/weights/safetensors-file.ts';
@@ -46,14 +47,14 @@ async function saveRound(
   await writeWordHead(folder, words);
   await writeDecision(folder, decision);
   const sidecar = z
-    .looseObject({ provenance: provenanceSchema.optional() })
+    .looseObject({ schema: z.int(), provenance: provenanceSchema.optional() })
     .parse(JSON.parse(await readFile(join(study, sidecarFile), 'utf8')));
   const { provenance: first } = sidecar;
   const provenance = first && {
     lineage: withFineTuning(first.lineage, fineTuning),
     revealsText: [...first.revealsText, ...(words ? [wordFileName] : [])],
   };
-  const described = { ...sidecar, ...(words && { words: true }), provenance };
+  const described = { ...sidecar, schema: requiredSchema(sidecar, words), ...(words && { words: true }), provenance };
   await writeFileAtomically(join(folder, sidecarFile), `${JSON.stringify(described, null, 2)}\n`);
 }
 

@@ -131,6 +131,8 @@ export const runFailures = {
     'Im Testdatensatz ist kein Formular ausgefüllt, daher lässt sich das Modell nicht auswerten. Füllen Sie weitere Formulare aus, oder prüfen Sie weitere.',
   noTestRows:
     'Die Aufteilung lässt keine Testzeilen übrig, daher lässt sich das Modell nicht auswerten. Wählen Sie eine Aufteilung mit Testdatensatz, oder fügen Sie weitere Daten hinzu.',
+  unknownAdapterSetting:
+    'cloister.json in {{name}} enthält die unbekannte Einstellung „{{setting}}“, die die Vorhersagen verändern könnte. Aktualisieren Sie Cloister, oder entfernen Sie die Einstellung, falls Sie sie selbst hinzugefügt haben.',
   foldsNotRandom:
     'Die Trainingszeilen von {{title}} wurden durch Active Learning ausgewählt, daher würde die Kreuzvalidierung nicht an einer Zufallsstichprobe testen. Schalten Sie sie aus, oder vergeben Sie Labels für alle Zeilen.',
   keepReimported:

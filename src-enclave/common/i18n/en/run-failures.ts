@@ -119,6 +119,8 @@ export const runFailures = {
     'No form in the test set has been filled in, so the model cannot be evaluated. Fill in or review more forms.',
   noTestRows:
     'The split leaves no test rows, so the model cannot be evaluated. Use a split that has a test set, or add more data.',
+  unknownAdapterSetting:
+    'cloister.json in {{name}} has the unknown setting “{{setting}}”, which could change the predictions. Update Cloister, or remove the setting if you added it yourself.',
   foldsNotRandom:
     'The training rows of {{title}} were selected by active learning, so cross-validation would not test on a random sample. Turn off cross-validation, or label all rows.',
   keepReimported:

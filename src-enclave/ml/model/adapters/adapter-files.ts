@@ -23,10 +23,12 @@ import { placeholderLora, withoutPlaceholder } from './head-only.ts';
 import { parsePeftConfig, peftConfigFields } from './peft-config.ts';
 import { headOf, withHeadOfBase } from './stored-head.ts';
 import { readSparseDeltas, writeSparseDeltas } from './sparse-files.ts';
-import { readWordHead, wordColumns, writeWordHead, schemaFor } from './word-file.ts';
+import { readWordHead, wordColumns, writeWordHead } from './word-file.ts';
 import { taskSchema } from '../../../common/schemas/results/run-events.ts';
 import { hasFields } from '../../../common/schemas/tasks/index.ts';
 import { canFold, foldedSchema, foldLora, unfoldLora } from './folded-lora.ts';
+import { requiredSchema, sidecarVersions, type SidecarKey } from './sidecar-versions.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { writeMemorisation } from './memorisation-file.ts';
 
 const maxJsonBytes = 16_000_000;
@@ -39,10 +41,10 @@ const trainedName = (key: string): string =>
   key === prefixKey ? prefixParameter : key.endsWith(magnitudeKey) ? `${key}.weight` : key;
 const savedName = (name: string): string => (name.endsWith(`${magnitudeKey}.weight`) ? name.slice(0, -7) : name);
 
-const newerSidecarSchema = z.object({ schema: z.int().gt(3) });
+const newerSidecarSchema = z.object({ schema: z.int().gt(Math.max(...sidecarVersions)) });
 
 const sidecarSchema = z.object({
-  schema: z.literal([1, 2, 3]),
+  schema: z.literal(sidecarVersions),
   task: taskSchema,
   adapter: z.enum(['lora', 'ia3', 'prefix', 'prompt', 'head']),
   pooling: z.enum(['mean', 'first', 'pooler', 'last', 'own', 'tokens']).nullable(),
@@ -72,6 +74,10 @@ const sidecarSchema = z.object({
   provenance: provenanceSchema.optional(),
 });
 export type AdapterSidecar = z.infer<typeof sidecarSchema>;
+
+/** The type makes a new setting fail to compile until ./sidecar-versions.ts gives it a schema. */
+const settingNames: readonly SidecarKey[] = sidecarSchema.keyof().options;
+const storedKeys = new Set([...settingNames, 'maxTextTokens', 'maxStatementTokens', 'maxAskedTokens', 'layers']);
 
 const tokenLimit = sidecarSchema.shape.maxTokens;
 const storedSidecarSchema = z.union([
@@ -105,7 +111,7 @@ const storedSidecarSchema = z.union([
  * or `window`, so other names make them stop instead of cutting the wrong windows.
  */
 export function storedForStatements({ maxTokens, window, ...others }: Reading): object {
-  return { ...others, schema: 3, maxTextTokens: maxTokens, maxStatementTokens: window };
+  return { schema: 3, ...others, maxTextTokens: maxTokens, maxStatementTokens: window };
 }
 
 /** Caps the stored `maxTokens` at the model's context length, because programs that do not support windows pass it to their tokenizer. */
@@ -115,7 +121,7 @@ function storedSidecar(sidecar: AdapterSidecar, { config, virtualTokens }: Model
   const { question, pooling } = others;
   // The released loaders would omit the question, so here too the limits get other names.
   if (question !== undefined)
-    return { ...others, schema: 3, layers: config.layers, maxTextTokens: maxTokens, maxAskedTokens: window };
+    return { ...others, layers: config.layers, maxTextTokens: maxTokens, maxAskedTokens: window };
   const room = config.maxPositions - virtualTokens;
   const isPooled = window !== undefined && pooling !== null && pooling !== 'tokens';
   return isPooled && maxTokens > room ? { ...sidecar, maxTokens: room, maxTextTokens: maxTokens } : sidecar;
@@ -199,9 +205,9 @@ export async function saveAdapter(folder: string, save: SaveAdapter): Promise<vo
     await writeWordHead(folder, definition.words);
     if (fields)
       await writeFileAtomically(join(folder, 'adapter_config.json'), JSON.stringify(folded?.fields ?? fields, null, 2));
-    const schema = definition.words ? schemaFor(definition.words) : 1;
     const described = sidecar && {
-      ...storedSidecar({ ...sidecar, ...(schema > sidecar.schema && { schema }) }, definition),
+      ...storedSidecar(sidecar, definition),
+      schema: requiredSchema(sidecar, definition.words),
       baseModel: adapterConfig.kind === 'head' ? save.baseModel : undefined,
       ...folded?.sidecar,
     };
@@ -251,6 +257,12 @@ export function readSidecar(folder: string): AdapterSidecar | null {
       'adapter-invalid',
       `cloister.json in ${basename(folder)} does not have the expected fields. Export the adapter again.`,
     );
+  const setting = Object.keys(json ?? {}).find((key) => !storedKeys.has(key));
+  if (setting !== undefined)
+    throw failureFor('adapter-invalid', 'unknownAdapterSetting', {
+      name: basename(folder),
+      setting: setting.slice(0, 60),
+    });
   if (parsed.data.masking !== undefined) return parsed.data;
   // An older adapter does not record its redaction. If it is still in its run folder, read that from the run's options.
   const masking =

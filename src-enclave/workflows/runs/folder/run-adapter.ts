@@ -85,8 +85,8 @@ export async function saveTrainedAdapter(
     omitsPlaceholder,
     decision,
     sidecar: {
-      // Earlier releases would apply a patient-level model to single notes.
-      schema: reading.patientLevel ? 3 : 1,
+      // `saveAdapter` raises the schema as far as the settings require.
+      schema: 1,
       task,
       adapter: definition.adapterConfig.kind,
       pooling: head.kind === 'classification' ? head.pooling : null,

@@ -6,6 +6,7 @@ import { createRandom } from '../../../../src-enclave/common/base/random.ts';
 import { initialValues } from '../../../../src-enclave/ml/model/adapters/adapter.ts';
 import {
   loadAdapter,
+  readSidecar,
   saveAdapter,
   type AdapterSidecar,
 } from '../../../../src-enclave/ml/model/adapters/adapter-files.ts';
@@ -230,5 +231,33 @@ describe('loadAdapter', () => {
     rmSync(join(folder, 'adapter_model.safetensors'));
     expect(() => loadAdapter(folder, bert)).toThrow(/no adapter_model\.safetensors/);
     expect(() => loadAdapter(join(folder, 'nowhere'), bert)).toThrow(refusal('adapter-invalid'));
+  });
+});
+
+describe('the schema of cloister.json', () => {
+  it.each<[Partial<AdapterSidecar>, number]>([
+    [{ whole: true }, 1],
+    [{ truncation: 'middle' }, 3],
+    [{ patientLevel: true }, 3],
+    [{ statements: 'separate', window: 32 }, 3],
+    [{ question: 'Did the patient fall?', window: 32 }, 3],
+  ])('with %j is %i', async (settings, schema) => {
+    const { folder } = await saved(lora, mean, { ...sidecar, ...settings });
+    expect(readSidecar(folder)).toEqual({ ...sidecar, ...settings, schema });
+  });
+
+  function readWith(settings: object) {
+    const folder = temporaryFolder();
+    writeFileSync(join(folder, 'cloister.json'), JSON.stringify({ ...sidecar, ...settings }));
+    return readSidecar(folder);
+  }
+
+  it('may be too low for a setting, as release 0.4.0 wrote it', () => {
+    expect(readWith({ truncation: 'middle' })).toMatchObject({ schema: 1, truncation: 'middle' });
+  });
+
+  it('admits no unknown setting or value', () => {
+    expect(() => readWith({ decoding: 'viterbi' })).toThrow(/unknown setting “decoding”.*Update Cloister/);
+    expect(() => readWith({ truncation: 'start' })).toThrow('does not have the expected fields');
   });
 });
