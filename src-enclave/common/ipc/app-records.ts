@@ -127,6 +127,7 @@ export const checkLineSchema = z.object({
   id: z.enum([
     ...(['engine', 'disk', 'memory', 'processor', 'roots', 'evidence', 'keystore', 'isolation', 'update'] as const),
     ...(['proxy', 'server', 'tls', 'clock'] as const),
+    'tfjs-node',
   ]),
   verdict: z.enum(['proved', 'caution', 'failed', 'not-checked']),
   cause: z.enum([...new Set(allCauses)]).optional(),

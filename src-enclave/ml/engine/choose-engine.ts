@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
+import { isTfjsNodeRequested } from '../../common/base/tfjs-node.ts';
 import { gpuProvidersOn } from '../../common/options/gpu-providers.ts';
 import type { Arithmetic, PreciseArithmetic } from '../../common/schemas/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
@@ -146,6 +147,7 @@ export async function chooseEngine(test: typeof probe = probe): Promise<EngineKi
   for (const kind of automatic) {
     const result = await test(kind);
     if (result.isRight) return kind;
+    if (kind === 'tfjs' && isTfjsNodeRequested() && result.error instanceof Failure) throw result.error;
     error ??= result.error;
   }
   if (hasCode(error, 'ERR_DLOPEN_FAILED')) throw asFailure(error, 'loading the engine');

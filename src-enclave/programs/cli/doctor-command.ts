@@ -7,6 +7,7 @@ import { Failure } from '../../common/base/failure.ts';
 import type { Check, CheckState } from '../../workflows/host/checkup/check.ts';
 import { checkUp } from '../../workflows/host/checkup/check-up.ts';
 import { readServer } from '../../workflows/host/checkup/server-checks.ts';
+import { tfjsNodeChecks } from '../../workflows/host/checkup/tfjs-node-check.ts';
 import { tryConfinement } from '../../workflows/host/probes.ts';
 import type { Invocation } from './invocation.ts';
 import type { OutputStream } from './cli-context.ts';
@@ -54,7 +55,7 @@ export async function runDoctor({ given, context, print }: Invocation): Promise<
     timeoutMs: checkTimeoutMs,
     now: () => Date.now(),
   };
-  const checks = await checkUp({ ...options, confinement: tryConfinement });
+  const checks = [...(await checkUp({ ...options, confinement: tryConfinement })), ...tfjsNodeChecks()];
   print({ checks }, describe(checks, context.stdout));
   return checks.some(({ state }) => state === 'failed') ? exitCodes.badInput : exitCodes.ok;
 }

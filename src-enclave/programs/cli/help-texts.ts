@@ -276,6 +276,11 @@ export const statusExamples: Examples = [
   ['status state', 'show the status of the server or hospital that uses the folder "state"'],
 ];
 
+export const tfjsNodeExamples: Examples = [
+  ['tfjs-node install', 'install or repair the native library'],
+  ['tfjs-node check', 'show why the native library does not load'],
+];
+
 export const doctorExamples: Examples = [
   ['doctor', 'check the disk, data folder, keys, CPU, memory, cryptography and compute engine'],
   [

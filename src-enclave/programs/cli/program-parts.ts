@@ -93,6 +93,8 @@ export function addCommands(
         const isJson = command.getOptionValue('json') === true;
         const typed = givenFlags(command);
         const invocation = createInvocation(words, resolveAliases(typed), isJson, context);
+        if (typed['engine'] === 'tfjs' && !isJson)
+          context.stderr.write(`${(await import('./tfjs-node-commands.ts')).describeTfjsBackend()}\n`);
         const exitCode = await run(invocation, ...command.args).catch((error: unknown) => {
           throw explainAliases(error, typed);
         });

@@ -44,6 +44,7 @@ import {
   programNotes,
   roles,
   simulateExamples,
+  tfjsNodeExamples,
   trainExamples,
   verifyExamples,
   predictExamples,
@@ -304,6 +305,19 @@ const commands: readonly TopCommand[] = [
     examples: doctorExamples,
     notes: doctorNotes,
     run: async (asked) => await (await import('./doctor-command.ts')).runDoctor(asked),
+  },
+  {
+    name: 'tfjs-node',
+    role: 'training',
+    summary: 'install or test native TensorFlow for --engine tfjs',
+    examples: tfjsNodeExamples,
+    commands: actions(
+      [
+        ['install', 'download tfjs-node with npm, run its install script and test it', [output]],
+        ['check', 'test that tfjs-node loads and computes correctly', [output]],
+      ],
+      async (action, asked) => await (await import('./tfjs-node-commands.ts')).runTfjsNodeCommand(action, asked),
+    ),
   },
   {
     name: 'verify',

@@ -8,6 +8,7 @@ import { verdictOf } from '../../workflows/host/checkup/check.ts';
 import { createExecutor, plainComputing } from '../../ml/engine/choose-engine.ts';
 import { agreesWithReference, noWeights } from '../../ml/engine/self-test.ts';
 import { diskState, memoryFacts, processorFacts } from '../../workflows/host/checkup/machine-facts.ts';
+import { tfjsNodeLines } from '../../workflows/host/checkup/tfjs-node-check.ts';
 import type { CheckLine } from '../../common/ipc/app-records.ts';
 
 /** Runs all checks. Never throws: a check that cannot run is reported as failed or not checked. */
@@ -19,6 +20,7 @@ export async function checkComputer(dataRoot: string): Promise<readonly CheckLin
     checkProcessor(),
     checkRoots(),
     checkEvidence(),
+    ...tfjsNodeLines(),
   ];
 }
 

@@ -17,11 +17,12 @@ import { assetPath } from '../../common/base/assets.ts';
 import { isCudaSetUp } from '../../common/base/cuda.ts';
 import { hasCode } from '../../common/base/failure.ts';
 import { jsonOrNull } from '../../common/base/json.ts';
+import { tfjsNodeFolder } from '../../common/base/tfjs-node.ts';
 
 /** The system's programs, libraries and configuration. */
 const system = '/usr /lib /lib64 /bin /etc /opt /nix/store /snap /proc /sys /run/opengl-driver'.split(' ');
 const devices = /^(null|zero|u?random|tty|dri|kfd|dxg|nvidia.*)$/;
-const libraryVariables = ['LD_LIBRARY_PATH', 'CLOISTER_TFJS_NODE', 'VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
+const libraryVariables = ['LD_LIBRARY_PATH', 'VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
 /**
  * Matches the metadata files of a run, a test run, a study, an adapter and the pad books. They contain the paths of data, models and books.
  */
@@ -78,6 +79,7 @@ export function programPlaces(): { readonly reads: readonly string[]; readonly o
       ...packages,
       // The installation's root is not included, because users keep runs and data inside a checkout.
       ...['assets', 'bin', 'dist', 'src-enclave', 'package.json'].map((name) => join(root, name)),
+      tfjsNodeFolder(),
       import.meta.dirname,
       dirname(process.execPath),
       ...named.map((path) => (statOf(path)?.isFile() === true ? dirname(path) : path)),

@@ -141,12 +141,6 @@ export class HospitalKilled extends Failure {
   }
 }
 
-/** Passes on the location of the user's native TensorFlow, but only to a process that will load it. */
-function librarySettings(job: HospitalProcessOptions['job']): Readonly<Record<string, string>> {
-  const folder = process.env['CLOISTER_TFJS_NODE'];
-  return 'engine' in job && job.engine === 'tfjs' && folder !== undefined ? { CLOISTER_TFJS_NODE: folder } : {};
-}
-
 export function startHospital(options: HospitalProcessOptions): HospitalProcess {
   const { job, onEvent = () => {}, onBytes = () => {}, onOutput = () => {}, proxyOf } = options;
   const child = (options.fork ?? nodeFork)({
@@ -156,7 +150,6 @@ export function startHospital(options: HospitalProcessOptions): HospitalProcess 
       ...scrubbedEnvironment(process.env),
       ...driverSettings(process.env),
       ...allocatorSettings,
-      ...librarySettings(job),
     },
     name: 'Cloister study',
     onOutput,

@@ -38,12 +38,21 @@ export function scrubbedEnvironment(
   );
 }
 
-/** Returns the variables that locate GPU drivers and choose a card, for a process that may use a GPU. */
+/** The installed app has no TensorFlow.js, and a variable must not make it load JavaScript from elsewhere. */
+const tfjsVariables = import.meta.dirname.includes('app.asar') ? [] : ['CLOISTER_TFJS_NODE'];
+
+/** Returns the variables that locate GPU drivers and tfjs-node and that choose a card, for a process that computes. */
 export function driverSettings(
   environment: Readonly<Record<string, string | undefined>>,
 ): Readonly<Record<string, string>> {
   return Object.fromEntries(
-    ['CLOISTER_GPU', 'VK_DRIVER_FILES', 'VK_ICD_FILENAMES', ...(isCudaSetUp() ? cudaVariables : [])].flatMap((name) => {
+    [
+      'CLOISTER_GPU',
+      'VK_DRIVER_FILES',
+      'VK_ICD_FILENAMES',
+      ...tfjsVariables,
+      ...(isCudaSetUp() ? cudaVariables : []),
+    ].flatMap((name) => {
       const value = environment[name];
       return value === undefined ? [] : [[name, value]];
     }),

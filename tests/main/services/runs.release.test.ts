@@ -153,7 +153,7 @@ const linesOfServers = ['proxy', 'server', 'tls', 'clock'];
 describe('a check-up', () => {
   it('has the lines of the enclave and of main, each once', async () => {
     const { api } = await open();
-    const ids = (await api.app.checkup()).map(({ id }) => id);
+    const ids = (await api.app.checkup()).map(({ id }) => id).filter((id) => id !== 'tfjs-node');
     expect(ids).toEqual([...linesOfEnclave, 'isolation', 'keystore', ...linesOfServers]);
   });
 

@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { doctorFlags } from '../../../src-enclave/programs/cli/flags.ts';
 import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
+import { isTfjsNodeRequested } from '../../../src-enclave/common/base/tfjs-node.ts';
 import { checkIds } from '../../../src-enclave/workflows/host/checkup/check.ts';
 import { checkLineSchema } from '../../../src-enclave/common/ipc/app-records.ts';
 import { healthy, setProxies, startHttp, startProxy, startTls, tlsFile } from '../../workflows/host/checkup/servers.ts';
@@ -84,7 +85,8 @@ describe('cloister doctor', () => {
     const { exitCode, text } = await doctor('--server', `ws://127.0.0.1:${port}`, '--json');
     const { ids, line } = readResult(text);
     expect(exitCode).toBe(0);
-    expect(ids).toEqual(checkIds.filter((id) => id !== 'updates' && id !== 'simulation'));
+    const omitted = new Set(['updates', 'simulation', ...(isTfjsNodeRequested() ? [] : ['tfjs-node'])]);
+    expect(ids).toEqual(checkIds.filter((id) => !omitted.has(id)));
     expect(line('server')?.state).toBe('ok');
     expect(line('engine')?.state).toBe('ok');
   });

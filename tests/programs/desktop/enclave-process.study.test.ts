@@ -29,7 +29,7 @@ describe('the enclave process', () => {
 
   it('checks the computer it is on', async () => {
     const lines = await enclave.client.process.checkup();
-    expect(lines.map(({ id }) => id)).toEqual([
+    expect(lines.map(({ id }) => id).filter((id) => id !== 'tfjs-node')).toEqual([
       'engine',
       'disk',
       'memory',

@@ -34,6 +34,7 @@ const args: Partial<Record<CheckLine['id'], CheckLine['args']>> = {
   memory: { freeBytes: 21e9, totalBytes: 24e9 },
   processor: { cores: 2, model: 'Example CPU', avx2: 'unknown' },
   roots: { keys: 7 },
+  'tfjs-node': { cause: 'the binding is missing' },
   evidence: { day: '2022-10-13' },
 };
 const line = (id: CheckLine['id'], verdict: CheckLine['verdict'], cause?: CheckLine['cause']): CheckLine => ({

@@ -6,10 +6,12 @@ import { registryFailures } from './registry-failures.ts';
 import { rowFailures } from './row-failures.ts';
 import { runFailures } from './run-failures.ts';
 import { sourceFailures } from './source-failures.ts';
+import { tfjsFailures } from './tfjs-failures.ts';
 
 export const failures: Translation<typeof english> = {
   ...sourceFailures,
   ...rowFailures,
   ...registryFailures,
   ...runFailures,
+  ...tfjsFailures,
 };

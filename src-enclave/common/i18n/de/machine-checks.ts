@@ -10,6 +10,15 @@ export const machineChecks = {
     'not-checked': 'Die Rechen-Engine wurde nicht getestet.',
     fix: 'Die Rechen-Engine von Cloister besteht ihren Selbsttest nicht. Bitte installieren Sie Cloister neu und prüfen Sie, ob Sicherheitssoftware die nativen Bibliotheken blockiert oder verändert.',
   },
+  'tfjs-node': {
+    title: 'Natives TensorFlow',
+    why: 'tfjs-node wurde auf diesem Computer eingerichtet, daher braucht die Engine TensorFlow.js diese Bibliothek. Die Standard-Engine braucht sie nicht.',
+    proved: 'tfjs-node lässt sich laden.',
+    caution: 'tfjs-node lässt sich nicht laden ({{cause}}).',
+    failed: 'tfjs-node funktioniert nicht.',
+    'not-checked': 'tfjs-node wurde nicht getestet.',
+    fix: 'Bitte führen Sie „cloister tfjs-node install“ aus, und prüfen Sie die Variable CLOISTER_TFJS_NODE, falls sie gesetzt ist.',
+  },
   memory: {
     title: 'Arbeitsspeicher',
     why: 'Wird der Speicher knapp, beendet das System Programme oder wird sehr langsam.',

@@ -4,5 +4,6 @@ import { registryFailures } from './registry-failures.ts';
 import { rowFailures } from './row-failures.ts';
 import { runFailures } from './run-failures.ts';
 import { sourceFailures } from './source-failures.ts';
+import { tfjsFailures } from './tfjs-failures.ts';
 
-export const failures = { ...sourceFailures, ...rowFailures, ...registryFailures, ...runFailures };
+export const failures = { ...sourceFailures, ...rowFailures, ...registryFailures, ...runFailures, ...tfjsFailures };

@@ -10,6 +10,15 @@ export const machineChecks = {
     'not-checked': 'The compute engine was not tested.',
     fix: 'Cloister’s compute engine fails its self-test. Please reinstall Cloister, and check whether security software blocks or modifies its native libraries.',
   },
+  'tfjs-node': {
+    title: 'Native TensorFlow',
+    why: 'tfjs-node was set up on this computer, so the TensorFlow.js engine needs it. The default engine does not.',
+    proved: 'tfjs-node can be loaded.',
+    caution: 'tfjs-node cannot be loaded ({{cause}}).',
+    failed: 'tfjs-node does not work.',
+    'not-checked': 'tfjs-node was not tested.',
+    fix: 'Please run “cloister tfjs-node install”, and check the variable CLOISTER_TFJS_NODE if it is set.',
+  },
   memory: {
     title: 'Memory',
     why: 'When memory is low, the system terminates programs or becomes very slow.',

@@ -1,16 +1,19 @@
-// Loads TensorFlow.js: the native library if it has been installed, otherwise the WebAssembly backend that ships with Cloister. Both have
+// Loads TensorFlow.js: the native library if it was asked for, otherwise the WebAssembly backend that ships with Cloister. Both have
 // the same operators and share process-wide state, so the first one loaded stays in use.
 
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
 import { Failure } from '../../../common/base/failure.ts';
+import {
+  isTfjsNodeRequested,
+  tfjsNodeFolder,
+  tfjsNodePackage,
+  tfjsNodeRequire,
+} from '../../../common/base/tfjs-node.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
 
 export type TensorLibrary = typeof import('@tensorflow/tfjs-core');
 export type TensorBackend = 'native' | 'wasm';
 export type LoadedLibrary = { readonly tf: TensorLibrary; readonly name: string; readonly backend: TensorBackend };
-
-const howToGetNative =
-  'Install @tensorflow/tfjs-node 4.22.0 in any folder with install scripts enabled, and set CLOISTER_TFJS_NODE to that folder.';
 
 type Wanted = { readonly backend: TensorBackend | null; readonly threads: number };
 
@@ -22,12 +25,11 @@ function bridgeUtil(require: NodeJS.Require): void {
 }
 
 function loadNative(threads: number): LoadedLibrary {
-  const folder = process.env['CLOISTER_TFJS_NODE'];
-  const require = createRequire(folder === undefined ? import.meta.url : join(folder, 'package.json'));
+  const require = tfjsNodeRequire();
   bridgeUtil(require);
   process.env['TF_CPP_MIN_LOG_LEVEL'] ??= '2';
   process.env['TF_NUM_INTRAOP_THREADS'] ??= String(threads);
-  const tf: TensorLibrary & { readonly version: Readonly<Record<string, string>> } = require('@tensorflow/tfjs-node');
+  const tf: TensorLibrary & { readonly version: Readonly<Record<string, string>> } = require(tfjsNodePackage);
   return { tf, name: `tfjs-node ${tf.version['tfjs-node']}`, backend: 'native' };
 }
 
@@ -39,25 +41,38 @@ async function loadWasm(): Promise<LoadedLibrary> {
   return { tf, name: `tfjs-backend-wasm ${wasm.version_wasm}`, backend: 'wasm' };
 }
 
+/** Returns the first line of an error from loading the library. It can be shown, because loading reads no records. */
+const causeOf = (error: unknown): string =>
+  (error instanceof Error ? error.message : String(error)).replace(/[.\s]*(?:\n.*)?$/s, '');
+
+/** Returns why the native library cannot be loaded, or null if it can. */
+export function nativeLoadProblem(): string | null {
+  try {
+    loadNative(1);
+    return null;
+  } catch (error) {
+    return causeOf(error);
+  }
+}
+
 /**
- * Loads the requested backend, or the fastest available one. `threads` applies only to the first load of the native library.
- * @throws Failure engine-failed, with instructions for installing what is missing.
+ * Loads a backend. WebAssembly never replaces a native library that was asked for. `threads` applies only to the native library's first use.
+ * @throws Failure engine-failed, with the cause and instructions for installing what is missing.
  */
 export async function loadLibrary({ backend, threads }: Wanted): Promise<LoadedLibrary> {
-  let nativeError: unknown;
-  if (backend !== 'wasm') {
-    try {
-      return loadNative(threads);
-    } catch (error) {
-      if (backend === 'native')
-        throw new Failure('engine-failed', `Native TensorFlow cannot be loaded. ${howToGetNative}`, { cause: error });
-      nativeError = error;
-    }
-  }
+  const isNative = backend === null ? isTfjsNodeRequested() : backend === 'native';
   try {
-    return await loadWasm();
+    return isNative ? loadNative(threads) : await loadWasm();
   } catch (error) {
-    const message = `TensorFlow.js is not installed. Run npm install with optional packages, or use native TensorFlow. ${howToGetNative}`;
-    throw new Failure('engine-failed', message, { cause: nativeError ?? error });
+    if (isNative)
+      throw failureFor(
+        'engine-failed',
+        'tfjsNodeUnloadable',
+        { cause: causeOf(error), folder: tfjsNodeFolder() },
+        { cause: error },
+      );
+    const message =
+      'TensorFlow.js is not installed. Run npm install with optional packages, or cloister tfjs-node install.';
+    throw new Failure('engine-failed', message, { cause: error });
   }
 }

@@ -25,6 +25,8 @@ export const checkIds = [
   'system-keystore',
   'isolation',
   'second-program',
+  // This runs only if tfjs-node was set up.
+  'tfjs-node',
   // These run only on request, in the installed app's `--check`.
   'updates',
   'simulation',
