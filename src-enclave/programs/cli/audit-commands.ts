@@ -23,6 +23,7 @@ import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { optionalText, readOr, wholeNumber } from './read-flags.ts';
 import { expectNewFile } from './record-commands.ts';
 import { localTime } from '../../reports/local-time.ts';
+import { shellWord } from './run-to-end.ts';
 
 export type AuditAction = 'verify' | 'show' | 'head' | 'export' | 'retain';
 
@@ -220,7 +221,7 @@ function describeHead({ index, at, hash, chain }: Head, out: string | null): rea
     `Chain     ${chain}`,
     out === null
       ? 'To save this head for later verification, pass --out FILE.'
-      : `Store ${out} on another computer, or print it. To verify the log against it, run: cloister audit verify --head ${out}`,
+      : `Store ${out} on another computer, or print it. To verify the log against it, run: cloister audit verify --head ${shellWord(out)}`,
   ];
 }
 

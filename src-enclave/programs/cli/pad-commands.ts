@@ -10,6 +10,7 @@ import { burnPadBook, createPadBook, inspectPadBook, readPadBookStatus } from '.
 import { formatBytes } from '../../reports/format.ts';
 import type { Invocation } from './invocation.ts';
 import { localTime } from '../../reports/local-time.ts';
+import { shellWord } from './run-to-end.ts';
 
 export type PadRequest = {
   readonly action: 'create' | 'split' | 'inspect' | 'status' | 'burn';
@@ -71,7 +72,7 @@ export async function runPadCommand(
       print({ id, halfBytes, source, folders }, [
         `Created pad book ${id.slice(0, 8)} with ${formatBytes(halfBytes)} for each direction.`,
         `Source of randomness: ${source}.`,
-        `Keep ${folders.a} on this machine. To move ${folders.b} to a drive for the other machine, run: cloister pad split ${folder} DRIVE`,
+        `Keep ${folders.a} on this machine. To move ${folders.b} to a drive for the other machine, run: cloister pad split ${shellWord(folder)} DRIVE`,
         'Do not back up either side: a one-time pad must never be reused.',
       ]);
       break;

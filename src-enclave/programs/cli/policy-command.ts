@@ -19,6 +19,7 @@ import { tpmKeyOf } from '../../federation/server/evidence/tpm.ts';
 import type { Invocation, GivenFlags } from './invocation.ts';
 import { requiredText, optionalText, readGiven, textList, wholeNumber } from './read-flags.ts';
 import { localDate } from '../../reports/local-time.ts';
+import { shellWord } from './run-to-end.ts';
 
 const dayMs = 86_400_000;
 
@@ -133,7 +134,7 @@ export async function makePolicy(paths: readonly string[], { given, context, pri
     ...images.flatMap(describeImage),
     ...firmware.flatMap(describeFirmware),
     `Created ${out}: version ${policy.version}, valid until ${localDate(policy.validUntil)}, ${signers.length === 0 ? 'not signed' : 'signed'}.`,
-    `Next: cloister study … --server ADDRESS --policy ${out}`,
+    `Next: cloister study … --server ADDRESS --policy ${shellWord(out)}`,
   ]);
 }
 

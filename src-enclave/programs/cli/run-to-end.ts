@@ -58,8 +58,14 @@ export async function runToEnd(run: Run, context: CliContext): Promise<ExitCode>
   );
 }
 
-export function shellWord(text: string): string {
-  return /^[\w./:~@%+=-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
+/** Quotes an argument of a command that the user is meant to copy into the system's shell. */
+export function shellWord(text: string, platform = process.platform): string {
+  if (/^[\w./:~@%+=-]+$/.test(text)) return text;
+  if (platform !== 'win32') return `'${text.replaceAll("'", String.raw`'\''`)}'`;
+  // No quoting of these characters suits both shells of Windows, so PowerShell's is used.
+  if (/["$`]/.test(text)) return `'${text.replaceAll("'", "''")}'`;
+  // The Command Prompt has no single quotes. A final backslash would escape the closing quote, unless it is doubled.
+  return `"${text.replace(/\\+$/, '$&$&')}"`;
 }
 
 function resumeHint(run: Run, hasStarted: boolean): string | null {

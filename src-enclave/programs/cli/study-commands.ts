@@ -44,6 +44,7 @@ import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
 import { describeNameProblem, identifierOf, nameProblem, tidyName } from '../../common/schemas/study/real-names.ts';
 import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
 import { formatCount } from '../../reports/format.ts';
+import { shellWord } from './run-to-end.ts';
 
 type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonly days: number };
 
@@ -166,7 +167,7 @@ const nextSteps = (path: string, terms: StudyTerms, { forOperator, invitations }
       ]),
   ...(forOperator === null
     ? []
-    : [`To follow the study and download its results, run: cloister office follow ${path}`]),
+    : [`To follow the study and download its results, run: cloister office follow ${shellWord(path)}`]),
 ];
 
 /** Returns the server's address and policy for an invitation. Without flags, the values last stored with the study are used. */

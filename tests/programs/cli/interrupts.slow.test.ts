@@ -9,6 +9,7 @@ import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import type { RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
 import { fakeContext } from './support/fake-context.ts';
 import { resultEvent, startedEvent, stepEvent } from './support/sample-events.ts';
+import { shellWord } from '../../../src-enclave/programs/cli/run-to-end.ts';
 
 type OnAbort = 'throws' | 'returns' | 'finishes' | 'breaks' | 'throws late';
 
@@ -37,7 +38,9 @@ describe('the first Ctrl-C', () => {
     async (behaviour) => {
       const context = interruptedContext(behaviour);
       expect(await runProgram(['simulate', '--out', 'runs/my run'], context)).toBe(130);
-      expect(context.stderr.text).toBe("Interrupted. To resume, run: cloister simulate --resume 'runs/my run'\n");
+      expect(context.stderr.text).toBe(
+        `Interrupted. To resume, run: cloister simulate --resume ${shellWord('runs/my run')}\n`,
+      );
       expect(context.stdout.text).toContain('Press Ctrl-C again to quit immediately.');
       expect(context.exits).toEqual([]);
     },

@@ -9,6 +9,7 @@ import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
 import { createTransferPresenter } from '../../../src-enclave/programs/cli/transfer-presenter.ts';
 import type { CatalogueAddOptions } from '../../../src-enclave/ml/model/store/model-catalogue.ts';
 import { fakeContext, fakeModels, type FakeContext } from './support/fake-context.ts';
+import { shellWord } from '../../../src-enclave/programs/cli/run-to-end.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-model-add-'));
 const tokenFile = join(folder, 'token.txt');
@@ -123,7 +124,7 @@ describe('Ctrl-C', () => {
     const words = ['model', 'add', 'hf:org/name', '--name', 'mine', '--token-file', tokenFile];
     expect(await runProgram(words, context)).toBe(130);
     expect(context.stderr.text).toBe(
-      `Interrupted. The partial download is kept. To resume, run: cloister model add hf:org/name --name mine --token-file ${tokenFile}\n`,
+      `Interrupted. The partial download is kept. To resume, run: cloister model add hf:org/name --name mine --token-file ${shellWord(tokenFile)}\n`,
     );
     expect(context.stdout.text).toContain('Press Ctrl-C again to quit immediately.');
     expect(context.interrupts.listenerCount('SIGINT')).toBe(0);
