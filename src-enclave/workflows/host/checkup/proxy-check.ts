@@ -17,7 +17,8 @@ type Variable = { readonly name: string; readonly value: string };
 function variableOf(name: string): Variable | null {
   for (const spelling of [name, name.toUpperCase()]) {
     const value = process.env[spelling];
-    if (value) return { name: spelling, value };
+    // Windows finds a variable under any spelling, so the lower-case name is shown only if it was set that way.
+    if (value) return { name: Object.keys(process.env).includes(spelling) ? spelling : name.toUpperCase(), value };
   }
   return null;
 }
