@@ -80,7 +80,7 @@ function typed(
 }
 
 function startsWith(label: string, key: string): boolean {
-  return label.toLocaleLowerCase().startsWith(key.toLocaleLowerCase());
+  return label.toLowerCase().startsWith(key.toLowerCase());
 }
 
 function firstItem(items: readonly MenuEntry[]): number | null {

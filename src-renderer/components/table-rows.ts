@@ -49,12 +49,12 @@ export function sortRows<Row>(
 
 export function filterRows<Row>(rows: readonly Row[], text: (row: Row) => string, filter: string): readonly Row[] {
   const words = filter
-    .toLocaleLowerCase()
+    .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== '');
   if (words.length === 0) return rows;
   return rows.filter((row) => {
-    const haystack = text(row).toLocaleLowerCase();
+    const haystack = text(row).toLowerCase();
     return words.every((word) => haystack.includes(word));
   });
 }

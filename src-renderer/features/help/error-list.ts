@@ -27,9 +27,9 @@ export function rowsOfArea(rows: readonly ErrorRow[], area: ErrorArea): readonly
 }
 
 export function findErrors(rows: readonly ErrorRow[], text: string): readonly ErrorRow[] {
-  const words = text.toLocaleLowerCase().split(/\s+/);
+  const words = text.toLowerCase().split(/\s+/);
   return rows.filter(({ code, title, todo }) => {
-    const all = `${code} ${title} ${todo}`.toLocaleLowerCase();
+    const all = `${code} ${title} ${todo}`.toLowerCase();
     return words.every((word) => all.includes(word));
   });
 }
