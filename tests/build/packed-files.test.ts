@@ -2,7 +2,7 @@
 // asks for a file of the product.
 
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { expect, it } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
@@ -28,7 +28,7 @@ it('every folder of the product’s files that the code asks for is packed', () 
   expect([...asked]).toEqual(expect.arrayContaining(['models', 'samples', 'brand', 'attestation']));
   const packed = packedFolders();
   for (const folder of asked) {
-    const path = join('assets', folder);
+    const path = posix.join('assets', folder);
     expect(existsSync(join(root, path)), path).toBe(true);
     const isPacked = packed.some(([from, to]) => from === to && (path === from || path.startsWith(`${from}/`)));
     expect(isPacked, `${path} in electron-builder.yml`).toBe(true);

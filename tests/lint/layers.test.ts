@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, globSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix, resolve, sep } from 'node:path';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
@@ -56,7 +56,8 @@ it.each(['node:fs', 'fs/promises', 'electron'])('platform-free folders may not i
 it('oxlint reports every form of a refused import, and comparisons with task names outside the folders of tasks', () => {
   const root = temporaryFolder();
   for (const file of ['oxlint.config.ts', 'build/lint-rules.ts', 'build/layers.ts']) cpSync(file, join(root, file));
-  symlinkSync(resolve('node_modules'), join(root, 'node_modules'), 'junction');
+  // The configuration imports this package.
+  cpSync('node_modules/oxlint', join(root, 'node_modules/oxlint'), { recursive: true });
   const above = "'../../programs/cli/thing.ts'";
   const imports = [
     `import ${above};`,

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readStaticFile } from '../../src-main/static-files.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { canLinkFiles } from '../support/capabilities.ts';
 
 function renderer(): string {
   const folder = temporaryFolder();
@@ -14,7 +15,7 @@ function renderer(): string {
   writeFileSync(join(root, 'assets', 'key.pem'), 'no kind of file that is served');
   writeFileSync(join(root, '.hidden.txt'), 'hidden');
   writeFileSync(join(folder, 'secret.txt'), 'secret');
-  symlinkSync(join(folder, 'secret.txt'), join(root, 'link.txt'));
+  if (canLinkFiles) symlinkSync(join(folder, 'secret.txt'), join(root, 'link.txt'));
   return root;
 }
 
@@ -62,7 +63,7 @@ test.each([
   '/%c0%ae%c0%ae/secret.txt',
   '/%',
   '/.hidden.txt',
-  '/link.txt',
+  ...(canLinkFiles ? ['/link.txt'] : []),
   '/assets/key.pem',
   '/index.html::$DATA',
   `/${'a'.repeat(2000)}`,

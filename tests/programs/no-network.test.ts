@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 
@@ -86,7 +86,9 @@ const graphs = entries.map((entry) => [entry, graphOf(entry)] as const);
 describe.each(graphs)('%s', (process, graph) => {
   it('reaches no module that opens connections', () => {
     const uses = [...graph].flatMap(([file, imports]) =>
-      imports.filter((name) => forbidden.test(name)).map((name) => `${relative(root, file)} imports ${name}`),
+      imports
+        .filter((name) => forbidden.test(name))
+        .map((name) => `${relative(root, file).replaceAll(sep, '/')} imports ${name}`),
     );
     expect(graph.size).toBeGreaterThan(3);
     expect(uses.toSorted()).toEqual((connecting[process] ?? []).toSorted());

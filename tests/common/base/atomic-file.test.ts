@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { writeFileAtomically } from '../../../src-enclave/common/base/atomic-file.ts';
+import { areModesEnforced } from '../../support/capabilities.ts';
 
 describe('writeFileAtomically', () => {
   let folder = '';
@@ -31,7 +32,7 @@ describe('writeFileAtomically', () => {
     expect(readdirSync(folder)).toEqual(['taken']);
   });
 
-  it.runIf(process.platform !== 'win32' && process.getuid?.() !== 0)('says when there is no permission', async () => {
+  it.runIf(areModesEnforced)('says when there is no permission', async () => {
     chmodSync(folder, 0o500);
     await expect(writeFileAtomically(join(folder, 'x'), 'x')).rejects.toMatchObject({ code: 'no-permission' });
   });

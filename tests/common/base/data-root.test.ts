@@ -1,3 +1,4 @@
+import { normalize } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { dataFolders, dataRoot } from '../../../src-enclave/common/base/data-root.ts';
 
@@ -8,7 +9,7 @@ describe('the data root', () => {
     [{ XDG_DATA_HOME: '/xdg' }, 'linux', '/xdg/cloister'],
     [{ XDG_DATA_HOME: '/xdg' }, 'darwin', '/home/me/Library/Application Support/Cloister'],
   ])('of %j on %s is %s', (environment, platform, root) => {
-    expect(dataRoot(environment, platform, '/home/me')).toBe(root);
+    expect(normalize(dataRoot(environment, platform, '/home/me'))).toBe(normalize(root));
   });
 
   it('of Windows is the local application data', () => {

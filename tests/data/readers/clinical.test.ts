@@ -8,6 +8,7 @@ import { describe, expect, it } from 'vitest';
 import { inspectSource } from '../../../src-enclave/data/readers/inspect-source.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fieldsIn, lines, readAll, write } from './reading.ts';
+import { canLinkFiles } from '../../support/capabilities.ts';
 
 const base64 = (text: string, encoding: BufferEncoding = 'utf8'): string =>
   Buffer.from(text, encoding).toString('base64');
@@ -181,16 +182,21 @@ describe('FHIR', () => {
     );
   });
 
-  it('refuses an attachment that a link leads out of the folder, and a huge one', async () => {
+  it('refuses a huge attachment', async () => {
     const folder = temporaryFolder();
     const chosen = join(folder, 'chosen');
-    write(folder, 'outside/secret.txt', 'secret');
     write(chosen, 'DocumentReference.ndjson', lines(letter('1', { contentType: 'text/plain', url: 'notes/huge.txt' })));
     truncateSync(write(chosen, 'notes/huge.txt', ''), 17_000_000);
     await expect(readAll(chosen, { onRowError: 'stop' })).rejects.toThrow(
       /line 1: the attached file is larger than 16.8 MB/,
     );
-    mkdirSync(join(chosen, '.hidden'));
+  });
+
+  it.runIf(canLinkFiles)('refuses an attachment that a link leads out of the folder', async () => {
+    const folder = temporaryFolder();
+    const chosen = join(folder, 'chosen');
+    write(folder, 'outside/secret.txt', 'secret');
+    mkdirSync(join(chosen, '.hidden'), { recursive: true });
     symlinkSync(join(folder, 'outside/secret.txt'), join(chosen, '.hidden/link.txt'));
     write(
       chosen,
@@ -328,7 +334,7 @@ describe('a folder of texts', () => {
     write(folder, 'empty.txt', ' \n');
     write(folder, 'scan.png', 'x');
     write(folder, '.hidden.txt', 'no');
-    symlinkSync('b.txt', join(folder, 'link.txt'));
+    if (canLinkFiles) symlinkSync('b.txt', join(folder, 'link.txt'));
     const { records, summary } = await readAll(folder);
     expect(records).toEqual([
       { file: 'one.TXT', line: 1, fields: { file: 'a/one.TXT', folder: 'a', text: 'Café “x”' } },
@@ -339,8 +345,8 @@ describe('a folder of texts', () => {
     expect(await inspectSource(folder)).toMatchObject({
       kind: 'text-folder',
       columns: [{ name: 'file' }, { name: 'folder' }, { name: 'text', examples: 3 }],
-      confidence: 'medium',
-      notes: [{ code: 'links-left-out' }, { code: 'other-files' }, { code: 'without-text' }],
+      confidence: canLinkFiles ? 'medium' : 'high',
+      notes: [...(canLinkFiles ? [{ code: 'links-left-out' }] : []), { code: 'other-files' }, { code: 'without-text' }],
     });
   });
 

@@ -7,6 +7,52 @@ import { gzipSync } from 'node:zlib';
 import { zipFile } from '../../support/zip-file.ts';
 import { file, folderOf, invalid, rows, secret } from './malformed-source.ts';
 import type { Case } from './malformed-source.ts';
+import { canLinkFiles } from '../../support/capabilities.ts';
+
+const links: readonly Case[] = [
+  {
+    name: 'a link that leads to itself',
+    make: (folder) => {
+      symlinkSync('b', join(folder, 'a'));
+      symlinkSync('a', join(folder, 'b'));
+      return join(folder, 'a');
+    },
+    code: invalid,
+    message: /a is a link that points to itself/,
+  },
+  {
+    name: 'links in a folder that lead to each other',
+    make: (folder) => {
+      const chosen = folderOf({ 'a.txt': 'x' })(folder);
+      symlinkSync('c', join(chosen, 'b'));
+      symlinkSync('b', join(chosen, 'c'));
+      return chosen;
+    },
+    code: invalid,
+    message: /contains a link that points to itself/,
+  },
+  {
+    name: 'a link out of the folder',
+    make: (folder) => {
+      const chosen = folderOf({ 'a.txt': 'x' })(folder);
+      symlinkSync(import.meta.filename, join(chosen, 'b.txt'));
+      return chosen;
+    },
+    code: invalid,
+    message: /contains a link that points outside it/,
+  },
+  {
+    name: 'a link to a folder beside',
+    make: (folder) => {
+      const chosen = folderOf({ 'a.txt': 'x' })(folder);
+      mkdirSync(join(folder, 'chosen2'));
+      symlinkSync('../chosen2', join(chosen, 'b'));
+      return chosen;
+    },
+    code: invalid,
+    message: /contains a link that points outside it/,
+  },
+];
 
 export const paths: readonly Case[] = [
   {
@@ -85,48 +131,7 @@ export const paths: readonly Case[] = [
     code: invalid,
     message: /more than 8 levels deep/,
   },
-  {
-    name: 'a link that leads to itself',
-    make: (folder) => {
-      symlinkSync('b', join(folder, 'a'));
-      symlinkSync('a', join(folder, 'b'));
-      return join(folder, 'a');
-    },
-    code: invalid,
-    message: /a is a link that points to itself/,
-  },
-  {
-    name: 'links in a folder that lead to each other',
-    make: (folder) => {
-      const chosen = folderOf({ 'a.txt': 'x' })(folder);
-      symlinkSync('c', join(chosen, 'b'));
-      symlinkSync('b', join(chosen, 'c'));
-      return chosen;
-    },
-    code: invalid,
-    message: /contains a link that points to itself/,
-  },
-  {
-    name: 'a link out of the folder',
-    make: (folder) => {
-      const chosen = folderOf({ 'a.txt': 'x' })(folder);
-      symlinkSync('/etc/passwd', join(chosen, 'b.txt'));
-      return chosen;
-    },
-    code: invalid,
-    message: /contains a link that points outside it/,
-  },
-  {
-    name: 'a link to a folder beside',
-    make: (folder) => {
-      const chosen = folderOf({ 'a.txt': 'x' })(folder);
-      mkdirSync(join(folder, 'chosen2'));
-      symlinkSync('../chosen2', join(chosen, 'b'));
-      return chosen;
-    },
-    code: invalid,
-    message: /contains a link that points outside it/,
-  },
+  ...(canLinkFiles ? links : []),
 ];
 
 export const formats: readonly Case[] = [

@@ -13,6 +13,7 @@ import { formats, paths } from './malformed-paths.ts';
 import { secret } from './malformed-source.ts';
 import { tables } from './malformed-tables.ts';
 import { readAll, write } from './reading.ts';
+import { areModesEnforced, hasProcFolder } from '../../support/capabilities.ts';
 
 describe.each([
   ['paths', paths],
@@ -52,7 +53,7 @@ it('a line of 4 GB is measured to its end, and no piece of it is kept or passed 
 });
 
 describe('what may not be read', () => {
-  it.skipIf(process.getuid?.() === 0)('says whom to ask', async () => {
+  it.runIf(areModesEnforced)('says whom to ask', async () => {
     const path = write(temporaryFolder(), 'a.csv', 'a,b\n1,2\n');
     chmodSync(path, 0o000);
     await expect(readAll(path)).rejects.toMatchObject({ code: 'no-permission' });
@@ -82,7 +83,7 @@ function expectSafe(value: unknown, path: string): void {
 
 // What this process holds open of the source, where the system tells (Linux).
 function openUnder(path: string): string[] {
-  if (path === '' || path.includes('\0') || !existsSync(path) || !existsSync('/proc/self/fd')) return [];
+  if (path === '' || path.includes('\0') || !existsSync(path) || !hasProcFolder) return [];
   const real = realpathSync(path);
   return readdirSync('/proc/self/fd').flatMap((descriptor) => {
     const link = join('/proc/self/fd', descriptor);

@@ -1,7 +1,7 @@
 // What an import promises while it is filled in: nothing typed is lost, what was decided counts, and what cannot be kept is said
 // before anybody signs.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -11,6 +11,7 @@ import { openHospitalData, type HospitalData } from '../../../src-enclave/data/r
 import { noKeystore } from '../../../src-enclave/security/storage/keystore.ts';
 import { openVault } from '../../../src-enclave/security/storage/vault.ts';
 import { openStewardData, passphrase, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
+import { removeFolder } from '../../support/temporary-folder.ts';
 
 let folder = '';
 let data: HospitalData;
@@ -28,9 +29,9 @@ beforeAll(async () => {
   });
   writeFileSync(path, ['note,label', ...rows, ''].join('\n'));
 });
-afterAll(() => {
+afterAll(async () => {
   data.close();
-  rmSync(folder, { recursive: true, force: true });
+  await removeFolder(folder);
 });
 
 const answers = questionAnswers({

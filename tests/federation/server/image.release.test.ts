@@ -16,7 +16,7 @@ function imageFolder(): string {
   const folder = temporaryFolder();
   for (const [, list = ''] of recipe.matchAll(/^COPY (?!--from)(.+) \S+$/gm))
     for (const path of list.split(' ')) cpSync(join(root, path), join(folder, path), { recursive: true });
-  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
   return folder;
 }
 

@@ -83,6 +83,8 @@ test.each([true, false])('a body over 1 MiB is refused (length declared: %j)', a
     path: '/call/app.info',
     headers: {
       'content-type': 'application/json',
+      // Browsers keep the connection. Closing it with unread data resets it, and Windows then discards the response.
+      connection: 'keep-alive',
       ...(isDeclared ? { 'content-length': String(body.length) } : { 'transfer-encoding': 'chunked' }),
     },
     body,

@@ -8,6 +8,7 @@ import { fromBufferPromise } from 'yauzl';
 import { Downloads } from '../../../src-main/browser-shell/downloads.ts';
 import { deliverSaved } from '../../../src-main/services/deliver-saved.ts';
 import { send, startTestServer } from './test-server.ts';
+import { canLinkFiles, canNameFile } from '../../support/capabilities.ts';
 
 async function start() {
   const downloads = new Downloads();
@@ -19,7 +20,7 @@ async function start() {
 
 test('a file is sent as an attachment under its encoded name, can be sent again, and is kept', async () => {
   const { folder, page, offer } = await start();
-  const name = `St. Mary's "Süd";\r\n100%.html`;
+  const name = "St. Mary's Süd;100%.html";
   writeFileSync(join(folder, name), '<p>ä</p>');
   const path = offer(name);
   expect(await page.send({ path })).toMatchObject({
@@ -28,12 +29,20 @@ test('a file is sent as an attachment under its encoded name, can be sent again,
     headers: {
       'content-type': 'application/octet-stream',
       'content-length': '9',
-      'content-disposition': `attachment; filename="St. Mary_s _S_d____100_.html"; filename*=UTF-8''St.%20Mary%27s%20%22S%C3%BCd%22%3B%0D%0A100%25.html`,
+      'content-disposition': `attachment; filename="St. Mary_s S_d_100_.html"; filename*=UTF-8''St.%20Mary%27s%20S%C3%BCd%3B100%25.html`,
       'cache-control': 'no-store',
       'x-content-type-options': 'nosniff',
     },
   });
   expect((await page.send({ path })).text).toBe(readFileSync(join(folder, name), 'utf8'));
+});
+
+test.runIf(canNameFile('"\r\n'))('quotes and line breaks in a name do not reach the header', async () => {
+  const { folder, page, offer } = await start();
+  const name = '"a"\r\n.html';
+  writeFileSync(join(folder, name), '');
+  const { headers } = await page.send({ path: offer(name) });
+  expect(headers['content-disposition']).toBe(`attachment; filename="_a___.html"; filename*=UTF-8''%22a%22%0D%0A.html`);
 });
 
 test('a folder is sent as one zip file with everything in it', async () => {
@@ -65,9 +74,9 @@ test('paths, deleted files and symbolic links are not served', async () => {
   const { folder, page, offer } = await start();
   const secret = join(folder, 'secret.txt');
   mkdirSync(join(folder, 'linking'));
-  symlinkSync(secret, join(folder, 'linking', 'link'));
+  if (canLinkFiles) symlinkSync(secret, join(folder, 'linking', 'link'));
   writeFileSync(join(folder, 'deleted'), '');
-  const offered = ['deleted', 'linking', 'linking/link'].map(offer);
+  const offered = ['deleted', ...(canLinkFiles ? ['linking', 'linking/link'] : [])].map(offer);
   rmSync(join(folder, 'deleted'));
   for (const path of [...offered, '/download/', '/download/../secret.txt', `/download/${encodeURIComponent(secret)}`])
     expect((await page.send({ path })).status).toBe(404);

@@ -1,10 +1,11 @@
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { enclaveProgram } from '../../../src-enclave/common/base/enclave-program.ts';
 import type { Fork } from '../../../src-enclave/workflows/host/enclave-process.ts';
 import { appFork } from '../../../src-main/electron/app-fork.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { canLinkFiles } from '../../support/capabilities.ts';
 
 const utilityFork: Fork = () => {
   throw new RangeError('a utility process');
@@ -14,9 +15,10 @@ const portModule = new URL('../../../src-enclave/common/base/enclave-port.ts', i
 
 function installation(): { readonly fork: Fork; readonly packed: (name: string) => string } {
   const folder = temporaryFolder();
-  symlinkSync(process.execPath, join(folder, enclaveProgram));
+  const install = canLinkFiles ? symlinkSync : copyFileSync;
+  install(process.execPath, join(folder, enclaveProgram));
   mkdirSync(join(folder, 'app.asar.unpacked/dist'), { recursive: true });
-  const echo = `import('${portModule}').then(({ openParentPort }) => {
+  const echo = `import(${JSON.stringify(portModule)}).then(({ openParentPort }) => {
     const port = openParentPort();
     port.onMessage((message) => port.send({ message, program: process.argv0 }));
   });`;

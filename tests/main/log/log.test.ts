@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { openLog } from '../../../src-main/log/log.ts';
 import { redact } from '../../../src-main/log/redact.ts';
+import { hasFileModes } from '../../support/capabilities.ts';
 
 it.each([
   ['Authorization: Bearer abc.def', 'abc.def'],
@@ -57,7 +58,7 @@ it('makes one bounded line of anything, quickly', () => {
     expect(redact(text).length).toBeLessThanOrEqual(500);
 });
 
-it('is readable by its owner only', async () => {
+it.runIf(hasFileModes)('is readable by its owner only', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'cloister-log-'));
   try {
     const log = await openLog(folder);

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import type { ActivityEntry } from '../../../src-main/contract/index.ts';
 import { ActivityLog } from '../../../src-main/services/activity-log.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { expectOwnerOnly } from '../../support/file-modes.ts';
 
 async function opened(folder: string, maxBytes = 5_000_000) {
   const told: ActivityEntry[] = [];
@@ -27,7 +28,7 @@ it('entries are told, kept over restarts, and readable by their owner only', asy
     outcome: 'failed',
     code: 'model-corrupt',
   });
-  expect((await stat(join(folder, 'activity.jsonl'))).mode & 0o077).toBe(0);
+  expectOwnerOnly(join(folder, 'activity.jsonl'));
 });
 
 it('an entry after a torn line is not lost with it', async () => {

@@ -1,10 +1,12 @@
-import { chmod, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { settingsSchema } from '../../../src-main/contract/settings.ts';
 import { SettingsStore } from '../../../src-main/services/settings-store.ts';
 import type { Shell } from '../../../src-main/services/shell.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { areModesEnforced } from '../../support/capabilities.ts';
+import { expectOwnerOnly } from '../../support/file-modes.ts';
 
 const secrets: Shell['secrets'] = {
   isEncrypted: async () => false,
@@ -30,7 +32,7 @@ describe('settings', () => {
     ]);
     const again = await SettingsStore.open(folder, secrets);
     expect(again.settings).toEqual({ ...defaults, theme: 'dark', zoom: 1.5, charts: 'table' });
-    expect((await stat(join(folder, 'settings.json'))).mode & 0o077).toBe(0);
+    expectOwnerOnly(join(folder, 'settings.json'));
   });
 
   it('say which of them changed, and nothing is written or told where none did', async () => {
@@ -72,7 +74,7 @@ describe('settings', () => {
     expect(await readdir(folder)).toEqual(['settings.json']);
   });
 
-  it.skipIf(process.getuid?.() === 0)('that may not be read are no reason to forget them', async () => {
+  it.runIf(areModesEnforced)('that may not be read are no reason to forget them', async () => {
     const folder = await folderWith('{"zoom": 1.25}');
     await chmod(join(folder, 'settings.json'), 0);
     await expect(SettingsStore.open(folder, secrets)).rejects.toMatchObject({ code: 'no-permission' });
@@ -83,7 +85,7 @@ it('the token is in a file that only its owner can read, also while it is writte
   const folder = temporaryFolder();
   const store = await SettingsStore.open(folder, secrets);
   await store.setHubToken('hf_planted');
-  expect((await stat(join(folder, 'hub-token.bin'))).mode & 0o777).toBe(0o600);
+  expectOwnerOnly(join(folder, 'hub-token.bin'));
   expect(await (await SettingsStore.open(folder, secrets)).hubToken()).toBe('hf_planted');
   expect(JSON.stringify([store.answer, store.settings])).not.toContain('planted');
   await store.setHubToken(null);

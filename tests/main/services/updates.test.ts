@@ -13,10 +13,15 @@ import { AppUpdates } from '../../../src-main/services/updates/app-updates.ts';
 import { startHttp } from '../../workflows/host/checkup/servers.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { refusingPort } from '../../support/refusing-port.ts';
+import { hasPosixShell } from '../../support/capabilities.ts';
 
 const makers = generateKeyPairSync('ed25519');
 const strangers = generateKeyPairSync('ed25519');
 const installerName = 'cloister-0.2.0-linux-x64.AppImage';
+// electron-updater names the manifest after the system (`getChannelFilePrefix` in its providers/Provider.js).
+const linuxSuffix = process.arch === 'x64' ? '-linux' : `-linux-${process.arch}`;
+const suffixes: Readonly<Record<string, string>> = { linux: linuxSuffix, darwin: '-mac' };
+const manifestName = `latest${suffixes[process.platform] ?? ''}.yml`;
 
 type ReleaseOptions = { readonly version?: string; readonly key?: KeyObject | null };
 
@@ -26,7 +31,7 @@ function release(folder: string, { version = '0.2.0', key = makers.privateKey }:
   const sha512 = createHash('sha512').update(installer).digest('base64');
   writeFileSync(join(folder, installerName), installer);
   writeFileSync(
-    join(folder, 'latest-linux.yml'),
+    join(folder, manifestName),
     `version: ${version}
 files:
   - url: ${installerName}
@@ -103,23 +108,26 @@ async function serve(folder: string): Promise<{ readonly address: string; readon
   return { address: `http://127.0.0.1:${port}/cloister`, asked };
 }
 
-describe.skipIf(process.platform !== 'linux')('a newer version', () => {
-  it('in a folder is found, downloaded when asked for, and started in the place of the old one', async () => {
-    const { updates, seen, activity, program, home, requests } = installed(release(temporaryFolder()));
-    await updates.check();
-    expect(updates.updates).toMatchObject({ state: 'available', version: '0.2.0', problem: null });
-    expect(existsSync(join(home, 'cache'))).toBe(false);
-    updates.install();
-    expect(readFileSync(program, 'utf8')).toBe('old');
-    await updates.download();
-    expect(updates.updates).toMatchObject({ state: 'ready', version: '0.2.0' });
-    expect(seen.map(({ state }) => state)).toEqual(expect.arrayContaining(['checking', 'available', 'downloading']));
-    updates.install();
-    await expect.poll(() => existsSync(join(home, 'started'))).toBe(true);
-    expect(readFileSync(program, 'utf8')).toContain('0.2.0');
-    expect(activity).toEqual(['update-downloaded 0.2.0', 'update-installed 0.2.0']);
-    expect(requests).toEqual([]);
-  });
+describe('a newer version', () => {
+  it.runIf(hasPosixShell)(
+    'in a folder is found, downloaded when asked for, and started in the place of the old one',
+    async () => {
+      const { updates, seen, activity, program, home, requests } = installed(release(temporaryFolder()));
+      await updates.check();
+      expect(updates.updates).toMatchObject({ state: 'available', version: '0.2.0', problem: null });
+      expect(existsSync(join(home, 'cache'))).toBe(false);
+      updates.install();
+      expect(readFileSync(program, 'utf8')).toBe('old');
+      await updates.download();
+      expect(updates.updates).toMatchObject({ state: 'ready', version: '0.2.0' });
+      expect(seen.map(({ state }) => state)).toEqual(expect.arrayContaining(['checking', 'available', 'downloading']));
+      updates.install();
+      await expect.poll(() => existsSync(join(home, 'started'))).toBe(true);
+      expect(readFileSync(program, 'utf8')).toContain('0.2.0');
+      expect(activity).toEqual(['update-downloaded 0.2.0', 'update-installed 0.2.0']);
+      expect(requests).toEqual([]);
+    },
+  );
 
   it('at an address is asked for by name alone: no identifier and no cookie goes along', async () => {
     const { address, asked } = await serve(release(temporaryFolder()));
@@ -127,9 +135,7 @@ describe.skipIf(process.platform !== 'linux')('a newer version', () => {
     await updates.check();
     await updates.download();
     expect(updates.updates.state).toBe('ready');
-    expect(asked).toEqual(
-      ['latest-linux.yml', 'latest-linux.yml.sig', installerName].map((name) => `/cloister/${name}`),
-    );
+    expect(asked).toEqual([manifestName, `${manifestName}.sig`, installerName].map((name) => `/cloister/${name}`));
     expect(requests.flatMap(({ headers }) => [...headers.keys()])).toEqual([]);
   });
 
@@ -145,7 +151,7 @@ describe.skipIf(process.platform !== 'linux')('a newer version', () => {
   });
 });
 
-describe.skipIf(process.platform !== 'linux')('what is not what the makers released', () => {
+describe('what is not what the makers released', () => {
   it.each([
     ['signed by somebody else', { key: strangers.privateKey }, 'not-signed'],
     ['not signed', { key: null }, 'not-signed'],
@@ -186,7 +192,7 @@ describe.skipIf(process.platform !== 'linux')('what is not what the makers relea
   });
 });
 
-describe.skipIf(process.platform !== 'linux')('during a run', () => {
+describe('during a run', () => {
   it('nothing is asked, downloaded or installed', async () => {
     const { updates, state, program } = installed(release(temporaryFolder()));
     state.isBusy = true;

@@ -1,6 +1,6 @@
 // cloister audit as a person uses it: verify, show, deposit a head, export; and what it says of a log that was changed.
 
-import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import {
@@ -17,6 +17,7 @@ import { localTime } from '../../../src-enclave/reports/local-time.ts';
 import { runCli } from '../../support/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fakeContext } from './support/fake-context.ts';
+import { expectOwnerOnly } from '../../support/file-modes.ts';
 
 async function run(folder: string, ...args: readonly string[]) {
   const context = fakeContext();
@@ -212,8 +213,7 @@ describe('cloister audit export', () => {
       code: { coding: [{ code: 'contribution.sent' }] },
       recorded: expect.stringMatching(/^2026-11-27T/),
     });
-    const modes = process.platform === 'win32' ? 0o600 : statSync(out).mode & 0o777;
-    expect(modes).toBe(0o600);
+    expectOwnerOnly(out);
     const printed = await run(folder, 'export');
     expect(printed.errors).toBe('Exported 6 entries as JSON, one per line.\n');
     expect(

@@ -1,3 +1,4 @@
+import { normalize } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { closingTable } from '../../../src-enclave/programs/cli/closing-table.ts';
@@ -242,8 +243,8 @@ describe('the closing table', () => {
         'Federated training did better: 96.2% accuracy, compared with 63.0% with local-only training.',
         'On the same 600 test rows, the difference is +33.2 percentage points (95% CI +29.0 to +37.3).',
         'Took 1 min 24 s on 2 threads. Peak memory: 812.0 MB.',
-        'Report   runs/one/report.html',
-        'Adapter  runs/one/adapter',
+        `Report   ${normalize('runs/one/report.html')}`,
+        `Adapter  ${normalize('runs/one/adapter')}`,
         '',
       ].join('\n'),
     );

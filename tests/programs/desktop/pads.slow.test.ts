@@ -18,6 +18,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { createPadBook, inspectPadBook, PadBook } from '../../../src-enclave/security/channel/pad-book.ts';
 import { openPads } from '../../../src-enclave/programs/desktop/pads.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { canLinkFolders } from '../../support/capabilities.ts';
 
 const halfBytes = 20_000;
 const unusable = (words = /./): unknown =>
@@ -85,19 +86,22 @@ describe('the pad books of a computer', () => {
     expect(readdirSync(root)).toEqual(['pads.json']);
   });
 
-  it('are found in the folder for them, also by a link, and listed as long as they lie there', async () => {
-    const { root, pads, folders, id, drive } = await setting();
-    mkdirSync(join(root, 'pads', 'nothing'), { recursive: true });
-    symlinkSync(folders.a, join(root, 'pads', 'linked'));
-    expect(await pads.list()).toMatchObject([{ id, name: 'linked', state: 'ready', canForget: false }]);
-    await expect(pads.forget(id)).rejects.toEqual(unusable(/move its folder/));
-    // The same folder by its own name is no copy.
-    await pads.add(folders.a);
-    expect(await pads.list()).toMatchObject([{ id, name: 'study-a', state: 'ready', canForget: true }]);
-    await pads.forget(id);
-    renameSync(join(root, 'pads', 'linked'), join(drive, 'elsewhere'));
-    expect(await pads.list()).toEqual([]);
-  });
+  it.runIf(canLinkFolders)(
+    'are found in the folder for them, also by a link, and listed as long as they lie there',
+    async () => {
+      const { root, pads, folders, id, drive } = await setting();
+      mkdirSync(join(root, 'pads', 'nothing'), { recursive: true });
+      symlinkSync(folders.a, join(root, 'pads', 'linked'), 'junction');
+      expect(await pads.list()).toMatchObject([{ id, name: 'linked', state: 'ready', canForget: false }]);
+      await expect(pads.forget(id)).rejects.toEqual(unusable(/move its folder/));
+      // The same folder by its own name is no copy.
+      await pads.add(folders.a);
+      expect(await pads.list()).toMatchObject([{ id, name: 'study-a', state: 'ready', canForget: true }]);
+      await pads.forget(id);
+      renameSync(join(root, 'pads', 'linked'), join(drive, 'elsewhere'));
+      expect(await pads.list()).toEqual([]);
+    },
+  );
 });
 
 describe('adding a pad book', () => {

@@ -10,6 +10,7 @@ import { sampleSimulation } from '../../../src-enclave/common/ipc/run-calls.ts';
 import type { RunSummary } from '../../../src-enclave/common/schemas/results/run-record.ts';
 import { syntheticRun } from '../../support/synthetic-run.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { hasFileModes } from '../../support/capabilities.ts';
 
 const quick: RunWork = (_choice, _folder, signal, pausePoint) =>
   syntheticRun({ rounds: 3, hospitals: 2, steps: 1, roundMs: 0 }, signal, pausePoint);
@@ -83,7 +84,7 @@ async function abandoned(runs: string, count: number): Promise<readonly string[]
   return ids;
 }
 
-it.skipIf(process.platform === 'win32')('makes the folder of a run for its owner alone', async () => {
+it.runIf(hasFileModes)('makes the folder of a run for its owner alone', async () => {
   const runs = join(temporaryFolder(), 'runs');
   const [id = ''] = await abandoned(runs, 1);
   for (const folder of [runs, join(runs, id)]) expect(statSync(folder).mode & 0o077).toBe(0);

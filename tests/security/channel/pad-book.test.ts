@@ -1,7 +1,7 @@
 // Pad books on disk, and records under them.
 
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, statSync, truncateSync, writeSync } from 'node:fs';
+import { existsSync, readFileSync, truncateSync, writeSync } from 'node:fs';
 import { open, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -9,6 +9,7 @@ import { burnPadBook, createPadBook, inspectPadBook, PadBook } from '../../../sr
 import { PadReader, PadWriter } from '../../../src-enclave/security/channel/pad-records.ts';
 import { RecordReader, RecordWriter } from '../../../src-enclave/security/channel/records.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { expectOwnerOnly } from '../../support/file-modes.ts';
 
 const created = new Date('2026-11-27T12:00:00Z');
 const refusal = (code: string): unknown => expect.objectContaining({ code });
@@ -87,7 +88,7 @@ describe('a pad book', () => {
     const [one, two] = [readFileSync(join(a, 'pad.bin')), readFileSync(join(b, 'pad.bin'))];
     expect(one.length).toBe(2000);
     expect(one.equals(two)).toBe(true);
-    expect(statSync(join(a, 'pad.bin')).mode & 0o077).toBe(0);
+    expectOwnerOnly(join(a, 'pad.bin'));
     expect(await inspectPadBook(a)).toMatchObject({ side: 'a', halfBytes: 1000, createdAt: created.toISOString() });
     expect((await inspectPadBook(b)).id).toBe((await inspectPadBook(a)).id);
   });

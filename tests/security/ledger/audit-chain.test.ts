@@ -10,6 +10,7 @@ import { segmentPath } from '../../../src-enclave/security/ledger/segments.ts';
 import { verifyChain } from '../../../src-enclave/security/ledger/verify-chain.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { event, linesOf, numbersIn, openSmall, readFiles, startMs, writeChain } from './support/chains.ts';
+import { hasFileModes } from '../../support/capabilities.ts';
 
 describe('appending', () => {
   it('keeps the order of calls, numbers them, and links each to the one before', async () => {
@@ -96,7 +97,7 @@ describe('appending', () => {
     await chain.close();
   });
 
-  it.skipIf(process.platform === 'win32')('keeps its key and its files for this person alone', async () => {
+  it.runIf(hasFileModes)('keeps its key and its files for this person alone', async () => {
     const folder = join(temporaryFolder(), 'ledger');
     await writeChain(folder, 3);
     const key = join(folder, 'device-key.pem');

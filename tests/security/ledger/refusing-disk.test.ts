@@ -8,14 +8,13 @@ import { openSegmentFile, type OpenSegmentFile } from '../../../src-enclave/secu
 import { verifyChain } from '../../../src-enclave/security/ledger/verify-chain.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { event, numbersIn, openSmall, writeChain } from './support/chains.ts';
+import { hasFileModes } from '../../support/capabilities.ts';
 
-const nobody = 65_534;
 const opener = join(import.meta.dirname, 'support', 'open-once.ts');
 
-/** The code of the failure of another process; as another user when this one is root, whom no rights stop. */
+/** Returns the failure code that a process without root's rights gets when it opens the chain. */
 function openedByAnother(folder: string): string {
-  const user = process.getuid?.() === 0 ? { uid: nobody } : {};
-  return spawnSync(process.execPath, [opener, folder], { encoding: 'utf8', ...user }).stdout;
+  return spawnSync(process.execPath, [opener, folder], { encoding: 'utf8' }).stdout;
 }
 
 /** A disk that refuses, by the next calls of one of its methods. */
@@ -128,7 +127,7 @@ describe('a disk that refuses', () => {
     expect(await verifyChain(folder)).toMatchObject({ kind: 'intact' });
   });
 
-  it.skipIf(process.platform === 'win32')('because the folder may only be read, or not even that', async () => {
+  it.runIf(hasFileModes)('because the folder may only be read, or not even that', async () => {
     const folder = temporaryFolder();
     await writeChain(folder, 2);
     for (const mode of [0o555, 0o000]) {

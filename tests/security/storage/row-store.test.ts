@@ -7,6 +7,7 @@ import type { EncodedText } from '../../../src-enclave/ml/training/batching/enco
 import { windowsOf } from '../../../src-enclave/ml/training/batching/windows.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { collectGarbage } from '../../../src-enclave/common/base/collect-garbage.ts';
+import { hasProcFolder } from '../../support/capabilities.ts';
 
 const rowOf = (row: number) => ({
   row,
@@ -44,7 +45,7 @@ function filesOpenIn(folder: string): readonly string[] {
     });
 }
 
-it.runIf(process.platform === 'linux')('encrypts a file without a name, and frees it with its last row', async () => {
+it.runIf(hasProcFolder)('encrypts a file without a name, and frees it with its last row', async () => {
   const folder = temporaryFolder();
   vi.stubEnv('TMPDIR', folder);
   onTestFinished(() => void vi.unstubAllEnvs());

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
+import { hasProcFolder } from '../../support/capabilities.ts';
 
 const printedSchema = z.object({ before: z.number(), after: z.number(), resident: z.number() });
 
@@ -38,7 +39,7 @@ watch.end();
 console.log(JSON.stringify({ before, after, resident: process.resourceUsage().maxRSS * 1024 }));
 `;
 
-it.skipIf(process.platform !== 'linux')('counts what the processes took that a run started', () => {
+it.runIf(hasProcFolder)('counts what the processes took that a run started', () => {
   const printed = execFileSync(process.execPath, ['--input-type=module', '--eval', withChild], { encoding: 'utf8' });
   const { before, after } = printedSchema.parse(JSON.parse(printed));
   expect(after - before).toBeGreaterThan(100_000_000);

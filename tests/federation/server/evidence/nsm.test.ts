@@ -1,14 +1,17 @@
 // The helper of a Nitro enclave: real programs, run as the server runs its own.
 
+import childProcess from 'node:child_process';
 import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { syncBuiltinESMExports } from 'node:module';
+import { dirname, join, relative } from 'node:path';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { bindingFor } from '../../../../src-enclave/security/attestation/connection-binding.ts';
 import { verifyNitro } from '../../../../src-enclave/security/attestation/aws-nitro/verify.ts';
 import { nsmProvider } from '../../../../src-enclave/federation/server/evidence/nsm.ts';
 import { makeNitroDocument, nitroRoot } from '../../../support/attestation/made-nitro.ts';
-import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { removeFolder, temporaryFolder } from '../../../support/temporary-folder.ts';
 import { openProvider } from '../../../../src-enclave/federation/server/evidence/open-provider.ts';
+import { hasFileModes, hasPosixShell } from '../../../support/capabilities.ts';
 
 const refusal = (code: string, message: RegExp = /./): unknown =>
   expect.objectContaining({ code, message: expect.stringMatching(message) });
@@ -22,10 +25,27 @@ function helper(body: string, name = 'helper'): string {
   const file = join(folder, name);
   const head = `const fs = require('node:fs'), folder = ${JSON.stringify(folder)};
     const document = Buffer.from('${documentHex}', 'hex');`;
-  writeFileSync(file, `#!${process.execPath}\n${head}\n${body}\n`);
-  chmodSync(file, 0o755);
+  writeFileSync(`${file}.cjs`, `${head}\n${body}\n`);
+  // The line with `#!` cannot name Node itself, whose path may contain spaces.
+  const node = process.execPath.replaceAll("'", String.raw`'\''`);
+  writeFileSync(file, `#!/bin/sh\nexec '${node}' "$0.cjs" "$@"\n`, { mode: 0o755 });
   return file;
 }
+
+// Windows cannot start a script as a program, so Node is started in its place there.
+beforeAll(() => {
+  if (hasPosixShell) return undefined;
+  const { execFile } = childProcess;
+  const spy = vi.spyOn(childProcess, 'execFile');
+  spy.mockImplementation((file, args, ...rest) =>
+    execFile(process.execPath, [`${file}.cjs`, ...(args ?? [])], ...rest),
+  );
+  syncBuiltinESMExports();
+  return () => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  };
+});
 
 const recording = `fs.writeFileSync(folder + '/asked.json', JSON.stringify({
   given: process.argv.slice(2), names: Object.keys(process.env) }));
@@ -46,12 +66,13 @@ describe('the helper for /dev/nsm', () => {
   });
 
   it('is given both values in hexadecimal, and nothing of the server’s environment', async () => {
+    vi.stubEnv('SERVER_SECRET', 'planted');
     const nsmHelper = helper(recording);
     const provider = await nsmProvider({ nsmHelper });
     await provider.make(reportData, nonce);
     const hex = Buffer.from(reportData).toString('hex');
     expect(asked(nsmHelper)).toMatchObject({ given: ['--user-data', hex, '--nonce', '09'.repeat(32)] });
-    expect(asked(nsmHelper)).not.toMatchObject({ names: expect.arrayContaining(['PATH']) });
+    expect(asked(nsmHelper)).not.toMatchObject({ names: expect.arrayContaining(['SERVER_SECRET']) });
     expect(asked(nsmHelper)).not.toMatchObject({ names: expect.arrayContaining(['HOME']) });
     // As the hospitals expect it (server-check.ts).
     await provider.make(reportData);
@@ -100,7 +121,7 @@ describe('the helper for /dev/nsm', () => {
   it('must be named, a file, and one that may be run', async () => {
     const plain = helper(recording);
     chmodSync(plain, 0o644);
-    for (const nsmHelper of [null, '/nowhere/helper', temporaryFolder(), plain, 'sh'])
+    for (const nsmHelper of [null, '/nowhere/helper', temporaryFolder(), 'sh', ...(hasFileModes ? [plain] : [])])
       await expect(nsmProvider({ nsmHelper })).rejects.toEqual(
         refusal('option-invalid', /--nsm-helper .*docs\/reference\/evidence-providers\.md/),
       );
@@ -109,7 +130,7 @@ describe('the helper for /dev/nsm', () => {
   it('that is gone later is told of', async () => {
     const nsmHelper = helper(recording);
     const provider = await nsmProvider({ nsmHelper });
-    chmodSync(nsmHelper, 0o644);
+    await removeFolder(dirname(nsmHelper));
     await expect(provider.make(reportData)).rejects.toEqual(
       refusal('server-failed', /did not return an attestation document/),
     );

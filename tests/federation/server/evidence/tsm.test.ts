@@ -21,6 +21,7 @@ import {
   type EntryFiles,
 } from './fake-kernel.ts';
 import { openProvider } from '../../../../src-enclave/federation/server/evidence/open-provider.ts';
+import { hasPosixShell } from '../../../support/capabilities.ts';
 
 const refusal = (code: string, message: RegExp = /./): unknown =>
   expect.objectContaining({ code, message: expect.stringMatching(message) });
@@ -155,7 +156,7 @@ describe.runIf(hasGenuineEvidence)('a genuine quote of a TDX guest', () => {
   });
 });
 
-describe('an entry that somebody else writes to', () => {
+describe.runIf(hasPosixShell)('an entry that somebody else writes to', () => {
   it('is asked again until only this server wrote to it', async () => {
     const tsmFolder = temporaryFolder();
     const seen: string[] = [];

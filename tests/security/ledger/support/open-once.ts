@@ -4,6 +4,10 @@ import { Failure } from '../../../../src-enclave/common/base/failure.ts';
 import { openAuditChain } from '../../../../src-enclave/security/ledger/audit-chain.ts';
 import { event } from './chains.ts';
 
+// No mode stops root. The user changes only after the imports, because `nobody` may be unable to read the checkout.
+const nobody = 65_534;
+if (process.getuid?.() === 0) process.setuid?.(nobody);
+
 try {
   const chain = await openAuditChain(process.argv[2] ?? '', { nowMs: () => Date.now() });
   await chain.append(event());

@@ -11,9 +11,7 @@ import { checkMachine } from '../../../../src-enclave/workflows/host/checkup/mac
 import { diskState } from '../../../../src-enclave/workflows/host/checkup/machine-facts.ts';
 import { ReferenceExecutor } from '../../../../src-enclave/ml/engine/reference/reference-executor.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
-
-const isWindows = process.platform === 'win32';
-const isRoot = process.getuid?.() === 0;
+import { areModesEnforced, hasFileModes, hasProcFolder } from '../../../support/capabilities.ts';
 
 async function lineOf(id: string, folder: string, write?: (folder: string) => Promise<void>) {
   const line = (await checkFolder(folder, write)).find((check) => check.id === id);
@@ -41,7 +39,7 @@ describe('the folder', () => {
     expect(existsSync(folder)).toBe(false);
   });
 
-  it.skipIf(isWindows || isRoot)('that is read-only has failed, and says for whom', async () => {
+  it.runIf(areModesEnforced)('that is read-only has failed, and says for whom', async () => {
     const folder = temporaryFolder();
     chmodSync(folder, 0o500);
     const { state, found, fix } = await lineOf('folder', folder);
@@ -53,7 +51,7 @@ describe('the folder', () => {
     expect((await checkSecondProgram(folder)).state).toBe('not-checked');
   });
 
-  it.skipIf(!existsSync('/proc/self'))('in which even an administrator cannot write has failed', async () => {
+  it.runIf(hasProcFolder)('in which even an administrator cannot write has failed', async () => {
     const { state, found, fix } = await lineOf('folder', '/proc/self');
     expect(state).toBe('failed');
     expect(found).toMatch(/^\/proc\/self is not writable/);
@@ -104,7 +102,7 @@ describe('the keys', () => {
     expect(fix).toContain("encrypt this computer's disk");
   });
 
-  it.skipIf(isWindows)('that others can read have failed, by name', async () => {
+  it.runIf(hasFileModes)('that others can read have failed, by name', async () => {
     const root = temporaryFolder();
     const study = join(root, 'studies', 'rqe-ash');
     mkdirSync(study, { recursive: true });

@@ -3,7 +3,6 @@ import { checkProxy, proxyFor } from '../../../../src-enclave/workflows/host/che
 import { setProxies, withListedCause } from './servers.ts';
 
 const server = new URL('https://study.example.org:7443');
-const isWindows = process.platform === 'win32';
 const lookUp = async (to: URL | null) => withListedCause(await checkProxy(to));
 
 describe('the proxy', () => {
@@ -68,8 +67,9 @@ describe('the proxy', () => {
     });
   });
 
-  it.skipIf(isWindows)('of two spellings that differ is the lower one, and it is said', async () => {
+  it('of two spellings that differ is the lower one, and it is said', async ({ skip }) => {
     setProxies({ https_proxy: 'http://one.example:1', HTTPS_PROXY: 'http://two.example:2' });
+    skip(process.env['https_proxy'] === process.env['HTTPS_PROXY'], 'This system ignores the case of variable names.');
     const { state, found } = await lookUp(server);
     expect(state).toBe('caution');
     expect(found).toMatch(/https_proxy and HTTPS_PROXY have different values.*\(http:\/\/one\.example:1\)/);
