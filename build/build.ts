@@ -2,7 +2,8 @@
 // the renderer. Runs under Node's type stripping; what it writes must also run on Node 20.18 and Chromium 130. Everything
 // is bundled but electron, node's own modules and the packages with native parts, so a package ships no other node_modules.
 
-import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build } from 'vite';
 import {
@@ -18,6 +19,8 @@ import {
 import { bundledListName, packageId } from './bill-of-materials.ts';
 import { bundledPackages } from './bundled-packages.ts';
 import { writeLicences } from './licences.ts';
+import { rename, retryWhileHeld } from '../src-enclave/common/base/rename.ts';
+import { discardFolder } from '../src-enclave/common/base/discard-folder.ts';
 
 const startedAtMs = performance.now();
 const packages = bundledPackages();
@@ -32,9 +35,10 @@ try {
   writeLicences(join(stagingFolder, 'THIRD-PARTY-LICENCES.txt'), bundled);
   const ids = [...bundled].map((folder) => packageId(readFileSync(join(folder, 'package.json'))));
   writeFileSync(join(stagingFolder, bundledListName), JSON.stringify(ids.toSorted()));
-  rmSync(distFolder, { recursive: true, force: true });
-  renameSync(stagingFolder, distFolder);
+  // On Windows, a virus scanner may still hold files of either folder.
+  await retryWhileHeld(() => rm(distFolder, { recursive: true, force: true }));
+  await rename(stagingFolder, distFolder);
 } finally {
-  rmSync(stagingFolder, { recursive: true, force: true });
+  discardFolder(stagingFolder);
 }
 process.stdout.write(`Built ${distFolder} in ${((performance.now() - startedAtMs) / 1000).toFixed(1)} s\n`);

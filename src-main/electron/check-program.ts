@@ -2,7 +2,7 @@
 // exits. The exit code is 0 if nothing failed, 2 if a check failed, and 1 if the checks could not run or a flag is invalid.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -16,6 +16,7 @@ import { appFork } from './app-fork.ts';
 import { platformUpdater } from './platform-updater.ts';
 import { guardUtilityProcesses } from './session-guard.ts';
 import { proxyOf, systemFetch } from './system-network.ts';
+import { discardFolder } from '../../src-enclave/common/base/discard-folder.ts';
 
 const exitCodes = { passed: 0, broken: 1, failed: 2 } as const;
 
@@ -72,7 +73,7 @@ export async function runCheck(args: readonly string[], root: string): Promise<v
   // Chromium always writes a profile. A temporary folder keeps it apart from that of a running Cloister.
   const chromiumFolder = mkdtempSync(join(tmpdir(), 'cloister-check-'));
   for (const name of ['userData', 'sessionData'] as const) app.setPath(name, chromiumFolder);
-  process.on('exit', () => rmSync(chromiumFolder, { recursive: true, force: true }));
+  process.on('exit', () => discardFolder(chromiumFolder));
   try {
     const { server, updates, simulation } = readFlags(args);
     const address = typeof server === 'string' ? readServer(server) : null;

@@ -2,7 +2,7 @@
 // doctor`, using a separate enclave in a temporary folder where one is needed. The real data folder is inspected but left as it was, so a
 // running Cloister is not disturbed.
 
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { productVersion } from '../../src-enclave/common/base/assets.ts';
@@ -27,6 +27,7 @@ import type { RunSummary } from '../../src-enclave/common/schemas/results/run-re
 import type { Shell } from './shell.ts';
 import { releaseSource, type ReleaseSource, UpdateFailure } from './updates/release-source.ts';
 import { type Updater } from './updates/updater.ts';
+import { discardFolder } from '../../src-enclave/common/base/discard-folder.ts';
 
 type ReportOptions = {
   readonly shell: Pick<Shell, 'fork' | 'enclaveModule' | 'probeModule' | 'proxyOf' | 'fetch' | 'updater'>;
@@ -116,7 +117,7 @@ export async function reportOnInstallation(options: ReportOptions): Promise<Inst
     return { kind: 'result', command: 'check', version: productVersion(), passed, checks };
   } finally {
     await enclave.end();
-    await rm(workFolder, { recursive: true, force: true });
+    discardFolder(workFolder);
   }
 }
 

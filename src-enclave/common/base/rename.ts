@@ -9,10 +9,13 @@ const [firstPauseMs, longestPauseMs] = [5, 250];
 
 /** Renames a path, retrying for up to 20 seconds on Windows and not at all elsewhere. @throws The last file system error. */
 export async function rename(from: string, to: string): Promise<void> {
-  await retryWhileHeld(() => renameOnce(from, to), process.platform === 'win32' ? 20_000 : 0);
+  await retryWhileHeld(() => renameOnce(from, to));
 }
 
-export async function retryWhileHeld(attempt: () => Promise<void>, patienceMs: number): Promise<void> {
+export async function retryWhileHeld(
+  attempt: () => Promise<void>,
+  patienceMs = process.platform === 'win32' ? 20_000 : 0,
+): Promise<void> {
   let waitedMs = 0;
   for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
     try {

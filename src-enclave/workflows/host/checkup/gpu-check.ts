@@ -1,7 +1,7 @@
 // Reports which GPU training uses, and recommends another one if it is faster. It reports the cached tests, on which runs rely, and tests
 // the other GPUs without storing anything. A GPU is optional, so this check never fails.
 
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { assertNever } from '../../../common/base/expect.ts';
@@ -18,6 +18,7 @@ import { gpuName, gpuProvidersOn, type GpuProvider } from '../../../common/optio
 import { usualThreads } from '../../../common/options/threads.ts';
 import { testGpus, type ProbeOptions } from '../probes.ts';
 import { caution, fine, makeCheck, type Check, type Finding } from './check.ts';
+import { discardFolder } from '../../../common/base/discard-folder.ts';
 
 /** A GPU is recommended if it needs at most this share of the CPU's time. Other work disturbs the timing, so a small gain does not count. */
 const maxTimeRatio = 0.7;
@@ -103,7 +104,7 @@ export async function checkGpu({ storeRoot, ...probe }: GpuCheckOptions): Promis
       const cached = await knownGpu(storeRoot);
       return findingOf([...(known ?? []), ...fresh], cached === undefined ? chosenGpu(fresh) : cached, retest);
     } finally {
-      await rm(folder, { recursive: true, force: true });
+      discardFolder(folder);
     }
   });
 }
