@@ -18,6 +18,7 @@ import { wardNotes } from '../support/ward-notes.ts';
 import { runEventSchema } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { readSidecar } from '../../src-enclave/ml/model/adapters/adapter-files.ts';
 import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 const question = 'Left?';
 const columns = '--text note --label ward --person patient --split 50/20/30 --threads 1';
@@ -31,8 +32,8 @@ async function place() {
   writeFileSync(site.at('notes.csv'), wardNotes('ash', 60));
   return {
     ...site,
-    run: (line: string) => site.succeeds(...line.split(' ')),
-    refusal: async (line: string) => (await site.cloister(...line.split(' '))).text,
+    run: (line: string) => site.succeeds(...wordsOf(line)),
+    refusal: async (line: string) => (await site.cloister(...wordsOf(line))).text,
     json: (file: string): unknown => JSON.parse(site.read(file)),
   };
 }
@@ -104,12 +105,12 @@ it('exports a model whose tokenizer asks the question, and passes it on to later
 
 it.each(['', '--epsilon 8'])('trains in a study with secure aggregation %s', async (privacy) => {
   const { at } = await place();
-  const own = `--data ${at('notes.csv')} ${columns}`.split(' ');
+  const own = wordsOf(`--data ${at('notes.csv')} ${columns}`);
   const terms = `--task classification --labels north,south --model ${at('decoder')} --question ${question} --licence MIT`;
   const folder = temporaryFolder();
   const { view, saved } = await runStudyHere({
     folder,
-    study: `${terms} --secure-aggregation --together steps --results pooled --rounds 1 ${privacy}`.trim().split(' '),
+    study: wordsOf(`${terms} --secure-aggregation --together steps --results pooled --rounds 1 ${privacy}`),
     hospitals: { ash: own, birch: own, cedar: own },
   });
   expect(view.counts?.[0]?.pooled?.model).toMatchObject(privacy === '' ? { accuracy: 1 } : {});

@@ -16,6 +16,7 @@ import { HospitalAtWork } from '../support/hospital-at-work.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { wardNotes } from '../support/ward-notes.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 const hospitals = ['ash', 'birch', 'cedar'];
 const messageSchema = z.object({ key: z.string().optional(), labels: z.array(z.int()).optional() });
@@ -120,7 +121,7 @@ it('leaves no trace of her in a run, its export and report, the stored data, the
     `consent withdraw --keys ${keys} --require-match --name Ash --yes --out certificate.json`,
     'audit export --out audit.jsonl',
   ]) {
-    const { ended, lines } = here.start(command.split(' '));
+    const { ended, lines } = here.start(wordsOf(command));
     const { exitCode, last } = await ended;
     expect(exitCode, `${command}: ${last.message}`).toBe(0);
     printed.push(lines);

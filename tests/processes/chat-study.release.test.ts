@@ -14,6 +14,7 @@ import { writeChats } from '../support/tiny-chats.ts';
 import { startServer } from '../support/federation/server-process.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 it('goes on from an earlier adapter, at a hospital that holds the model in 8 bits', async () => {
   const folder = temporaryFolder();
@@ -21,10 +22,10 @@ it('goes on from an earlier adapter, at a hospital that holds the model in 8 bit
   const path = join(folder, 'rows.jsonl');
   const reasoned = readFileSync(path, 'utf8').replaceAll('"Take 5 mg."', '$&,"reasoning_content":"It is usual."');
   writeFileSync(path, reasoned.replace('{', '{"label":false,'));
-  const cloister = async (line: string) => await cliHere(line.split(' '), folder, join(folder, 'store'));
+  const cloister = async (line: string) => await cliHere(wordsOf(line), folder, join(folder, 'store'));
   const rows = `--data ${path} --threads 1`;
   const earlier = `--model ${join(folder, 'tiny')} --rank 2 --epochs 1 --answers 0 --out letters`;
-  resultOf(await runHere(`train --task pretraining ${rows} ${earlier}`.split(' '), folder));
+  resultOf(await runHere(wordsOf(`train --task pretraining ${rows} ${earlier}`), folder));
 
   const who = '--title Ward --office Office --purpose Test --hospitals ash,birch --licence MIT --simulated';
   const made = await cloister(`study study ${who} --task chat --from letters --system Briefly. --thinking --rounds 1`);
@@ -45,7 +46,7 @@ it('goes on from an earlier adapter, at a hospital that holds the model in 8 bit
   const lines = [await takePart('ash', '--weights int8'), await takePart('birch', '--engine onnx')];
   const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: join(folder, 'store') } };
   const joins = lines.map((line) =>
-    promisify(execFile)(process.execPath, [builtProgram('cloister'), ...line.split(' ')], place),
+    promisify(execFile)(process.execPath, [builtProgram('cloister'), ...wordsOf(line)], place),
   );
   for (const { stdout, stderr } of await Promise.all(joins)) {
     expect(stdout).toMatch(/test set: ROUGE-1 [\d.]+% \([\d.]+% before training/);

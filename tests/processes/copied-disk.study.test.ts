@@ -10,6 +10,7 @@ import { filesUnder } from '../support/canary.ts';
 import { isSealedFile } from '../../src-enclave/common/base/read-if-exists.ts';
 import { RunFolder } from '../../src-enclave/workflows/runs/folder/run-folder.ts';
 import { hospital } from '../support/any-task-hospital.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 it.each([
   ['synchronous training', '--recommended --epochs 1', /member-key\.pem$/],
@@ -26,7 +27,7 @@ it('lets a hospital use the office’s model, but not take it', async () => {
   const study = await withdrawDuringStudy('--together rounds --model-for office');
   const { at, unlock } = study;
   const outcome = async (command: string) => (await study.start(command, 'home').ended).last;
-  const locked = async (command: string) => (await study.cloister(...command.split(' '))).last;
+  const locked = async (command: string) => (await study.cloister(...wordsOf(command))).last;
 
   writeFileSync(at('wrong.txt'), 'not the right passphrase');
   expect(await outcome(`${study.join} --passphrase-file wrong.txt`)).toMatchObject({ code: 'passphrase-wrong' });
@@ -104,7 +105,7 @@ it.each(['--together rounds --epsilon 8', '--method split --cut 1 --epochs 8'])(
   async (flags) => {
     const site = await hospital('classification', 'north');
     const command = `simulate --dataset notes --study pilot --model ${site.model} --hospitals 2 --rounds 6 --no-local --threads 1 --out run ${flags}`;
-    const run = startCommand(site.at(), command.split(' '), 'home');
+    const run = startCommand(site.at(), wordsOf(command), 'home');
     expect(await run.prints(({ kind }) => kind === 'round'), run.lines.at(-1)?.message).toBe(true);
     run.signal('SIGINT');
     await run.ended;

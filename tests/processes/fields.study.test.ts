@@ -25,6 +25,7 @@ import {
 } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { cacheAssertions } from '../support/cached-assertions.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 cacheAssertions();
 
@@ -37,7 +38,7 @@ function setUp() {
   write('dictionary.csv', surgeryDictionary);
   write('all.json', JSON.stringify({ train: range(0, 60), val: [], test: range(60, 90) }));
   const here = async (line: string): Promise<unknown> =>
-    JSON.parse((await cliHere(line.split(' '), folder, join(folder, 'store'))).lines.at(-1) ?? '');
+    JSON.parse((await cliHere(wordsOf(line), folder, join(folder, 'store'))).lines.at(-1) ?? '');
   return { folder, write, here, read: (name: string): string => readFileSync(join(folder, name), 'utf8') };
 }
 
@@ -176,7 +177,7 @@ it('gives a simulation and a study the extractor of one site, pools its results 
       JSON.stringify({ train: range(20 * at, 20 * at + 20), val: [], test: range(60 + 10 * at, 70 + 10 * at) }),
     );
     const rows = `--data ${join(folder, 'letters.jsonl')} --text text --split ${join(folder, `${name}.json`)}`;
-    return [name, `${rows} --threads 1`.split(' ')] as const;
+    return [name, wordsOf(`${rows} --threads 1`)] as const;
   });
   const study = '--task fields --schema dictionary.csv --secure-aggregation --results pooled'.split(' ');
   const { view, saved } = await runStudyHere({ folder, study, hospitals: Object.fromEntries(hospitals) });

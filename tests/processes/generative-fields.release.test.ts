@@ -15,6 +15,7 @@ import { writeRandomModel } from '../support/random-model.ts';
 import { runRealStudy } from '../support/real-study.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { tinyQwen2 } from '../support/tiny-chats.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 const range = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, at) => from + at);
 
@@ -39,7 +40,7 @@ async function setUp() {
   write('form.json', JSON.stringify({ properties }));
   write('all.json', JSON.stringify({ train: range(0, 27), val: range(27, 30), test: range(30, 48) }));
   const here = async (line: string): Promise<unknown> =>
-    JSON.parse((await cliHere(line.split(' '), folder, join(folder, 'store'))).lines.at(-1) ?? '');
+    JSON.parse((await cliHere(wordsOf(line), folder, join(folder, 'store'))).lines.at(-1) ?? '');
   return { folder, write, here, read: (name: string): string => readFileSync(join(folder, name), 'utf8') };
 }
 
@@ -100,7 +101,7 @@ const hospitalsIn = ({ folder, write }: Awaited<ReturnType<typeof setUp>>) =>
       const split = { train: range(9 * at, 9 * at + 9), val: [], test: range(30 + 6 * at, 36 + 6 * at) };
       write(`${name}.json`, JSON.stringify(split));
       const rows = `--data ${join(folder, 'letters.jsonl')} --text text --split ${join(folder, `${name}.json`)}`;
-      return [name, `${rows} --threads 1`.split(' ')];
+      return [name, wordsOf(`${rows} --threads 1`)];
     }),
   );
 
@@ -108,7 +109,7 @@ it('trains with differential privacy in a study, and pools its results without a
   const set = await setUp();
   const { folder, read } = set;
   const how = '--licence MIT --secure-aggregation --results pooled --together steps --epochs 1 --epsilon 8';
-  const study = `--task fields --model ${join(folder, 'tiny')} --schema form.json ${how}`.split(' ');
+  const study = wordsOf(`--task fields --model ${join(folder, 'tiny')} --schema form.json ${how}`);
   const hospitals = hospitalsIn(set);
   hospitals['ash']?.push('--shielded', '--epsilon', '8');
   const { view, saved } = await runRealStudy({ folder, study, hospitals });
@@ -126,7 +127,7 @@ it('trains in a study with secure aggregation, pools its results, and validates 
   const hospitals = hospitalsIn(set);
   const common = '--licence MIT --secure-aggregation --results pooled';
   const study = `--task fields --model ${join(folder, 'tiny')} --schema form.json --together steps --epochs 1 ${common}`;
-  const { view, saved } = await runRealStudy({ folder, study: study.split(' '), hospitals });
+  const { view, saved } = await runRealStudy({ folder, study: wordsOf(study), hospitals });
   const { byLabel, form } = testOf(await here(`evaluate ${data} --adapter ${saved[0]}`));
   const pooled = view.counts?.[0]?.pooled;
   expect(pooled?.model).toMatchObject({ examples: 18, byLabel, form });
@@ -140,7 +141,7 @@ it('trains in a study with secure aggregation, pools its results, and validates 
   expect(kinds).toEqual(expect.arrayContaining(['gradient', 'test-counts']));
   expect(kinds).not.toContain('word-sums');
 
-  const validation = `--validate ${join(folder, saved[0] ?? '')} ${common}`.split(' ');
+  const validation = wordsOf(`--validate ${join(folder, saved[0] ?? '')} ${common}`);
   const validated = await runRealStudy({ folder: temporaryFolder(), study: validation, hospitals });
   expect(validated.view.counts?.[0]?.pooled?.model?.form?.fields).toHaveLength(3);
 });

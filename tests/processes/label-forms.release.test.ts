@@ -15,11 +15,11 @@ import { runRealStudy } from '../support/real-study.ts';
 import { modelsInTest, passphrase, prepareStore, questionAnswers, writePassphrase } from '../support/steward.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-label-forms-'));
 const store = join(folder, 'store');
 const fixture = (name: string): string => resolve(import.meta.dirname, '../fixtures/label-forms', name);
-const words = (text: string): string[] => text.split(' ');
 
 beforeAll(async () => {
   await writeTinyModel(join(folder, 'tiny'));
@@ -75,7 +75,7 @@ const cases: readonly Case[] = [
 
 const train = async (file: string, flags: string) =>
   await runHere(
-    ['train', '--data', fixture(file), ...words(`--model tiny --adapter head --epochs 1 --threads 1 ${flags}`)],
+    ['train', '--data', fixture(file), ...wordsOf(`--model tiny --adapter head --epochs 1 --threads 1 ${flags}`)],
     folder,
   );
 
@@ -199,8 +199,8 @@ it('matches E119 to E11.9 in a local run, and says so', async () => {
 it('counts E119 as E11.9 in evaluate and predict, and says so', async () => {
   const columns = '--text text --label codes';
   await train('cedar.csv', `--task multi-label ${columns} --labels E11.9,I10,J45.9 --out dotted`);
-  const flags = ['--data', fixture('cedar.csv'), ...words(`${columns} --adapter dotted --threads 1`)];
-  const evaluated = await runHere(['evaluate', ...flags, ...words('--task multi-label --part all')], folder);
+  const flags = ['--data', fixture('cedar.csv'), ...wordsOf(`${columns} --adapter dotted --threads 1`)];
+  const evaluated = await runHere(['evaluate', ...flags, ...wordsOf('--task multi-label --part all')], folder);
   const { lines } = await cliHere(['predict', ...flags, '--out', 'dotted.csv'], folder, store);
   for (const output of [JSON.stringify(evaluated.events), lines.join('')]) expect(output).toContain('E119 → E11.9');
   const truly = readFileSync(fixture('cedar.csv'), 'utf8').match(/E119/g)?.length;
@@ -231,9 +231,9 @@ async function study(file: string, recipe: string, flags: string) {
     study: [
       '--model',
       join(folder, 'tiny'),
-      ...words(`${recipe} --licence none --max-tokens 16 --rounds 1 --epochs 1`),
+      ...wordsOf(`${recipe} --licence none --max-tokens 16 --rounds 1 --epochs 1`),
     ],
-    hospitals: { cedar: words(`--data ${file} --text text --threads 1 ${flags}`) },
+    hospitals: { cedar: wordsOf(`--data ${file} --text text --threads 1 ${flags}`) },
   });
 }
 

@@ -10,6 +10,7 @@ import { longLetters } from '../support/long-letters.ts';
 import { runRealStudy } from '../support/real-study.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 const modelFiles = ['adapter_model.safetensors', 'word_head.safetensors', 'decision.json'];
 const range = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, at) => from + at);
@@ -26,7 +27,7 @@ it.each([
   ],
 ])('gives one model for %s (case %#), although a hospital is killed during the sums', async (task, label, labels) => {
   const folder = temporaryFolder();
-  const here = (line: string) => cliHere(line.split(' '), folder, join(folder, 'store'));
+  const here = (line: string) => cliHere(wordsOf(line), folder, join(folder, 'store'));
   await here(`model add ${await writeTinyModel(join(folder, 'tiny'))}`);
   const letters = longLetters(120).map((row) => ({
     ...row,
@@ -57,13 +58,11 @@ it.each([
     });
   const { view, saved } = await runRealStudy({
     folder,
-    study: `${recipe} --labels ${labels} --licence MIT --together steps --secure-aggregation --results pooled`.split(
-      ' ',
-    ),
+    study: wordsOf(`${recipe} --labels ${labels} --licence MIT --together steps --secure-aggregation --results pooled`),
     hospitals: Object.fromEntries(
       Object.entries(own).map(([name, rows], at) => [
         name,
-        `${data} ${splitFile(name, rows, range(90 + 10 * at, 100 + 10 * at))}`.split(' '),
+        wordsOf(`${data} ${splitFile(name, rows, range(90 + 10 * at, 100 + 10 * at))}`),
       ]),
     ),
     onJoin: killOnce,

@@ -21,7 +21,6 @@ import {
   refusalBy,
   tasks,
   toggles,
-  wordsOf,
   writeEveryTask,
 } from '../support/combinations.ts';
 import { serveRecordedStudy } from '../support/federation/recorded-study.ts';
@@ -30,6 +29,7 @@ import { HospitalAtWork } from '../support/hospital-at-work.ts';
 import { refusingPort } from '../support/refusing-port.ts';
 import { isSoak, soakSample } from '../support/soak.ts';
 import { cacheAssertions } from '../support/cached-assertions.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 cacheAssertions();
 

@@ -18,10 +18,10 @@ import {
   refusalBy,
   tasks,
   toggles,
-  wordsOf,
   writeEveryTask,
 } from '../support/combinations.ts';
 import { cacheAssertions } from '../support/cached-assertions.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 cacheAssertions();
 

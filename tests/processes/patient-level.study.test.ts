@@ -9,6 +9,7 @@ import { runStudyHere } from '../support/federation/study-here.ts';
 import { patientTables } from '../support/patient-notes.ts';
 import { openSite } from '../support/provenance-site.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 const { notes, joined } = patientTables(40);
 const columns = '--text note --label ward --person patient --split 50/20/30 --threads 1';
@@ -20,8 +21,8 @@ async function place() {
   writeFileSync(site.at('joined.csv'), joined);
   return {
     ...site,
-    run: (line: string) => site.succeeds(...line.split(' ')),
-    refusal: async (line: string) => (await site.cloister(...line.split(' '))).text,
+    run: (line: string) => site.succeeds(...wordsOf(line)),
+    refusal: async (line: string) => (await site.cloister(...wordsOf(line))).text,
   };
 }
 
@@ -97,11 +98,11 @@ it('joins the notes of a registered dataset, with differential privacy and witho
 it('gives the results of the joined file in a study with secure aggregation', async () => {
   const { at, model } = await place();
   const pooled = async (file: string, ...flags: string[]) => {
-    const own = `--data ${at(file)} ${columns}`.split(' ');
+    const own = wordsOf(`--data ${at(file)} ${columns}`);
     const study = `--task classification --labels north,south --model ${model} --licence MIT --adapter head --secure-aggregation --together steps --results pooled`;
     const { view } = await runStudyHere({
       folder: temporaryFolder(),
-      study: [...study.split(' '), ...flags],
+      study: [...wordsOf(study), ...flags],
       hospitals: { ash: own, birch: own, cedar: own },
     });
     return view.counts?.[0]?.pooled?.model;

@@ -16,19 +16,20 @@ import { startServer } from '../support/federation/server-process.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 const lastOf = (text: string): unknown => JSON.parse(text.trim().split('\n').at(-1) ?? '');
 
 it('gives the office the figures of all test rows in one place', async () => {
   const folder = temporaryFolder();
   const store = join(folder, 'store');
-  const here = async (line: string) => lastOf((await cliHere(line.split(' '), folder, store)).lines.join('\n'));
+  const here = async (line: string) => lastOf((await cliHere(wordsOf(line), folder, store)).lines.join('\n'));
   const stop = new AbortController();
   onTestFinished(() => stop.abort());
   const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: store }, signal: stop.signal };
   const run = async (line: string) =>
     lastOf(
-      (await promisify(execFile)(process.execPath, [builtProgram('cloister'), ...line.split(' '), '--json'], place))
+      (await promisify(execFile)(process.execPath, [builtProgram('cloister'), ...wordsOf(line), '--json'], place))
         .stdout,
     );
   await here(`model add ${await writeTinyModel(join(folder, 'tiny'))}`);

@@ -14,6 +14,7 @@ import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeChats } from '../support/tiny-chats.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 const names = ['ash', 'birch', 'cedar'];
 const from = (start: number, length: number): number[] => Array.from({ length }, (_, at) => start + at);
@@ -35,7 +36,7 @@ it.each([
   onTestFinished(() => stop.abort());
   const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: join(folder, 'home') }, signal: stop.signal };
   const run = async (line: string): Promise<unknown> => {
-    const given = [builtProgram('cloister'), ...line.trim().split(/ +/), '--json'];
+    const given = [builtProgram('cloister'), ...wordsOf(line), '--json'];
     return JSON.parse(
       (await promisify(execFile)(process.execPath, given, place)).stdout.trim().split('\n').at(-1) ?? '',
     );

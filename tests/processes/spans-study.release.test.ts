@@ -12,10 +12,11 @@ import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { writeMarkedNotes } from '../support/marked-notes.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 it('gives each hospital an adapter that marks names', async () => {
   const folder = temporaryFolder();
-  const cloister = async (line: string) => await cliHere(line.split(' '), folder, join(folder, 'store'));
+  const cloister = async (line: string) => await cliHere(wordsOf(line), folder, join(folder, 'store'));
   await cloister(`model add ${await writeTinyModel(join(folder, 'tiny'))}`);
   const who = '--title Ward --office Office --purpose Test --hospitals ash,birch --licence MIT --simulated';
   const made = await cloister(`study study ${who} --model tiny --task spans --labels NAME --rounds 1`);
@@ -35,7 +36,7 @@ it('gives each hospital an adapter that marks names', async () => {
   }
   const place = { cwd: folder, env: { ...process.env, CLOISTER_HOME: join(folder, 'store') } };
   const joins = lines.map((line) =>
-    promisify(execFile)(process.execPath, [builtProgram('cloister'), ...line.split(' ')], place),
+    promisify(execFile)(process.execPath, [builtProgram('cloister'), ...wordsOf(line)], place),
   );
   for (const { stdout } of await Promise.all(joins)) expect(stdout).toMatch(/micro.F1 [\d.]+%/i);
   expect(JSON.parse(readFileSync(join(folder, 'ash/SIMULATED-adapter/cloister.json'), 'utf8'))).toMatchObject({

@@ -16,6 +16,7 @@ import { cliHere } from '../support/cli-here.ts';
 import { runStudyHere } from '../support/federation/study-here.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 /** Writes 60 training rows, and 50 test rows of which the last ten are training rows again. */
 function writeHospital(folder: string, name: string, tenths: number): readonly string[] {
@@ -28,15 +29,15 @@ function writeHospital(folder: string, name: string, tenths: number): readonly s
   const places = [...rows.keys()];
   writeFileSync(join(folder, `${name}.jsonl`), rows.join('\n'));
   writeFileSync(join(folder, 'split.json'), JSON.stringify({ train: places.slice(0, 60), test: places.slice(60) }));
-  return `--data ${name}.jsonl --split split.json --text text --label label --person patient`.split(' ');
+  return wordsOf(`--data ${name}.jsonl --split split.json --text text --label label --person patient`);
 }
 
 const terms = '--task classification --model ./tiny --licence MIT --target-sensitivity 95';
 
 async function predicted(folder: string, adapter: string, flags = '') {
   await cliHere(
-    `predict --adapter ${adapter} --model ./tiny --data ash.jsonl --text text --out out.csv --overwrite${flags}`.split(
-      ' ',
+    wordsOf(
+      `predict --adapter ${adapter} --model ./tiny --data ash.jsonl --text text --out out.csv --overwrite${flags}`,
     ),
     folder,
     join(folder, 'store'),
@@ -58,7 +59,7 @@ it.each([
     birch: writeHospital(folder, 'birch', 2),
     cedar: writeHospital(folder, 'cedar', 6),
   };
-  const study = `${terms} --labels no,yes --compare-alone ${mode}`.replace('./tiny', join(folder, 'tiny')).split(' ');
+  const study = wordsOf(`${terms} --labels no,yes --compare-alone ${mode}`.replace('./tiny', join(folder, 'tiny')));
   const { view, events, saved } = await runStudyHere({ folder, study, hospitals });
   const { model, alone } = expectDefined(view.counts?.[0]?.pooled, 'results');
   expect(model).toMatchObject({ examples: 120, patients: 60, leftOut: { min: 30, max: 30 }, finding: { cases: 36 } });
@@ -99,7 +100,7 @@ it.each([
   const folder = temporaryFolder();
   await writeTinyModel(join(folder, 'tiny'));
   const { lines } = await cliHere(
-    `study study --title T --office O --purpose P --hospitals a,b,c --simulated ${terms} ${flags}`.split(' '),
+    wordsOf(`study study --title T --office O --purpose P --hospitals a,b,c --simulated ${terms} ${flags}`),
     folder,
     join(folder, 'store'),
   );

@@ -12,11 +12,12 @@ import { startServer } from '../support/federation/server-process.ts';
 import { simulatedPolicy } from '../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
+import { wordsOf } from '../support/command-words.ts';
 
 it('warns only the hospital whose labels are swapped, or whose test patients are in training', async () => {
   const folder = temporaryFolder();
   const [store, policyFile, state] = [join(folder, 'store'), join(folder, 'policy.json'), join(folder, 'state')];
-  const here = async (line: string) => (await cliHere(line.split(' '), folder, store)).lines.at(-1) ?? '';
+  const here = async (line: string) => (await cliHere(wordsOf(line), folder, store)).lines.at(-1) ?? '';
   await here(`model add ${await writeTinyModel(join(folder, 'tiny'))}`);
   writeFileSync(policyFile, simulatedPolicy);
   const who = '--title Clots --office Office --purpose Test --hospitals ash,elm --licence MIT --simulated';
@@ -46,9 +47,7 @@ it('warns only the hospital whose labels are swapped, or whose test patients are
     commands.push(`join ${name}.cloister-study --approve ${termsHash} ${data} --threads 1 --engine onnx --json`);
   }
   const ends = await Promise.all(
-    commands.map((line) =>
-      promisify(execFile)(process.execPath, [builtProgram('cloister'), ...line.split(' ')], place),
-    ),
+    commands.map((line) => promisify(execFile)(process.execPath, [builtProgram('cloister'), ...wordsOf(line)], place)),
   );
   expect(ends.map(({ stdout }) => stdout.match(/labels-swapped|test-people-known/g))).toEqual([
     ['test-people-known'],

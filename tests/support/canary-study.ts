@@ -13,6 +13,7 @@ import { wardNotes } from './ward-notes.ts';
 import { freePort } from './free-port.ts';
 import { openSite } from './provenance-site.ts';
 import { StudyFolder } from '../../src-enclave/workflows/runs/study-folder.ts';
+import { wordsOf } from './command-words.ts';
 
 /** Runs the study up to her withdrawal. The server waits until `resume` is called. */
 export async function withdrawDuringStudy(flags: string, task: Task = 'classification') {
@@ -20,13 +21,13 @@ export async function withdrawDuringStudy(flags: string, task: Task = 'classific
   const folders = { home: site.at('home'), study: site.at('ash'), temporary: site.at('temporary') };
   mkdirSync(folders.temporary);
   const start = (command: string, home: string) =>
-    startCommand(site.at(), command.split(' '), home, home === 'home' ? { TMPDIR: folders.temporary } : {});
+    startCommand(site.at(), wordsOf(command), home, home === 'home' ? { TMPDIR: folders.temporary } : {});
   const others = /--recommended|--secure-aggregation/.test(flags) ? ['birch', 'cedar'] : [];
   const address = `127.0.0.1:${await freePort()}`;
   const about = `--title Wards --office Office --purpose Wards --simulated --licence none --server ws://${address}`;
   const learned = `--task ${task} --model ${site.model}${task === 'classification' ? ' --labels north,south' : ''}`;
   const made = await site.succeeds(
-    ...`study office ${about} ${learned} --hospitals ${['ash', ...others].join()} --rounds 6 ${flags}`.split(' '),
+    ...wordsOf(`study office ${about} ${learned} --hospitals ${['ash', ...others].join()} --rounds 6 ${flags}`),
   );
   const { termsHash } = z.object({ termsHash: z.string() }).parse(made.last);
   const server = start(`serve office/send/wards.cloister-server --state server --listen ${address}`, 'operator');

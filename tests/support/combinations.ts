@@ -8,18 +8,20 @@ import { goldenJson } from './golden.ts';
 import { writeRandomModel } from './random-model.ts';
 import { tinyQwen2 } from './tiny-chats.ts';
 import { writeTinyModel } from './tiny-model.ts';
+import { wordsOf } from './command-words.ts';
 
 /** Each dimension lists the flags of its values. An empty value is the default. */
 type Dimensions = readonly (readonly string[])[];
 
-export const wordsOf = (line: string): string[] => line.split(' ').filter((word) => word !== '');
-
 /** Reads flags as commander does. */
 export function flagsOf(line: string): GivenFlags {
-  const entries = [...line.matchAll(/--(no-)?([\w-]+)(?: (?!--)(\S+))?/g)].map(
-    ([, no, name = '', value]) =>
-      [name.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase()), value ?? no === undefined] as const,
-  );
+  const entries = wordsOf(line).flatMap((word, index, words) => {
+    const [, no, name] = /^--(no-)?([\w-]+)/.exec(word) ?? [];
+    if (name === undefined) return [];
+    const next = words[index + 1];
+    const value = next === undefined || next.startsWith('--') ? no === undefined : next;
+    return [[name.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase()), value] as const];
+  });
   return Object.fromEntries(entries);
 }
 

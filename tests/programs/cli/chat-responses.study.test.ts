@@ -18,6 +18,7 @@ import {
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeChats } from '../../support/tiny-chats.ts';
 import { importByCommand, importByWizard } from './support/import-both-ways.ts';
+import { wordsOf } from '../../support/command-words.ts';
 
 const computing = '--threads 1';
 
@@ -25,7 +26,7 @@ async function setUp(hasThinkingTemplate: boolean) {
   const folder = temporaryFolder();
   await writeChats(folder);
   if (hasThinkingTemplate) copyFileSync(chatFixture('chat_template.jinja'), join(folder, 'tiny/chat_template.jinja'));
-  const run = async (line: string) => await runHere(`${line} ${computing}`.split(' '), folder);
+  const run = async (line: string) => await runHere(wordsOf(`${line} ${computing}`), folder);
   const train = async (flags: string) => {
     const end = await run(`train --model tiny --answers 0 --out one ${flags}`);
     resultOf(end);

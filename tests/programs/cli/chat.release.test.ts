@@ -21,13 +21,14 @@ import {
 import { first, last, writeChats } from '../../support/tiny-chats.ts';
 import { runRealStudy } from '../../support/real-study.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { wordsOf } from '../../support/command-words.ts';
 
 const computing = '--threads 1';
 
 async function setUp() {
   const folder = temporaryFolder();
   await writeChats(folder);
-  const words = (line: string): readonly string[] => `${line} --data rows.jsonl ${computing}`.split(' ');
+  const words = (line: string): readonly string[] => wordsOf(`${line} --data rows.jsonl ${computing}`);
   return { folder, run: (line: string) => runHere(words(line), folder), words };
 }
 
@@ -120,8 +121,8 @@ it.each([
     await importFile(data, join(folder, 'rows.jsonl'), questionAnswers({ task: named, fields: { columns } }));
     data.close();
     const rows = `--dataset rows --study pilot --passphrase-file ${writePassphrase(folder)} --answers 1 ${computing}`;
-    resultOf(await runHere(`train ${rows} --model tiny --epochs 1 --out one`.split(' '), folder));
-    const { shown } = resultOf(await runHere(`evaluate ${rows} --adapter one --show 1`.split(' '), folder));
+    resultOf(await runHere(wordsOf(`train ${rows} --model tiny --epochs 1 --out one`), folder));
+    const { shown } = resultOf(await runHere(wordsOf(`evaluate ${rows} --adapter one --show 1`), folder));
     expect(shown?.[0]?.input).toMatch(input);
     const ledger = dataFolders(join(folder, 'store')).ledger;
     const entries = await openAuditLog(ledger, () => Date.now()).use(async (chain) => await chain.entries({ from: 1 }));
@@ -146,7 +147,7 @@ it('learns both responses of a conversation in a split study', async () => {
   const terms = `--task chat --model ${model} --licence MIT --cut 1 --spf 0.5 --targets all --rounds 1 --epochs 20 --learning-rate 0.02`;
   const { saved } = await runRealStudy({
     folder,
-    study: terms.split(' '),
+    study: wordsOf(terms),
     hospitals: { ash: ['--data', 'rows.jsonl'] },
   });
   const { shown } = resultOf(await run(`evaluate --task chat --adapter ${saved.at(-1)} --answers 0 --show 1`));

@@ -23,6 +23,7 @@ import { runHere } from '../../support/cli-here.ts';
 import { resultOf } from '../../support/cli-process.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
 import { fakeContext } from './support/fake-context.ts';
+import { wordsOf } from '../../support/command-words.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-predict-'));
 const at = (name: string): string => join(folder, name);
@@ -45,8 +46,8 @@ function write(name: string, rows: readonly object[]): string {
 const table = (name: string): Record<string, string>[] => parse(readFileSync(at(name)), { bom: true, columns: true });
 const flagsOf = (data: string, out: string, more: readonly string[]): string[] => [
   'predict',
-  ...`--adapter ${at('run')} --model ${at('tiny')} --data ${data} --text text --id id --out ${at(out)} --threads 1`.split(
-    ' ',
+  ...wordsOf(
+    `--adapter ${at('run')} --model ${at('tiny')} --data ${data} --text text --id id --out ${at(out)} --threads 1`,
   ),
   ...more,
 ];
@@ -64,7 +65,7 @@ async function predict(data: string, out: string, more: readonly string[] = [], 
 
 async function train(out: string, more: string): Promise<void> {
   const data = `--data train.jsonl --task classification --text text --label label --model ${at('tiny')}`;
-  resultOf(await runHere(`train ${data} --out ${out} --threads 1 ${more}`.split(' '), folder));
+  resultOf(await runHere(wordsOf(`train ${data} --out ${out} --threads 1 ${more}`), folder));
 }
 
 beforeAll(async () => {

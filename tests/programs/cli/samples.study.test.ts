@@ -13,11 +13,12 @@ import { adapterDigest } from '../../support/cli-runs.ts';
 import { enclaveInTest } from '../../support/enclave-in-test.ts';
 import { asOfFormerSample, simulateOnFormerLetters } from '../../support/former-sample.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
+import { wordsOf } from '../../support/command-words.ts';
 
 let folder = '';
 const at = (...names: readonly string[]): string => join(folder, ...names);
 const json = (...names: readonly string[]): unknown => JSON.parse(readFileSync(at(...names), 'utf8'));
-const run = async (line: string) => await runHere(line.split(' '), folder);
+const run = async (line: string) => await runHere(wordsOf(line), folder);
 const quick = '--model tiny --max-tokens 16 --threads 1';
 
 beforeAll(async () => {
@@ -61,7 +62,7 @@ describe('--sample', () => {
 
   it('notes reach the hospitals of a study, and their adapter is measured on them unless another sample is named', async () => {
     const flags = `${quick} --hospitals 2 --channel pad --rounds 1 --epochs 1 --batch 64 --no-local`;
-    const { federated } = resultOf(await runCli(`simulate --sample notes ${flags} --out notes`.split(' '), { folder }));
+    const { federated } = resultOf(await runCli(wordsOf(`simulate --sample notes ${flags} --out notes`), { folder }));
     expect(planSchema.parse(json('notes', 'plan.json')).data.name).toBe('sample-notes.csv');
     const evaluate = 'evaluate --adapter notes/adapter --model tiny --threads 1';
     expect(resultOf(await run(evaluate)).test?.loss).toBeCloseTo(federated?.loss ?? 0, 5);
@@ -143,7 +144,7 @@ describe('a run on the former sample', () => {
       signal: 'SIGKILL',
       event: (event: RunEvent) => event.kind === 'step' && event.step === 21,
     } as const;
-    await runCli(`${line} --out stopped`.split(' '), { folder, stopAt });
+    await runCli(wordsOf(`${line} --out stopped`), { folder, stopAt });
     for (const name of ['calm', 'stopped']) asOfFormerSample(at(name));
   });
 

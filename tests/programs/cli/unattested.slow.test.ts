@@ -12,6 +12,7 @@ import { cliHere } from '../../support/cli-here.ts';
 import { simulatedPolicy } from '../../support/federation/study-on-disk.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writeTinyModel } from '../../support/tiny-model.ts';
+import { wordsOf } from '../../support/command-words.ts';
 
 const ownServer = '--server ws://127.0.0.1:1 --unattested';
 const flower = '--server http://127.0.0.1:1 --flower app.fab';
@@ -20,7 +21,7 @@ async function inNewFolder() {
   const folder = temporaryFolder();
   writeFileSync(join(folder, 'policy.json'), simulatedPolicy);
   const run = async (words: string) => {
-    const { exitCode, lines } = await cliHere(words.split(' '), folder, join(folder, 'home'));
+    const { exitCode, lines } = await cliHere(wordsOf(words), folder, join(folder, 'home'));
     return { exitCode, last: JSON.parse(lines.at(-1) ?? 'null') as unknown };
   };
   const model = `--model ${await writeTinyModel(join(folder, 'tiny'))} --licence none`;
