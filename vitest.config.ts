@@ -4,7 +4,11 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { failureReporter } from './tests/runner/vitest-reporter.ts';
 
 /** The programs that tests start compile our code once, not each time. */
-const env = { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compile') };
+const env = {
+  NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compile'),
+  // A worker writes thousands of cache files when it ends, which on Windows can take longer than Vitest waits. Stripped types stay cached.
+  ...(process.platform === 'win32' && { NODE_DISABLE_COMPILE_CACHE: '1' }),
+};
 
 /** Files run one after the other in a process that has loaded the sources already: each puts back what it changes. */
 const shared = {

@@ -14,6 +14,13 @@ const isRepository = await git('rev-parse', '--is-inside-work-tree').then(
 
 it.skipIf(!isRepository)('no source file is left out by .gitignore', async () => {
   const folders = ['src-main', 'src-renderer', 'src-enclave', 'tests', 'docs', 'assets', 'build'];
-  const ignored = await git('ls-files', '--others', '--ignored', '--exclude-standard', '--', ...folders);
+  const ignored = await git(
+    'ls-files',
+    '--others',
+    '--ignored',
+    '--exclude-per-directory=.gitignore',
+    '--',
+    ...folders,
+  );
   expect(ignored).toBe('');
 });

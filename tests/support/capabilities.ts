@@ -1,5 +1,6 @@
 // What this system lets a test do. Each capability is tried out, because it also depends on the user's rights and on the file system.
 
+import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, lstatSync, mkdtempSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -51,5 +52,10 @@ export function canNameFile(name: string): boolean {
 
 /** A system with this shell also starts a script with `#!` as a program, and has `mkfifo`. */
 export const hasPosixShell = existsSync('/bin/sh');
+
+/** The `tar` of macOS and Windows lacks GNU's options, and that of Git for Windows takes a drive letter for a host. */
+export function hasGnuTar(): boolean {
+  return hasPosixShell && String(spawnSync('tar', ['--version']).stdout).includes('GNU tar');
+}
 
 export const hasProcFolder = existsSync('/proc/self/fd');

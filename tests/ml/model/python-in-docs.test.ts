@@ -41,7 +41,7 @@ function python(program: string, defined: readonly string[], input: unknown, exp
   const code = [
     ...defined.map(block),
     'import json, sys',
-    'given = json.load(sys.stdin)',
+    'given = json.load(sys.stdin.buffer)',
     `print(json.dumps(${expression}))`,
   ];
   return JSON.parse(execFileSync(program, ['-c', code.join('\n')], { input: JSON.stringify(input), encoding: 'utf8' }));

@@ -10,6 +10,7 @@ import { findStateDisk, findStudyDisk } from '../../../../src-enclave/programs/s
 import { claimDisk } from '../../../../src-enclave/programs/server/image/guest/state-header.ts';
 import { readAt } from '../../../../src-enclave/programs/server/image/guest/tar.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { hasGnuTar } from '../../../support/capabilities.ts';
 
 const hasQemuImg = spawnSync('qemu-img', ['--version']).status === 0;
 
@@ -23,7 +24,7 @@ function withStudy(): (name: string) => string {
   return path;
 }
 
-describe.runIf(process.platform === 'linux')('a study disk', () => {
+describe.runIf(hasGnuTar())('a study disk', () => {
   it('is found by the image, which refuses to choose between two', async () => {
     const path = withStudy();
     const [first, second] = [path('sda.img'), path('sdb.img')];

@@ -8,8 +8,9 @@ import { commandOf, readMachineFile } from '../../../../src-enclave/programs/ser
 import { claimDisk, writeHeader } from '../../../../src-enclave/programs/server/image/guest/state-header.ts';
 import { listArchive, unpack } from '../../../../src-enclave/programs/server/image/guest/tar.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { hasGnuTar } from '../../../support/capabilities.ts';
 
-describe.runIf(process.platform === 'linux')('the archive', () => {
+describe.runIf(hasGnuTar())('the archive', () => {
   const long = `models/${'m'.repeat(90)}/weights.safetensors`;
   function archive(prepare: (folder: string) => void = () => {}, ...flags: readonly string[]): string {
     const [folder, disk] = [temporaryFolder(), join(temporaryFolder(), 'study.tar')];
