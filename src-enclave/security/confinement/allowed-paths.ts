@@ -21,7 +21,9 @@ import { tfjsNodeFolder } from '../../common/base/tfjs-node.ts';
 
 /** The system's programs, libraries and configuration. */
 const system = '/usr /lib /lib64 /bin /etc /opt /nix/store /snap /proc /sys /run/opengl-driver'.split(' ');
-const devices = /^(null|zero|u?random|tty|dri|kfd|dxg|nvidia.*)$/;
+/** These are named, because the child of a confined command cannot list /dev. TensorFlow aborts if it cannot open /dev/urandom. */
+const basicDevices = ['/dev/null', '/dev/zero', '/dev/random', '/dev/urandom'];
+const devices = /^(tty|dri|kfd|dxg|nvidia.*)$/;
 const libraryVariables = ['LD_LIBRARY_PATH', 'VK_DRIVER_FILES', 'VK_ICD_FILENAMES'];
 /**
  * Matches the metadata files of a run, a test run, a study, an adapter and the pad books. They contain the paths of data, models and books.
@@ -85,6 +87,7 @@ export function programPlaces(): { readonly reads: readonly string[]; readonly o
       ...named.map((path) => (statOf(path)?.isFile() === true ? dirname(path) : path)),
     ],
     own: [
+      ...basicDevices,
       ...entriesOf('/dev').filter((path) => devices.test(path.slice('/dev/'.length))),
       ...[process.env['NODE_COMPILE_CACHE'] ?? []].flat(),
     ],

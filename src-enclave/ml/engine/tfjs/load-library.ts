@@ -17,10 +17,10 @@ export type LoadedLibrary = { readonly tf: TensorLibrary; readonly name: string;
 
 type Wanted = { readonly backend: TensorBackend | null; readonly threads: number };
 
-/** Restores two node:util functions that tfjs-node 4.22 calls and that Node 23 removed. */
+/** Supplies two node:util functions that tfjs-node 4.22 calls. Node 23 removed one, and the other prints a deprecation warning. */
 function bridgeUtil(require: NodeJS.Require): void {
   const util: Record<string, unknown> = require('node:util');
-  util['isArray'] ??= Array.isArray;
+  util['isArray'] = Array.isArray;
   util['isNullOrUndefined'] ??= (value: unknown) => value === null || value === undefined;
 }
 
