@@ -92,11 +92,15 @@ can_run_electron() {
 # Installs with npm 10, which comes with Node 20 and 22. Unlike later versions, it does not link the included Node into node_modules/.bin.
 install_packages() { npx --yes npm@10.9.11 ci --loglevel error; }
 
-install_chromium() {
+install_debian_package() {
   local sudo=()
-  if [ -n "${CHROMIUM_PATH:-}" ] || command -v chromium-headless-shell || command -v chromium; then return; fi
   [ "$(id -u)" -eq 0 ] || sudo=(sudo -n)
-  "${sudo[@]}" apt-get update -qq && DEBIAN_FRONTEND=noninteractive "${sudo[@]}" apt-get install -y -qq chromium-headless-shell >/dev/null
+  "${sudo[@]}" apt-get update -qq && DEBIAN_FRONTEND=noninteractive "${sudo[@]}" apt-get install -y -qq "$1" >/dev/null
+}
+
+install_chromium() {
+  if [ -n "${CHROMIUM_PATH:-}" ] || command -v chromium-headless-shell || command -v chromium; then return; fi
+  install_debian_package chromium-headless-shell
 }
 
 electron_runtime=$PWD/.cache/electron-rt
