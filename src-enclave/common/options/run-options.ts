@@ -101,6 +101,8 @@ type ResolvedTrainingOptions = {
   readonly dpSgd?: DpSchedule;
   /** The placeholder style that `maskIdentifiers` uses. */
   readonly maskStyle: MaskStyle;
+  /** False for a run that began before a row's own identifier columns were redacted from its texts. */
+  readonly masksOwnIdentifiers?: boolean;
 };
 
 export type SimulateOptions = Omit<Resolved<SimulateChoices, Dependent>, 'aggregate'> &
@@ -175,6 +177,7 @@ export function resolveRunOptions(
     linearStage: true,
     keepsPeople: true,
     maskStyle: 'words' as const,
+    masksOwnIdentifiers: true,
     // Shielding needs int8 weights, because an accelerator multiplies integers.
     weights: isShielded ? 'int8' : choices.weights,
     alpha: choices.alpha ?? 2 * choices.rank,

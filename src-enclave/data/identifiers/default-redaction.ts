@@ -4,6 +4,7 @@
 import type { Masking } from '../../common/schemas/datasets/masking.ts';
 import { findIdentifiers } from './find-identifiers.ts';
 import { defaultMaskPolicy, maskWithEdits, type Masked } from './redact-text.ts';
+import type { OwnIdentifier } from '../readers/own-identifiers.ts';
 
 export { findIdentifiers };
 
@@ -20,8 +21,13 @@ export function maskedAs(masking: Masking | null | undefined, text: string): str
   return masking === null || masking === undefined ? text : editedAs(masking, text).text;
 }
 
-export function editedAs(masking: Masking, text: string): Masked {
-  return maskWithEdits(text, findIdentifiers(text), { ...defaultMaskPolicy, ...masking.actions }, masking.style);
+export function editedAs(masking: Masking, text: string, own: readonly OwnIdentifier[] = []): Masked {
+  return maskWithEdits(
+    text,
+    findIdentifiers(text, { own }),
+    { ...defaultMaskPolicy, ...masking.actions },
+    masking.style,
+  );
 }
 
 /** Removes everything that the identifier check finds, and leaves no placeholder or year in its place. */

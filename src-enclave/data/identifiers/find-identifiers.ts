@@ -27,6 +27,8 @@ import { plainText, withoutHtml } from './normalise-text.ts';
 import type { SitePattern } from './site-patterns.ts';
 import { settleOverlaps } from './settle-overlaps.ts';
 import { subjectOf, type Detector } from './subject.ts';
+import { findOwnValues } from './detectors/own-values.ts';
+import type { OwnIdentifier } from '../readers/own-identifiers.ts';
 
 export type FindOptions = {
   /** The classes to report. Defaults to all of them. */
@@ -37,6 +39,8 @@ export type FindOptions = {
   readonly year?: number;
   /** The hospital's own patterns, from `compileSitePattern`. */
   readonly sitePatterns?: readonly SitePattern[];
+  /** The identifiers in the other cells of the text's row. They are found whatever the minimum confidence. */
+  readonly own?: readonly OwnIdentifier[];
 };
 
 const detectors: readonly Detector[] = [
@@ -89,5 +93,6 @@ function detected(given: string, options: FindOptions): readonly Finding[] {
   for (const detect of [...detectors, datesIn(year), birthYearsIn(year)]) detect(subject, add);
   for (const pattern of options.sitePatterns ?? []) for (const finding of pattern.find(text)) add(finding);
   if (subject.hasHan) findChinesePlaces(subject, add);
+  for (const finding of findOwnValues(subject, options.own ?? [])) candidates.push(finding);
   return toOriginalOffsets(joinAddresses(text, joinNames(text, settleOverlaps(text, candidates))));
 }

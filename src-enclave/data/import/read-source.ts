@@ -19,6 +19,8 @@ import { RecordIdCheck } from '../identifiers/record-id-check.ts';
 import { withLabels, type SecondDetector } from '../identifiers/second-detector.ts';
 import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/label-spelling.ts';
 import { responseColumn } from '../readers/chat-marks.ts';
+import { ownDetector } from '../identifiers/detectors/own-values.ts';
+import { identifiersToRedact, type OwnIdentifier } from '../readers/own-identifiers.ts';
 import { readRecords } from '../readers/read-records.ts';
 import type { ReadOptions, ReadSummary, ReadControls } from '../readers/source-types.ts';
 import type { Failure, Phrase } from '../../common/base/failure.ts';
@@ -68,7 +70,7 @@ type ReadSourceOptions = {
   readonly signal?: AbortSignal | undefined;
 };
 
-type UncheckedRow = Omit<StagedRow, 'findings'>;
+type UncheckedRow = Omit<StagedRow, 'findings'> & { readonly own: readonly OwnIdentifier[] };
 
 /** The field name for labels joined from a second table. No real column has this name. */
 const joinedLabels = '\0labels';
@@ -141,6 +143,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
   const reading = {
     ...readOptionsOf(options.source),
     columns: wanted,
+    listsIdentifiers: true,
     isVerbatim: hasOffsets(task.task),
     isEmptyUnknown: options.isEmptyUnknown,
     response: responseColumn(task.task, columns.outcome),
@@ -210,19 +213,23 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
           ...(person === null || number === null ? {} : { stored: number }),
           year,
           group: field(columns.group)?.trim().slice(0, maxGroupLength) || null,
+          own: identifiersToRedact(
+            record.identifiers,
+            [columns.first, columns.second, columns.outcome],
+            field(columns.person) ?? '',
+          ),
         };
       }
     }
   }
-  const inputOf = (row: UncheckedRow) => [
-    row.first,
-    row.second,
-    isGenerative(task.task) ? row.outcome : null,
-    row.id ?? null,
-  ];
+  const inputOf = (row: UncheckedRow) => ({
+    texts: [row.first, row.second, isGenerative(task.task) ? row.outcome : null],
+    id: row.id,
+    own: row.own,
+  });
   const idCheck = columns.id === null ? null : new RecordIdCheck(columns.id);
   const checked = mapInParallel(findingsJob, options.sitePatterns, { items: usableRows(), inputOf, signal });
-  for await (const [row, byRules] of checked) {
+  for await (const [{ own: _own, ...row }, byRules] of checked) {
     const found = [
       await completed(row.first, byRules[0]),
       await completed(row.second, byRules[1]),
@@ -236,7 +243,11 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       ...row,
       findings: [packFindings(found[0]), packFindings(found[1]), packFindings(found[2])],
     };
-    const texts = found.map((findings, field) => ({ text: textOf(staged, field), findings }));
+    // A record ID that was found only because its own column has it is no evidence that the IDs identify anybody.
+    const texts = found.map((findings, field) => ({
+      text: textOf(staged, field),
+      findings: findings.filter(({ detector }) => detector !== ownDetector),
+    }));
     if (row.id !== undefined) idCheck?.add(row.id, texts, byRules[3]);
     tally.add(staged, found.flat(), target.labelsIn(row.outcome));
     options.plausibility?.add(staged);

@@ -9,11 +9,18 @@ import { defaultMaskPolicy, maskWithEdits } from '../identifiers/redact-text.ts'
 import { columnLabel } from '../readers/column-identifiers.ts';
 import { readFirst } from '../readers/read-first.ts';
 import type { ReadOptions } from '../readers/source-types.ts';
+import { IdentifierCells, type OwnIdentifier } from '../readers/own-identifiers.ts';
 
 type SampleRow = { readonly first: string; readonly second: string | null; readonly outcome: string };
 
 const maxRows = 3;
 const maxTextLength = 2000;
+
+async function firstRecords(path: string, options: ReadOptions) {
+  const cells = new IdentifierCells();
+  const records = await readFirst(path, { ...options, listsIdentifiers: true }, maxRows);
+  return records.map((record) => ({ fields: record.fields, own: cells.of(record) }));
+}
 
 /**
  * Returns the first rows with only the columns used for training.
@@ -27,8 +34,8 @@ export async function sampleRows(
   const columnOf = (use: ColumnUse): string | undefined =>
     Object.entries(columns).find(([, value]) => value === use)?.[0];
   const [text, pair, answer] = [columnOf('text'), columnOf('pair'), columnOf('answer')];
-  return (await readFirst(path, options, maxRows)).map(({ fields }) => {
-    const shown = (name: string | undefined): string => (name === undefined ? '' : masked(name, fields.get(name)));
+  return (await firstRecords(path, options)).map(({ fields, own }) => {
+    const shown = (name: string | undefined): string => (name === undefined ? '' : masked(name, own, fields.get(name)));
     return { first: shown(text), second: pair === undefined ? null : shown(pair), outcome: shown(answer) };
   });
 }
@@ -40,19 +47,19 @@ const maxCellLength = 120;
  * @throws Failure if the source cannot be read.
  */
 export async function firstRows(path: string, options: ReadOptions): Promise<FirstRows> {
-  const records = await readFirst(path, options, maxRows);
+  const records = await firstRecords(path, options);
   const columns = [...new Set(records.flatMap(({ fields }) => [...fields.keys()]))];
-  const shown = (name: string, value?: string): string => {
-    const text = masked(name, value).replaceAll(/\s+/g, ' ');
+  const shown = (name: string, own: readonly OwnIdentifier[], value?: string): string => {
+    const text = masked(name, own, value).replaceAll(/\s+/g, ' ');
     return text.length > maxCellLength ? `${text.slice(0, maxCellLength)}…` : text;
   };
-  return { columns, rows: records.map(({ fields }) => columns.map((name) => shown(name, fields.get(name)))) };
+  return { columns, rows: records.map(({ fields, own }) => columns.map((name) => shown(name, own, fields.get(name)))) };
 }
 
 /** The text is shortened after redaction, because an identifier that is cut in half might not be detected. */
-function masked(column: string, value = ''): string {
+function masked(column: string, identifiers: readonly OwnIdentifier[], value = ''): string {
   const [label, text] = [columnLabel(column), withoutQuotes(value).trim()];
-  const alone = findIdentifiers(text);
+  const alone = findIdentifiers(text, { own: identifiers });
   // A bare number is recognised only under its column's name, such as "mrn".
   const named = (text.length > maxCellLength ? [] : findIdentifiers(label + text))
     .map((found) => ({ ...found, start: Math.max(0, found.start - label.length), end: found.end - label.length }))

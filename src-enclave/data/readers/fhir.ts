@@ -11,6 +11,7 @@ import { plainness, textOfAttachment } from './fhir-attachments.ts';
 import type { AttachmentPlaces } from './fhir-attachments.ts';
 import { conceptOf, dateOf, encounterOf, personOf, shownType, textOfResource, typeOf } from './fhir-resource.ts';
 import { ResourceVersions, deletedBy, isEnteredInError } from './fhir-versions.ts';
+import { PatientIdentifiers } from './fhir-identifiers.ts';
 import { JoinIndex } from './join-index.ts';
 import { readJsonObjects, type JsonForm } from './json-objects.ts';
 import { isObject, member, textAt } from './json-value.ts';
@@ -27,6 +28,7 @@ export type FhirSource = {
 
 type FhirIndex = {
   readonly patients: JoinIndex;
+  readonly identifiers: PatientIdentifiers | null;
   readonly conditions: JoinIndex;
   readonly binaries: BinaryStore;
   readonly versions: ResourceVersions;
@@ -104,7 +106,12 @@ async function* readWords(
       if (textAt(value, 'status') === 'superseded')
         log.note('superseded', 1, 'Some FHIR servers mark every older note as superseded.');
       found++;
-      yield { file: file.name, line, fields: fieldsOf(value, text, index, log) };
+      yield {
+        file: file.name,
+        line,
+        fields: fieldsOf(value, text, index, log),
+        ...(index.identifiers && { identifiers: index.identifiers.of(value) }),
+      };
     }
   }
   const isCut = source.files.some(({ file: { sizeBytes, isGzip } }) => isGzip || sizeBytes > context.sampleBytes);
@@ -117,6 +124,7 @@ async function* readWords(
 async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadContext): Promise<FhirIndex> {
   const index: FhirIndex = {
     patients: new JoinIndex('Patient'),
+    identifiers: context.options.listsIdentifiers === true ? new PatientIdentifiers() : null,
     conditions: new JoinIndex('Condition'),
     binaries,
     versions: new ResourceVersions(context.log),
@@ -132,6 +140,7 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
       const id = textAt(value, 'id');
       switch (typeOf(value)) {
         case 'Patient':
+          index.identifiers?.add(id, value);
           if (id !== '' && !index.patients.has(id))
             index.patients.add(id, `${textAt(value, 'gender')}\n${textAt(value, 'birthDate')}`);
           break;

@@ -21,6 +21,7 @@ import { decimalText, takeLongDecimals } from './parquet-decimals.ts';
 import { flatColumns, readByPages } from './parquet-pages.ts';
 import { checkUnchanged, readRange } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
+import { isIdentifierColumn } from './own-identifiers.ts';
 
 const batchRows = 20_000;
 const maximumGroupValues = 20_000_000;
@@ -97,6 +98,7 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
   const isWanted = (column: string): boolean =>
     wanted === undefined ||
     isSourceOfChat(column, wanted) ||
+    (context.options.listsIdentifiers === true && isIdentifierColumn(column)) ||
     (context.options.isVerbatim === true && isSourceOfTags(column)) ||
     wanted.some((name) => name === column || name.startsWith(`${column}.`));
   const columns = table.columns.filter(isWanted);

@@ -5,6 +5,7 @@ import { withoutRows } from './source-failure.ts';
 import { ReadProgress } from './read-progress.ts';
 import { RowLog } from './row-log.ts';
 import type { NumberedRecord, ReadControls, ReadOptions, ReadSummary, SourceNote } from './source-types.ts';
+import { IdentifierCells } from './own-identifiers.ts';
 
 /**
  * Yields the records and returns a summary. `onFinish` receives the summary too, even if reading stops early or fails.
@@ -29,9 +30,10 @@ export async function* readRecords(
     notes = source.notes;
     progress.expect(source.totalBytes);
     const wanted = options.columns === undefined ? null : new Set(options.columns);
+    const cells = options.listsIdentifiers === true ? new IdentifierCells() : null;
     for await (const record of source.read({ options, log, progress, sampleBytes: Number.POSITIVE_INFINITY })) {
       const fields = wanted === null ? record.fields : pick(record.fields, wanted);
-      yield { ...record, fields, row: log.accept(fields) };
+      yield { ...record, ...(cells && { identifiers: cells.of(record) }), fields, row: log.accept(fields) };
     }
     log.finish();
     if (log.rows === 0) throw withoutRows(source.name, log.summary(true).notes);

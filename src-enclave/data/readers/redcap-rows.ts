@@ -8,6 +8,7 @@ import { isPlaceHeading, placeHeadings } from '../../common/schemas/datasets/red
 import { findColumn } from './column-names.ts';
 import type { ReadContext, Records } from './read-context.ts';
 import type { SourceRecord } from './source-types.ts';
+import { IdentifierCells } from './own-identifiers.ts';
 
 /** The maximum number of rows in one record. Further rows are treated as a new record. */
 const maxRecordRows = 10_000;
@@ -59,6 +60,7 @@ class Forms {
   readonly #once: ReadonlySet<string>;
   /** The fields of a structured extraction whose copying has not been noted yet. */
   readonly #unnoted: Set<string>;
+  readonly #identifierCells: IdentifierCells | null;
 
   constructor(sample: readonly SourceRecord[], { log, options }: ReadContext) {
     const all = [...(sample[0]?.fields.keys() ?? [])];
@@ -89,6 +91,7 @@ class Forms {
       (name === text || formColumns.includes(name)) && [...eventsOf(name)].some((event) => withLetters.has(event));
     this.#once = new Set(this.#asked.filter((name) => eventsOf(name).size <= 1 && !stays(name)));
     this.#unnoted = new Set(formColumns);
+    this.#identifierCells = options.listsIdentifiers === true ? new IdentifierCells() : null;
   }
 
   areOfOne(one: SourceRecord, other: SourceRecord): boolean {
@@ -105,10 +108,12 @@ class Forms {
     const withForms = new Set(
       [...used].filter((row) => this.#of(row, 'form') !== '').map((row) => this.#of(row, 'event')),
     );
+    // The patient's name is usually on another form, and so in another row, than the letter.
+    const identifiers = single.flatMap((row) => this.#identifierCells?.of(row) ?? []);
     for (const row of rows) {
       const isInForms = this.#of(row, 'instance') === '' && withForms.has(this.#of(row, 'event'));
       if (isInForms || (used.size > 0 && !used.has(row))) this.#log.skipRow();
-      else yield this.#filled(row, given);
+      else yield { ...this.#filled(row, given), ...(identifiers.length > 0 && { identifiers }) };
     }
   }
 

@@ -1,8 +1,9 @@
 // Types for reading a data source: the options, the report from inspecting it, and the records and summary from reading it. Everything here
-// except a record's `fields` and `stored` may be shown to the user, since it holds only file and column names, counts and line numbers.
+// except a record's `fields`, `stored` and `identifiers` may be shown to the user, since it holds only file and column names, counts and line numbers.
 
 import type { RedcapPlace } from '../../common/schemas/datasets/redcap-keys.ts';
 import type { Encoding, HiddenRows, SourceKind } from '../../common/schemas/datasets/source-kinds.ts';
+import type { OwnIdentifier } from './own-identifiers.ts';
 
 export type { Encoding, SourceKind } from '../../common/schemas/datasets/source-kinds.ts';
 
@@ -18,6 +19,8 @@ export type ReadOptions = {
   readonly hiddenRows?: HiddenRows | undefined;
   /** If set, only these columns are returned. The Parquet reader then skips columns that it does not need. */
   readonly columns?: readonly string[] | undefined;
+  /** If true, each record lists its `identifiers`, including those in columns that are not returned. */
+  readonly listsIdentifiers?: boolean | undefined;
   /** Column names that the user typed. A leading row that contains them is the header, however it looks. */
   readonly named?: readonly string[] | undefined;
   /** The columns with the fields of a form. Their values belong to the letter of their own REDCap event. */
@@ -186,6 +189,8 @@ export type SourceRecord = {
   readonly uneven?: 'short' | 'long';
   /** Present in a REDCap export with events or repeating instruments. */
   readonly place?: RedcapPlace;
+  /** The names and numbers to redact from the record's texts, if `listsIdentifiers` is set. */
+  readonly identifiers?: readonly OwnIdentifier[];
 };
 /** A record with its row number, by which split files refer to it. `row` counts from 0 and includes unreadable rows. */
 export type NumberedRecord = SourceRecord & {

@@ -15,7 +15,7 @@ import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/lab
 import type { RowTarget, TargetSpec } from '../../common/schemas/tasks/spec.ts';
 import { hasLabelSets, hasPair, responds, hasTarget, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import { RowStore, withFields } from '../../security/storage/row-store.ts';
-import { identifierCheckVersion } from '../identifiers/identifier-class.ts';
+import { identifierCheckVersion, versionWithoutOwnIdentifiers } from '../identifiers/identifier-class.ts';
 import { sha256OfSource } from '../readers/source-digest.ts';
 import { readSplit, splitByPerson } from './split.ts';
 import type { FixedSplit, Parts } from './split.ts';
@@ -198,6 +198,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
       }),
     ),
   );
+  const version = options.masksOwnIdentifiers === false ? versionWithoutOwnIdentifiers : identifierCheckVersion;
   return {
     name: basename(options.path),
     sha256: await sha256OfSource(options.path),
@@ -207,7 +208,7 @@ export async function loadDataset(options: DatasetOptions, controls: Watching = 
     partitions: split.kind === 'fixed' ? partitionsByIndex(split, examples.train) : new Map(),
     rowsDropped: read.dropped,
     notes: [...notes, ...caution, ...rare, ...zerosNotes(labels), ...textIsLabelNotes(raws)],
-    ...(options.masks && { masking: { style: options.masks, version: identifierCheckVersion } }),
+    ...(options.masks && { masking: { style: options.masks, version } }),
     ...(read.likelyPatients && { likelyPatients: read.likelyPatients }),
     ...(read.readAgain === null ? {} : { readAgain: read.readAgain }),
   };

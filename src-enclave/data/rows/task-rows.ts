@@ -13,6 +13,7 @@ import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
 import { redactJob } from './redact-job.ts';
 import { responseColumn } from '../readers/chat-marks.ts';
 import { findColumn } from '../readers/column-names.ts';
+import { identifiersToRedact, type OwnIdentifier } from '../readers/own-identifiers.ts';
 import { readRecords } from '../readers/read-records.ts';
 import { RowStore } from '../../security/storage/row-store.ts';
 import type { ReadControls, ReadOptions } from '../readers/source-types.ts';
@@ -30,6 +31,8 @@ import { PatientColumnWatch, type LikelyPatients } from './leakage/likely-patien
 export type RowTexts = { readonly row: number; readonly first: string; readonly second: string | null };
 /** A row before its labels are numbered. `person` identifies whose row it is, if the source says so. */
 export type Raw = RowTexts & { readonly outcome: string; readonly person?: string };
+/** A row before its redaction, with the identifiers in its other cells. */
+type Unredacted = Raw & { readonly own?: readonly OwnIdentifier[] };
 /** The column names as the user gave them. */
 export type Columns = {
   readonly first: string;
@@ -55,6 +58,8 @@ export type RowOptions = {
   readonly seed: number;
   /** If set, identifiers are redacted in this style, with the same default policy as in an import. */
   readonly masks?: MaskStyle | null;
+  /** False for a run that began before a row's own identifier columns were redacted from its texts. */
+  readonly masksOwnIdentifiers?: boolean | undefined;
   /** The maximum number of rows for a split by ratio. If there are more, a seeded random sample is drawn. Null for all rows. */
   readonly mostRows?: number | null;
   /**
@@ -94,28 +99,32 @@ export async function readRows(
 ): Promise<ReadRows> {
   const { path, task, masks = null, mostRows = null, seed, maxCharacters = Infinity } = options;
   const wanted = split === null ? null : new Set([split.train, split.validation, split.test].flat());
-  const draw = new RowReservoir<Raw>(split === null ? mostRows : null, createRandom(seed, 'rows'));
+  const draw = new RowReservoir<Unredacted>(split === null ? mostRows : null, createRandom(seed, 'rows'));
   const dropped = { withoutText: 0, withoutLabel: 0, outsideSplit: 0 };
   const notes: DataNote[] = [];
   const hasAnswers = isGenerative(task);
   const redaction = masks && { masking: maskingFor(options.tableForm?.form, { style: masks }), task };
   const redactor = redaction && hasOffsets(task) ? await redactJob.open(redaction) : null;
   async function* masked(
-    items: readonly Raw[] | AsyncIterable<Raw>,
+    items: readonly Unredacted[] | AsyncIterable<Unredacted>,
     { signal }: Watching,
   ): AsyncGenerator<Raw, void, void> {
     if (redaction === null) return yield* items;
-    for await (const [raw, texts] of mapInParallel(redactJob, redaction, { items, inputOf: (one) => one, signal }))
+    for await (const [{ own: _own, ...raw }, texts] of mapInParallel(redactJob, redaction, {
+      items,
+      inputOf: (one) => one,
+      signal,
+    }))
       yield { ...raw, ...texts };
   }
-  const bare = (raw: Raw): Raw => ({
+  const bare = ({ own = [], ...raw }: Unredacted): Raw => ({
     ...raw,
     first: '',
     second: raw.second === null ? null : '',
     // Span offsets must refer to the redacted text that `readAgain` will yield.
-    outcome: hasAnswers ? '' : (redactor?.each(raw) ?? raw).outcome,
+    outcome: hasAnswers ? '' : (redactor?.each({ ...raw, own }) ?? raw).outcome,
   });
-  const store = new RowStore<Raw>(['first', 'second', ...(hasAnswers ? (['outcome'] as const) : [])]);
+  const store = new RowStore<Unredacted>(['first', 'second', 'own', ...(hasAnswers ? (['outcome'] as const) : [])]);
   let [last, characters, isHeld] = [-1, 0, true];
   const check = new PlausibilityCheck(task, {
     used: [columns.first, columns.second, columns.outcome],
@@ -178,20 +187,22 @@ export async function readRows(
 }
 
 async function* rawsOf(
-  { path, reading = {}, task, labelTable: table, labelHints, tableForm }: RowOptions,
+  { path, reading = {}, task, labelTable: table, labelHints, tableForm, masks, masksOwnIdentifiers = true }: RowOptions,
   columns: Columns,
   controls: Watching,
   notes: DataNote[],
   check?: PlausibilityCheck,
   patients?: PatientColumnWatch,
-): AsyncGenerator<Raw, void, void> {
+): AsyncGenerator<Unredacted, void, void> {
   const asked = [columns.first, columns.second, columns.outcome, columns.person].filter((name) => name !== null);
+  const learned = [columns.first, columns.second, columns.outcome].filter((name) => name !== null);
   const columnOf = new ColumnFinder(basename(path), asked);
   const onFinish: ReadControls['onFinish'] = (summary) => notes.push(...summary.sourceNotes, ...summary.notes);
   const outcomes = new RowOutcomes(specOf(task).target, check);
   const options = {
     ...reading,
     named: asked,
+    listsIdentifiers: Boolean(masks) && masksOwnIdentifiers,
     isVerbatim: hasOffsets(task),
     response: responseColumn(task, columns.outcome),
     codes: specOf(task).target.kind === 'class' ? [columns.outcome] : [],
@@ -210,13 +221,23 @@ async function* rawsOf(
     const outcome = field(columns.outcome);
     const person = columns.person === null ? '' : field(columns.person).trim();
     if (columnOf.hasSearchedLong) await columnOf.end();
-    yield {
+    const raw = {
       row,
       first: field(columns.first),
       second: columns.second === null ? null : field(columns.second),
       outcome: outcomes.of(outcome, field(columns.first), record),
       ...(person === '' ? {} : { person }),
     };
+    yield record.identifiers
+      ? {
+          ...raw,
+          own: identifiersToRedact(
+            record.identifiers,
+            learned.map((name) => columnOf.found(name)),
+            person,
+          ),
+        }
+      : raw;
   }
   await columnOf.end();
   notes.push(...outcomes.notes);
@@ -238,6 +259,11 @@ export class ColumnFinder {
   /** True once the lookup of a column has failed more than a thousand times. */
   get hasSearchedLong(): boolean {
     return this.#rows > 1000;
+  }
+
+  /** Returns the column that `find` has found for a name, or null. */
+  found(asked: string): string | null {
+    return this.#found.get(asked) ?? null;
   }
 
   find(asked: string, fields: ReadonlyMap<string, string>): string {

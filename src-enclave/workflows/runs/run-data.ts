@@ -83,6 +83,7 @@ type FileChoices = Pick<
 } & {
   readonly form?: TaskDataset['form'];
   readonly maskStyle?: MaskStyle | undefined;
+  readonly masksOwnIdentifiers?: boolean | undefined;
   /** A hospital's share of the rows, if a simulation distributes the file. */
   readonly rows?: readonly number[] | null;
 };
@@ -225,6 +226,7 @@ export async function loadChosenData(
     isSimulated: Array.isArray(choices.rows),
     ignoresCase: choices.ignoreCase ?? false,
     masks: choices.maskIdentifiers === true ? (choices.maskStyle ?? 'words') : null,
+    masksOwnIdentifiers: choices.masksOwnIdentifiers,
     mostRows: choices.mostRows ?? null,
     task: choices.task,
     text: choices.text,

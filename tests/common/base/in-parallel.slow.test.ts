@@ -13,7 +13,7 @@ import { expectSameWithWorkers, withWorkers } from '../../support/with-threads.t
 
 const notes = Array.from({ length: 100 }, (_, at) => `${'No fever. '.repeat(at)}Seen on 3 May 2024 as ward-${at}.`);
 const same = <Value>(value: Value): Value => value;
-const ofNotes = { items: notes, inputOf: (note: string) => [note] };
+const ofNotes = { items: notes, inputOf: (note: string) => ({ texts: [note] }) };
 
 it('finds and redacts the same identifiers, in the order of the rows', async () => {
   const patterns = [{ name: 'ward', pattern: String.raw`ward-\d+`, class: 'date' }];
@@ -54,7 +54,7 @@ it('reads only a little ahead of an endless source, and closes it when cancelled
     }
   }
   const working = withWorkers(2, ['findings'], async () => {
-    const items = { items: endless(), inputOf: () => ['well'], signal: stop.signal };
+    const items = { items: endless(), inputOf: () => ({ texts: ['well'] }), signal: stop.signal };
     for await (const [row] of mapInParallel(findingsJob, [], items)) if (row === 100) stop.abort();
   });
   await expect(working).rejects.toMatchObject({ code: 'cancelled' });

@@ -113,6 +113,7 @@ describe('defaults', () => {
       linearStage: true,
       keepsPeople: true,
       maskStyle: 'words',
+      masksOwnIdentifiers: true,
       out: null,
       resume: { kind: 'no' },
       hospitals: 4,

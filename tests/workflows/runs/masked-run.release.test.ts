@@ -21,8 +21,11 @@ import { writeTinyModel } from '../../support/tiny-model.ts';
 async function setUp() {
   const storeRoot = temporaryFolder();
   const [data, out] = [join(storeRoot, 'notes.csv'), join(storeRoot, 'run')];
-  const rows = Array.from({ length: 60 }, (_, row) => `Dr. Okafor saw case ${row} on 3 May 2024,${row % 2}`);
-  writeFileSync(data, ['text,label', ...rows].join('\n'));
+  const rows = Array.from(
+    { length: 60 },
+    (_, row) => `Dr. Okafor saw case ${row} on 3 May 2024 with neil umber,${row % 2},Neil Umber`,
+  );
+  writeFileSync(data, ['text,label,patient_name', ...rows].join('\n'));
   const model = await writeTinyModel(join(storeRoot, 'tiny'));
   const choices = { data, out, model, task: 'classification', text: 'text', label: 'label', batch: 2, epochs: 1 };
   const options = (more: object): TrainOptions =>
@@ -33,12 +36,12 @@ async function setUp() {
     return sidecar?.masking;
   };
   /** Leaves a file as a version wrote it that knew of one style only. */
-  const unsay = (file: string): void => {
+  const unsay = (file: string, keys = /^mask(?:Style|ing)$/): void => {
     const path = join(out, file);
     const said: unknown = JSON.parse(readFileSync(path, 'utf8'));
     writeFileSync(
       path,
-      JSON.stringify(said, (key, value: unknown) => (/^mask(?:Style|ing)$/.test(key) ? undefined : value)),
+      JSON.stringify(said, (key, value: unknown) => (keys.test(key) ? undefined : value)),
     );
   };
   const generated = async (question: string): Promise<string> => {
@@ -87,6 +90,16 @@ it.each([
     expect(await masking()).toMatchObject({ style: 'padded' });
   },
 );
+
+it('resumes a run of release 0.4.0 with the redaction that it began with', async () => {
+  const { out, options, masking, unsay } = await setUp();
+  await run({ ...options({ maskIdentifiers: true }), masksOwnIdentifiers: false }, 12);
+  unsay('options.json', /^masksOwnIdentifiers$/);
+  const events = await run(options({ resume: out }));
+  expect(events.at(-1)).toMatchObject({ kind: 'result', resumed: true });
+  expect(events.filter((event) => event.kind === 'warning' && event.code === 'masked-anew')).toEqual([]);
+  expect(await masking()).toEqual({ style: 'words', version: '3.1.0' });
+});
 
 it.each([true, false])(
   'generate redacts its question if the training texts were redacted: %s',

@@ -22,7 +22,7 @@ const [townList, villageList] = [lists.indexOf('town'), lists.indexOf('village')
 const [ordinaryList, nounList] = [lists.indexOf('ordinary'), lists.indexOf('noun')];
 
 const plainLetters: Readonly<Record<string, string>> = { ß: 'ss', ø: 'o', ł: 'l', đ: 'd', æ: 'ae', œ: 'oe', ı: 'i' };
-const withoutAccents = (word: string): string =>
+export const withoutAccents = (word: string): string =>
   word
     .normalize('NFD')
     .replaceAll(/\p{M}/gu, '')

@@ -12,15 +12,19 @@ import { leftOutOf } from '../left-out.ts';
 import { patientColumnOf } from '../earlier/earlier-imports.ts';
 import { rowValues } from '../row-values.ts';
 import { sumOf } from '../../../common/base/sums.ts';
-import { identifierCheckVersion } from '../../identifiers/identifier-class.ts';
+import { identifierCheckVersion, versionWithoutOwnIdentifiers } from '../../identifiers/identifier-class.ts';
 
 type Texts = Pick<DatasetRow, 'first' | 'second'>;
 
-const placeholder = /\[[^\][]{1,40}\]/;
+const anyPlaceholder = /\[[^\][]{1,40}\]/;
+/** Matches the placeholders for the values of identifier columns. */
+const ownPlaceholder = /\[(?:NAME|PLACE|PHONE|FAX|EMAIL|CODE|[A-Z]+ (?:ID|NUMBER))\]/;
 const maxIdentifierLength = 200;
 
 /** True if `redacted` is `text` with some short passages replaced by placeholders. */
-function isRedactionOf(redacted: string, text: string): boolean {
+function isRedactionOf(redacted: string, text: string, placeholder = anyPlaceholder): boolean {
+  // Most other texts are rejected here, without being split.
+  if (!text.endsWith(redacted.slice(redacted.lastIndexOf(']') + 1))) return false;
   const [start = '', ...pieces] = redacted.split(placeholder);
   if (!text.startsWith(start)) return false;
   let end = start.length;
@@ -35,14 +39,28 @@ function isRedactionOf(redacted: string, text: string): boolean {
 const textKey = ({ first, second }: Texts): string => (second === null ? first : `${first}\0${second}`);
 
 /**
- * Returns the test for whether a stored text is that of an incoming row. If a steward or another version of the identifier check has
- * redacted it differently, the stored text stays.
+ * Returns the test for whether a stored text is that of an incoming row. The stored text stays if it was redacted differently: by a steward,
+ * by another version of the identifier check, or with an identifier column that only one of the two files has.
  */
 export function sameTextTest({ identifiers: { version, singly, sample } }: DatasetCard) {
-  const mayDiffer = version !== identifierCheckVersion || sumOf(Object.values(singly)) + (sample?.maskedAgain ?? 0) > 0;
-  const isSame = (stored: Texts, { row, original }: IncomingRow): boolean =>
-    textKey(stored) === textKey(row) ||
-    (mayDiffer && [row, original].some((texts) => isRedactionOf(textKey(stored), textKey(texts))));
+  const hasOtherRules =
+    ![identifierCheckVersion, versionWithoutOwnIdentifiers].includes(version) ||
+    sumOf(Object.values(singly)) + (sample?.maskedAgain ?? 0) > 0;
+  const mayDiffer = ({ identifierColumns }: IncomingRow): boolean =>
+    hasOtherRules || version !== identifierCheckVersion || identifierColumns !== 'same';
+  const isSame = (stored: Texts, incoming: IncomingRow): boolean => {
+    const before = textKey(stored);
+    const now = textKey(incoming.row);
+    if (before === now || !mayDiffer(incoming)) return before === now;
+    const fitsOriginal = isRedactionOf(before, textKey(incoming.original));
+    if (hasOtherRules) return fitsOriginal || isRedactionOf(before, now);
+    // A placeholder could also stand for words that were inserted next to it, so only the side with more columns may hide more.
+    return (
+      fitsOriginal &&
+      (isRedactionOf(now, before, ownPlaceholder) ||
+        (incoming.identifierColumns === 'fewer' && isRedactionOf(before, now, ownPlaceholder)))
+    );
+  };
   return Object.assign(isSame, { mayDiffer });
 }
 
@@ -108,6 +126,7 @@ export async function matchAddition(
   const unique = withoutRepeats(incoming, (one) => keyOf(recordIn(one), one.row));
   const rows = new Map<IncomingRow, PooledRow | undefined>([...unique.values()].map((one) => [one, undefined]));
   const isSame = sameTextTest(card);
+  const mayDiffer = incoming.some(isSame.mayDiffer);
   const unmatched: PooledRow[] = [];
   const byOwner = groupBy([...rows.keys()], (one) => ownerOf(recordIn(one), one.row));
   const leftOut = leftOutOf(data.vault, card.dataset);
@@ -118,7 +137,7 @@ export async function matchAddition(
     if (found && found.row.person !== stored.person)
       throw failureFor('data-invalid', 'addOtherPatient', { row: String(found.row.sourceRow) });
     if (found) rows.set(found, stored);
-    else if (isSame.mayDiffer && byOwner.has(ownerOf(recordOf(stored.row), stored))) unmatched.push(stored);
+    else if (mayDiffer && byOwner.has(ownerOf(recordOf(stored.row), stored))) unmatched.push(stored);
   }
   const open = groupBy(
     [...rows].flatMap(([one, stored]) => (stored ? [] : one)),

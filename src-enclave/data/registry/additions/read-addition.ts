@@ -14,6 +14,7 @@ import { equivalentSpellings, paddedSpellings } from '../key-spellings.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { findColumn } from '../../readers/column-names.ts';
 import { hasFields, specOf } from '../../../common/schemas/tasks/index.ts';
+import { isIdentifierColumn } from '../../readers/own-identifiers.ts';
 import { leftOutOf } from '../left-out.ts';
 import { openQuestions } from '../../../common/schemas/tasks/multi-label/label-values.ts';
 import { personHash, shortHash } from '../../../security/storage/person-key.ts';
@@ -28,6 +29,8 @@ import { withDetector } from '../with-detector.ts';
 export type IncomingRow = {
   readonly row: Omit<DatasetRow, 'part'> & { readonly sourceRow: number };
   readonly original: Pick<DatasetRow, 'first' | 'second'>;
+  /** How the file's identifier columns, which are redacted from its texts, compare with those of the imported file. */
+  readonly identifierColumns: 'same' | 'more' | 'fewer';
   readonly id: string | undefined;
   /** The row's REDCap event and instance, as JSON. */
   readonly place: string | undefined;
@@ -78,6 +81,17 @@ async function patientIdCheck({ vault, datasets }: HospitalData, card: DatasetCa
     if (!isKnown(key) && [...spellings, ...paddedSpellings(spellings[0] ?? '')].some(isKnown))
       throw failureFor('data-invalid', 'addPatientZeros', { row: String(row + 1) });
   };
+}
+
+type Named = readonly { readonly name: string }[];
+
+function compareIdentifierColumns(found: Named, imported: Named): IncomingRow['identifierColumns'] {
+  const hasOwn = (one: Named, other: Named): boolean => {
+    const names = other.map(({ name }) => name);
+    return one.some(({ name }) => isIdentifierColumn(name) && findColumn(names, name) === undefined);
+  };
+  if (hasOwn(imported, found)) return 'fewer';
+  return hasOwn(found, imported) ? 'more' : 'same';
 }
 
 /** Spells a row's labels as the dataset does. Only a task with several labels for each text can gain new ones. */
@@ -133,6 +147,7 @@ export async function readAddition(
     );
     expectReadable(reading, card, fields);
     const decisions = new FindingDecisions({ decisions: byClass, findings: {} }, vault.subkey('findings'));
+    const identifierColumns = compareIdentifierColumns(facts.columns, card.columns);
     const spell = labelSpeller(card);
     const rows: IncomingRow[] = [];
     let characters = 0;
@@ -144,6 +159,7 @@ export async function readAddition(
       rows.push({
         row: { ...redacted, outcome, sourceRow: staged.row + 1 },
         original: { first, second },
+        identifierColumns,
         id,
         place: place && JSON.stringify(place),
         unknown,

@@ -33,6 +33,7 @@ import { leakageOf, noLeakedRows } from '../../../data/rows/leakage/dataset-leak
 import { leakageMetrics } from './leakage-result.ts';
 import { openWithRunSplit } from './run-split.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
+import { versionWithoutOwnIdentifiers } from '../../../data/identifiers/identifier-class.ts';
 
 type Trained = Pick<EvaluateOptions, 'task'> & { readonly labels: readonly string[] };
 
@@ -90,6 +91,7 @@ export async function* evaluate(
         patientLevel: sidecar?.patientLevel,
         splitsByHash: sidecar?.splitsByHash,
         maskStyle: sidecar !== null && sidecar.masking === undefined ? 'padded' : sidecar?.masking?.style,
+        masksOwnIdentifiers: sidecar?.masking?.version !== versionWithoutOwnIdentifiers,
       },
       'evaluate',
       datasets,

@@ -307,6 +307,7 @@ export async function readRunOptions(
     patientLevel: false,
     question: null,
     maskStyle: 'padded',
+    masksOwnIdentifiers: false,
     meanings: null,
     arithmetic: 'float32',
     ...(made === 'simulate' && { secureAggregation: false, channel: 'keystream', shielded: false }),
