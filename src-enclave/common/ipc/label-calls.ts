@@ -50,6 +50,8 @@ export const labelCalls = {
     labelTextSchema.extend({
       draft: entriesSchema.optional(),
       spans: rowSpansSchema.optional(),
+      /** The predicted spans. A test row never has them. */
+      suggestedSpans: rowSpansSchema.optional(),
       history: z.array(earlierValueSchema),
     }),
   ),

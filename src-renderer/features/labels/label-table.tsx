@@ -68,7 +68,7 @@ export function LabelTable<Row extends ListedLabel>(props: LabelTableProps<Row>)
 export const useRowText = ({ card: { dataset }, earlier, revision }: Review, row: number) =>
   useCallResult(async () => await api.labels.text({ dataset, version: earlier, row }), revision, true);
 
-const FetchedRowText = ({ review, row }: { readonly review: Review; readonly row: number }): ReactElement => (
+export const FetchedRowText = ({ review, row }: { readonly review: Review; readonly row: number }): ReactElement => (
   <RowText {...useRowText(review, row)} />
 );
 

@@ -24,7 +24,7 @@ import { LabelPicker } from './label-picker.tsx';
 import { RowText, useRowText } from './label-table.tsx';
 import { useValueMessages, type Review } from './review.ts';
 import { Note } from '../../components/note.tsx';
-import { fieldEntry, suggestionsOf } from './form-entries.ts';
+import { fieldEntry, suggestedLabels, suggestionsOf } from './form-entries.ts';
 import { ResponseEditor, SpansEditor } from './text-editors.tsx';
 
 type RowProps = { readonly review: Review; readonly row: TableRow };
@@ -36,6 +36,7 @@ export function RowLabel({ review, row }: RowProps): ReactElement {
     <LabelPicker
       review={review}
       row={row}
+      suggested={suggestedLabels(row, review.summary.names)}
       placeholder={row.human === null ? t('labels.agreement.choose') : undefined}
     />
   );
@@ -56,18 +57,32 @@ function ValueDialog({ review, row, title, onClose }: RowDialogProps): ReactElem
     if (await succeeds(api.labels.correct({ dataset: card.dataset, row: row.row, by, value }))) onClose();
     review.refresh();
   };
+  const suggested = suggestionsOf(row)?.[0]?.value;
+  const isPrefilled =
+    row.human === null &&
+    earlier === undefined &&
+    !supports(card.task, 'labelling') &&
+    (text?.spans ? text.suggestedSpans : suggested) !== undefined;
   const editor = (): ReactNode => {
     if (earlier !== undefined) return row.human?.map((value) => word(value)).join(' · ');
     if (supports(card.task, 'labelling')) return <RowLabel review={review} row={row} />;
     if (text === null) return null;
     if (text.spans)
-      return <SpansEditor text={text.first} labels={review.summary.names} first={text.spans} onSave={correct} />;
-    return <ResponseEditor first={String(row.human?.[0] ?? row.predicted?.[0]?.value ?? '')} onSave={correct} />;
+      return (
+        <SpansEditor
+          text={text.first}
+          labels={review.summary.names}
+          first={row.human === null ? text.suggestedSpans : text.spans}
+          onSave={correct}
+        />
+      );
+    return <ResponseEditor first={(row.human?.[0] ?? suggested)?.toString()} onSave={correct} />;
   };
   return (
     <Dialog size="lg" title={title} onClose={onClose}>
       <div className="stack loose">
         <RowText {...fetched} />
+        {isPrefilled && <p className="t2 sm">{t('question.edit.prefilled')}</p>}
         <KeyValues
           items={[
             hasTarget(card.task) && {

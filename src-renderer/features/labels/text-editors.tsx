@@ -8,13 +8,15 @@ import { TextArea } from '../../components/text-area.tsx';
 import type { TextCorrection } from '../../../src-main/contract/index.ts';
 import { TextField } from '../../components/text-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { SaveChoice } from './save-choice.tsx';
 
 type Spans = Exclude<TextCorrection['value'], string>;
-type EditorProps<Value> = { readonly first: Value; readonly onSave: (value: Value) => Promise<void> };
+/** `first` is undefined if the row has neither a value nor a suggestion. */
+type EditorProps<Value> = { readonly first: Value | undefined; readonly onSave: (value: Value) => Promise<void> };
 
 export function ResponseEditor({ first, onSave }: EditorProps<string>): ReactElement {
   const { t } = useTexts();
-  const [response, setResponse] = useState(first);
+  const [response, setResponse] = useState(first ?? '');
   return (
     <div className="stack">
       <TextArea label={t('question.edit.response')} value={response} onChange={setResponse} />
@@ -46,7 +48,7 @@ export function SpansEditor({
   onSave,
 }: EditorProps<Spans> & { readonly text: string; readonly labels: readonly string[] }): ReactElement {
   const { t } = useTexts();
-  const [spans, setSpans] = useState(first);
+  const [spans, setSpans] = useState(first ?? []);
   const [typed, setTyped] = useState('');
   const [label, setLabel] = useState(labels[0] ?? '');
   const words = typed.trim();
@@ -78,9 +80,7 @@ export function SpansEditor({
         >
           {t('question.edit.mark')}
         </Button>
-        <Button variant="primary" onPress={() => void onSave(spans)}>
-          {t('common.save')}
-        </Button>
+        <SaveChoice isUnanswered={first === undefined && spans.length === 0} onSave={() => void onSave(spans)} />
       </div>
     </div>
   );

@@ -77,6 +77,8 @@ export const question: Texts<typeof english> = {
     replacedBy: 'Die Änderung stammt aus {{file}}.',
   },
   edit: {
+    prefilled: 'Die Vorhersage ist vorausgefüllt. Prüfen Sie sie, denn nach dem Speichern gilt sie als Ihr Wert.',
+    unanswered: 'Markieren Sie, was zutrifft, oder wählen Sie „Keines trifft zu“.',
     response: 'Antwort',
     empty: 'Geben Sie eine Antwort ein.',
     words: 'Zu markierende Wörter',

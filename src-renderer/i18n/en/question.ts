@@ -75,6 +75,8 @@ export const question = defineTexts({
     replacedBy: '{{file}} replaced it.',
   },
   edit: {
+    prefilled: 'The prediction is filled in. Check it, because saving makes it your value.',
+    unanswered: 'Mark what applies, or choose “None applies”.',
     response: 'Response',
     empty: 'Enter a response.',
     words: 'Words to mark',

@@ -125,6 +125,10 @@ export class DatasetTable {
       : (tableModelOf(this.data.vault, this.card.dataset)?.model ?? null);
   }
 
+  prediction(row: number): JoinedRow['predicted'] {
+    return this.#currentEntries().predictions.get(row) ?? null;
+  }
+
   summary(): ReviewSummary {
     const { given, reviewers } = this.#currentEntries();
     const names = [...(reviewers?.values() ?? []), ...[...given.values()].map(({ by }) => by)];

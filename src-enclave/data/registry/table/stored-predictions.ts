@@ -2,7 +2,7 @@
 // mixes the predictions of two models.
 
 import { z } from 'zod';
-import { tableModelSchema, type TableModel } from '../../../common/schemas/datasets/dataset-table.ts';
+import { rowSpansSchema, tableModelSchema, type TableModel } from '../../../common/schemas/datasets/dataset-table.ts';
 import { type DatasetCard, tableVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 import { rowValue } from '../row-values.ts';
@@ -22,6 +22,7 @@ const detailsSchema = z.object({
   passage: z
     .object({ field: z.enum(['first', 'second']), start: z.int(), end: z.int(), textLength: z.int() })
     .optional(),
+  spans: z.array(rowSpansSchema.element).optional(),
   notes: z.array(z.enum(['empty', 'too-long', 'truncated', 'noSpan', 'shorter', 'longer', 'wording', 'limit', 'loop'])),
 });
 export type PredictionDetails = z.infer<typeof detailsSchema>;

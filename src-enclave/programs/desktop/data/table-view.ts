@@ -11,6 +11,8 @@ import { isExact } from '../../../data/registry/table/table-values.ts';
 import { textMark } from '../../../data/registry/row-marks.ts';
 import { unseenBy } from '../../../data/registry/table/unseen-rows.ts';
 import { writtenSpans } from '../../../common/schemas/tasks/spans/span-cell.ts';
+import { predictedSpans } from '../../../data/registry/table/predicted-spans.ts';
+import { predictionDetails } from '../../../data/registry/table/stored-predictions.ts';
 
 const excerptLength = 200;
 /** The number of added rows on which the model in use is checked. */
@@ -83,18 +85,23 @@ export class TableView {
   /** @throws Failure option-invalid, and those of `page`. */
   async text(row: number) {
     const { card, data } = this.table;
-    const { first, second, outcome } = await this.table.get(row);
+    const { first, second, outcome, part } = await this.table.get(row);
     await this.#logShown([row]);
     const draft = new FormDrafts(data.vault, card).all().get(row);
     const spans = hasOffsets(card.task) && [
       ...(writtenSpans(new GivenLabels(data.vault, card).outcomes().get(row) ?? outcome) ?? []),
     ];
+    const predicted = spans && part !== 'test' ? this.table.prediction(row)?.[0]?.value : undefined;
+    const suggestedSpans =
+      typeof predicted === 'string' &&
+      predictedSpans(card, first, predicted, predictionDetails(data.vault, card, row)?.spans);
     return {
       first,
       second,
       history: historyOfRow(data.vault, card, row),
       ...(draft && { draft }),
       ...(spans && { spans }),
+      ...(suggestedSpans && { suggestedSpans }),
     };
   }
 

@@ -94,6 +94,9 @@ function detailsOf(prediction: Prediction): PredictionDetails {
       probabilities: prediction.probabilities.map((probability) => Number(probability.toFixed(6))),
     }),
     ...(prediction.kind === 'label' && { passage: locate(prediction.passage.text, prediction.read) }),
+    ...(prediction.kind === 'spans' && {
+      spans: prediction.spans.map(({ start, end, label }) => ({ start, end, label })),
+    }),
   };
 }
 
