@@ -22,6 +22,7 @@ import {
   importAnswerSchemas,
   importProblems,
   importStepIds,
+  withFreeName,
   type ImportAnswer,
   type ImportAnswers,
   type ImportStepId,
@@ -135,6 +136,15 @@ export class Imports {
       Object.assign(changed, { facts: { ...changed.facts, singly: await this.#singly(changed, signal) } });
     await this.#drafts.write(changed);
     return viewOf(changed);
+  }
+
+  /** Renames a new dataset whose name is registered or `reserved`. Scripts do not call this, because they name the dataset to replace. */
+  async takeFreeName(id: string, reserved: readonly string[] = []): Promise<ImportView> {
+    const draft = await this.#drafts.read(id);
+    const { task } = draft.answers;
+    if (task === undefined || this.#registeredFrom(draft) !== null) return viewOf(draft);
+    const free = withFreeName(task, new Set([...this.#registry.names(), ...reserved]));
+    return free === task ? viewOf(draft) : await this.answer(id, 'task', free);
   }
 
   async #singly(draft: Draft, signal?: AbortSignal): Promise<ImportFacts['singly']> {

@@ -11,7 +11,7 @@ import { predictTable } from '../../workflows/runs/table/predict-table.ts';
 import { rowPredictor } from '../../workflows/runs/table/row-predictor.ts';
 import { sayAddition } from '../../common/i18n/addition-messages.ts';
 import { storeAddition } from '../../data/registry/additions/store-addition.ts';
-import { tableModelOf } from '../../data/registry/table/stored-predictions.ts';
+import { modelUse } from '../../data/registry/table/model-in-use.ts';
 import { usualThreads } from '../../common/options/threads.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { withHospital } from './open-hospital.ts';
@@ -24,7 +24,7 @@ async function predictAdded(
   { context }: Invocation,
   signal: AbortSignal,
 ): Promise<number | null> {
-  const inUse = tableModelOf(data.vault, dataset)?.model;
+  const inUse = modelUse(data, data.datasets.version(dataset, null).card).modelInUse;
   const { dataRoot, storeRoot, cores, nowMs } = context;
   if (inUse === undefined) return null;
   if (!existsSync(folderOfModel(dataRoot, inUse))) {

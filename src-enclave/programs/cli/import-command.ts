@@ -35,6 +35,7 @@ import { createTransferPresenter } from './transfer-presenter.ts';
 import type { ImportSession } from './import-session.ts';
 import { restoreAfterImport } from '../../data/registry/earlier/restore-values.ts';
 import { describeRestored } from './restore-command.ts';
+import { asksSameQuestion, modelUse } from '../../data/registry/table/model-in-use.ts';
 
 /** @throws Failure. */
 export async function runImport(
@@ -117,6 +118,12 @@ export async function runImport(
         : await fromFile(begun, withFlags(answers, given), session, resumed === null);
     if (ready === null) return openExit(await data.imports.view(begun.id), answers !== null, asked);
     const card = await data.imports.sign(ready.id, session);
+    if (card.version > 1 && !asksSameQuestion(data, card, card.version - 1)) {
+      const model = modelUse(data, card).modelOutOfUse ? ' Its model is no longer in use.' : '';
+      context.stderr.write(
+        `warning: This import replaces the dataset ${card.dataset}, which had another task or label column.${model} To keep both, import under different names.\n`,
+      );
+    }
     const consents = data.records.consentsOf(card.dataset).filter(({ version }) => version === card.version);
     const report = await restoreAfterImport(data, card.dataset, context.nowMs());
     const { version: newest } = data.datasets.version(card.dataset, null).card;

@@ -4,7 +4,12 @@
 import { resolve } from 'node:path';
 import { duoTerms, type ColumnUse } from '../../common/schemas/datasets/dataset.ts';
 import { canBeRecordId } from '../../common/schemas/datasets/id-column.ts';
-import { importAnswerSchemas, importSteps, type ImportStepId } from '../../common/schemas/datasets/import-steps.ts';
+import {
+  importAnswerSchemas,
+  importSteps,
+  type ImportStepId,
+  withFreeName,
+} from '../../common/schemas/datasets/import-steps.ts';
 import type { ImportView } from '../../common/schemas/datasets/import-view.ts';
 import { labellingTestShare, typedLabels } from '../../common/schemas/datasets/labelling.ts';
 import { lawfulBases } from '../../common/schemas/datasets/records.ts';
@@ -127,7 +132,7 @@ async function asked(
     case 'source':
       return view.answers.source;
     case 'task':
-      return await askTask(view, prompter);
+      return await askTask(view, new Set(session.data.datasets.names()), prompter);
     case 'fields':
       return await askFields({ ...view, suggestions: session.flagged(view.suggestions) }, prompter);
     case 'minimise':
@@ -143,8 +148,12 @@ async function asked(
   }
 }
 
-async function askTask({ answers, suggestions }: ImportView, prompter: Prompter): Promise<unknown> {
-  const given = answers.task ?? suggestions.task;
+async function askTask(
+  { answers, suggestions }: ImportView,
+  taken: ReadonlySet<string>,
+  prompter: Prompter,
+): Promise<unknown> {
+  const given = answers.task ?? (suggestions.task && withFreeName(suggestions.task, taken));
   const task = await prompter.select(
     'Which task should the model learn?',
     taskSchema.options.map((value) => ({ value, name: specOf(value).summary })),

@@ -30,7 +30,7 @@ export function formsForVersion(
   const split = isLabelledHere ? ({ split: labellingSplit, duplicates: 'one-side' } as const) : forms.split;
   return {
     ...forms,
-    task: { task, dataset, title, noun, description, licence },
+    task: { task, dataset, title, noun, description, licence, isNewVersion: true },
     fields: {
       columns: Object.fromEntries([...renamed, ...used.map(({ name, use }) => [name, use] as const)]),
       ...(recordId !== undefined && columns.includes(recordId) && { recordId }),

@@ -24,6 +24,7 @@ type ImportFrameProps = {
   readonly view: ImportView | null;
   readonly page: ImportPage;
   readonly pages?: readonly ImportPage[];
+  readonly isNewVersion?: boolean;
   readonly title: string;
   readonly help?: ReactNode;
   readonly children: ReactNode;
@@ -35,7 +36,20 @@ type ImportFrameProps = {
 };
 
 export function ImportFrame(props: ImportFrameProps): ReactElement {
-  const { view, page, pages = importPages, title, help, children, hint, next, onPage, onBack, onClose } = props;
+  const {
+    view,
+    page,
+    pages = importPages,
+    isNewVersion,
+    title,
+    help,
+    children,
+    hint,
+    next,
+    onPage,
+    onBack,
+    onClose,
+  } = props;
   const { t, format } = useTexts();
   useAnnounce(
     t('importing.at', {
@@ -47,7 +61,7 @@ export function ImportFrame(props: ImportFrameProps): ReactElement {
   );
   return (
     <WizardFrame
-      overline={t('importing.overline')}
+      overline={t(isNewVersion ? 'data.card.newVersionTitle' : 'importing.overline')}
       title={view?.answers.task?.title ?? view?.fileName ?? t('importing.nothing')}
       stepsLabel={t('importing.steps')}
       steps={useSteps(view, page, pages)}

@@ -140,6 +140,7 @@ function FilledPage({
     frame: {
       view,
       pages,
+      isNewVersion: forms.task.isNewVersion === true,
       onPage: to,
       ...(before === null ? {} : { onBack: () => to(before) }),
       onClose: () => void save().then((saved) => (saved === undefined ? undefined : go({ kind: 'data' }))),

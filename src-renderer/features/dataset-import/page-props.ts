@@ -15,6 +15,7 @@ export type PageProps = {
   readonly frame: {
     readonly view: ImportView;
     readonly pages: readonly ImportPage[];
+    readonly isNewVersion: boolean;
     readonly onPage: (page: ImportPage) => void;
     readonly onBack?: () => void;
     readonly onClose: () => void;

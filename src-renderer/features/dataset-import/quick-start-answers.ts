@@ -7,7 +7,7 @@ import {
   type ImportAnswers,
   type ImportView,
   type TestRunReading,
-  type ImportAnswer,
+  withFreeName,
 } from '../../../src-main/contract/index.ts';
 
 export type QuickStart = {
@@ -22,17 +22,6 @@ export type QuickStart = {
   readonly id?: string | null;
   readonly name: string;
 };
-
-/** @param taken The dataset names in use. Reusing one would replace that dataset with a new version. */
-export function withFreeName(task: ImportAnswer<'task'>, taken: ReadonlySet<string>): ImportAnswer<'task'> {
-  const numbered = (copy: number) =>
-    copy === 1
-      ? task
-      : { ...task, dataset: `${task.dataset.slice(0, 56)}-${copy}`, title: `${task.title.slice(0, 290)} (${copy})` };
-  let copy = 1;
-  while (taken.has(numbered(copy).dataset)) copy++;
-  return numbered(copy);
-}
 
 export function quickStartAnswers(
   { reading, description, labels, text, person, id, name }: QuickStart,

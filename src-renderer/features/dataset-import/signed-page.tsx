@@ -9,6 +9,7 @@ import { formatPlace, go } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useApp } from '../../app/use-app.ts';
 import { EarlierValuesNotes } from '../data/earlier-values.tsx';
+import { ModelInUse } from '../question/model-in-use.tsx';
 
 export function SignedPage({ view }: { readonly view: ImportView }): ReactElement {
   const { t, format } = useTexts();
@@ -25,6 +26,7 @@ export function SignedPage({ view }: { readonly view: ImportView }): ReactElemen
         breadcrumb={[{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }]}
       />
       {entry && <EarlierValuesNotes entry={entry} />}
+      {entry?.modelOutOfUse && <ModelInUse entry={entry} />}
       <EmptyState
         icon="check"
         title={t(

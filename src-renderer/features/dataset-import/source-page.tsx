@@ -18,6 +18,7 @@ import { Note } from '../../components/note.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
 import { Select } from '../../components/select.tsx';
 import { TextField } from '../../components/text-field.tsx';
+import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FirstRowsCard } from './first-rows.tsx';
 import { ImportFrame } from './import-frame.tsx';
@@ -30,7 +31,10 @@ export function SourcePage({ view, forms, change, save, next, isSaving, frame }:
   const { t, language } = useTexts();
   const { source } = view.facts;
   const { task } = forms;
-  const [isNamed, setNamed] = useState(task.dataset !== slugOf(task.title));
+  const [isNamed, setNamed] = useState(task.isNewVersion ?? task.dataset !== slugOf(task.title));
+  const existing = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === task.dataset));
+  const nameError =
+    existing && !task.isNewVersion ? t('importing.source.idTaken', { title: existing.card.title }) : undefined;
   const set = (changed: Partial<typeof task>): void => change({ task: { ...task, ...changed } });
   /** Changes the read options and rereads the source immediately, because the columns depend on them. */
   const reread = (changed: Partial<ImportAnswer<'source'>>): void => {
@@ -55,7 +59,9 @@ export function SourcePage({ view, forms, change, save, next, isSaving, frame }:
           variant="primary"
           isPending={isSaving}
           onPress={() => void next()}
-          blockedReason={isWhole('source', forms) ? undefined : t('governance.incomplete')}
+          blockedReason={
+            isWhole('source', forms) ? nameError && t('errors.dataset-exists.title') : t('governance.incomplete')
+          }
         >
           {t('importing.source.next')}
         </Button>
@@ -91,18 +97,21 @@ export function SourcePage({ view, forms, change, save, next, isSaving, frame }:
                 maxLength={40}
                 onChange={(noun) => set({ noun })}
               />
-              <TextField
-                label={t('importing.source.id')}
-                isMono
-                value={task.dataset}
-                maxLength={63}
-                onChange={(dataset) => {
-                  setNamed(true);
-                  set({ dataset: dataset.toLowerCase().replaceAll(/[^a-z0-9-]/g, '-') });
-                }}
-              />
+              {!task.isNewVersion && (
+                <TextField
+                  label={t('importing.source.id')}
+                  help={t('importing.source.idHelp')}
+                  error={nameError}
+                  isMono
+                  value={task.dataset}
+                  maxLength={63}
+                  onChange={(dataset) => {
+                    setNamed(true);
+                    set({ dataset: dataset.toLowerCase().replaceAll(/[^a-z0-9-]/g, '-') });
+                  }}
+                />
+              )}
             </div>
-            <p className="t2 sm">{t('importing.source.idHelp')}</p>
             <TextField
               label={t('importing.source.licence')}
               value={task.licence}

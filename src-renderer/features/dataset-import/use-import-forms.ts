@@ -2,9 +2,10 @@
 // window and navigation.
 
 import { useEffect, useRef, useState } from 'react';
-import type { ImportForms, ImportView } from '../../../src-main/contract/index.ts';
+import { withFreeName, type ImportForms, type ImportView } from '../../../src-main/contract/index.ts';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
+import { appStore } from '../../app/use-app.ts';
 import { FormsKeeper } from './forms-keeper.ts';
 import { formsOf } from './import-forms.ts';
 
@@ -30,7 +31,9 @@ export function useImportForms(view: ImportView, hospital: string): KeptForms | 
     let isShown = true;
     const take = (stored: ImportForms | null): void => {
       if (!isShown) return;
-      newest.current = stored ?? formsOf(view, hospital);
+      const first = stored ?? formsOf(view, hospital);
+      const taken = new Set(appStore.getState().registered?.map(({ card }) => card.dataset));
+      newest.current = { ...first, task: withFreeName(first.task, taken) };
       setForms(newest.current);
     };
     api.imports.forms({ id }).then(take, () => take(null));

@@ -13,13 +13,13 @@ export function ModelInUse({ entry }: { readonly entry: DatasetEntry }): ReactEl
   const { t, format } = useTexts();
   const prediction = usePrediction();
   const [newest] = useUsableModels(entry);
-  const { card, modelInUse: model } = entry;
+  const { card, modelInUse: model, modelOutOfUse } = entry;
   const unfinished = prediction?.dataset === card.dataset && prediction.state !== 'done' ? prediction : null;
   const offer = newest && !isSameModel(newest, model) ? <SwitchModel entry={entry} model={newest} /> : undefined;
   const number = numberInUse(entry);
   const title =
     model === undefined
-      ? t('question.noneInUse')
+      ? t(modelOutOfUse ? 'labels.model.outOfUse' : 'question.noneInUse')
       : number === undefined
         ? t('question.deletedInUse')
         : t('question.isInUse', { number });
@@ -31,9 +31,9 @@ export function ModelInUse({ entry }: { readonly entry: DatasetEntry }): ReactEl
   return (
     <>
       {unfinished && <PredictionStatus prediction={unfinished} blockedReason={undefined} />}
-      {unfinished?.state !== 'working' && (model ?? offer) && (
+      {unfinished?.state !== 'working' && (model ?? modelOutOfUse ?? offer) && (
         <Note tone={model?.hasReliable === false ? 'caution' : 'info'} title={title} action={offer}>
-          {sentences?.join(' ')}
+          {modelOutOfUse ? t('labels.model.otherQuestion') : sentences?.join(' ')}
         </Note>
       )}
     </>

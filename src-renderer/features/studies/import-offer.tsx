@@ -1,7 +1,7 @@
 // Offers to import a dataset from an invitation, and returns to the invitation with that dataset selected once the import is signed.
 
 import { type ReactElement, useState } from 'react';
-import { type StudyView, specOf } from '../../../src-main/contract/index.ts';
+import { type StudyView, specOf, withFreeName } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { go, usePlace } from '../../app/places.ts';
 import { appStore, useApp } from '../../app/use-app.ts';
@@ -13,7 +13,6 @@ import { SourceProgress, SourceRefused, SourceTrigger } from '../dataset-import/
 import { changeDraft, datasetSource, useDraft } from './joining-draft.ts';
 import { formsForStudy, likelyLabelColumn } from './study-import.ts';
 import { beginShortImport } from '../dataset-import/short-import.ts';
-import { withFreeName } from '../dataset-import/quick-start-answers.ts';
 
 /** Waits for an import to be signed. The subscription outlives the invitation's page, which is closed while the wizard is shown. */
 function returnWhenSigned(importId: string, study: string): void {

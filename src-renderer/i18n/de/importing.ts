@@ -87,7 +87,9 @@ export const importing: Texts<typeof english> = {
     noun: 'Bezeichnung der Zeilen',
     nounHelp: 'Mehrzahl, etwa Briefe oder Notizen',
     id: 'Kurzname',
-    idHelp: 'Für Befehle. Ein vorhandener Name erzeugt eine neue Version dieses Datensatzes.',
+    idHelp: 'Befehle verwenden diesen Namen.',
+    idTaken:
+      '„{{title}}“ hat bereits diesen Namen. Wählen Sie einen anderen, oder importieren Sie auf der Seite dieses Datensatzes eine neue Version.',
     licence: catalogues.de.prompts.licence,
     next: 'Spalten wählen',
   },

@@ -35,6 +35,8 @@ export const labels: Texts<typeof english> = {
     without: 'Exporte enthalten dann nur Zeilennummern.',
   },
   model: {
+    outOfUse: 'Das bisherige Modell ist nicht mehr im Einsatz.',
+    otherQuestion: 'Diese Version hat eine andere Aufgabe oder Label-Spalte und braucht daher ein eigenes Modell.',
     start: 'Einsetzen und Tabelle öffnen',
     help: 'Sagt den Testdatensatz, die Zeilen ohne Wert und später hinzugefügte Briefe vorher.',
     tested: 'Exakt vorhergesagte Testzeilen: {{right}} von {{rows}}.',

@@ -34,6 +34,8 @@ export const labels = defineTexts({
     without: 'Exports will have row numbers only.',
   },
   model: {
+    outOfUse: 'The earlier model is no longer in use.',
+    otherQuestion: 'This version has another task or label column, so it needs a model of its own.',
     start: 'Put in use and open table',
     help: 'Predicts the test set, the rows without a value and the letters that you add later.',
     tested: 'Test rows predicted exactly: {{right}} of {{rows}}.',

@@ -36,6 +36,8 @@ export const datasetEntrySchema = datasetViewSchema.extend({
   /** The app's models that were trained on the dataset, newest first. */
   models: z.array(datasetModelSchema).optional(),
   modelInUse: tableModelSchema.optional(),
+  /** The model that was in use until a version with another task or label column was imported. */
+  modelOutOfUse: tableModelSchema.optional(),
   /** The labelling settings from the import, if the dataset is labelled in the app. A labelled version's card does not have them. */
   toLabel: toLabelSchema.optional(),
   /** True if rows have been labelled since the newest version was created. */

@@ -87,7 +87,10 @@ export const tableModelSchema = z.object({
 });
 export type TableModel = z.infer<typeof tableModelSchema>;
 
-/** A model that was trained on a dataset. `canBeScored` is false if the rows that it has seen cannot be found in a later import. */
+/**
+ * A model that was trained on a dataset. `canBeScored` is false if a later import asks another question, or if the rows that the model
+ * has seen cannot be found in it.
+ */
 export const datasetModelSchema = tableModelSchema.pick({ id: true, from: true }).extend({
   number: z.int().positive(),
   version: z.int().positive(),

@@ -45,6 +45,8 @@ const taskAnswers = z.strictObject({
   noun: z.string().trim().min(1).max(40).default('row'),
   description: z.string().trim().max(2000).default(''),
   licence: z.string().trim().max(300).default(''),
+  /** Set if the user asked for a new version of `dataset`. Without it, the app never imports under an existing name. */
+  isNewVersion: z.literal(true).optional(),
 });
 
 const fieldsAnswers = z.strictObject({
@@ -165,6 +167,18 @@ export const importStepIdSchema = importAnswersSchema.keyof();
 export const importStepIds = importStepIdSchema.options;
 export type ImportStepId = z.infer<typeof importStepIdSchema>;
 export type ImportAnswer<Id extends ImportStepId> = NonNullable<ImportAnswers[Id]>;
+
+/** Numbers the name and the title of a new dataset if the name is `taken`, because it would otherwise replace that dataset. */
+export function withFreeName(task: ImportAnswer<'task'>, taken: ReadonlySet<string>): ImportAnswer<'task'> {
+  if (task.isNewVersion) return task;
+  const numbered = (copy: number) =>
+    copy === 1
+      ? task
+      : { ...task, dataset: `${task.dataset.slice(0, 56)}-${copy}`, title: `${task.title.slice(0, 290)} (${copy})` };
+  let copy = 1;
+  while (taken.has(numbered(copy).dataset)) copy++;
+  return numbered(copy);
+}
 
 /** A problem that a validation rule found. The code that displays it supplies the wording; `args` are names and counts. */
 export const importProblemSchema = z.object({

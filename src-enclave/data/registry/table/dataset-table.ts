@@ -21,7 +21,7 @@ import { numberedRows, type PooledRow } from '../labelled-versions.ts';
 import { leftOutOf } from '../left-out.ts';
 import { rowValues } from '../row-values.ts';
 import { identifyingIdsNote } from './identifying-ids.ts';
-import { tableModelOf } from './stored-predictions.ts';
+import { modelUse } from './model-in-use.ts';
 import { expectWithdrawalsApply, tableVersions } from '../earlier/earlier-imports.ts';
 import { refusalOfTextExport, requireLocalUse } from '../permission.ts';
 import { labelsValue, valuesIn } from './table-values.ts';
@@ -45,10 +45,13 @@ function statusOf(
   return predicted.every(({ isReliable }) => isReliable) ? 'predicted' : 'review';
 }
 
-function readEntries({ vault }: HospitalData, card: DatasetCard) {
+function readEntries(data: HospitalData, card: DatasetCard) {
+  const { vault } = data;
+  const { modelInUse = null, modelOutOfUse } = modelUse(data, card);
   const store = new GivenLabels(vault, card);
-  const predictions = [...rowValues(vault, 'row_prediction', card)];
+  const predictions = modelOutOfUse ? [] : [...rowValues(vault, 'row_prediction', card)];
   return {
+    model: predictions.length === 0 ? null : modelInUse,
     given: store.all(),
     forms: store.outcomes(),
     correctedFrom: store.correctedFrom(),
@@ -120,9 +123,7 @@ export class DatasetTable {
   }
 
   model(): TableModel | null {
-    return this.#currentEntries().predictions.size === 0
-      ? null
-      : (tableModelOf(this.data.vault, this.card.dataset)?.model ?? null);
+    return this.#currentEntries().model;
   }
 
   prediction(row: number): JoinedRow['predicted'] {

@@ -49,7 +49,7 @@ import { withdrawalHandlers } from './withdrawals.ts';
 import { restoreAfterImport } from '../../../data/registry/earlier/restore-values.ts';
 import type { FolderKey } from '../../../common/base/sealed-bytes.ts';
 import { modelsOfDataset } from '../../../workflows/runs/table/table-models.ts';
-import { tableModelOf } from '../../../data/registry/table/stored-predictions.ts';
+import { modelUse } from '../../../data/registry/table/model-in-use.ts';
 
 type DataServiceOptions = {
   readonly dataRoot: string;
@@ -298,7 +298,7 @@ async function entryOf(data: HospitalData, dataRoot: string, dataset: string, at
   return {
     ...view,
     models: modelsOfDataset(data, dataRoot, dataset),
-    modelInUse: tableModelOf(data.vault, dataset)?.model,
+    ...modelUse(data, view.card),
     toLabel: await currentToLabel(
       data.vault,
       datasets.find(dataset, view.card.labelled?.of ?? view.card.version)?.card,

@@ -78,10 +78,8 @@ export class ImportWork {
       // An invalid schema is refused before anything is stored or stopped.
       const schemaColumns = schema && schemaColumnsOf(await imports.view(id), await readSchema(schema), uses);
       await this.#end(id);
-      let view: ImportView | undefined;
-      for (const step of importStepIds)
-        if (isGiven(answers, step)) view = await imports.answer(id, step, answers[step]);
-      view ??= await imports.view(id);
+      for (const step of importStepIds) if (isGiven(answers, step)) await imports.answer(id, step, answers[step]);
+      const view = await imports.takeFreeName(id);
       const begun = this.#begin(view, async (controls) => await imports.work(id, controls));
       return { ...begun, ...(schemaColumns && { schemaColumns }) };
     });
@@ -91,7 +89,10 @@ export class ImportWork {
     return await this.#inTurn(async () => {
       await this.#end(id);
       const imports = this.#options.imports();
-      return this.#begin(await imports.view(id), async (controls) => {
+      // Another import may have been signed under this name meanwhile, or may be about to register it.
+      const busy = (await imports.list()).filter((other) => this.#works.has(other.id));
+      const reserved = busy.flatMap(({ answers }) => answers.task?.dataset ?? []);
+      return this.#begin(await imports.takeFreeName(id, reserved), async (controls) => {
         const before = await imports.view(id);
         const { dataset, version } = await imports.sign(id, controls);
         await this.#options.onSigned(dataset, before.trial);

@@ -31,7 +31,7 @@ import { tryCase, wordsOfCase } from './try-it.ts';
 import type { TestRows } from '../studies/study-rows.ts';
 import { compareRows, rightRows } from '../../../workflows/runs/table/compare-models.ts';
 import { scoringOf, scorableModel } from '../../../workflows/runs/table/table-models.ts';
-import { tableModelOf } from '../../../data/registry/table/stored-predictions.ts';
+import { modelUse } from '../../../data/registry/table/model-in-use.ts';
 
 type TestRunCalls = keyof typeof tryingCalls | keyof typeof formReviewCalls | 'fileColumns' | 'predict' | 'predictRest';
 
@@ -146,7 +146,7 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
 
       compare: async ({ dataset, ...other }) => {
         const table = new DatasetTable(await storedData(), dataset, nowMs);
-        const inUse = tableModelOf(table.data.vault, dataset)?.model ?? other;
+        const inUse = modelUse(table.data, table.card).modelInUse ?? other;
         const score = async ({ id, from }: TriedModel) => {
           const { isUnseen } = await scoringOf(table.data, dataRoot, dataset, { id, from });
           return await use(

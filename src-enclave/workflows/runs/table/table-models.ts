@@ -2,7 +2,7 @@
 // began, and keep that number.
 
 import { existsSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import type { DatasetModel, TableModel } from '../../../common/schemas/datasets/dataset-table.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
@@ -12,6 +12,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { groupBy } from '../../../common/base/group-by.ts';
 import { readSidecar } from '../../../ml/model/adapters/adapter-files.ts';
+import { asksSameQuestion, modelIdOf } from '../../../data/registry/table/model-in-use.ts';
 
 type Trained = Pick<TableModel, 'id' | 'from'>;
 
@@ -29,10 +30,12 @@ export function modelsOfDataset(
     .flatMap(([run, uses], place) => {
       const { kind, version, startedAtMs, rowsUsed } = expectDefined(uses.at(-1), 'use');
       const model = {
-        id: basename(data.datasets.placeOf(run)?.folder ?? run),
+        id: modelIdOf(data, run),
         from: kind === 'join' ? 'study' : 'run',
       } as const;
-      const canBeScored = uses.every((use) => canCompareRows(newest, data.datasets.version(dataset, use.version).card));
+      const canBeScored =
+        asksSameQuestion(data, newest, version) &&
+        uses.every((use) => canCompareRows(newest, data.datasets.version(dataset, use.version).card));
       return existsSync(folderOfModel(dataRoot, model))
         ? { ...model, run, number: place + 1, version, startedAtMs, rowsUsed, canBeScored }
         : [];
