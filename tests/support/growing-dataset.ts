@@ -5,7 +5,11 @@ import { join } from 'node:path';
 import { noteOf } from './model-reader.ts';
 import { withdraw } from '../../src-enclave/data/registry/withdrawal.ts';
 import { DatasetTable, type JoinedRow } from '../../src-enclave/data/registry/table/dataset-table.ts';
-import type { ImportAnswer, ImportAnswers } from '../../src-enclave/common/schemas/datasets/import-steps.ts';
+import {
+  type ImportAnswer,
+  type ImportAnswers,
+  importStepIds,
+} from '../../src-enclave/common/schemas/datasets/import-steps.ts';
 import type { Task } from '../../src-enclave/common/schemas/tasks/index.ts';
 import { importFile, pilotApproval, pilotStudy, questionAnswers } from './steward.ts';
 import { keepValues } from '../../src-enclave/data/registry/table/keep-values.ts';
@@ -54,9 +58,11 @@ export async function openGrowing(home: string) {
       for await (const row of new DatasetTable(data, dataset, Date.now, version).rows()) rows.push(row);
       return rows;
     },
-    async withdraw(patient: string): Promise<void> {
-      const request = { scope: 'list', keys: [patient], dataset: null } as const;
-      await data.log.use(async (log) => await withdraw(request, { ...data, log, hospital: 'Ash', nowMs: Date.now }));
+    async withdraw(patient: string, from: string | null = null) {
+      const request = { scope: 'list', keys: [patient], dataset: from } as const;
+      return await data.log.use(
+        async (log) => await withdraw(request, { ...data, log, hospital: 'Ash', nowMs: Date.now }),
+      );
     },
     label: async (row: number, label: number) =>
       await labels.decide({ dataset, row, labels: [label], by: 'Dr Ash', resolves: false }),
@@ -87,7 +93,15 @@ export async function growingDataset({ task = 'classification', rows = letters(0
   });
   const importRows = async (again: readonly Letter[]) => await importFile(opened.data, letterFile(again), all);
   await importRows(rows);
-  return { ...opened, importRows };
+  /** Reads a file for a second dataset, and returns the import before it is signed. */
+  async function beginSecond(path: string, change: ImportAnswers = {}) {
+    const { imports } = opened.data;
+    const { id } = await imports.begin(path);
+    const given = { ...all, ...change, task: { ...all.task, ...change.task, dataset: 'second', title: 'Second' } };
+    for (const step of importStepIds) await imports.answer(id, step, given[step]);
+    return await imports.work(id);
+  }
+  return { ...opened, importRows, beginSecond };
 }
 
 export const labelledInApp: Partial<ImportAnswer<'fields'>> = {

@@ -11,13 +11,15 @@ const maxListedLabels = 20;
 /** Returns the remarks that follow the numbers of new, changed and unchanged rows. */
 export function sayAddition(summary: AdditionSummary, language: ResultLanguage): readonly string[] {
   const { matchedBy: column, changedTexts, keptValues, leftOut, newColumns, absentColumns } = summary;
-  const { withoutValue = 0, newLabels = [] } = summary;
+  const { withoutValue = 0, withoutPatient = 0, likeWithdrawn = 0, newLabels = [] } = summary;
   const labels = newLabels.length > maxListedLabels ? [...newLabels.slice(0, maxListedLabels), '…'] : newLabels;
   const remarks = [
     column === null ? sentence('additions.byText') : sentence('additions.byId', { column }),
     changedTexts > 0 && sentence('additions.changedTexts', { rows: changedTexts }),
     keptValues > 0 && sentence('additions.keptValues', { rows: keptValues }),
     withoutValue > 0 && sentence('additions.withoutValue', { rows: withoutValue }),
+    withoutPatient > 0 && sentence('additions.withoutPatient', { rows: withoutPatient }),
+    likeWithdrawn > 0 && sentence('additions.likeWithdrawn', { rows: likeWithdrawn }),
     labels.length > 0 && sentence('additions.newLabels', { labels }),
     ...leftOutReasons.map(
       (reason) => leftOut[reason] > 0 && sentence(`additions.leftOut.${reason}`, { rows: leftOut[reason] }),

@@ -7,7 +7,7 @@ import { readersVersion, type ColumnUse } from '../../common/schemas/datasets/da
 import type { ReadingFacts } from '../../common/schemas/datasets/import-facts.ts';
 import type { ImportAnswer } from '../../common/schemas/datasets/import-steps.ts';
 import { canBeRecordId, maxRecordIdLength } from '../../common/schemas/datasets/id-column.ts';
-import { shortHash, personHash } from '../../security/storage/person-key.ts';
+import { normalisedKey, shortHash, personHash } from '../../security/storage/person-key.ts';
 import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
 import {
   identifierClasses,
@@ -59,8 +59,6 @@ type ReadSourceOptions = {
   readonly secondDetector: SecondDetector | null;
   readonly plausibility?: PlausibilityCheck;
   readonly personSecret: Uint8Array;
-  /** Receives each patient ID before it is hashed, and may refuse it. */
-  readonly onPerson?: (key: string, row: number) => void;
   /** True to keep the rows without a value, which are otherwise only counted. */
   readonly keepsUnlabelled?: boolean;
   readonly isEmptyUnknown?: ReadOptions['isEmptyUnknown'];
@@ -196,9 +194,10 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       else if (years !== null && (year === null || year < years.from || year > years.to)) tally.outsideWindow++;
       else if (longestText !== null && first.length > longestText) tally.outsideWindow++;
       else {
-        const person = personHash(personSecret, field(columns.person) ?? '');
-        if (person !== null) options.onPerson?.(field(columns.person) ?? '', row);
-        const number = personHash(personSecret, stored?.get(columns.person ?? '') ?? '');
+        const patientId = field(columns.person)?.trim() ?? '';
+        const person = personHash(personSecret, patientId);
+        const secondSpelling = stored?.get(columns.person ?? '') ?? normalisedKey(patientId);
+        const alias = secondSpelling === patientId ? null : personHash(personSecret, secondSpelling);
         const id = field(columns.id)?.trim() ?? '';
         if (id.length > maxRecordIdLength)
           throw unfitId(columns.id, phrase('idTooLong', { limit: maxRecordIdLength, row: String(row + 1) }));
@@ -210,7 +209,8 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
           outcome,
           unknown: record.unknown,
           person,
-          ...(person === null || number === null ? {} : { stored: number }),
+          ...(person !== null && { patientId, linkedIds: record.linkedIds }),
+          ...(person !== null && alias !== null && { stored: alias }),
           year,
           group: field(columns.group)?.trim().slice(0, maxGroupLength) || null,
           own: identifiersToRedact(

@@ -27,6 +27,9 @@ const stagedRowSchema = z.strictObject({
   unknown: z.array(z.string()).optional(),
   person: z.string().nullable(),
   stored: z.string().optional(),
+  /** The patient ID as the source writes it, and the IDs that the source links to it. Neither is stored in the dataset. */
+  patientId: z.string().optional(),
+  linkedIds: z.array(z.string()).readonly().optional(),
   year: z.int().nullable(),
   group: z.string().nullable(),
   /** The identifiers detected in the row's text (`first`), its second text (`second`) and its label or target (`outcome`). */

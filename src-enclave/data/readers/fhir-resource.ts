@@ -83,6 +83,10 @@ export function personOf(resource: object): string {
   return idInReference(reference, 'Patient');
 }
 
+/** Returns the IDs of the other Patient resources for the same person (FHIR R4, `Patient.link`). */
+export const linkedPatientsOf = (patient: object): readonly string[] =>
+  listOf(member(patient, 'link')).flatMap((link) => idInReference(textAt(link, 'other', 'reference'), 'Patient') || []);
+
 /** Returns the ID of the resource's encounter. A document's `context` is an object in R4 and a list in R5. */
 export function encounterOf(resource: object): string {
   const context = member(resource, 'context');

@@ -9,7 +9,16 @@ import { shownOfMarkup } from './documents/marked-up-text.ts';
 import type { ExtractedText } from './documents/page.ts';
 import { plainness, textOfAttachment } from './fhir-attachments.ts';
 import type { AttachmentPlaces } from './fhir-attachments.ts';
-import { conceptOf, dateOf, encounterOf, personOf, shownType, textOfResource, typeOf } from './fhir-resource.ts';
+import {
+  conceptOf,
+  dateOf,
+  encounterOf,
+  linkedPatientsOf,
+  personOf,
+  shownType,
+  textOfResource,
+  typeOf,
+} from './fhir-resource.ts';
 import { ResourceVersions, deletedBy, isEnteredInError } from './fhir-versions.ts';
 import { PatientIdentifiers } from './fhir-identifiers.ts';
 import { JoinIndex } from './join-index.ts';
@@ -29,6 +38,7 @@ export type FhirSource = {
 type FhirIndex = {
   readonly patients: JoinIndex;
   readonly identifiers: PatientIdentifiers | null;
+  readonly links: JoinIndex;
   readonly conditions: JoinIndex;
   readonly binaries: BinaryStore;
   readonly versions: ResourceVersions;
@@ -106,10 +116,12 @@ async function* readWords(
       if (textAt(value, 'status') === 'superseded')
         log.note('superseded', 1, 'Some FHIR servers mark every older note as superseded.');
       found++;
+      const linkedIds = index.links.of(personOf(value));
       yield {
         file: file.name,
         line,
         fields: fieldsOf(value, text, index, log),
+        ...(linkedIds.length > 0 && { linkedIds }),
         ...(index.identifiers && { identifiers: index.identifiers.of(value) }),
       };
     }
@@ -125,6 +137,7 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
   const index: FhirIndex = {
     patients: new JoinIndex('Patient'),
     identifiers: context.options.listsIdentifiers === true ? new PatientIdentifiers() : null,
+    links: new JoinIndex('Patient'),
     conditions: new JoinIndex('Condition'),
     binaries,
     versions: new ResourceVersions(context.log),
@@ -140,6 +153,10 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
       const id = textAt(value, 'id');
       switch (typeOf(value)) {
         case 'Patient':
+          for (const other of linkedPatientsOf(value)) {
+            index.links.add(id, other);
+            index.links.add(other, id);
+          }
           index.identifiers?.add(id, value);
           if (id !== '' && !index.patients.has(id))
             index.patients.add(id, `${textAt(value, 'gender')}\n${textAt(value, 'birthDate')}`);

@@ -189,6 +189,8 @@ export type SourceRecord = {
   readonly uneven?: 'short' | 'long';
   /** Present in a REDCap export with events or repeating instruments. */
   readonly place?: RedcapPlace;
+  /** The other IDs of the record's patient, from FHIR's `Patient.link`. They must never be shown. */
+  readonly linkedIds?: readonly string[];
   /** The names and numbers to redact from the record's texts, if `listsIdentifiers` is set. */
   readonly identifiers?: readonly OwnIdentifier[];
 };

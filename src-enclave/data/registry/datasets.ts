@@ -48,11 +48,8 @@ const maxScannedRows = 5000;
 export type People = {
   /** The number of each person's rows that are still loaded, which is 0 after a withdrawal. */
   readonly rows: ReadonlyMap<number, number>;
-  /**
-   * For person IDs that a spreadsheet displays differently from how it stores them, maps the shortened hash of the stored value to the full
-   * hash of the displayed one.
-   */
-  readonly byStored: ReadonlyMap<number, string>;
+  /** Maps the shortened hash of a second spelling (a row's `stored`) to the full hashes of the person IDs that have it. */
+  readonly byStored: ReadonlyMap<number, readonly string[]>;
 };
 
 type BegunUse = Omit<DatasetUse, 'models' | 'firstRound' | 'lastRound'> & {
@@ -214,12 +211,15 @@ export class DatasetRegistry {
   }
 
   async peopleOf(card: DatasetCard, leftOut: LeftOut): Promise<People> {
-    const [rows, byStored] = [new Map<number, number>(), new Map<number, string>()];
+    const rows = new Map<number, number>();
+    const byStored = new Map<number, readonly string[]>();
     for await (const row of this.rows(card)) {
       if (row.person === null) continue;
       const person = shortHash(row.person);
       rows.set(person, (rows.get(person) ?? 0) + (isAmong(row, leftOut) ? 0 : 1));
-      if (row.stored !== undefined) byStored.set(shortHash(row.stored), row.person);
+      if (row.stored === undefined) continue;
+      const known = byStored.get(shortHash(row.stored)) ?? [];
+      if (!known.includes(row.person)) byStored.set(shortHash(row.stored), [...known, row.person]);
     }
     return { rows, byStored };
   }

@@ -8,7 +8,13 @@ import { shortHash, personHash } from '../../security/storage/person-key.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import { wasMisread } from './card-facts.ts';
 import type { People } from './datasets.ts';
-import { misreadSpellings, paddedSpellings, roundedSpellings, equivalentSpellings } from './key-spellings.ts';
+import {
+  misreadSpellings,
+  paddedSpellings,
+  roundedSpellings,
+  equivalentSpellings,
+  usualSpellings,
+} from './key-spellings.ts';
 import { nearKeys } from './near-keys.ts';
 
 const maxKeys = 1_000_000;
@@ -65,14 +71,17 @@ export class PeopleSearch {
   findIn(card: DatasetCard, { rows, byStored }: People): Found {
     for (const person of [...rows.keys(), ...byStored.keys()]) this.#everyone.add(person);
     const isThere = (hash: string): boolean => rows.has(shortHash(hash)) || byStored.has(shortHash(hash));
+    const hasSpelling = (spelling: string): boolean => isThere(this.#hash(spelling));
     const [places, hashes, people] = [new Set<number>(), new Set<string>(), new Set<number>()];
     for (const asked of this.#requested) {
       const same = asked.hashes.filter(isThere);
-      const others = otherSpellings(asked.plain, card, same.length > 0).filter((one) => isThere(this.#hash(one)));
-      asked.foundAs ??= others[0] ?? null;
-      for (const hash of [...same, ...others.map((one) => this.#hash(one))]) {
+      const usual = usualSpellings(asked.plain).filter(hasSpelling);
+      const others = otherSpellings(asked.plain, card, same.length + usual.length > 0).filter(hasSpelling);
+      const written = usual.find((one) => one !== asked.plain && rows.has(shortHash(this.#hash(one))));
+      asked.foundAs ??= others[0] ?? written ?? null;
+      for (const hash of [...same, ...[...usual, ...others].map((one) => this.#hash(one))]) {
         asked.isKnown = true;
-        for (const person of [hash, byStored.get(shortHash(hash)) ?? hash]) {
+        for (const person of [hash, ...(byStored.get(shortHash(hash)) ?? [])]) {
           if (!asked.hashes.includes(person)) hashes.add(person);
           if ((rows.get(shortHash(person)) ?? 0) === 0 || people.has(shortHash(person))) continue;
           people.add(shortHash(person));

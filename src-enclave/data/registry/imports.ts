@@ -49,6 +49,7 @@ import { trainingSample, type TryTraining } from './training-sample.ts';
 import { withDetector } from './with-detector.ts';
 import { earlierSets } from './earlier/earlier-sets.ts';
 import { nullIfUnreadable } from './row-marks.ts';
+import { excludePatients, withdrawalsInImport } from './withdrawals-in-import.ts';
 import { keepChoices } from './additions/import-choices.ts';
 
 export class Imports {
@@ -207,9 +208,13 @@ export class Imports {
       }),
     );
     const idNote = redcapIdNote({ ...fields, columns: draft.facts.source?.columns ?? [], form: counted.form });
-    const reading = { ...counted, notes: counted.notes.concat(await plausibility.notes(), idNote ?? []) };
-    await audit({ kind: 'imported', id: draft.id, rows: reading.rows, rowErrors: reading.rowErrors }, roleOf(draft));
     const stagedBy = stagingHash(draft);
+    const withdrawn = await this.#withdrawals({ ...draft, stagedBy });
+    const reading = {
+      ...counted,
+      notes: counted.notes.concat(await plausibility.notes(), idNote ?? [], withdrawn.notes),
+    };
+    await audit({ kind: 'imported', id: draft.id, rows: reading.rows, rowErrors: reading.rowErrors }, roleOf(draft));
     const sample = { of: stagedBy.slice(0, 24), texts: reading.rows };
     const facts = { ...draft.facts, reading, sample, split: null, training: null };
     const staged = { ...draft, facts, stagedBy, splitBy: null };
@@ -237,6 +242,15 @@ export class Imports {
     await this.#drafts.write({ ...draft, facts: { ...draft.facts, split: plan.facts }, splitBy });
     this.#planned = { id: draft.id, splitBy, arrangement: plan.arrangement };
     return plan.arrangement;
+  }
+
+  async #withdrawals(draft: Draft) {
+    const { dataset } = expectDefined(draft.answers.task, 'task');
+    return await withdrawalsInImport(
+      { vault: this.#options.vault, datasets: this.#registry },
+      dataset,
+      this.#staged(draft),
+    );
   }
 
   #staged(draft: Draft): Staged {
@@ -374,6 +388,8 @@ export class Imports {
     const task = expectDefined(draft.answers.task, 'task');
     expectLabelsKept(vault, this.#registry.find(task.dataset, null)?.card);
     const decisions = await this.#decisions(draft);
+    // More patients may have withdrawn since the file was read.
+    const withdrawn = await this.#withdrawals(draft);
     const written = await writeContent({
       staged: this.#staged(draft),
       decisions,
@@ -400,6 +416,7 @@ export class Imports {
     }
     await this.#drafts.write({ ...draft, signedAtMs: card.createdAtMs });
     vault.database.transaction(() => {
+      excludePatients(vault, card.dataset, withdrawn.patients);
       this.#registry.register(card, 'ready', written.recordIds);
       keepChoices(vault, card.dataset, draft.answers);
       for (const batch of written.places) putRowValues(vault, 'row_place', card, batch);

@@ -1,8 +1,11 @@
 // Generates the spellings under which a person's key may appear in a dataset. Only keyed hashes are stored, so each spelling has to be
 // derived from the given key and looked up.
 
+import { createSecretKey, type KeyObject } from 'node:crypto';
+import type { Vault } from '../../security/storage/vault.ts';
 import { dateText } from '../readers/cell-format.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
+import { normalisedKey, personHash } from '../../security/storage/person-key.ts';
 
 const isNumber = (key: string): boolean => /^\d+$/.test(key);
 const withoutZeros = (digits: string): string => digits.replace(/^0+(?=\d)/, '');
@@ -20,12 +23,27 @@ function bare(key: string): string {
 const plain = (key: string): string => key.replace(/^(\d+)\.0+$/, '$1');
 
 /**
- * Returns the equivalent spellings of a key, with the normalised key first. They include "1234.0", because many programs write numbers that
+ * Returns the equivalent spellings of a key, with the plain key first. They include "1234.0", because many programs write numbers that
  * way if a column has an empty cell.
  */
 export function equivalentSpellings(key: string): readonly string[] {
-  const keys = bare(key) === '' ? [] : [plain(bare(key)), plain(key.trim()), key.trim()];
+  const keys = bare(key) === '' ? [] : [plain(bare(key)), plain(key.trim()), key.trim(), normalisedKey(bare(key))];
   return [...new Set(keys.flatMap((one) => (isNumber(one) ? [one, `${one}.0`] : [one])))];
+}
+
+/** Returns the usual ways to write a key. Earlier releases stored no `normalisedKey`, so their hashes can be found only by trying these. */
+export function usualSpellings(key: string): readonly string[] {
+  const normal = normalisedKey(key);
+  const separated = [' ', '-', '_'].map((separator) =>
+    normal
+      .replace(/^(\p{L}+)(?=\d)/u, `$1${separator}`)
+      // An NHS number is written in groups of three, three and four digits.
+      .replace(/^(\d{3})(\d{3})(\d{4})$/, `$1${separator}$2${separator}$3`),
+  );
+  const forms = [key.trim().toLowerCase(), normal, ...separated];
+  return [
+    ...new Set(forms.flatMap((form) => [form, form.toUpperCase(), form.charAt(0).toUpperCase() + form.slice(1)])),
+  ];
 }
 
 /**
@@ -33,10 +51,11 @@ export function equivalentSpellings(key: string): readonly string[] {
  * denote other people.
  */
 export function paddedSpellings(key: string): readonly string[] {
-  if (!isNumber(key)) return [];
-  const digits = withoutZeros(key);
+  const [, prefix = '', number] = /^(\p{L}*)(\d+)$/u.exec(normalisedKey(key)) ?? [];
+  if (number === undefined) return [];
+  const digits = withoutZeros(number);
   const widths = Array.from({ length: maxDigits - digits.length }, (_, more) => digits.length + more + 1);
-  return [digits, `${digits}.0`, ...widths.map((width) => digits.padStart(width, '0'))];
+  return [digits, `${digits}.0`, ...widths.map((width) => digits.padStart(width, '0'))].map((one) => prefix + one);
 }
 
 /**
@@ -60,4 +79,27 @@ export function misreadSpellings(key: string, { kind }: DatasetCard['source']): 
 export function roundedSpellings(key: string): readonly string[] {
   if (!/^\d{16,}$/.test(key)) return [];
   return [String(Number(key)), String(Number(Number(key).toPrecision(15))), key.slice(0, 15).padEnd(key.length, '0')];
+}
+
+/** Computes the hashes under which the patient ID of a file may be known on this computer. */
+export class SpellingHashes {
+  readonly #secret: KeyObject;
+
+  constructor(vault: Pick<Vault, 'subkey'>) {
+    this.#secret = createSecretKey(vault.subkey('person-key'));
+  }
+
+  /** Returns the hashes that always denote the same patient. */
+  same(key: string): readonly string[] {
+    return this.#of([...new Set([...equivalentSpellings(key), ...usualSpellings(key)])]);
+  }
+
+  /** Returns the hashes of the key with other leading zeros. */
+  padded(key: string): readonly string[] {
+    return this.#of(paddedSpellings(key));
+  }
+
+  #of(spellings: readonly string[]): readonly string[] {
+    return spellings.flatMap((spelling) => personHash(this.#secret, spelling) ?? []);
+  }
 }

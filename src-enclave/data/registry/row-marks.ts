@@ -19,8 +19,8 @@ import { rowsOfFiles } from './stored-rows.ts';
 import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
 
 /**
- * One row's set in the split and its 52-bit hashes (`shortHash`). `person` is the hash of the person ID, and `stored` that of the value
- * that a spreadsheet cell stores, if the cell displays the ID differently.
+ * One row's set in the split and its 52-bit hashes (`shortHash`). `person` is the hash of the person ID, and `stored` that of its second
+ * spelling, if it has one.
  */
 export type RowMark = {
   readonly part: DatasetRow['part'];

@@ -11,6 +11,7 @@ import { affectedUse, descendantsOf, type ReadableLog } from './descendants.ts';
 import { PeopleSearch } from './find-people.ts';
 import { leftOutOf } from './left-out.ts';
 import type { Records } from './records.ts';
+import { nullIfUnreadable } from './row-marks.ts';
 import { catchUp, hasStatesAtServer, hasUnattestedServer, isRunActive } from './run-traces.ts';
 
 export type WithdrawalRequest =
@@ -75,6 +76,7 @@ async function effectOnPeople(
   const people = new Set<number>();
   const withoutKeys = new Set<string>();
   const meant: AffectedDataset[] = [];
+  const foundIn: string[] = [];
   let rows = 0;
   for (const name of datasetsOf(request, datasets)) {
     const before = leftOutOf(vault, name);
@@ -97,6 +99,7 @@ async function effectOnPeople(
       if (found.rows > 0 && card.labelled === undefined) newestRows = found.rows;
     }
     rows += newestRows;
+    if (newestRows > 0) foundIn.push(name);
     meant.push({ dataset: name, hasRows: (version) => versions.has(version) });
   }
   // A withdrawal always stops a local run, which has to be started again without these people. A federated study stops unless
@@ -110,9 +113,30 @@ async function effectOnPeople(
     rows,
     ...search.outcome(),
     withoutKeys: [...withoutKeys],
+    foundIn,
+    stillIn:
+      request.dataset === null ? [] : await otherDatasetsWith(request.keys, request.dataset, { vault, datasets }),
     listed,
     ...(await effectOnRuns(meant, datasets, stops)),
   };
+}
+
+/** Returns the other datasets that use rows under these keys. A damaged one must not prevent the withdrawal. */
+async function otherDatasetsWith(
+  keys: readonly string[],
+  dataset: string,
+  { vault, datasets }: Pick<Registry, 'vault' | 'datasets'>,
+): Promise<string[]> {
+  const search = new PeopleSearch(vault, keys);
+  const found = new Set<string>();
+  for (const { card, state } of datasets
+    .names()
+    .flatMap((name) => (name === dataset ? [] : datasets.versionsOf(name)))) {
+    if (state === 'removed' || found.has(card.dataset)) continue;
+    const known = await datasets.peopleOf(card, leftOutOf(vault, card.dataset)).catch(nullIfUnreadable);
+    if (known !== null && search.findIn(card, known).rows > 0) found.add(card.dataset);
+  }
+  return [...found];
 }
 
 type AffectedDataset = { readonly dataset: string; readonly hasRows: (version: number) => boolean };

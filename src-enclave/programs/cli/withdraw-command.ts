@@ -76,8 +76,8 @@ async function waitForConfirmation(first: SignedCertificate, data: HospitalData)
   return signed;
 }
 
-function keysIn({ unmatched, foundAs, withoutKeys }: KeysFound): object {
-  return { unmatched, unknownKeys: unmatched.length, foundAs, withoutKeys };
+function keysIn({ unmatched, foundAs, withoutKeys, foundIn = [], stillIn = [] }: KeysFound): object {
+  return { unmatched, unknownKeys: unmatched.length, foundAs, withoutKeys, foundIn, stillIn };
 }
 
 async function requestsOf(given: GivenFlags): Promise<Requests> {

@@ -23,7 +23,13 @@ const notSearched = (datasets: readonly string[]): readonly string[] =>
       `${name} was not searched, because it was imported without a patient ID column. If it contains these patients, withdraw the dataset and import it again without them.`,
   );
 
-export function describeKeys({ unmatched, foundAs, withoutKeys }: KeysFound): readonly string[] {
+export function describeKeys({
+  unmatched,
+  foundAs,
+  withoutKeys,
+  foundIn = [],
+  stillIn = [],
+}: KeysFound): readonly string[] {
   return [
     ...(unmatched.length === 0 ? [] : [`${plural(unmatched.length, 'ID matches', 'IDs match')} no patient:`]),
     ...listed(
@@ -37,6 +43,16 @@ export function describeKeys({ unmatched, foundAs, withoutKeys }: KeysFound): re
       ? []
       : [`${plural(foundAs.length, 'ID was', 'IDs were')} found with a different spelling:`]),
     ...listed(foundAs.map(({ key, as }) => `${quoted(key)} as ${quoted(as)}`)),
+    ...(foundIn.length < 2
+      ? []
+      : [
+          `The IDs were found in several datasets: ${foundIn.join(', ')}. If these number their patients independently, the same ID means different people, and --dataset limits a withdrawal to one of them.`,
+        ]),
+    ...(stillIn.length === 0
+      ? []
+      : [
+          `warning: Rows with these IDs stay in use in other datasets: ${stillIn.join(', ')}. If they are the same patients, run the command again without --dataset.`,
+        ]),
   ];
 }
 

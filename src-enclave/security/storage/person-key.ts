@@ -12,6 +12,21 @@ export function personHash(secret: Uint8Array | KeyObject, key: string): string 
   return normal === '' ? null : createHmac('sha256', secret).update(normal).digest('hex');
 }
 
+/** With fewer digits than this, a separator between digits carries meaning: patient 23 of site 1 is not patient 3 of site 12. */
+const minGroupedDigits = 8;
+
+/** Removes the differences between spellings of one key: capitals, spaces, invisible characters and separators. Leading zeros stay. */
+export function normalisedKey(key: string): string {
+  const compact = key
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll(/[\s\p{Cf}]/gu, '')
+    .replace(/^'?(\d+)(?:\.0{1,2})?$/, '$1')
+    .replaceAll(/(?<=\p{L})[\p{Pd}_](?=\d)|(?<=\d)[\p{Pd}_](?=\p{L})/gu, '');
+  const ungrouped = compact.replaceAll(/(?<=\d{2})[\p{Pd}.](?=\d{2})/gu, '');
+  return /^\d+$/.test(ungrouped) && ungrouped.length >= minGroupedDigits ? ungrouped : compact;
+}
+
 /** Shortens a hash to a 52-bit number. This is enough to tell millions of people apart and uses less memory than the full hash. */
 export function shortHash(hash: string): number {
   return Number.parseInt(hash.slice(0, 13), 16);

@@ -19,7 +19,7 @@ type KeysNotesProps = {
 export function KeysNotes({ found, onReplaceKey }: KeysNotesProps): ReactElement {
   const { t, format } = useTexts();
   const registered = useApp((state) => state.registered) ?? [];
-  const { unmatched, foundAs, withoutKeys } = found;
+  const { unmatched, foundAs, withoutKeys, foundIn = [], stillIn = [] } = found;
   const some = (words: readonly string[]): string => {
     const more = words.length - maxListed;
     const rest = more > 0 ? [t('withdrawal.more', { keys: format.count(more) })] : [];
@@ -53,6 +53,16 @@ export function KeysNotes({ found, onReplaceKey }: KeysNotesProps): ReactElement
       {withoutKeys.length === 0 ? null : (
         <Note tone="caution" title={t('withdrawal.notSearched', { datasets: some(withoutKeys.map(titleOf)) })}>
           {t('withdrawal.notSearchedText')}
+        </Note>
+      )}
+      {foundIn.length === 0 || registered.length < 2 ? null : (
+        <Note tone="info" title={t('withdrawal.foundIn', { datasets: some(foundIn.map(titleOf)) })}>
+          {onReplaceKey === undefined ? null : t('withdrawal.foundInText')}
+        </Note>
+      )}
+      {stillIn.length === 0 ? null : (
+        <Note tone="caution" title={t('withdrawal.stillIn', { datasets: some(stillIn.map(titleOf)) })}>
+          {t('withdrawal.stillInText')}
         </Note>
       )}
       {foundAs.length === 0 ? null : (

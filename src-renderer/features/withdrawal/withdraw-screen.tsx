@@ -61,7 +61,9 @@ function WithdrawForm({ chosen }: { readonly chosen: string | null }): ReactElem
       governanceRecords?.findLast((record) => record.kind === 'consent')?.hospital ?? t('withdrawal.thisHospital'),
   );
   const [scope, setScope] = useState<Scope>('person');
-  const [dataset, setDataset] = useState(chosen ?? all);
+  const [selected, setDataset] = useState<string | null>(null);
+  // A patient may be in several questions, so the page that the user came from preselects only a dataset to erase.
+  const dataset = selected ?? (scope === 'dataset' ? chosen : null) ?? all;
   const [keys, setKeys] = useState('');
   const [effect, setEffect] = useState<WithdrawalEffect | null>(null);
   const [done, setDone] = useState<Withdrawn | null>(null);

@@ -7,6 +7,9 @@ export const additions = {
   keptValues: 'Zeilen, in denen ein eingegebener Wert bleibt, obwohl die Datei einen anderen enthält: {{rows}}.',
   withoutValue:
     'Zeilen mit leeren Label-Zellen: {{rows}}. Gespeicherte Zeilen behalten ihre Werte, und neue Zeilen werden erst mit einem Wert zum Training verwendet.',
+  withoutPatient: 'Neue Zeilen ohne Patienten-ID, die kein Widerruf finden kann: {{rows}}.',
+  likeWithdrawn:
+    'Neue Zeilen mit demselben kurzen Text wie ein Patient, der widerrufen hat: {{rows}}. Prüfen Sie, ob sie zu anderen Patienten gehören.',
   newLabels:
     'Die Datei fügt diese neuen Labels hinzu: {{labels}}. Prüfen Sie, ob es andere Schreibweisen vorhandener Labels sind.',
   absentColumns: 'Neue Zeilen haben keinen Wert, weil der Datei diese Spalten fehlen: {{columns}}.',

@@ -247,6 +247,12 @@ export const notes = {
     '{{left}} von {{rows}} Zeilen werden weggelassen: {{withoutText}} ohne Text, {{withoutAnswer}} ohne Label oder Antwort.',
   'rows-on-disk':
     'Um Arbeitsspeicher zu sparen, belegt die lineare Stufe etwa {{gigabytes}} GB in verschlüsselten temporären Dateien.',
+  'patients-withdrawn':
+    'Patienten in dieser Datei, für deren ID in dieser oder anderer Schreibweise ein Widerruf vorliegt: {{patients}}. Ihre Zeilen werden nicht verwendet.',
+  'letters-withdrawn':
+    'Patienten mit einem Widerruf für {{title}}, deren Texte auch in dieser Datei stehen: {{patients}}. Ihre Zeilen werden nicht verwendet.',
+  'ids-withdrawn-elsewhere':
+    'Patienten-IDs in dieser Datei, deren Widerruf nur für {{title}} gilt: {{patients}}. Ihre Zeilen werden hier verwendet. Wenn es dieselben Patienten sind, wenden Sie den Widerruf auf alle Datensätze an.',
   'rows-drawn': '{{drawn}} von {{rows}} Zeilen wurden zufällig gezogen.',
   'notes-joined':
     'Die Texte jedes Patienten wurden zu einem Text zusammengefügt (Zeilen: {{rows}}, Patienten: {{patients}}). In den Ergebnissen ist eine Zeile ein Patient.',

@@ -46,6 +46,12 @@ export const registryFailures = {
     'Der Datei fehlt die Spalte „{{column}}“, die {{title}} verwendet. Ergänzen Sie die Spalte oder benennen Sie sie um. Es wurde nichts geändert.',
   addPatientZeros:
     'Die Patienten-ID in Zeile {{row}} unterscheidet sich von einer bekannten nur durch führende Nullen oder ihr Format, wie nach dem Bearbeiten in einer Tabellenkalkulation. Exportieren Sie die Datei erneut mit den IDs als Text. Es wurde nichts geändert.',
+  addWithdrawnLetter:
+    'Zeile {{row}} enthält den Text eines Patienten, der widerrufen hat, mit einer anderen oder ohne Patienten-ID. Hat der Patient eine neue ID, erfassen Sie den Widerruf auch für diese. Entfernen Sie andernfalls die Zeile. Es wurde nichts geändert.',
+  addWithdrawnLink:
+    'Der Export verknüpft den Patienten in Zeile {{row}} mit einem Patienten, der widerrufen hat, wie nach dem Zusammenführen zweier Akten. Erfassen Sie den Widerruf auch für die neue Patienten-ID. Es wurde nichts geändert.',
+  addRenumbered:
+    '{{rows}} Zeilen enthalten gespeicherte Texte unter anderen Patienten-IDs. Sie würden doppelt gespeichert, und Widerrufe würden für sie nicht gelten. Exportieren Sie die Datei mit den früheren IDs. Es wurde nichts geändert.',
   addIdZeros:
     '„{{column}}“ in Zeile {{row}} weicht durch führende Nullen oder das Format von den gespeicherten IDs ab, wie nach dem Bearbeiten in einer Tabellenkalkulation. Exportieren Sie die Datei erneut mit den IDs als Text. Es wurde nichts geändert.',
   addRepeatedRecord:

@@ -7,6 +7,9 @@ export const additions = {
   keptValues: 'Rows in which a person’s value stays, although the file has another: {{rows}}.',
   withoutValue:
     'Rows whose label cells are empty: {{rows}}. Stored rows keep their values, and new rows are not trained on until they have one.',
+  withoutPatient: 'New rows without a patient ID, which no withdrawal can find: {{rows}}.',
+  likeWithdrawn:
+    'New rows with the same short text as a withdrawn patient: {{rows}}. Check that they belong to other patients.',
   newLabels: 'The file adds these new labels: {{labels}}. Check that they are not other spellings of existing labels.',
   absentColumns: 'New rows have no value, because the file lacks these columns: {{columns}}.',
   newColumns: 'These new columns are not read: {{columns}}.',

@@ -221,6 +221,12 @@ export const notes = {
   'rows-incomplete':
     '{{left}} of {{rows}} rows are left out: {{withoutText}} without text, {{withoutAnswer}} without a label or response.',
   'rows-on-disk': 'To save memory, the linear stage uses about {{gigabytes}} GB of encrypted temporary files.',
+  'patients-withdrawn':
+    'Patients in this file whose IDs were withdrawn, in this or another spelling: {{patients}}. Their rows will not be used.',
+  'letters-withdrawn':
+    'Patients who were withdrawn from {{title}} and have the same letters in this file: {{patients}}. Their rows will not be used.',
+  'ids-withdrawn-elsewhere':
+    'Patient IDs in this file that were withdrawn only from {{title}}: {{patients}}. Their rows will be used here. If they are the same patients, withdraw them from all datasets.',
   'rows-drawn': '{{drawn}} of {{rows}} rows were sampled at random.',
   'notes-joined':
     'The notes of each patient were joined into one text (rows: {{rows}}, patients: {{patients}}). In the results, a row is a patient.',

@@ -45,6 +45,12 @@ export const registryFailures = {
     'The file has no column “{{column}}”, which {{title}} uses. Add or rename that column. Nothing was changed.',
   addPatientZeros:
     'The patient ID in row {{row}} differs from a known one only in its leading zeros or its format, as after editing in a spreadsheet. Export the file again with the IDs as text. Nothing was changed.',
+  addWithdrawnLetter:
+    'Row {{row}} has the text of a withdrawn patient’s letter, with another patient ID or none. If the patient has a new ID, withdraw that ID too. Otherwise remove the row. Nothing was changed.',
+  addWithdrawnLink:
+    'The export links the patient of row {{row}} to a patient who has withdrawn, as after merging two records. Withdraw the new patient ID too. Nothing was changed.',
+  addRenumbered:
+    '{{rows}} rows have the texts of stored letters under other patient IDs. They would be stored twice, and withdrawals would not apply to them. Export the file with the earlier IDs. Nothing was changed.',
   addIdZeros:
     'The “{{column}}” in row {{row}} differs from the stored IDs in its leading zeros or its format, as after editing in a spreadsheet. Export the file again with the IDs as text. Nothing was changed.',
   addRepeatedRecord:

@@ -19,6 +19,10 @@ export const additionSummarySchema = z.object({
   keptValues: count,
   /** The rows whose label cells are all empty. */
   withoutValue: count.optional(),
+  /** The new rows whose patient ID is empty. */
+  withoutPatient: count.optional(),
+  /** The new rows that share a short text with a withdrawn patient. */
+  likeWithdrawn: count.optional(),
   /** The labels that the dataset does not have yet. */
   newLabels: z.array(z.string()).optional(),
   leftOut: z.object({

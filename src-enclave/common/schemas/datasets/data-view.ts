@@ -56,6 +56,10 @@ const keysFoundSchema = z.object({
   foundAs: z.array(z.object({ key: z.string(), as: z.string() })),
   /** The datasets without a person column, in which no key can match. */
   withoutKeys: z.array(z.string()),
+  /** The datasets that lose rows. */
+  foundIn: z.array(z.string()).optional(),
+  /** The datasets that have rows under these keys and keep them, because the withdrawal names another dataset. */
+  stillIn: z.array(z.string()).optional(),
 });
 export type KeysFound = z.infer<typeof keysFoundSchema>;
 

@@ -78,7 +78,10 @@ export const datasetRowSchema = z.strictObject({
   outcome: z.string(),
   /** The keyed hash of the patient key, as 64 hexadecimal digits. Null if the source has no patient key. */
   person: hash.nullable(),
-  /** The keyed hash of the number stored in a workbook cell, if the cell displays the key differently (4821 shown as 00004821). */
+  /**
+   * The keyed hash of a second spelling by which a withdrawal finds the row: the number stored in a workbook cell that displays the key
+   * differently (4821 shown as 00004821), or else the `normalisedKey` if it differs from the key.
+   */
   stored: hash.optional(),
   year: z.int().nullable(),
   group: z.string().nullable(),

@@ -13,30 +13,10 @@ import { patientColumnOf } from '../earlier/earlier-imports.ts';
 import { rowValues } from '../row-values.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import { identifierCheckVersion, versionWithoutOwnIdentifiers } from '../../identifiers/identifier-class.ts';
+import { type Texts, isRedactionOf, textKey } from '../same-letter.ts';
 
-type Texts = Pick<DatasetRow, 'first' | 'second'>;
-
-const anyPlaceholder = /\[[^\][]{1,40}\]/;
 /** Matches the placeholders for the values of identifier columns. */
 const ownPlaceholder = /\[(?:NAME|PLACE|PHONE|FAX|EMAIL|CODE|[A-Z]+ (?:ID|NUMBER))\]/;
-const maxIdentifierLength = 200;
-
-/** True if `redacted` is `text` with some short passages replaced by placeholders. */
-function isRedactionOf(redacted: string, text: string, placeholder = anyPlaceholder): boolean {
-  // Most other texts are rejected here, without being split.
-  if (!text.endsWith(redacted.slice(redacted.lastIndexOf(']') + 1))) return false;
-  const [start = '', ...pieces] = redacted.split(placeholder);
-  if (!text.startsWith(start)) return false;
-  let end = start.length;
-  for (const [place, piece] of pieces.entries()) {
-    const found = place === pieces.length - 1 ? text.lastIndexOf(piece) : text.indexOf(piece, end + 1);
-    if (found <= end || found - end > maxIdentifierLength) return false;
-    end = found + piece.length;
-  }
-  return end === text.length;
-}
-
-const textKey = ({ first, second }: Texts): string => (second === null ? first : `${first}\0${second}`);
 
 /**
  * Returns the test for whether a stored text is that of an incoming row. The stored text stays if it was redacted differently: by a steward,

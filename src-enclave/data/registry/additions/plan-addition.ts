@@ -12,7 +12,7 @@ import { type AdditionControls, type IncomingRow, readAddition } from './read-ad
 import { type Matched, matchAddition, sameTextTest } from './match-addition.ts';
 import type { PooledRow } from '../labelled-versions.ts';
 import { cardToReview } from '../label-list.ts';
-import { changeMark } from '../earlier/earlier-imports.ts';
+import { changeMark, patientColumnOf } from '../earlier/earlier-imports.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { hasOffsets, specOf, supports } from '../../../common/schemas/tasks/index.ts';
 import { isAmong } from '../stored-rows.ts';
@@ -21,6 +21,7 @@ import { parts } from '../../import/arrange-rows.ts';
 import { rowsOf } from '../card-facts.ts';
 import { savedBy } from '../earlier/form-transfers.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
+import { ReturningLetters } from './returning-letters.ts';
 import { withStoredValues } from './empty-cells.ts';
 import { defaultMasked } from '../../identifiers/default-redaction.ts';
 
@@ -118,8 +119,10 @@ export async function planAddition(
   const withdrawn = leftOutOf(data.vault, dataset);
   const incoming = read.filter(({ row }) => !isAmong(row, withdrawn));
   const [sets, tally] = [setMemory(incoming), new ContentTally(card.task, card.labels)];
+  const returning = new ReturningLetters(incoming, withdrawn);
   const matched = await matchAddition(data, card, incoming, (stored) => {
     sets.keep(stored);
+    returning.addStored(stored);
     tally.add(stored);
   });
   const imported = data.datasets.version(dataset, importedVersionOf(card)).card;
@@ -130,6 +133,7 @@ export async function planAddition(
     tally.add(row);
     return { ...one, part: row.part };
   });
+  const likeWithdrawn = returning.check(added);
   const { changed, keptValues } = changesIn(data, card, matched);
   for (const { before, after } of changed) tally.replace(before, after);
   const known = matched.rows.size - added.length;
@@ -145,6 +149,8 @@ export async function planAddition(
     changedTexts,
     keptValues,
     withoutValue: hasValues ? incoming.filter(({ row }) => row.outcome === unfilled).length : 0,
+    withoutPatient: patientColumnOf(card) ? added.filter(({ row }) => row.person === null).length : 0,
+    likeWithdrawn,
     newLabels: newLabelsIn(card, [...added.map(({ row }) => row), ...changed.map(({ after }) => after)]),
     leftOut: {
       withdrawn: read.length - incoming.length,

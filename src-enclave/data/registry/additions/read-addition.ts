@@ -1,6 +1,6 @@
 // Reads and redacts a further file with the choices of a dataset's import, and refuses a file that does not fit the dataset.
 
-import { createSecretKey, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type DatasetCard, type DatasetRow, singlyDecidedSchema } from '../../../common/schemas/datasets/dataset.ts';
@@ -10,16 +10,17 @@ import { type ImportChoices, choicesFor } from './import-choices.ts';
 import { LabelSpelling } from '../../../common/schemas/datasets/label-spelling.ts';
 import type { ReadingFacts } from '../../../common/schemas/datasets/import-facts.ts';
 import type { WorkControls } from '../import-context.ts';
-import { equivalentSpellings, paddedSpellings } from '../key-spellings.ts';
+import { SpellingHashes } from '../key-spellings.ts';
+import { isAmong } from '../stored-rows.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { findColumn } from '../../readers/column-names.ts';
 import { hasFields, specOf } from '../../../common/schemas/tasks/index.ts';
 import { isIdentifierColumn } from '../../readers/own-identifiers.ts';
 import { leftOutOf } from '../left-out.ts';
 import { openQuestions } from '../../../common/schemas/tasks/multi-label/label-values.ts';
-import { personHash, shortHash } from '../../../security/storage/person-key.ts';
+import { shortHash } from '../../../security/storage/person-key.ts';
 import { readSource } from '../../import/read-source.ts';
-import { readStaging } from '../../import/staging.ts';
+import { type StagedRow, readStaging } from '../../import/staging.ts';
 import { sourceFacts } from '../source-facts.ts';
 import { uncoveredLanguages } from '../../../common/schemas/datasets/import-steps.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
@@ -68,18 +69,27 @@ function columnsIn(found: readonly string[], { fields }: ImportChoices, card: Da
 }
 
 /**
- * Returns a check for a patient ID that is unknown, although the same number with other leading zeros is known. Such a patient would count
- * as another person, who could enter another set and escape a withdrawal.
+ * Returns a check for a patient ID that stands for a known patient under another ID. Such a patient would count as another person, who
+ * could enter another set and escape a withdrawal.
  */
 async function patientIdCheck({ vault, datasets }: HospitalData, card: DatasetCard) {
-  const secret = createSecretKey(vault.subkey('person-key'));
-  const known = new Set<number | null>([...leftOutOf(vault, card.dataset)].map(shortHash));
-  for (const { person } of await datasets.marks.of(card)) known.add(person);
-  const isKnown = (key: string): boolean => known.has(shortHash(personHash(secret, key) ?? ''));
-  return (key: string, row: number): void => {
-    const spellings = equivalentSpellings(key);
-    if (!isKnown(key) && [...spellings, ...paddedSpellings(spellings[0] ?? '')].some(isKnown))
-      throw failureFor('data-invalid', 'addPatientZeros', { row: String(row + 1) });
+  const hashes = new SpellingHashes(vault);
+  const withdrawn = leftOutOf(vault, card.dataset);
+  const people = new Set<number | null>();
+  const spellings = new Set<number | null>([...withdrawn].map(shortHash));
+  for (const { person, stored } of await datasets.marks.of(card)) {
+    people.add(person);
+    spellings.add(person).add(stored);
+  }
+  return (staged: StagedRow): void => {
+    const { person, patientId = '', linkedIds = [] } = staged;
+    if (person === null || isAmong(staged, withdrawn)) return;
+    const row = String(staged.row + 1);
+    if (linkedIds.flatMap((id) => hashes.same(id)).some((hash) => withdrawn.has(hash)))
+      throw failureFor('data-invalid', 'addWithdrawnLink', { row });
+    if (people.has(shortHash(person))) return;
+    if ([...hashes.same(patientId), ...hashes.padded(patientId)].some((hash) => spellings.has(shortHash(hash))))
+      throw failureFor('data-invalid', 'addPatientZeros', { row });
   };
 }
 
@@ -126,10 +136,9 @@ export async function readAddition(
   await rm(stagingPath, { force: true });
   try {
     const { sitePatterns, model, decisions: byClass } = choices.identifiers;
-    const people = { personSecret: vault.subkey('person-key'), onPerson: await patientIdCheck(data, card) };
     const options = {
       ...choices,
-      ...people,
+      personSecret: vault.subkey('person-key'),
       path,
       task: card,
       fields,
@@ -148,10 +157,12 @@ export async function readAddition(
     expectReadable(reading, card, fields);
     const decisions = new FindingDecisions({ decisions: byClass, findings: {} }, vault.subkey('findings'));
     const identifierColumns = compareIdentifierColumns(facts.columns, card.columns);
+    const checkPatient = await patientIdCheck(data, card);
     const spell = labelSpeller(card);
     const rows: IncomingRow[] = [];
     let characters = 0;
     for await (const staged of readStaging(stagingPath, stagingKey)) {
+      checkPatient(staged);
       if (decisions.isDropped(staged, singlyDecidedSchema.parse({}))) continue;
       const { first, second, id, place, unknown = [] } = staged;
       const redacted = decisions.masked(staged, card.task);
