@@ -21,6 +21,7 @@ import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/lab
 import { responseColumn } from '../readers/chat-marks.ts';
 import { ownDetector } from '../identifiers/detectors/own-values.ts';
 import { identifiersToRedact, type OwnIdentifier } from '../readers/own-identifiers.ts';
+import { ConsentWatch } from '../readers/consent-watch.ts';
 import { readRecords } from '../readers/read-records.ts';
 import type { ReadOptions, ReadSummary, ReadControls } from '../readers/source-types.ts';
 import type { Failure, Phrase } from '../../common/base/failure.ts';
@@ -58,6 +59,7 @@ type ReadSourceOptions = {
   /** The language model chosen as a second detector. Null to use the rules alone. */
   readonly secondDetector: SecondDetector | null;
   readonly plausibility?: PlausibilityCheck;
+  readonly consent?: ConsentWatch;
   readonly personSecret: Uint8Array;
   /** True to keep the rows without a value, which are otherwise only counted. */
   readonly keepsUnlabelled?: boolean;
@@ -89,6 +91,13 @@ export function readOptionsOf(source: ImportAnswer<'source'>): ReadOptions {
     hasHeader: hasHeader ?? undefined,
     onRowError,
   };
+}
+
+/** Creates the watch for the consent columns of a source that is read with these columns. */
+export function consentWatchFor({ columns, notConsent = [] }: ImportAnswer<'fields'>): ConsentWatch {
+  const namesOf = (...uses: readonly ColumnUse[]): string[] =>
+    Object.entries(columns).flatMap(([name, use]) => (uses.includes(use) ? name : []));
+  return new ConsentWatch(namesOf('person')[0] ?? null, [...namesOf('text', 'pair', 'answer'), ...notConsent]);
 }
 
 /**
@@ -150,6 +159,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
   const controls: ReadControls = {
     signal: options.signal,
     onProgress: options.onProgress,
+    consent: options.consent,
     onFinish: (given) => (summary = given),
   };
   const notes: DataNote[] = [];
@@ -254,7 +264,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     await lines.add(JSON.stringify(staged));
   }
   return {
-    ...tally.facts(summary, [...notes, ...outcomes.notes]),
+    ...tally.facts(summary, [...notes, ...outcomes.notes, ...(options.consent?.notes ?? [])]),
     ...(idCheck && { recordIds: idCheck.result() }),
     ...(labelValues.length > 0 && { labelValues }),
     ...(form && { form: form.form }),

@@ -21,6 +21,8 @@ import {
 } from './fhir-resource.ts';
 import { ResourceVersions, deletedBy, isEnteredInError } from './fhir-versions.ts';
 import { PatientIdentifiers } from './fhir-identifiers.ts';
+import { FhirConsents, isRestricted } from './fhir-consent.ts';
+import { fhirRefusals } from '../../common/schemas/datasets/refusals.ts';
 import { JoinIndex } from './join-index.ts';
 import { readJsonObjects, type JsonForm } from './json-objects.ts';
 import { isObject, member, textAt } from './json-value.ts';
@@ -39,6 +41,7 @@ type FhirIndex = {
   readonly patients: JoinIndex;
   readonly identifiers: PatientIdentifiers | null;
   readonly links: JoinIndex;
+  readonly consents: FhirConsents;
   readonly conditions: JoinIndex;
   readonly binaries: BinaryStore;
   readonly versions: ResourceVersions;
@@ -69,6 +72,7 @@ export async function* readFhir(source: FhirSource, context: ReadContext): Recor
   const documents = new DocumentReader();
   try {
     const index = await indexOf(source, binaries, context);
+    for (const patient of index.consents.refusers()) context.consent?.addRefuser(fhirRefusals.consent, patient);
     yield* readWords(source, index, { root: source.root, binaries, documents }, context);
   } finally {
     binaries.close();
@@ -116,11 +120,16 @@ async function* readWords(
       if (textAt(value, 'status') === 'superseded')
         log.note('superseded', 1, 'Some FHIR servers mark every older note as superseded.');
       found++;
+      const refusedIn = [
+        ...(index.consents.hasRefused(personOf(value)) ? [fhirRefusals.consent] : []),
+        ...(isRestricted(value) ? [fhirRefusals.restricted] : []),
+      ];
       const linkedIds = index.links.of(personOf(value));
       yield {
         file: file.name,
         line,
         fields: fieldsOf(value, text, index, log),
+        ...(refusedIn.length > 0 && { refusedIn }),
         ...(linkedIds.length > 0 && { linkedIds }),
         ...(index.identifiers && { identifiers: index.identifiers.of(value) }),
       };
@@ -138,6 +147,7 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
     patients: new JoinIndex('Patient'),
     identifiers: context.options.listsIdentifiers === true ? new PatientIdentifiers() : null,
     links: new JoinIndex('Patient'),
+    consents: new FhirConsents(),
     conditions: new JoinIndex('Condition'),
     binaries,
     versions: new ResourceVersions(context.log),
@@ -146,7 +156,8 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
   // Most lines need not be parsed, because their start gives their type and version.
   let isUnseen = false;
   const isWanted = (text: string): boolean =>
-    (isUnseen = index.versions.see(text)) || /"resourceType"\s*:\s*"(?:Patient|Condition|Binary|Bundle)"/.test(text);
+    (isUnseen = index.versions.see(text)) ||
+    /"resourceType"\s*:\s*"(?:Patient|Consent|Condition|Binary|Bundle)"/.test(text);
   for (const one of source.files)
     for await (const { value } of resourcesIn(one, quiet, isWanted)) {
       if (isUnseen) index.versions.seeParsed(value);
@@ -160,6 +171,9 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
           index.identifiers?.add(id, value);
           if (id !== '' && !index.patients.has(id))
             index.patients.add(id, `${textAt(value, 'gender')}\n${textAt(value, 'birthDate')}`);
+          break;
+        case 'Consent':
+          index.consents.add(value);
           break;
         case 'Condition':
           if (personOf(value) !== '' && conceptOf(member(value, 'code')) !== '' && !isEnteredInError(value))

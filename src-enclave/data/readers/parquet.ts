@@ -19,6 +19,7 @@ import { isOfRedcap } from './redcap-rows.ts';
 import { formatBytes, invalid } from './source-failure.ts';
 import { decimalText, takeLongDecimals } from './parquet-decimals.ts';
 import { flatColumns, readByPages } from './parquet-pages.ts';
+import { consentReaderFor } from './consent-columns.ts';
 import { checkUnchanged, readRange } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
 import { isIdentifierColumn } from './own-identifiers.ts';
@@ -95,8 +96,15 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
   // Joining numbered pieces or REDCap rows needs columns that the user did not select, so all columns are read.
   const isJoined = table.columns.some(isLineColumn) || isOfRedcap(table.columns);
   const wanted = isJoined ? undefined : context.options.columns;
+  const paths = context.consent
+    ? (metadata.row_groups[0]?.columns ?? []).map(({ meta_data }) => meta_data?.path_in_schema ?? [])
+    : [];
+  const withConsent = new Set(
+    paths.filter((path) => consentReaderFor(path.join('.')) !== null).map(([column]) => column),
+  );
   const isWanted = (column: string): boolean =>
     wanted === undefined ||
+    withConsent.has(column) ||
     isSourceOfChat(column, wanted) ||
     (context.options.listsIdentifiers === true && isIdentifierColumn(column)) ||
     (context.options.isVerbatim === true && isSourceOfTags(column)) ||

@@ -7,12 +7,13 @@ import { RowLog } from './row-log.ts';
 import { formatCount } from './source-failure.ts';
 import { readBytes } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
-import type { Encoding, ReadOptions, SourceRecord } from './source-types.ts';
+import type { ConsentObserver, Encoding, ReadOptions, SourceRecord } from './source-types.ts';
 
 export type ReadContext = {
   readonly options: ReadOptions;
   readonly log: RowLog;
   readonly progress: ReadProgress;
+  readonly consent?: ConsentObserver | undefined;
   /** The number of bytes to read from each file. Infinite unless only a sample is wanted. */
   readonly sampleBytes: number;
 };

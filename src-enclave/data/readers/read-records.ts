@@ -31,9 +31,18 @@ export async function* readRecords(
     progress.expect(source.totalBytes);
     const wanted = options.columns === undefined ? null : new Set(options.columns);
     const cells = options.listsIdentifiers === true ? new IdentifierCells() : null;
-    for await (const record of source.read({ options, log, progress, sampleBytes: Number.POSITIVE_INFINITY })) {
+    const { consent } = controls;
+    for await (const record of source.read({
+      options,
+      log,
+      progress,
+      consent,
+      sampleBytes: Number.POSITIVE_INFINITY,
+    })) {
       const fields = wanted === null ? record.fields : pick(record.fields, wanted);
-      yield { ...record, ...(cells && { identifiers: cells.of(record) }), fields, row: log.accept(fields) };
+      const row = log.accept(fields);
+      consent?.addRecord(record, row);
+      yield { ...record, ...(cells && { identifiers: cells.of(record) }), fields, row };
     }
     log.finish();
     if (log.rows === 0) throw withoutRows(source.name, log.summary(true).notes);

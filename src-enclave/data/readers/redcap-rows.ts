@@ -110,10 +110,11 @@ class Forms {
     );
     // The patient's name is usually on another form, and so in another row, than the letter.
     const identifiers = single.flatMap((row) => this.#identifierCells?.of(row) ?? []);
+    const recordRows = rows.map(({ fields }) => fields);
     for (const row of rows) {
       const isInForms = this.#of(row, 'instance') === '' && withForms.has(this.#of(row, 'event'));
       if (isInForms || (used.size > 0 && !used.has(row))) this.#log.skipRow();
-      else yield { ...this.#filled(row, given), ...(identifiers.length > 0 && { identifiers }) };
+      else yield { ...this.#filled(row, given), recordRows, ...(identifiers.length > 0 && { identifiers }) };
     }
   }
 

@@ -168,7 +168,16 @@ export type ReadSummary = {
   readonly isComplete: boolean;
 };
 
+/** Receives what a source says about its patients' consent (consent-watch.ts). */
+export type ConsentObserver = {
+  /** Receives each record before its columns are selected. */
+  addRecord(record: SourceRecord, row: number): void;
+  /** Receives a patient who has refused, and who may have no record in the source. */
+  addRefuser(column: string, patientId: string): void;
+};
+
 export type ReadControls = {
+  readonly consent?: ConsentObserver | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called after each chunk, with byte counts as on disk. */
   readonly onProgress?: ((bytesDone: number, bytesTotal: number, rows: number) => void) | undefined;
@@ -189,6 +198,10 @@ export type SourceRecord = {
   readonly uneven?: 'short' | 'long';
   /** Present in a REDCap export with events or repeating instruments. */
   readonly place?: RedcapPlace;
+  /** The cells of all rows of the same REDCap record. They must never be shown. */
+  readonly recordRows?: readonly ReadonlyMap<string, string>[];
+  /** Those of `fhirRefusals` that apply to the record. */
+  readonly refusedIn?: readonly string[];
   /** The other IDs of the record's patient, from FHIR's `Patient.link`. They must never be shown. */
   readonly linkedIds?: readonly string[];
   /** The names and numbers to redact from the record's texts, if `listsIdentifiers` is set. */

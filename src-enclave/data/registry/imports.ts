@@ -7,7 +7,7 @@ import { Failure, throwIfCancelled } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { defaultMasked } from '../identifiers/default-redaction.ts';
 import type { Arrangement } from '../import/arrange-rows.ts';
-import { readOptionsOf, readSource } from '../import/read-source.ts';
+import { consentWatchFor, readOptionsOf, readSource } from '../import/read-source.ts';
 import { planContent, writeContent } from '../import/build-content.ts';
 import { firstRows, sampleRows } from '../import/sample-rows.ts';
 import { FindingDecisions } from '../import/finding-decisions.ts';
@@ -50,6 +50,7 @@ import { withDetector } from './with-detector.ts';
 import { earlierSets } from './earlier/earlier-sets.ts';
 import { nullIfUnreadable } from './row-marks.ts';
 import { excludePatients, withdrawalsInImport } from './withdrawals-in-import.ts';
+import { stagedRefusals } from './refusals.ts';
 import { keepChoices } from './additions/import-choices.ts';
 
 export class Imports {
@@ -124,7 +125,9 @@ export class Imports {
       facts = { ...facts, source: await sourceFacts(draft.path, importAnswerSchemas.source.parse(value), signal) };
     if (step === 'permission') facts = { ...facts, records: this.#recordDates(answers.permission) };
     const changed: Draft = { ...draft, answers, facts };
-    if (changed.stagedBy !== null && changed.stagedBy !== stagingHash(changed)) {
+    // Refusals are counted again, because the steward may have corrected the file, withdrawn the patients or chosen another dataset.
+    const mustRecount = facts.reading?.refusals !== undefined && (step === 'task' || step === 'fields');
+    if (changed.stagedBy !== null && (mustRecount || changed.stagedBy !== stagingHash(changed))) {
       await this.#drafts.dropStaged(id);
       Object.assign(changed, {
         stagedBy: null,
@@ -190,6 +193,7 @@ export class Imports {
     await this.#drafts.dropStaged(draft.id);
     const { source, task, fields, minimise, identifiers } = draft.answers;
     const plausibility = plausibilityCheckOf(draft);
+    const consent = consentWatchFor(expectDefined(fields, 'fields'));
     const counted = await withDetector(identifiers?.model ?? null, openDetector, async (secondDetector) =>
       readSource({
         path: draft.path,
@@ -200,6 +204,7 @@ export class Imports {
         sitePatterns: identifiers?.sitePatterns ?? [],
         secondDetector,
         plausibility,
+        consent,
         personSecret: vault.subkey('person-key'),
         stagingPath: this.#drafts.stagingPath(draft.id),
         stagingKey: this.#drafts.key,
@@ -210,8 +215,10 @@ export class Imports {
     const idNote = redcapIdNote({ ...fields, columns: draft.facts.source?.columns ?? [], form: counted.form });
     const stagedBy = stagingHash(draft);
     const withdrawn = await this.#withdrawals({ ...draft, stagedBy });
+    const refusals = await stagedRefusals(consent, this.#staged({ ...draft, stagedBy }), withdrawn.patients);
     const reading = {
       ...counted,
+      ...(refusals.length > 0 && { refusals }),
       notes: counted.notes.concat(await plausibility.notes(), idNote ?? [], withdrawn.notes),
     };
     await audit({ kind: 'imported', id: draft.id, rows: reading.rows, rowErrors: reading.rowErrors }, roleOf(draft));

@@ -12,6 +12,8 @@ import { hasOffsets, isGenerative, specOf, hasLabelSets } from '../../common/sch
 import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
 import { redactJob } from './redact-job.ts';
 import { responseColumn } from '../readers/chat-marks.ts';
+import { ConsentWatch } from '../readers/consent-watch.ts';
+import { refusalCode } from '../../common/schemas/datasets/refusals.ts';
 import { findColumn } from '../readers/column-names.ts';
 import { identifiersToRedact, type OwnIdentifier } from '../readers/own-identifiers.ts';
 import { readRecords } from '../readers/read-records.ts';
@@ -131,7 +133,9 @@ export async function readRows(
     known: options.labelHints?.known ?? options.labels,
   });
   const patients = columns.person === null ? new PatientColumnWatch(Object.values(columns)) : undefined;
-  for await (const raw of rawsOf(options, columns, controls, notes, check, patients)) {
+  const labelColumns = [...columns.outcome.split(','), ...(options.tableForm?.sample.heads.values() ?? [])];
+  const consent = new ConsentWatch(columns.person, [columns.first, columns.second ?? '', ...labelColumns]);
+  for await (const raw of rawsOf(options, columns, { ...controls, consent }, notes, check, patients)) {
     const { row, first, second, outcome } = raw;
     if (row >= (options.firstRows ?? Infinity)) break;
     last = row;
@@ -177,6 +181,11 @@ export async function readRows(
     );
   notes.push(...findings);
   const drawn = draw.rows;
+  const refusals = await consent.refusalsAmong(drawn, ({ person }) => person);
+  notes.push(
+    ...refusals.flatMap((refusal) => (refusal.rows > 0 ? noteOf(refusalCode(refusal), refusal) : [])),
+    ...consent.notes,
+  );
   if (drawn.length < draw.seen) notes.push(noteOf('rows-drawn', { drawn: drawn.length, rows: draw.seen }));
   const readAgain = (watching: Watching = {}) => masked(rawsOf(options, columns, watching, []), watching);
   const likelyPatients = patients?.found();
@@ -189,7 +198,7 @@ export async function readRows(
 async function* rawsOf(
   { path, reading = {}, task, labelTable: table, labelHints, tableForm, masks, masksOwnIdentifiers = true }: RowOptions,
   columns: Columns,
-  controls: Watching,
+  controls: Watching & Pick<ReadControls, 'consent'>,
   notes: DataNote[],
   check?: PlausibilityCheck,
   patients?: PatientColumnWatch,

@@ -15,6 +15,7 @@ import {
 } from '../../common/schemas/datasets/import-steps.ts';
 import type { ImportView } from '../../common/schemas/datasets/import-view.ts';
 import { labellingSplit, typedLabels } from '../../common/schemas/datasets/labelling.ts';
+import { isRefusal } from '../../common/schemas/datasets/refusals.ts';
 import { openDoubts } from '../../common/schemas/datasets/plausibility.ts';
 import type { TryTraining } from '../../data/registry/training-sample.ts';
 import type { Detectors } from '../../workflows/runs/word-detectors.ts';
@@ -171,6 +172,7 @@ function withFlags(written: ImportAnswers, given: GivenFlags): ImportAnswers {
     ...answers,
     fields: {
       columns,
+      ...(fields.notConsent && { notConsent: fields.notConsent }),
       ...(fields.recordId !== undefined && { recordId: fields.recordId }),
       toLabel: {
         question: '',
@@ -237,14 +239,17 @@ async function fromFile(
   return view.state === 'ready-to-sign' ? view : null;
 }
 
-function openExit(view: ImportView, isByFile: boolean, { print }: Invocation): ExitCode {
+function openExit(view: ImportView, isByFile: boolean, { print, context, isJson }: Invocation): ExitCode {
   const { problems } = view;
   const doubts = openDoubts(view);
   const isRefused = problems.some(({ code }) => code === 'language-not-covered');
+  // A scheduled job may keep only standard error, where a patient's refusal must not be missing.
+  for (const problem of isJson ? [] : problems.filter(isRefusal))
+    context.stderr.write(`error: ${printable(describeProblem(problem))}\n`);
   print({ open: shown(view), problems, ...(doubts.length > 0 && { doubts }) }, [
-    ...problems.map(
-      (problem) => `${problem.isBlocking ? 'error' : 'note'} (${problem.step}): ${describeProblem(problem)}`,
-    ),
+    ...problems
+      .filter((problem) => !isRefusal(problem))
+      .map((problem) => `${problem.isBlocking ? 'error' : 'note'} (${problem.step}): ${describeProblem(problem)}`),
     `The dataset is not registered yet. Resume with cloister import --resume ${view.id}${isByFile ? ' --answers FILE' : ''}, or delete the import with --cancel ${view.id}.`,
   ]);
   return isRefused ? exitCodes.policyRefuses : exitCodes.badInput;

@@ -14,6 +14,9 @@ const hints: Partial<Record<ImportProblem['code'], string>> = {
   'answer-lists': 'For several labels per row, choose the task “multi-label”.',
   'label-values':
     'Pass --label-values "VALUE=MEANING,…", or set "labelValues" under "fields" in the answers file. The meanings are yes, no, skip (leave the row out) and label (the value is itself a label).',
+  'consent-refused':
+    'To withdraw them, run cloister consent withdraw --keys FILE. If the column means something else, list it in "notConsent" under "fields" in the answers file.',
+  'rows-restricted': 'To use them, set "notConsent": ["securityLabel"] under "fields" in the answers file.',
   'answers-alike': 'To merge these labels, set "ignoreCase": true under "minimise" in the answers file.',
   'reading-unconfirmed': 'To confirm it in an import with --answers, add --confirm-reading.',
   'sample-unread':

@@ -12,6 +12,7 @@ import {
 } from '../../common/schemas/datasets/import-steps.ts';
 import type { ImportView } from '../../common/schemas/datasets/import-view.ts';
 import { labellingTestShare, typedLabels } from '../../common/schemas/datasets/labelling.ts';
+import { isRefusal } from '../../common/schemas/datasets/refusals.ts';
 import { lawfulBases } from '../../common/schemas/datasets/records.ts';
 import { Failure } from '../../common/base/failure.ts';
 import { hasFields, hasLabelSets, hasPair, hasTarget, specOf, supports } from '../../common/schemas/tasks/index.ts';
@@ -25,18 +26,30 @@ import { taskSchema } from '../../common/schemas/results/run-events.ts';
 import type { ImportSession } from './import-session.ts';
 import { prompts } from '../../common/i18n/en/prompts.ts';
 
-/** Asks until every step has a valid answer. @throws Failure cancelled. */
+/** Asks until every step has a valid answer. Returns null if patients have refused. @throws Failure cancelled. */
 export async function answerOnTerminal(
   begun: ImportView,
   session: ImportSession,
   prompter: Prompter,
-): Promise<ImportView> {
+): Promise<ImportView | null> {
   const { imports } = session.data;
   let view =
     begun.facts.reading === null
       ? await checkSource(begun, session, prompter)
       : await askLabelValues(begun, session, prompter);
+  // The steward may have corrected the file or withdrawn the patients before resuming.
+  if (view.problems.some(isRefusal)) view = await withFields(view, view.answers.fields, session);
   while (view.step !== null) {
+    const refusal = view.problems.find(isRefusal);
+    if (refusal !== undefined) {
+      const column = String(refusal.args['column']);
+      session.say([describeProblem(refusal)]);
+      if (!(await prompter.confirm(`Use these rows, because “${column}” does not restrict this use?`, false)))
+        return null;
+      const { fields } = view.answers;
+      view = await withFields(view, { ...fields, notConsent: [...(fields?.notConsent ?? []), column] }, session);
+      continue;
+    }
     const step = view.step;
     for (const problem of view.problems)
       if (problem.step === step && problem.code !== 'unanswered') session.say([describeProblem(problem)]);
@@ -76,6 +89,11 @@ async function askIdentifyingIds(view: ImportView, session: ImportSession, promp
   const { recordId, ...fields } = view.answers.fields;
   const question = `The record ID ${recordId} contains identifiers (${found.class}). Keep it? This requires a reason and a second data steward.`;
   if (await prompter.confirm(question, false)) return view;
+  return await withFields(view, fields, session);
+}
+
+/** Answers the step for the columns again, and reads the source with that answer. */
+async function withFields(view: ImportView, fields: unknown, session: ImportSession): Promise<ImportView> {
   const { imports } = session.data;
   await imports.answer(view.id, 'fields', fields, session.signal);
   return await imports.work(view.id, session);

@@ -36,6 +36,7 @@ export function describeRows({ invitation: { terms, validates }, job, model }: O
   // An ε of the hospital's own covers only its own patients.
   const hospitals = decodeTerms(terms).privacy ? terms.hospitals.length : 1;
   const warnings = [
+    ...(model.refusals ?? []),
     ...leakageWarnings(model.leaked),
     ...(privacy ? deltaWarnings(privacy.delta, textsByPerson(train).length, hospitals) : []),
   ];

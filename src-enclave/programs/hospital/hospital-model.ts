@@ -28,6 +28,8 @@ import { longRunMessage } from '../../workflows/runs/plan/long-run.ts';
 import { textsSha256, type EncodedText } from '../../ml/training/batching/encode.ts';
 import { openSession } from '../../ml/training/activations/activation-cache.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
+import type { DataNote } from '../../common/i18n/note-messages.ts';
+import { isRefusal } from '../../common/schemas/datasets/refusals.ts';
 import { promptNotes } from '../../ml/tasks/generation/prompt-notes.ts';
 import { studyEvaluatorOf } from '../../ml/tasks/index.ts';
 import type { Evaluator } from '../../ml/training/evaluation/evaluation.ts';
@@ -72,6 +74,8 @@ export type HospitalModel = {
   readonly masking: TaskDataset['masking'];
   /** Notes from reading the rows, as sentences. They contain counts, never values from the data. */
   readonly notes: readonly string[];
+  /** The notes on rows that are used although their patients have refused. They are shown as warnings. */
+  readonly refusals?: readonly DataNote[];
   /** Returns the initial parameters of the study's adapter. In a split study, the frozen front layers use their part of them. */
   readonly initial: () => Promise<Float32Array>;
   readonly session: () => ModelSession;
@@ -315,9 +319,14 @@ async function rowsFor(
     inputsSha256,
     rowsKey: dataset.rowsKey,
     masking: dataset.masking,
+    refusals: dataset.notes.filter(isRefusal),
     notes: [
       ...describeLabelCounts(suppressed(summariseLabels(dataset.labels, all))),
-      ...[...dataset.notes, ...promptNotes(train, recipe), ...formNotes(train, recipe)].map(({ message }) => message),
+      ...[
+        ...dataset.notes.filter((note) => !isRefusal(note)),
+        ...promptNotes(train, recipe),
+        ...formNotes(train, recipe),
+      ].map(({ message }) => message),
       ...(space?.notes ?? []).map(({ message }) => message),
       ...(truncated === 0
         ? []

@@ -3,6 +3,7 @@
 import { useState, type ReactElement } from 'react';
 import {
   idColumns,
+  isRefusal,
   canBeRecordId,
   type ColumnUse,
   type ImportAnswer,
@@ -25,6 +26,7 @@ import { LabelNamesCard, LabelValuesCard } from './label-values-card.tsx';
 import { PreviewDialog } from './preview-dialog.tsx';
 import { useProblemMessages } from './problem-messages.ts';
 import { RecordIdSelect } from './record-id-select.tsx';
+import { RefusalsCard } from './refusals-card.tsx';
 import { SchemaCard } from './schema-card.tsx';
 import type { PageProps } from './page-props.ts';
 
@@ -64,19 +66,20 @@ export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, f
           variant="primary"
           isPending={isSaving}
           onPress={() => void next()}
-          blockedReason={first === undefined ? undefined : words(first)}
+          blockedReason={first && (isRefusal(first) ? t('withdrawal.refusals.blocked') : words(first))}
         >
           {t('importing.fields.next')}
         </Button>
       }
     >
       {problems
-        .filter(({ step, code }) => step === 'minimise' && code !== 'label-values')
+        .filter((problem) => problem.step === 'minimise' && problem.code !== 'label-values' && !isRefusal(problem))
         .map((problem) => (
           <Note key={problem.code} tone="danger" isAlert>
             {words(problem)}
           </Note>
         ))}
+      <RefusalsCard view={view} forms={forms} change={change} next={next} />
       <LabelValuesCard view={view} forms={forms} change={change} />
       <div className="row wrap between">
         <div className="row wrap">

@@ -61,6 +61,13 @@ export const withdrawal: Texts<typeof english> = {
   notSearched: 'Nicht durchsucht: {{datasets}}.',
   notSearchedText:
     'Der Import hatte keine Spalte mit Patienten-ID. Falls die Patienten in einem solchen Datensatz vorkommen, widerrufen Sie ihn und importieren Sie ihn ohne diese Patienten neu.',
+  refusals: {
+    title: 'Einwilligung der Patienten',
+    blocked: 'Klären Sie zuerst die Einwilligungen.',
+    again: 'Erneut prüfen',
+    ignore: 'Ich bestätige, dass „{{column}}“ diese Nutzung der Daten nicht einschränkt.',
+    ignoreHelp: 'Diese Zeilen werden verwendet, ebenso solche Zeilen in später hinzugefügten Dateien.',
+  },
   foundIn: 'Gefunden in: {{datasets}}.',
   foundInText:
     'Wenn Ihre Datensätze ihre Patienten unabhängig voneinander nummerieren, bezeichnet dieselbe ID verschiedene Personen. Wählen Sie dann unter „Aus“ einen Datensatz.',

@@ -51,6 +51,13 @@ export const withdrawal = defineTexts({
   notSearched: 'Not searched: {{datasets}}.',
   notSearchedText:
     'The import had no patient ID column. If the patients are in such a dataset, withdraw the dataset and import it again without them.',
+  refusals: {
+    title: 'Patient consent',
+    blocked: 'Resolve the patients’ consent first.',
+    again: 'Check again',
+    ignore: 'I confirm that “{{column}}” does not restrict this use of the data.',
+    ignoreHelp: 'These rows will be used, and so will such rows in files that you add later.',
+  },
   foundIn: 'Found in: {{datasets}}.',
   foundInText:
     'If your datasets number their patients independently, the same ID means different people. In that case, choose one dataset under “From”.',

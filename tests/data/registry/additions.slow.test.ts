@@ -251,7 +251,12 @@ it.each(seeds)(
           ? one
           : { ...one, note: letter(random.integer(120))['note'] ?? '', ward: random.integer(2) ? 'north' : 'south' },
       );
-      await site.add(file, { replacesTexts: true, ...(random.integer(2) === 0 && unlabelled) });
+      await site
+        .add(file, { replacesTexts: true, ...(random.integer(2) === 0 && unlabelled) })
+        .catch((error: unknown) => {
+          // A repeated text may be that of a withdrawn patient.
+          if (!String(error).includes('text of a withdrawn patient')) throw error;
+        });
     };
     /** A copy that is made between two turns of the event loop is what a kill would leave on the disk. */
     const kill = async (work: Promise<unknown>): Promise<void> => {

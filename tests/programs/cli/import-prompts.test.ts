@@ -32,3 +32,24 @@ it('an import repeats a question whose answer must not be blank, so that a first
   expect(repeated).toEqual(['Last year to include', 'Type your name to sign']);
   expect(context.stdout.text).toContain('Read 30 usable rows');
 });
+
+it.each([false, true])(
+  'an import with refusals continues only if the steward overrules them (%s)',
+  async (overrules) => {
+    const folder = temporaryFolder();
+    const rows = shortRows(40).map((row, at) => `${row},${at < 6 ? 'no' : 'yes'}`);
+    const data = write(folder, 'data.csv', ['pid,chq,faq,entails,consent', ...rows].join('\n'));
+    const dataRoot = join(folder, 'home');
+    prepareStore(dataRoot);
+    const prompter: Prompter = {
+      select: async (message, choices, given) =>
+        message.includes('to predict') ? 'entails' : (given ?? choices[0]?.value ?? ''),
+      input: async (_, given) => given ?? 'A. Steward',
+      confirm: async (message) => overrules || !message.includes('“consent”'),
+      secret: async () => '',
+    };
+    const context = fakeContext({ dataRoot, environment: { CLOISTER_PASSPHRASE_FILE: writePassphrase(folder) } });
+    const exitCode = await runImport(data, createInvocation('import', {}, false, context), prompter, testRunInTest);
+    expect([exitCode, context.stderr.text.includes('Rows affected: 6.')]).toEqual(overrules ? [0, false] : [2, true]);
+  },
+);

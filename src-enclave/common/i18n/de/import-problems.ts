@@ -56,6 +56,10 @@ export const importProblems = {
       'Die Label- oder Antwortspalte ist in {{percent}} % der Zeilen leer. Diese Zeilen sind nicht nutzbar; wählen Sie eine andere Spalte.',
     'answer-sparse': 'Die Label- oder Antwortspalte ist in vielen Zeilen leer.',
     'one-answer': 'Alle Zeilen haben dasselbe Label, daher kann das Modell nichts lernen.',
+    'consent-refused':
+      'Laut „{{column}}“ haben einige Patienten nicht eingewilligt. Betroffene Zeilen: {{rows}}. Erfassen Sie einen Widerruf für diese Patienten, oder entfernen Sie alle ihre Zeilen aus der Datei. Nur ein Widerruf erreicht auch bereits gespeicherte Texte.',
+    'rows-restricted':
+      'Dokumente mit der Vertraulichkeitsstufe „restricted“ oder „very restricted“: {{rows}}. Entfernen Sie sie aus dem Export, sofern Ihre Erlaubnis sie nicht abdeckt.',
     'label-values': 'Geben Sie an, was diese Werte in den Label-Spalten bedeuten: {{values}}.',
     'label-names': 'Geben Sie {{positions}} verschiedene Namen ein, einen je Position der Vektoren, oder keinen.',
     'answer-lists': 'Diese Spalte enthält Listen von Labels. Wählen Sie die Aufgabe „Multi-Label-Klassifikation“.',

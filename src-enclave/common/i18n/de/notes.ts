@@ -253,6 +253,12 @@ export const notes = {
     'Patienten mit einem Widerruf für {{title}}, deren Texte auch in dieser Datei stehen: {{patients}}. Ihre Zeilen werden nicht verwendet.',
   'ids-withdrawn-elsewhere':
     'Patienten-IDs in dieser Datei, deren Widerruf nur für {{title}} gilt: {{patients}}. Ihre Zeilen werden hier verwendet. Wenn es dieselben Patienten sind, wenden Sie den Widerruf auf alle Datensätze an.',
+  'consent-refused':
+    'Laut „{{column}}“ haben einige Patienten nicht eingewilligt, aber ihre Zeilen werden verwendet: {{rows}}. Entfernen Sie diese Patienten aus der Datei, sofern die Spalte nichts anderes bedeutet.',
+  'consent-unclear':
+    'Zeilen, in denen „{{column}}“ leer ist oder weder Ja noch Nein enthält: {{rows}}. Sie werden nicht ausgelassen. Prüfen Sie, ob diese Patienten eingewilligt haben.',
+  'rows-restricted':
+    'Dokumente, die trotz der Vertraulichkeitsstufe „restricted“ oder „very restricted“ verwendet werden: {{rows}}. Entfernen Sie sie aus dem Export, sofern Ihre Erlaubnis sie nicht abdeckt.',
   'rows-drawn': '{{drawn}} von {{rows}} Zeilen wurden zufällig gezogen.',
   'notes-joined':
     'Die Texte jedes Patienten wurden zu einem Text zusammengefügt (Zeilen: {{rows}}, Patienten: {{patients}}). In den Ergebnissen ist eine Zeile ein Patient.',

@@ -227,6 +227,12 @@ export const notes = {
     'Patients who were withdrawn from {{title}} and have the same letters in this file: {{patients}}. Their rows will not be used.',
   'ids-withdrawn-elsewhere':
     'Patient IDs in this file that were withdrawn only from {{title}}: {{patients}}. Their rows will be used here. If they are the same patients, withdraw them from all datasets.',
+  'consent-refused':
+    'According to “{{column}}”, some patients have not consented, but their rows are used: {{rows}}. Remove these patients from the file, unless the column means something else.',
+  'consent-unclear':
+    'Rows in which “{{column}}” is empty or says neither yes nor no: {{rows}}. They are not left out, so check that these patients have consented.',
+  'rows-restricted':
+    'Documents that are used although their security label is “restricted” or “very restricted”: {{rows}}. Remove them from the export, unless your permission covers them.',
   'rows-drawn': '{{drawn}} of {{rows}} rows were sampled at random.',
   'notes-joined':
     'The notes of each patient were joined into one text (rows: {{rows}}, patients: {{patients}}). In the results, a row is a patient.',

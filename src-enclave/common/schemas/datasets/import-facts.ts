@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { identifyingIdsSchema, singlyDecidedSchema } from './dataset.ts';
 import { valueQuestionSchema } from '../tasks/multi-label/value-schemas.ts';
 import { dataNoteSchema } from './notes.ts';
+import { refusalSchema } from './refusals.ts';
 import { formSchema } from '../tasks/fields/form.ts';
 
 const count = z.int().nonnegative();
@@ -69,6 +70,8 @@ const readingFactsSchema = z.object({
   labels: z.array(z.object({ label: z.string(), rows: count })).nullable(),
   /** The values of coded label columns that need a meaning. While one of them has none, no row is usable. */
   labelValues: z.array(valueQuestionSchema).optional(),
+  /** The columns in which patients have refused. The rows of withdrawn patients are not counted. */
+  refusals: z.array(refusalSchema).optional(),
   form: formSchema.optional(),
   declaredForm: formSchema.optional(),
   /** The number of distinct people. Null if the source has no patient key. */

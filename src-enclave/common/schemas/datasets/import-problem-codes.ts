@@ -24,6 +24,8 @@ export const importProblemCodes = [
   'too-many-answers',
   'answer-lists',
   'label-values',
+  'consent-refused',
+  'rows-restricted',
   'label-names',
   'answers-alike',
   'too-few-people',

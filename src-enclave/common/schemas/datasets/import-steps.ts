@@ -17,6 +17,7 @@ import { encodings, hiddenRowsChoices, sourceKinds } from './source-kinds.ts';
 import { findingIdSchema, readSampleSchema, sampleState } from './text-sample.ts';
 import { hasDates, schemaFileSchema } from '../tasks/fields/form.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
+import { refusalCode } from './refusals.ts';
 import { splitWarnings } from './split-warnings.ts';
 
 const line = z.string().trim().min(1).max(300);
@@ -63,6 +64,8 @@ const fieldsAnswers = z.strictObject({
   schema: z.union([z.string().min(1), schemaFileSchema]).optional(),
   /** Present if no column has labels and people will label the rows in the app. */
   toLabel: toLabelSchema.optional(),
+  /** The columns that seem to record refusals, but that a steward has declared not to restrict this use. */
+  notConsent: z.array(line).max(100).optional(),
   /** True if a model produced the labels. */
   isModelLabelled: z.boolean().optional(),
 });
@@ -258,6 +261,7 @@ function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[
   const open = new Set(openQuestions(reading.labelValues, answers.fields?.labelValues).map(({ value }) => value));
   if (open.size > 0) block('label-values', { values: [...open].join(', ') });
   if (open.size > 0) return found;
+  for (const refusal of reading.refusals ?? []) if (refusal.rows > 0) block(refusalCode(refusal), refusal);
   const read = reading.rows + reading.withoutText + reading.withoutLabel;
   const { withoutText, withoutLabel } = reading;
   if (reading.rows === 0 && reading.outsideWindow === 0 && withoutText > 0) {

@@ -11,6 +11,7 @@ import { LabelSpelling } from '../../../common/schemas/datasets/label-spelling.t
 import type { ReadingFacts } from '../../../common/schemas/datasets/import-facts.ts';
 import type { WorkControls } from '../import-context.ts';
 import { SpellingHashes } from '../key-spellings.ts';
+import { expectNoRefusals } from '../refusals.ts';
 import { isAmong } from '../stored-rows.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { findColumn } from '../../readers/column-names.ts';
@@ -19,7 +20,7 @@ import { isIdentifierColumn } from '../../readers/own-identifiers.ts';
 import { leftOutOf } from '../left-out.ts';
 import { openQuestions } from '../../../common/schemas/tasks/multi-label/label-values.ts';
 import { shortHash } from '../../../security/storage/person-key.ts';
-import { readSource } from '../../import/read-source.ts';
+import { consentWatchFor, readSource } from '../../import/read-source.ts';
 import { type StagedRow, readStaging } from '../../import/staging.ts';
 import { sourceFacts } from '../source-facts.ts';
 import { uncoveredLanguages } from '../../../common/schemas/datasets/import-steps.ts';
@@ -146,6 +147,7 @@ export async function readAddition(
       stagingPath,
       stagingKey,
       signal,
+      consent: consentWatchFor(fields),
       keepsUnlabelled: true,
       isEmptyUnknown: !emptyMeansNone,
     };
@@ -155,6 +157,7 @@ export async function readAddition(
       async (secondDetector) => await readSource({ ...options, secondDetector }),
     );
     expectReadable(reading, card, fields);
+    await expectNoRefusals(data, card, options.consent, { path: stagingPath, key: stagingKey });
     const decisions = new FindingDecisions({ decisions: byClass, findings: {} }, vault.subkey('findings'));
     const identifierColumns = compareIdentifierColumns(facts.columns, card.columns);
     const checkPatient = await patientIdCheck(data, card);

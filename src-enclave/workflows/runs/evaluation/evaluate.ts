@@ -1,5 +1,6 @@
 // Implements `cloister evaluate`, which measures a saved adapter or a published model on a file, a dataset or a sample.
 
+import { isRefusal } from '../../../common/schemas/datasets/refusals.ts';
 import { expectPlausible } from '../../../data/rows/plausibility.ts';
 import { basename, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -108,9 +109,9 @@ export async function* evaluate(
       `The adapter predicts ${classes} classes, but the data has ${dataset.labels.length}. Pass the task, columns and --labels that the adapter was trained with.`,
     );
   }
-  // These notes change what the metrics mean: labels were matched to the adapter's or left out, or rows were joined by patient.
+  // Besides refusals, these notes change what the metrics mean: labels were matched to the adapter's or left out, or rows were joined by patient.
   for (const { message, ...note } of dataset.notes)
-    if (['labels-punctuation', 'labels-others', 'notes-joined'].includes(note.code))
+    if (isRefusal(note) || ['labels-punctuation', 'labels-others', 'notes-joined'].includes(note.code))
       yield { kind: 'warning', code: 'data-note', message, note };
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
   if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };
