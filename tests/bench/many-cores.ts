@@ -30,10 +30,10 @@ function readProc(id: string, name: string): string {
 /** Sums the proportional set sizes of a process and its descendants, which counts shared pages once (proc_pid_smaps(5)). */
 function treeBytes(root: string): number {
   const ids = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
-  const children = Map.groupBy(ids, (id) => /^PPid:\s+(\d+)/m.exec(readProc(id, 'status'))?.[1]);
+  const parents = ids.map((id) => /^PPid:\s+(\d+)/m.exec(readProc(id, 'status'))?.[1]);
   const bytesOf = (id: string): number => {
     const own = 1024 * Number(/^Pss:\s+(\d+)/m.exec(readProc(id, 'smaps_rollup'))?.[1] ?? 0);
-    return (children.get(id) ?? []).reduce((sum, child) => sum + bytesOf(child), own);
+    return ids.filter((_, at) => parents[at] === id).reduce((sum, child) => sum + bytesOf(child), own);
   };
   return bytesOf(root);
 }
