@@ -157,6 +157,14 @@ export {
   type CostRequest,
 } from '../../src-enclave/common/schemas/study/study-cost.ts';
 export * from '../../src-enclave/common/schemas/study/study-form.ts';
+export { formOfOptions } from '../../src-enclave/common/schemas/study/form-of-options.ts';
+export { withHiddenOptions, type HiddenOptions } from '../../src-enclave/common/schemas/study/hidden-options.ts';
+export {
+  optionsOfRecipe,
+  optionsOfTerms,
+  uncopiedFiles,
+} from '../../src-enclave/common/schemas/study/study-options.ts';
+export { changedFields, changedTopics } from '../../src-enclave/common/schemas/study/term-differences.ts';
 export { defaultQueriesPerDay, maxQueriesPerDay, modelOwners } from '../../src-enclave/common/options/model-owner.ts';
 export {
   choicesOfHospital,
@@ -170,7 +178,7 @@ export { issuedKeysCaution, membersSentences } from '../../src-enclave/common/sc
 export * from '../../src-enclave/common/schemas/study/training-hours.ts';
 export { padUseOf, type PadUse } from '../../src-enclave/common/schemas/study/pad-use.ts';
 export { likeSentence, type LikeTopic } from '../../src-enclave/common/schemas/study/like-topics.ts';
-export { isReadWhole, linearForm } from '../../src-enclave/common/options/reading.ts';
+export { linearForm } from '../../src-enclave/common/options/reading.ts';
 export type { ServerProof } from '../../src-enclave/common/schemas/study/hospital-events.ts';
 export { adapterSentence, optionClauses, trainsEmbeddings } from '../../src-enclave/common/options/recorded.ts';
 export { formRanges } from '../../src-enclave/common/options/table.ts';

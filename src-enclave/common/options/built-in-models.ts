@@ -7,6 +7,7 @@ export const generalModel = 'minilm-med';
 export const clinicalModel = 'minilm-clinical';
 /** This encoder was taught on the statements of clinical notes, and reads a text one statement at a time. */
 export const notesModel = 'minilm-notes';
+export const builtInLicence = 'Apache-2.0';
 
 /** Each of these is the general model with a LoRA merged in, which separates affirmed findings from those that are only mentioned. */
 const distilledModels = [clinicalModel, notesModel] as const;

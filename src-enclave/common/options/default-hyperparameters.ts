@@ -4,6 +4,7 @@
 import type { AdapterKind, Task } from '../schemas/results/run-events.ts';
 import { specOf } from '../schemas/tasks/index.ts';
 import { isClinicalClassifier } from './built-in-models.ts';
+import { adapterOptions } from './table.ts';
 import { tuningConstants } from './tuning-policy.ts';
 
 /** Returns the default batch size for a large dataset. The default learning rates assume this batch size. */
@@ -18,6 +19,10 @@ export function defaultHyperparameters({ adapter, task }: { readonly adapter: Ad
   const learningRate = isHead ? headLearningRate : adapterRate(adapter, task);
   return { batch: defaultBatchSize(task), epochs: isHead ? 5 : 3, learningRate, headLearningRate };
 }
+
+/** Returns LoRA's default layers. As in the SPF paper, it goes on the attention output projection when attention heads are trained directly. */
+export const defaultTargets = (task: Task, hasSpf: boolean): 'all' | readonly string[] =>
+  hasSpf ? ['o'] : (specOf(task).defaults.targets ?? adapterOptions.targets.default);
 
 /** A user who gives one of these options has chosen an adapter. */
 const adapterChoices: ReadonlySet<string> = new Set(

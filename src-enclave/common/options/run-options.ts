@@ -8,11 +8,10 @@ import type { DpSchedule } from '../schemas/dp/dp-plan.ts';
 import { checkData, columnsOf, partitionOf, type DataChoice } from './data-options.ts';
 import type { MaskStyle } from '../schemas/datasets/masking.ts';
 import { complainTo, type DataSplit } from './option-values.ts';
-import { defaultBatchSize, defaultHyperparameters, isAdapterOpen } from './default-hyperparameters.ts';
+import { defaultBatchSize, defaultHyperparameters, defaultTargets, isAdapterOpen } from './default-hyperparameters.ts';
 import type { Retraining } from '../schemas/datasets/records.ts';
 import { trainingNumberSchema, type MaskMode, type Task, type TrainingNumber } from '../schemas/results/run-events.ts';
 import { samples } from '../schemas/datasets/samples.ts';
-import { specOf } from '../schemas/tasks/index.ts';
 import { threadChoice, type ThreadChoice } from './threads.ts';
 import { commandOptions } from './commands.ts';
 import { checkConflicts, expectCombinable, impliesRounds, ruleOf } from './conflicts.ts';
@@ -158,12 +157,12 @@ export function resolveRunOptions(
   const isShielded = choices.shielded || ('method' in choices && choices.method === 'shielded');
   const usual = defaultHyperparameters({ ...choices, ...shared });
   const headLearningRate = choices.headLearningRate ?? (isHead ? choices.learningRate : null) ?? usual.headLearningRate;
-  // As in the SPF paper, LoRA goes on the attention output projection when attention heads are trained directly.
-  const usualTargets = choices.spf === null ? specOf(shared.task).defaults.targets : ['o'];
   const resolved = {
     ...shared,
     adapter: isLinearExtractor({ ...choices, ...shared }) ? 'head' : choices.adapter,
-    targets: surroundings.given.includes('targets') ? choices.targets : (usualTargets ?? choices.targets),
+    targets: surroundings.given.includes('targets')
+      ? choices.targets
+      : defaultTargets(shared.task, choices.spf !== null),
     shielding: isShielded ? choices.masks : null,
     open: trainingNumberSchema.options.filter(
       (number) => choices[number] === null && !(hasRates && number.endsWith('Rate')),

@@ -11,12 +11,7 @@ import type { GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
 import { withEarlierFlags } from './from-adapter-flags.ts';
 import { parseTrainOptions, parse, parseSimulateOptions, withDefaultModel } from './parse-options.ts';
-import {
-  defaultAggregation,
-  minHospitalsInSum,
-  isSecure,
-  type Aggregation,
-} from '../../common/wire/aggregation-rule.ts';
+import { defaultAggregation, isSecure, type Aggregation } from '../../common/wire/aggregation-rule.ts';
 import { studySchema, type TrainOptions } from '../../common/options/run-options.ts';
 import { flowerFlag } from './flower-flags.ts';
 import { requiredText, optionalText } from './read-flags.ts';
@@ -41,7 +36,8 @@ import {
 import { readForm, type FormChoice } from '../../data/forms/read-form.ts';
 import { isLinearExtractor } from '../../common/schemas/tasks/fields/options.ts';
 import { hasTwoClasses, hasFields } from '../../common/schemas/tasks/index.ts';
-import { isBuiltInModel } from '../../common/options/built-in-models.ts';
+import { defaultMinimum } from '../../common/schemas/study/study-options.ts';
+import { builtInLicence, isBuiltInModel } from '../../common/options/built-in-models.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { keepsModelOnServer, defaultQueriesPerDay } from '../../common/options/model-owner.ts';
 
@@ -66,9 +62,12 @@ const needsFixedMembers = (chosen: Chosen, aggregation: Aggregation): boolean =>
 
 function minimumOf(chosen: Chosen, aggregation: Aggregation, hospitals: number): number {
   const { minimum, simulated, epsilon } = chosen;
-  const usual = isSecure(aggregation) ? minHospitalsInSum : 2;
-  const least =
-    minimum ?? (needsFixedMembers(chosen, aggregation) && epsilon === null ? hospitals : Math.min(usual, hospitals));
+  const protections = {
+    isSecure: isSecure(aggregation),
+    isUnattested: asksForUnattested(chosen),
+    isPrivate: epsilon !== null,
+  };
+  const least = minimum ?? defaultMinimum(hospitals, protections);
   if (least > 1 || hospitals === 1 || simulated) return least;
   throw new Failure(
     'option-invalid',
@@ -130,7 +129,7 @@ function federationOf(given: GivenFlags, chosen: Chosen): FederationOptions {
 }
 
 /** Reads the run that `--like` names. @throws Failure run-missing, run-invalid. */
-async function earlierRun(folder: string, context: Machine): Promise<EarlierRun> {
+export async function earlierRun(folder: string, context: Machine): Promise<EarlierRun> {
   if (!existsSync(join(folder, 'plan.json')))
     throw new Failure(
       'run-missing',
@@ -242,7 +241,7 @@ export async function planStudy(
     ...flowerFlag(given),
     ...namesAndCounts,
     model,
-    licence: chosen.licence ?? (isBuiltInModel(model) ? 'Apache-2.0' : requiredText(given, 'licence')),
+    licence: chosen.licence ?? (isBuiltInModel(model) ? builtInLicence : requiredText(given, 'licence')),
     storeRoot,
     ...(training.from !== null && { from: training.from }),
   };

@@ -16,15 +16,7 @@ import {
   type OfficeReply,
   type OfficeWork,
 } from '../../common/schemas/study/office-work.ts';
-import {
-  choicesOfForm,
-  flagsOfForm,
-  labelsOfForm,
-  problemsOfForm,
-  type StudyDraft,
-  type StudyForm,
-} from '../../common/schemas/study/study-form.ts';
-import { defaultCut, openNamedModel } from '../../workflows/runs/run-model.ts';
+import { problemsOfForm, type StudyDraft } from '../../common/schemas/study/study-form.ts';
 import { openServerLayers } from '../../workflows/runs/split/server-layers-training.ts';
 import { defaultTsmFolder } from '../../federation/server/evidence/provider.ts';
 import {
@@ -38,10 +30,9 @@ import { logLevels } from '../../federation/server/server-log.ts';
 import { readStudyFiles } from '../../federation/server/study-files.ts';
 import { createStudy } from '../../workflows/studies/create-study.ts';
 import { issuePadBook, moveServerPads } from '../../workflows/studies/office-pads.ts';
-import { planStudy } from '../cli/study-choices.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
 import { fastServerEngine } from '../../workflows/runs/compute/server-engine.ts';
-import { forQuestion } from '../../ml/model/asked-model.ts';
+import { planForm } from './plan-form.ts';
 
 type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
 
@@ -58,12 +49,6 @@ async function canListen(server: string): Promise<boolean> {
   });
 }
 
-async function defaultCutOf(storeRoot: string, form: StudyForm): Promise<number> {
-  const checkpoint = forQuestion(await openNamedModel(storeRoot, form.model), choicesOfForm(form));
-  checkpoint.close();
-  return defaultCut(checkpoint.config.layers);
-}
-
 async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promise<StudyDraft> {
   const [problem] = problemsOfForm(form);
   if (problem !== undefined) return { problem };
@@ -71,37 +56,10 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
   // Check the port now, because the address is written into the invitations.
   if (form.serving === 'here' && !(await canListen(server)))
     return { problem: { field: 'server', code: 'portTaken', what: '' } };
-  const labels = labelsOfForm(form);
-  // A field that the form leaves empty must not be inherited from the simulation on which the study is based.
-  const shown = [
-    'maxTokens',
-    'patientLevel',
-    'question',
-    'epsilon',
-    'secureAggregation',
-    'meanings',
-    'channel',
-    'cut',
-    'spf',
-  ];
-  const isSplit = form.method.kind === 'split';
-  const cleared = Object.fromEntries(
-    [...shown, ...(isSplit ? [] : ['states', 'noise'])].map((name) => [name, undefined]),
-  );
-  const split = isSplit && { cut: String(await defaultCutOf(storeRoot, form)) };
-  const { choices, like } = await planStudy(
-    { ...(form.like !== null && { ...cleared, like: join(runsRoot, form.like) }), ...split, ...flagsOfForm(form) },
-    { cores, storeRoot },
-    labels.map(({ name }) => name),
-    form.extracted,
-  );
+  const { choices, like } = await planForm(form, { cores, storeRoot, runsRoot });
   const policy = impliedPolicy(choices) ?? form.policy ?? '';
   expectUsable(choices, server, policy);
-  const meanings = labels.flatMap(({ name, meaning }) => (meaning === '' ? [] : [[name, meaning] as const]));
-  const terms = await createStudy(folder, {
-    ...choices,
-    ...(meanings.length > 0 && { meanings: Object.fromEntries(meanings) }),
-  });
+  const terms = await createStudy(folder, choices);
   if (folder !== null)
     await writeFilesToSend(readOfficeFolder(folder), { server, policy, days: invitedDays }).catch(
       async (error: unknown) => {

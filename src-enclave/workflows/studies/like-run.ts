@@ -12,13 +12,15 @@ import { adapterOptions, federationOptions } from '../../common/options/table.ts
 import { trainingNumberSchema, type RunPlan, type TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { likeTopicSchema, type LikeTopic } from '../../common/schemas/study/like-topics.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
-import { specOf, taskNames } from '../../common/schemas/tasks/index.ts';
 import {
-  aggregationNames,
-  defaultAggregation,
-  isSecure,
-  type Aggregation,
-} from '../../common/wire/aggregation-rule.ts';
+  flagsOfOptions,
+  optionsOfAggregation,
+  optionsOfRecipe,
+  unlessDefault,
+  type StudyOptions,
+} from '../../common/schemas/study/study-options.ts';
+import { taskNames } from '../../common/schemas/tasks/index.ts';
+import { isSecure } from '../../common/wire/aggregation-rule.ts';
 import { minRowsInSum } from '../../common/wire/masked-steps.ts';
 import type { FederationOptions } from '../../ml/recipe/facts.ts';
 import { passesOf, type Recipe, type SharedOptions } from '../../ml/recipe/recipe.ts';
@@ -43,63 +45,34 @@ export type LikeRun = EarlierRun & {
   readonly keepsHyperparameters: boolean;
 };
 
-const asText = (value: unknown): unknown =>
-  Array.isArray(value) ? value.join(',') : typeof value === 'number' ? String(value) : value;
-
-/**
- * Returns the run's options that differ from their defaults. Passing a default value as a flag would make it look as if the study office
- * had chosen it explicitly.
- */
-function modelFlags({ plan, options }: EarlierRun): Flags {
-  const { task, rank, spf, adapter, maxTokens, system, seed, warmup, weightDecay } = options;
-  const defaults: Flags = {
-    ...Object.fromEntries(Object.entries(adapterOptions).map(([name, one]) => [name, 'default' in one && one.default])),
-    alpha: 2 * rank,
-    targets: spf === null ? (specOf(task).defaults.targets ?? adapterOptions.targets.default) : ['o'],
-  };
-  const changed = Object.entries(options).filter(
-    ([name, value]) => name in defaults && !isDeepStrictEqual(value, defaults[name]),
-  );
-  return {
-    ...Object.fromEntries(changed),
-    // The default adapter is different under differential privacy, so the run's adapter is always stated.
-    ...(plan.privacy && { adapter }),
-    task,
-    maxTokens: maxTokens ?? (plan.data.whole ? null : plan.data.maxTokens),
-    system,
-    question: plan.data.question,
-    thinking: plan.data.thinking,
-    patientLevel: plan.data.patientLevel,
-    seed,
-    warmup,
-    weightDecay,
-  };
-}
-
-function aggregationFlags(aggregation: Aggregation): Flags {
-  if (aggregation === 'fedavg') return { aggregate: 'unclipped' };
-  const { secure, ...rule } = aggregation;
-  return {
-    secureAggregation: secure,
-    ...(!isDeepStrictEqual(rule, defaultAggregation) && { aggregate: aggregationNames(rule) }),
-  };
-}
-
-function federationFlags({ federation, split, privacy }: Recipe, explicit: Flags): Flags {
-  const rounds = federation?.rounds === federationOptions.rounds.default ? null : federation?.rounds;
-  if (split) return { rounds, cut: split.cut, states: split.format, noise: split.noise };
-  if (explicit['cut'] !== undefined) return { rounds };
+function modeOptions({ federation, split, privacy }: Recipe, explicit: Flags): StudyOptions {
+  const rounds = unlessDefault(federation?.rounds, federationOptions.rounds.default);
+  if (split !== undefined || explicit['cut'] !== undefined) return { rounds };
   // Synchronous training is the federated equivalent of centralised training.
   if (federation === null) return privacy ? {} : { together: 'steps' };
   const together = federation.steps ? 'steps' : 'rounds';
-  return { rounds, together, ...(explicit['aggregate'] === undefined && aggregationFlags(federation.aggregation)) };
+  return { rounds, together, ...(explicit['aggregate'] === undefined && optionsOfAggregation(federation.aggregation)) };
 }
 
 /** A study takes only the protections that the user chose, because those of `--demo` would demand pad books and three hospitals. */
-function protectionFlags(options: SimulateOptions): Flags {
+function chosenProtections(options: SimulateOptions): StudyOptions {
   return {
     ...(options.channel === 'pad' && !isDemoDefault(options, 'channel') && { channel: 'pad' }),
     ...(isDemoDefault(options, 'secureAggregation') && { secureAggregation: undefined }),
+  };
+}
+
+/** Returns the run's settings as the options of a study, apart from those that were adapted to its data. */
+export function optionsOfRun({ plan, options }: EarlierRun, explicit: Flags): StudyOptions {
+  const recipe = recipeOfRun(plan, options);
+  return {
+    ...optionsOfRecipe(recipe),
+    ...modeOptions(recipe, explicit),
+    ...('hospitals' in options && chosenProtections(options)),
+    // The default adapter is different under differential privacy, so the run's adapter is then always stated.
+    adapter: recipe.privacy ? recipe.adapter : unlessDefault(recipe.adapter, adapterOptions.adapter.default),
+    // A default limit depends on the memory of the computer that ran the run.
+    maxTokens: options.maxTokens ?? (recipe.whole ? undefined : recipe.maxTokens),
   };
 }
 
@@ -127,14 +100,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
         'option-invalid',
         `The model ${model} on this computer differs from the model that the run used. Restore that model, or choose a model with --model.`,
       );
-    const chosen: Flags = {
-      ...modelFlags(run),
-      ...federationFlags(recipe, explicit),
-      ...('hospitals' in options && protectionFlags(options)),
-      epsilon: recipe.privacy?.epsilon,
-      ...explicit,
-      model,
-    };
+    const chosen: Flags = { ...optionsOfRun(run, explicit), from: options.from, ...explicit, model };
     const isPrivate = chosen['epsilon'] !== undefined;
     const isSameTask = chosen['task'] === recipe.task;
     const hasSameLabels = isSameTask && explicit['labels'] === undefined;
@@ -149,14 +115,13 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
       ...(isPrivate && recipe.privacy?.delta !== fallbackDelta && { delta: recipe.privacy?.delta }),
       ...(hasSameLabels && { meanings: options.meanings ?? meaningsFlag(descriptionsOf(run.plan)) }),
     };
-    const flags = Object.entries({ ...inherited, ...chosen }).filter(([, value]) => (value ?? false) !== false);
     const { readsMean } = options;
     // Older versions reject terms that name a pooling, so the default one is left out.
     const pooling = options.pooling === defaultPooling(checkpoint, readsMean) ? null : options.pooling;
     return {
       ...run,
       recipe,
-      flags: Object.fromEntries(flags.map(([name, value]) => [name, asText(value)])),
+      flags: flagsOfOptions({ ...inherited, ...chosen }),
       labels: hasSameLabels ? recipe.labels : null,
       pooling: isSameModel ? { pooling, readsMean } : null,
       keepsHyperparameters,

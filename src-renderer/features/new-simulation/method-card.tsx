@@ -81,6 +81,7 @@ export function MethodCard(props: MethodCardProps): ReactElement {
         {method?.kind === 'shielded' && props.shieldingNote}
         <RadioGroup
           label={t('common.adapter')}
+          help={adapter === 'prompt' ? t('newStudy.repeat.prompt') : undefined}
           value={adapter === 'prompt' ? null : adapter}
           onChange={onAdapter}
           options={adapters.map((id) => ({

@@ -1,7 +1,7 @@
 // The choice of a base model, for the forms of a new run and a new study. It never shows a model as chosen that cannot do the task.
 
 import type { ReactElement } from 'react';
-import { whyRefused, type Choices, type StudyForm } from '../../../src-main/contract/index.ts';
+import { isBuiltInModel, whyRefused, type Choices, type StudyForm } from '../../../src-main/contract/index.ts';
 import { Link } from '../../components/link.tsx';
 import { Select } from '../../components/select.tsx';
 import { formatPlace } from '../../app/places.ts';
@@ -14,7 +14,9 @@ type Chosen = Pick<StudyForm, 'task' | 'model'>;
 /** Returns why the model cannot be trained for the task, or undefined if it can. */
 export function useModelProblem({ task, model }: Chosen): string | undefined {
   const { t } = useTexts();
-  const record = useApp(({ models }) => models?.find(({ name }) => name === model));
+  const models = useApp((state) => state.models);
+  const record = models?.find(({ name }) => name === model);
+  if (models !== null && record === undefined && !isBuiltInModel(model)) return t('method.notAdded', { model });
   const misfit = record && misfitOf(task, record);
   return misfit && t(`method.${misfit}`);
 }

@@ -4,7 +4,9 @@ import {
   defaultModel,
   descriptionsOf,
   isBuiltInModel,
-  isReadWhole,
+  formOfOptions,
+  optionsOfRecipe,
+  optionsOfTerms,
   sampleOfFile,
   type DatasetCard,
   type GovernanceRecord,
@@ -13,10 +15,6 @@ import {
   type RunRecord,
   type StudyForm,
   type StudyTerms,
-  decodeTerms,
-  hospitalNameIn,
-  labelMeanings,
-  linearForm,
 } from '../../../src-main/contract/index.ts';
 import { fittingModel } from '../new-simulation/model-fit.ts';
 
@@ -62,83 +60,50 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
   const form = JSON.stringify(used) === JSON.stringify(card?.form) ? (card?.declaredForm ?? used) : used;
   // A simulated server is only for public or made-up data, so it is not proposed for the user's own.
   const isOwnData = card !== null || (plan !== null && sampleOfFile(plan.data.name) === null);
-  return {
-    // An extractor has no training settings to take over.
-    like: federation === null || form !== undefined ? null : run,
-    ...(form && { extracted: { form } }),
+  const ofRun =
+    plan &&
+    optionsOfRecipe({
+      ...plan.data,
+      adapter: plan.adapter.kind,
+      sparse: plan.adapter.sparse,
+      ...(federation && { split: federation.split, privacy: plan.privacy }),
+    });
+  const filled = formOfOptions({
+    ...ofRun,
     title: study?.title ?? `${sought.charAt(0).toUpperCase()}${sought.slice(1)}`,
-    office: study?.sponsor ?? offices.at(-1)?.study?.office ?? hospital ?? '',
-    purpose: study?.purpose ?? finding?.purpose ?? '',
+    office: study?.sponsor ?? offices.at(-1)?.study?.office ?? hospital,
+    purpose: study?.purpose ?? finding?.purpose,
     task,
-    ...(plan?.data.patientLevel && { patientLevel: true }),
-    ...(plan?.data.question !== undefined && { question: plan.data.question }),
-    labels: (labels.length === 0 ? ['', ''] : labels).map((name) => ({
-      name,
-      meaning: described.get(name) ?? (/^(?:yes|ja)$/i.test(name) ? sought : ''),
-    })),
+    labels,
+    meanings: Object.fromEntries(
+      labels.map((name) => [name, described.get(name) ?? (/^(?:yes|ja)$/i.test(name) ? sought : '')]),
+    ),
+    schema: form,
     model,
-    licence: licenceOf(model),
-    // The linear extractor is recorded as a head, which a generative extractor does not have.
-    adapter: plan === null || (form !== undefined && plan.adapter.kind === 'head') ? 'lora' : plan.adapter.kind,
-    method: federation?.split
-      ? { kind: 'split', cut: federation.split.cut, spf: plan?.adapter.sparse?.ratio ?? null }
-      : { kind: isShielded ? 'shielded' : 'federated' },
-    channel: 'keystream',
-    maxTokens: plan === null || form !== undefined || isReadWhole(plan.data) ? null : plan.data.maxTokens,
-    hospitals: hospital === undefined ? '' : `${hospital.replaceAll(/[,;]/g, '')}\n`,
-    validators: '',
+    shielded: isShielded,
+    hospitals: hospital && `${hospital.replaceAll(/[,;]/g, '')},`,
     feasibility: true,
     results: 'pooled',
-    compareAlone: false,
     together: federation === null || federation.split ? 'steps' : (federation.together ?? 'rounds'),
-    hasMasks: true,
-    epsilon: federation === null ? null : (plan?.privacy?.epsilon ?? null),
-    serving: isOwnData ? 'attested' : 'here',
+    secureAggregation: true,
+    simulated: !isOwnData,
+  });
+  return {
+    ...filled,
+    // The run's folder supplies the options without a field. An extractor has none to take over.
+    like: federation === null || form !== undefined ? null : run,
+    hidden: undefined,
     server: isOwnData ? '' : addressHere(offices),
-    policy: null,
   };
 }
 
 /** Returns the form from which these terms would be created again. It does not copy the server. */
-export function repeatedForm(first: StudyForm, terms: StudyTerms, offices: Known['offices']): StudyForm {
-  const { mode, recipe, split, privacy, isSecure, modelFor } = decodeTerms(terms);
-  const { title, office, purpose, model, channel, counts } = terms;
-  const meanings = labelMeanings(terms);
-  const names = (ids: readonly string[] = []): string => ids.map((id) => hospitalNameIn(terms, id)).join('\n');
+export function repeatedForm(terms: StudyTerms, { offices, models }: Pick<Known, 'offices' | 'models'>): StudyForm {
+  // The terms may name the model by a path on another computer.
+  const copies = models.filter(({ sha256 }) => sha256 === terms.model.sha256);
+  const { name: model } = copies.find(({ name }) => name === terms.model.name) ?? copies[0] ?? terms.model;
   return {
-    ...first,
-    title,
-    office,
-    purpose,
-    channel,
-    modelFor,
-    task: recipe.task,
-    labels: recipe.labels.map((name) => ({
-      name,
-      meaning: meanings.find(({ label }) => label === name)?.meaning ?? '',
-    })),
-    extracted: recipe.form && { form: recipe.form },
-    patientLevel: recipe.patientLevel,
-    question: recipe.question,
-    model: model.name,
-    licence: isBuiltInModel(model.name) ? null : model.licence,
-    adapter: linearForm(recipe) ? 'lora' : recipe.adapter,
-    method: split
-      ? { kind: 'split', cut: split.cut, spf: recipe.sparse?.ratio ?? null }
-      : { kind: terms.shielded ? 'shielded' : 'federated' },
-    hospitals: names(terms.hospitals),
-    validators: names(counts?.validators),
-    feasibility: counts?.feasibility === true,
-    results: counts?.results ?? 'none',
-    compareAlone: counts?.alone === true,
-    jsonFields: counts?.jsonFields?.join(', '),
-    subgroups: counts?.subgroups?.map((values) => values.join('|')).join(', '),
-    targetSensitivity: recipe.targetSensitivity,
-    together: mode === 'rounds' ? 'rounds' : 'steps',
-    hasMasks: isSecure || mode === 'split',
-    queryLimit: terms.queriesPerDay,
-    epsilon: privacy?.epsilon ?? null,
-    serving: terms.isSimulated ? 'here' : terms.unattested ? 'unattested' : 'attested',
+    ...formOfOptions({ ...optionsOfTerms(terms), model }),
     server: terms.isSimulated ? addressHere(offices) : '',
   };
 }

@@ -10,6 +10,7 @@ import {
   messageFor,
   problemsOfForm,
   renderMessage,
+  uncopiedFiles,
   type FailureRecord,
   type FormProblem,
   type LikeTopic,
@@ -36,6 +37,8 @@ import { PlainTerms } from '../studies/plain-terms.tsx';
 import { SimulatedStudyBanner } from '../studies/simulated-banner.tsx';
 import { firstForm, repeatedForm } from './first-form.ts';
 import { AboutCard, HospitalsCard, LearnedCard, ProtectionCard, ServerCard } from './study-cards.tsx';
+import { HiddenOptionsCard } from './hidden-options-card.tsx';
+import { TermDifferences } from './term-differences.tsx';
 import './new-study.css';
 import { allStudies, findStudy } from '../../app/study-roles.ts';
 
@@ -68,9 +71,9 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
   });
   return (
     <NewStudy
-      first={earlier ? repeatedForm(first, earlier, offices) : first}
+      first={earlier ? repeatedForm(earlier, { offices, models }) : first}
+      earlier={earlier ?? null}
       dataset={card?.dataset}
-      help={t(earlier ? 'question.repeatHelp' : 'newStudy.help')}
     />
   );
 }
@@ -78,9 +81,10 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
 function NewStudy({
   first,
   dataset,
-  help,
+  earlier,
 }: {
-  readonly help: string;
+  /** The terms of the study that is repeated. */
+  readonly earlier: StudyTerms | null;
   readonly first: StudyForm;
   readonly dataset: string | undefined;
 }): ReactElement {
@@ -137,6 +141,7 @@ function NewStudy({
           <PageHeader title={terms.title} help={t('newStudy.termsHelp')} breadcrumb={breadcrumb} />
         </BroughtIntoView>
         {differences === null ? null : <Note tone="info">{renderMessage(likeSentence(differences), language)}</Note>}
+        {earlier && <TermDifferences earlier={earlier} terms={terms} />}
         <PlainTerms study={study} />
         <CostCard terms={terms} />
         <AllTerms study={study} />
@@ -161,12 +166,22 @@ function NewStudy({
   };
   return (
     <Form className="page" onSubmit={() => void act(showTerms)}>
-      <PageHeader title={t('app.places.new-study')} help={help} breadcrumb={breadcrumb} />
+      <PageHeader
+        title={t('app.places.new-study')}
+        help={t(earlier ? 'question.repeatHelp' : 'newStudy.help')}
+        breadcrumb={breadcrumb}
+      />
       {form.like === null ? null : (
         <Note tone="info" title={t('newStudy.like.title')}>
           {t('newStudy.like.text')}
         </Note>
       )}
+      {earlier &&
+        uncopiedFiles(earlier).map((name) => (
+          <Note key={name} tone="caution">
+            {t(`newStudy.repeat.uncopied.${name}`)}
+          </Note>
+        ))}
       <AboutCard {...fields} />
       <LearnedCard {...fields} />
       {!isLinearExtractor(form) && (
@@ -183,6 +198,7 @@ function NewStudy({
       <ServerCard {...fields} />
       <HospitalsCard {...fields} />
       <ProtectionCard {...fields} />
+      <HiddenOptionsCard {...fields} />
       {problems.length === 0 ? null : (
         <Note tone="danger" title={t('newStudy.toChange')} isAlert>
           <ul>

@@ -83,6 +83,7 @@ export function LearnedCard(props: FieldsProps): ReactElement {
   const { t, language } = useTexts();
   const field = useField(props);
   const models = useApp((state) => state.models) ?? [];
+  const [startsWithLimit] = useState(form.maxTokens !== null);
   const isForm = hasFields(form.task);
   const isAskable = (model: string, task = form.task): boolean =>
     canAsk(
@@ -140,7 +141,7 @@ export function LearnedCard(props: FieldsProps): ReactElement {
           <QuestionField question={form.question ?? ''} adapter={form.adapter} onChange={onChange} />
         )}
         {isForm ? null : (
-          <Disclosure title={t('newStudy.more')}>
+          <Disclosure title={t('newStudy.more')} isOpen={startsWithLimit}>
             {form.method.kind !== 'split' && (
               <RadioGroup
                 label={t('newStudy.fields.together')}

@@ -47,7 +47,10 @@ export function EpsilonChoice({
   const { t, format, language } = useTexts();
   const first =
     asked === null ? t('privacy.choice.none') : t('privacy.choice.asAsked', { epsilon: format.epsilon(asked) });
-  const offered = levels.filter((level) => asked === null || level < asked);
+  // A repeated study can have an ε that is not one of the levels.
+  const offered = [...new Set([...levels, ...(value === null ? [] : [value])])].filter(
+    (level) => asked === null || level < asked,
+  );
   const epsilon = value ?? asked;
   return (
     <div className="stack">

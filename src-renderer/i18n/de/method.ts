@@ -12,6 +12,7 @@ export const method: Texts<typeof english> = {
   split: 'Split (Methode 2)',
   splitHelp: 'Die Krankenhäuser rechnen am wenigsten, aber der Server könnte ihre Texte rekonstruieren.',
   loraHelp: 'Trainiert kleine Zusatzmatrizen; meist am genauesten.',
+  notAdded: 'Das Modell {{model}} fehlt auf diesem Computer. Fügen Sie es hinzu oder wählen Sie ein anderes.',
   prefixHelp: 'Trainiert virtuelle Token; gleicher Schutz, manchmal ungenauer.',
   headHelp: 'Am schnellsten; ungenauer, außer mit Differential Privacy.',
   needsGenerative: 'Diese Aufgabe braucht ein generatives Modell.',

@@ -12,6 +12,25 @@ export const newStudy: Texts<typeof english> = {
     title: 'Diese Studie beruht auf Ihrer Simulation.',
     text: 'Sie verwendet dieselben Trainingseinstellungen, auch solche, die dieses Formular nicht zeigt. Abweichungen werden bei den Bedingungen genannt.',
   },
+  repeat: {
+    hidden: 'Weitere Einstellungen der früheren Studie',
+    hiddenHelp: 'Die neue Studie übernimmt die angekreuzten Einstellungen. Ohne Häkchen gilt der Standardwert.',
+    unfit: 'Diese Einstellung passt nicht zu Ihrer Auswahl oben und wird daher nicht übernommen.',
+    noDeadline: 'keine',
+    prompt: 'Prompt-Tuning wird beibehalten, solange Sie keinen anderen Adapter wählen.',
+    same: 'Die Studie hat dieselben Einstellungen wie die frühere.',
+    differences: 'Abweichungen von der früheren Studie',
+    earlier: 'Vorher:',
+    now: 'Jetzt:',
+    fields: 'Geänderte Felder der Studiendatei',
+    uncopied: {
+      from: 'Die frühere Studie setzte das Training eines Adapters fort, diese beginnt jedoch beim Basismodell. Um einen Adapter weiterzutrainieren, verwenden Sie die Kommandozeile.',
+      validate:
+        'Die frühere Studie hat ein Modell nur validiert, diese trainiert jedoch ein neues. Um die Validierung zu wiederholen, verwenden Sie die Kommandozeile.',
+      flower:
+        'Die frühere Studie lief auf Flower, diese braucht jedoch einen Cloister-Server. Um wieder Flower zu nutzen, verwenden Sie die Kommandozeile.',
+    },
+  },
   help: 'Dieser Computer übernimmt die Studienleitung. Sie prüfen die Bedingungen, bevor die Studie angelegt wird.',
   fields: {
     title: 'Titel',

@@ -35,7 +35,7 @@ export const question: Texts<typeof english> = {
   trainAgain: 'Erneut trainieren',
   repeat: 'Studie wiederholen',
   repeatHelp:
-    'Das Formular geht von der früheren Studie aus. Dieser Computer wird zur Studienleitung, und jedes Krankenhaus stimmt erneut zu. Einstellungen, die das Formular nicht zeigt, erhalten ihre Standardwerte.',
+    'Das Formular geht von der früheren Studie aus. Dieser Computer wird zur Studienleitung, und jedes Krankenhaus stimmt erneut zu. Einstellungen ohne eigenes Feld stehen am Ende.',
   created: 'Erstellt',
   earlier: 'Version {{version}} (schreibgeschützt)',
   withoutValue: 'Zeilen ohne Wert, die weder zum Training noch zum Test dienen: {{rows}}.',

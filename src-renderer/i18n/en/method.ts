@@ -11,6 +11,7 @@ export const method = defineTexts({
   split: 'Split (method 2)',
   splitHelp: 'Hospitals compute least, but the server could reconstruct their texts.',
   loraHelp: 'Trains small added matrices; usually most accurate.',
+  notAdded: 'The model {{model}} is not on this computer. Add it, or choose another.',
   prefixHelp: 'Trains virtual tokens; same protection, sometimes less accurate.',
   headHelp: 'Fastest; less accurate, except with differential privacy.',
   needsGenerative: 'This task needs a generative model.',

@@ -11,6 +11,25 @@ export const newStudy = defineTexts({
     title: 'This study is based on your simulation.',
     text: 'It uses the same training settings, including those that this form does not show. Any differences are listed with the terms.',
   },
+  repeat: {
+    hidden: 'Other settings from the earlier study',
+    hiddenHelp: 'The new study keeps the ticked settings. Untick one to use its default.',
+    unfit: 'This setting does not fit your choices above, so it is not kept.',
+    noDeadline: 'none',
+    prompt: 'Prompt tuning is kept unless you choose another adapter.',
+    same: 'The study has the same settings as the earlier one.',
+    differences: 'Differences from the earlier study',
+    earlier: 'Before:',
+    now: 'Now:',
+    fields: 'Changed fields in the study file',
+    uncopied: {
+      from: 'The earlier study continued from a trained adapter, but this one starts from the base model. To continue from an adapter, use the command line.',
+      validate:
+        'The earlier study only validated a model, but this one trains a new model. To repeat the validation, use the command line.',
+      flower:
+        'The earlier study ran on Flower, but this one needs a Cloister server. To use Flower again, use the command line.',
+    },
+  },
   help: 'This computer will be the study office. You review the terms before the study is created.',
   fields: {
     title: 'Title',

@@ -34,7 +34,7 @@ export const question = defineTexts({
   trainAgain: 'Train again',
   repeat: 'Repeat the study',
   repeatHelp:
-    'The form starts from the earlier study. This computer becomes the study office, and each hospital agrees again. Settings that the form does not show return to their defaults.',
+    'The form starts from the earlier study. This computer becomes the study office, and each hospital agrees again. Settings without a field are listed at the end.',
   created: 'Created',
   earlier: 'Version {{version}} (read-only)',
   withoutValue: 'Rows without a value, which are not used for training or testing: {{rows}}.',

@@ -163,6 +163,7 @@ export const officeScenarios: readonly Scenario[] = [
   { name: 'study-validating', place: studyPlace, state: () => validator(studyView()) },
   { name: 'study-validated', place: studyPlace, state: () => validator(finishedStudy()) },
   { name: 'new-study', place: '#/new-study', state: emptyState },
+  { name: 'repeated-study', place: '#/new-study/study/0123456789abcdef', state: () => withOffice() },
   {
     name: 'office-new',
     place,

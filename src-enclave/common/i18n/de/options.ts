@@ -21,6 +21,22 @@ export const options = {
   weightDecay: 'Weight Decay',
   frozenLayers: 'Eingefrorene Schichten',
   seed: 'Startwert',
+  rank: 'LoRA-Rang',
+  dora: 'DoRA',
+  virtualTokens: 'Virtuelle Token',
+  epochs: 'Epochen pro Runde',
+  rounds: 'Runden',
+  together: 'Trainingsart',
+  maxTokens: 'Maximale Textlänge in Token',
+  aggregate: 'Aggregationsregel',
+  minimum: 'Mindestzahl beitragender Krankenhäuser',
+  deadline: 'Frist in Sekunden',
+  delta: 'δ der Differential Privacy',
+  states: 'Format der Hidden States',
+  noise: 'Rauschen auf den Hidden States',
+  words: 'Es werden keine Wortstatistiken gesendet',
+  closed: 'Später können keine Krankenhäuser hinzukommen',
+  attestedHospitals: 'Krankenhäuser müssen die Attestierung bestehen',
 };
 
 export const adapters = {

@@ -91,6 +91,8 @@ export const runFailures = {
   noAdapterBeforeEnd: 'Dieser Lauf hat noch keinen Adapter. Warten Sie, bis der Lauf abgeschlossen ist.',
   otherBaseModel:
     'Das Modell {{name}} weicht von dem Basismodell ab, mit dem dieser Lauf trainiert wurde. Stellen Sie das ursprüngliche Modell wieder her.',
+  limitTooHigh:
+    'Dieses Modell kann mit diesem Adapter höchstens {{limit}} Tokens lesen. Verringern Sie die maximale Textlänge.',
   rowsTooLong:
     'Die meisten Zeilen sind länger als {{limit}} Tokens, die Grenze für Prompt und Antwort mit diesem Modell auf diesem Computer. Mit gekürzten Zeilen lernt ein Modell, Antworten zu erfinden. Kürzen Sie die Texte.',
   formNotPrivate:

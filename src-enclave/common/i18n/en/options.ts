@@ -1,4 +1,4 @@
-// The English names that reports and terms use for the recorded options of common/options/table.ts.
+// The English names that reports, terms and the form of a repeated study use for the options of common/options/table.ts.
 
 export const options = {
   from: 'Initial adapter',
@@ -21,6 +21,22 @@ export const options = {
   weightDecay: 'Weight decay',
   frozenLayers: 'Frozen layers',
   seed: 'Seed',
+  rank: 'LoRA rank',
+  dora: 'DoRA',
+  virtualTokens: 'Virtual tokens',
+  epochs: 'Epochs per round',
+  rounds: 'Rounds',
+  together: 'Training mode',
+  maxTokens: 'Maximum text length in tokens',
+  aggregate: 'Aggregation rule',
+  minimum: 'Minimum number of contributing hospitals',
+  deadline: 'Deadline in seconds',
+  delta: 'δ of differential privacy',
+  states: 'Format of the hidden states',
+  noise: 'Noise on the hidden states',
+  words: 'No word statistics are sent',
+  closed: 'No hospitals can be added later',
+  attestedHospitals: 'Hospitals must pass attestation',
 };
 
 export const adapters = {

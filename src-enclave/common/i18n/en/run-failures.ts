@@ -79,6 +79,8 @@ export const runFailures = {
   noAdapterBeforeEnd: 'This run has no adapter yet. Wait until the run has finished.',
   otherBaseModel:
     'The model {{name}} differs from the base model that this run was trained on. Restore the original model.',
+  limitTooHigh:
+    'This model and adapter can read at most {{limit}} tokens, so the maximum text length must be lowered. Set it with --max-tokens.',
   rowsTooLong:
     'Most rows are longer than {{limit}} tokens, the limit for a prompt and its response with this model on this computer. Training on truncated rows teaches a model to make up responses. Shorten the texts, or set a limit with --max-tokens.',
   formNotPrivate:

@@ -1,7 +1,6 @@
 // The app's form for a new study: its schema, the validation of each field, and its translation into the flags of `cloister study`.
 
 import { z } from 'zod';
-import { secureAggregation } from '../../options/combinations/choices.ts';
 import { refusalsOf } from '../../options/combinations/refusals.ts';
 import type { Choices, Setting } from '../../options/combinations/settings.ts';
 import { modelNameSchema } from '../../ipc/app-records.ts';
@@ -12,7 +11,6 @@ import { adapterKindSchema, taskSchema } from '../results/run-events.ts';
 import { schemaFileSchema, formSchema } from '../tasks/fields/form.ts';
 import { isLinearExtractor } from '../tasks/fields/options.ts';
 import { classifiesOneText, hasFields, hasTwoClasses, specOf, isGenerative } from '../tasks/index.ts';
-import { defaultAggregation } from '../../wire/aggregation-rule.ts';
 import { expectedSizeSchema, isServerAddress, termsSchema } from './study.ts';
 import { targetSensitivitySchema } from '../results/decision.ts';
 import { runIdSchema } from '../results/run-record.ts';
@@ -22,6 +20,15 @@ import { recommendedEpsilon } from './unattested.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
 import { maxQuestionLength } from '../../options/reading.ts';
 import { modelOwners } from '../../options/model-owner.ts';
+import { choicesOfOptions, hiddenOptionsSchema, withHiddenOptions, type HiddenOption } from './hidden-options.ts';
+import {
+  flagsOfOptions,
+  unlessDefault,
+  type CopiedOption,
+  type OptionValues,
+  type StudyOptions,
+} from './study-options.ts';
+import { adapterOptions } from '../../options/table.ts';
 
 const line = z.string().max(400);
 
@@ -31,6 +38,8 @@ export const studyFormSchema = z.strictObject({
   purpose: z.string().max(4000),
   /** The simulation that supplies every setting that the form has no field for. */
   like: runIdSchema.nullable(),
+  /** The options of a repeated study that the form has no field for. */
+  hidden: hiddenOptionsSchema.optional(),
   task: taskSchema,
   /** The labels and their descriptions. Empty rows are ignored, and too many labels are a problem of the form. */
   labels: z.array(z.strictObject({ name: line, meaning: line })).max(10 * maxLabels),
@@ -50,7 +59,7 @@ export const studyFormSchema = z.strictObject({
     z.strictObject({
       kind: z.literal('split'),
       cut: z.int().min(1).max(1000).nullable(),
-      spf: z.number().min(0.01).max(1).nullable(),
+      spf: z.number().min(adapterOptions.spf.min).max(1).nullable(),
     }),
   ]),
   channel: termsSchema.shape.channel,
@@ -108,7 +117,7 @@ const problemCodes = [
 
 /** A validation problem in one field of the form. `what` is the label or name at fault, or the key of the reason for a `combination`. */
 const formProblemSchema = z.object({
-  field: studyFormSchema.keyof().exclude(['like']),
+  field: studyFormSchema.keyof().exclude(['like', 'hidden']),
   code: z.enum(problemCodes),
   what: z.string().default(''),
 });
@@ -135,41 +144,61 @@ export const labelsOfForm = ({ task, labels }: StudyForm): StudyForm['labels'] =
 
 export const isBinaryForm = (form: StudyForm): boolean => hasTwoClasses({ ...form, labels: labelsOfForm(form) });
 
-/** Returns those of the training settings that apply to the chosen task, model and method. The form hides the others. */
-function trainingOf({ task, model, adapter, together, method, patientLevel, question = '' }: StudyForm) {
+const unlessBlank = (text: string | null | undefined): string | undefined => unlessDefault(text?.trim(), '');
+
+/** Every option must have a field unless it is hidden. The field of `--schema` is `extracted`, which can also hold an unread file. */
+type FieldOptions = StudyOptions & OptionValues<Exclude<CopiedOption, HiddenOption | 'schema'>>;
+
+/** Returns the options that the fields state. A field that the form does not show for this task, model or method states nothing. */
+export function optionsOfFields(form: StudyForm): FieldOptions {
+  const { task, model, method, results, serving, modelFor } = form;
+  const split = method.kind === 'split' ? method : undefined;
+  const labels = labelsOfForm(form);
+  const meanings = labels.flatMap(({ name, meaning }) => (meaning === '' ? [] : [[name, meaning] as const]));
+  const isBinary = isBinaryForm(form);
   return {
-    ...(patientLevel === true && classifiesOneText(task) && { patientLevel }),
-    ...(question.trim() !== '' && { question }),
-    ...(!isLinearExtractor({ task, model }) && { adapter }),
-    ...(!hasFields(task) && method.kind !== 'split' && { together }),
+    title: form.title.trim(),
+    office: form.office.trim(),
+    purpose: form.purpose.trim(),
+    task,
+    labels: labels.map(({ name }) => name),
+    meanings: meanings.length > 0 ? Object.fromEntries(meanings) : undefined,
+    patientLevel: (form.patientLevel && classifiesOneText(task)) || undefined,
+    question: unlessBlank(form.question),
+    model,
+    licence: unlessBlank(form.licence),
+    adapter: isLinearExtractor(form) ? undefined : form.adapter,
+    // The default cut depends on the model, so `planForm` replaces this lowest one.
+    cut: split && (split.cut ?? 1),
+    spf: split?.spf ?? undefined,
+    shielded: method.kind === 'shielded' || undefined,
+    channel: unlessDefault(form.channel, 'keystream'),
+    maxTokens: form.maxTokens ?? undefined,
+    hospitals: typedNames(form.hospitals).join(','),
+    validators: unlessBlank(typedNames(form.validators).join(',')),
+    expectedRows: form.expectedRows,
+    expectedTokens: form.expectedTokens,
+    feasibility: form.feasibility || undefined,
+    results: results === 'none' ? undefined : results,
+    compareAlone: form.compareAlone || undefined,
+    jsonFields: isGenerative(task) && results !== 'none' ? unlessBlank(form.jsonFields) : undefined,
+    subgroups: isBinary && results !== 'none' ? unlessBlank(form.subgroups) : undefined,
+    targetSensitivity: isBinary ? form.targetSensitivity : undefined,
+    together: hasFields(task) || split ? undefined : form.together,
+    secureAggregation: (form.hasMasks && !split) || undefined,
+    modelFor,
+    queryLimit: modelFor === 'server' ? form.queryLimit : undefined,
+    epsilon: form.epsilon ?? undefined,
+    simulated: serving === 'here' || serving === 'simulated' || undefined,
+    unattested: serving === 'unattested' || undefined,
   };
 }
 
-/** States the form as choices that the table of combinations can check. It corresponds to `flagsOfForm`. */
-export function choicesOfForm(form: StudyForm): Choices {
-  const { task, model, method, channel, epsilon, results, compareAlone, feasibility } = form;
-  const unattested = form.serving === 'unattested';
-  return {
-    command: 'study',
-    task,
-    model,
-    ...trainingOf(form),
-    method: method.kind,
-    ...(method.kind === 'split'
-      ? { spf: method.spf }
-      : { aggregate: form.hasMasks || unattested ? secureAggregation : defaultAggregation }),
-    channel,
-    epsilon,
-    unattested,
-    modelFor: form.modelFor,
-    hospitals: typedNames(form.hospitals).length,
-    validators: typedNames(form.validators).length,
-    results: results === 'none' ? null : results,
-    targetSensitivity: isBinaryForm(form) ? form.targetSensitivity : null,
-    compareAlone,
-    feasibility,
-  };
-}
+export const optionsOfForm = (form: StudyForm): StudyOptions =>
+  withHiddenOptions(optionsOfFields(form), form.hidden).options;
+
+/** States the fields as choices that the table of combinations can check. Hidden options give way, so they never block a choice. */
+export const choicesOfForm = (form: StudyForm): Choices => choicesOfOptions(optionsOfFields(form));
 
 /** Returns the changes for a choice of ε. As on the command line, turning on differential privacy replaces the default adapter with a head. */
 export function chooseEpsilon(form: StudyForm, epsilon: number | null): Partial<StudyForm> {
@@ -248,43 +277,6 @@ export function problemsOfForm(form: StudyForm): readonly FormProblem[] {
   return found.filter(({ field }, at) => found.findIndex((other) => other.field === field) === at);
 }
 
-/**
- * Converts the form to flags. Labels and their meanings are left out, because they may contain the flags' separators. The caller also adds
- * the default cut, which depends on the model.
- */
-export function flagsOfForm(form: StudyForm): Readonly<Record<string, string | true>> {
-  const { task, model, licence, method, channel, maxTokens, epsilon, results } = form;
-  const validators = typedNames(form.validators).join(',');
-  const jsonFields = form.jsonFields?.trim() ?? '';
-  const { subgroups = '', targetSensitivity } = isBinaryForm(form) ? form : {};
-  return {
-    title: form.title.trim(),
-    office: form.office.trim(),
-    purpose: form.purpose.trim(),
-    hospitals: typedNames(form.hospitals).join(','),
-    task,
-    model,
-    ...trainingOf(form),
-    ...(method.kind === 'split' && method.cut !== null && { cut: String(method.cut) }),
-    ...(method.kind === 'split' && method.spf !== null && { spf: String(method.spf) }),
-    ...(method.kind === 'shielded' && { shielded: true }),
-    ...(form.expectedRows !== undefined && { expectedRows: String(form.expectedRows) }),
-    ...(form.expectedTokens !== undefined && { expectedTokens: String(form.expectedTokens) }),
-    ...(channel === 'pad' && { channel }),
-    ...(licence !== null && { licence: licence.trim() }),
-    ...(maxTokens !== null && { maxTokens: String(maxTokens) }),
-    ...(validators !== '' && { validators }),
-    ...(form.feasibility && { feasibility: true }),
-    ...(results !== 'none' && { results }),
-    ...(form.compareAlone && { compareAlone: true }),
-    ...(isGenerative(task) && results !== 'none' && jsonFields !== '' && { jsonFields }),
-    ...(results !== 'none' && subgroups.trim() !== '' && { subgroups }),
-    ...(targetSensitivity !== undefined && { targetSensitivity: String(targetSensitivity) }),
-    ...(form.hasMasks && method.kind !== 'split' && { secureAggregation: true }),
-    ...(epsilon !== null && { epsilon: String(epsilon) }),
-    ...(form.modelFor !== undefined && { modelFor: form.modelFor }),
-    ...(form.modelFor === 'server' && form.queryLimit !== undefined && { queryLimit: String(form.queryLimit) }),
-    ...((form.serving === 'here' || form.serving === 'simulated') && { simulated: true }),
-    ...(form.serving === 'unattested' && { unattested: true }),
-  };
-}
+/** Converts the form to flags. Labels and their meanings are left out, because they may contain the flags' separators. */
+export const flagsOfForm = (form: StudyForm): Readonly<Record<string, unknown>> =>
+  flagsOfOptions({ ...optionsOfForm(form), labels: undefined, meanings: undefined });

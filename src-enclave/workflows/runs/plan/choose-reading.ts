@@ -192,9 +192,5 @@ export function expectRoom({ config, virtualTokens }: Model, { maxTokens, window
       'option-invalid',
       `--virtual-tokens must be at most ${config.maxPositions - 8} for this model, to leave room for the text.`,
     );
-  if ((window ?? maxTokens) > room)
-    throw new Failure(
-      'option-invalid',
-      `--max-tokens must be at most ${room} for this model${virtualTokens > 0 ? ` with ${virtualTokens} virtual tokens` : ''}.`,
-    );
+  if ((window ?? maxTokens) > room) throw failureFor('option-invalid', 'limitTooHigh', { limit: room });
 }

@@ -1,0 +1,42 @@
+// Turns the app's form into the settings of a new study, using the code of `cloister study`.
+
+import { join } from 'node:path';
+import { contextOf, hiddenOptionsOf, withHiddenOptions } from '../../common/schemas/study/hidden-options.ts';
+import { flagsOfForm, optionsOfForm, type StudyForm } from '../../common/schemas/study/study-form.ts';
+import type { StudyOptions } from '../../common/schemas/study/study-options.ts';
+import { forQuestion } from '../../ml/model/asked-model.ts';
+import { defaultCut, openNamedModel } from '../../workflows/runs/run-model.ts';
+import { optionsOfRun } from '../../workflows/studies/like-run.ts';
+import type { GivenFlags } from '../cli/invocation.ts';
+import { earlierRun, planStudy } from '../cli/study-choices.ts';
+
+type Machine = { readonly cores: number; readonly storeRoot: string; readonly runsRoot: string };
+
+async function defaultCutOf(form: StudyForm, storeRoot: string): Promise<number> {
+  const checkpoint = forQuestion(await openNamedModel(storeRoot, form.model), optionsOfForm(form));
+  checkpoint.close();
+  return defaultCut(checkpoint.config.layers);
+}
+
+/** Bases the study on a run, and cancels each option of the run that has a field or that the fields rule out. */
+async function likeFlags(folder: string, fields: StudyOptions, machine: Machine): Promise<GivenFlags> {
+  const ofRun = optionsOfRun(await earlierRun(folder, machine), fields);
+  // `likeRun` compares the models itself, by their hashes.
+  const context = contextOf({ ...ofRun, model: fields.model });
+  const { unfit } = withHiddenOptions(fields, { ...hiddenOptionsOf(ofRun, fields), context });
+  return { ...Object.fromEntries([...Object.keys(fields), ...unfit].map((name) => [name, undefined])), like: folder };
+}
+
+/** @throws Failure as for `planStudy`. */
+export async function planForm(form: StudyForm, machine: Machine): ReturnType<typeof planStudy> {
+  const { method, like } = form;
+  const options = optionsOfForm(form);
+  const { labels, meanings } = options;
+  const flags = {
+    ...(like !== null && (await likeFlags(join(machine.runsRoot, like), options, machine))),
+    ...flagsOfForm(form),
+    ...(method.kind === 'split' && method.cut === null && { cut: String(await defaultCutOf(form, machine.storeRoot)) }),
+  };
+  const planned = await planStudy(flags, machine, labels, form.extracted);
+  return { ...planned, choices: { ...planned.choices, ...(meanings && { meanings }) } };
+}
