@@ -8,6 +8,8 @@ import {
   optionsOfRecipe,
   optionsOfTerms,
   sampleOfFile,
+  slugOf,
+  studyFormSchema,
   type DatasetCard,
   type GovernanceRecord,
   type ModelRecord,
@@ -16,6 +18,7 @@ import {
   type StudyForm,
   type StudyTerms,
 } from '../../../src-main/contract/index.ts';
+import { hospitalNameOf, type StudyRoles } from '../../app/study-roles.ts';
 import { fittingModel } from '../new-simulation/model-fit.ts';
 
 export type Known = {
@@ -97,13 +100,37 @@ export function firstForm({ run, plan, isShielded, card, finding, records, offic
   };
 }
 
-/** Returns the form from which these terms would be created again. It does not copy the server. */
-export function repeatedForm(terms: StudyTerms, { offices, models }: Pick<Known, 'offices' | 'models'>): StudyForm {
+type Repetition = Pick<Known, 'offices' | 'models'> & {
+  readonly studies: readonly Pick<StudyRoles, 'title'>[];
+  /** The date as YYYY-MM-DD. */
+  readonly today: string;
+};
+
+/** Matches the date that `datedTitle` added to an earlier title. */
+const addedDate = /^\(\d{4}-\d\d-\d\d(?:, \d+)?\) | \(\d{4}-\d\d-\d\d(?:, \d+)?\)$/;
+
+/** Returns a title whose slug no known study has, because the slug names a study's files and pad folders. */
+function datedTitle(earlier: string, { studies, today }: Repetition): string {
+  const plain = earlier.replace(addedDate, '');
+  const taken = new Set(studies.map(({ title }) => slugOf(title)));
+  for (let number = 1; ; number++) {
+    const date = number === 1 ? `(${today})` : `(${today}, ${number})`;
+    // A slug keeps only the beginning of a long title.
+    const title = slugOf(`${plain} ${date}`).endsWith(slugOf(date)) ? `${plain} ${date}` : `${date} ${plain}`;
+    if (!taken.has(slugOf(title))) return title.slice(0, studyFormSchema.shape.title.maxLength ?? undefined);
+  }
+}
+
+/** Returns the form from which these terms would be created again, with this computer as the study office. It does not copy the server. */
+export function repeatedForm(terms: StudyTerms, roles: StudyRoles, known: Repetition): StudyForm {
+  const { offices, models } = known;
+  // An invited hospital must not sign invitations in the name of the earlier office.
+  const office = roles.office === null && roles.study ? hospitalNameOf(roles, roles.study.hospital) : terms.office;
   // The terms may name the model by a path on another computer.
   const copies = models.filter(({ sha256 }) => sha256 === terms.model.sha256);
   const { name: model } = copies.find(({ name }) => name === terms.model.name) ?? copies[0] ?? terms.model;
   return {
-    ...formOfOptions({ ...optionsOfTerms(terms), model }),
+    ...formOfOptions({ ...optionsOfTerms(terms), model, office, title: datedTitle(terms.title, known) }),
     server: terms.isSimulated ? addressHere(offices) : '',
   };
 }

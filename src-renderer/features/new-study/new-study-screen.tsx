@@ -4,6 +4,7 @@
 import { useState, type ReactElement } from 'react';
 import {
   choicesOfForm,
+  dayOf,
   decodeTerms,
   isLinearExtractor,
   likeSentence,
@@ -50,9 +51,10 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
   const records = useApp((state) => state.governanceRecords) ?? [];
   const offices = useApp((state) => state.offices) ?? [];
   const models = useApp((state) => state.models) ?? [];
-  const earlier = useApp(({ studies, offices: own }) =>
-    from !== null && 'study' in from ? findStudy(allStudies(studies, own), from.study)?.terms : null,
-  );
+  const joined = useApp((state) => state.studies);
+  const [today] = useState(() => dayOf(Date.now()));
+  const studies = allStudies(joined, offices);
+  const earlier = from !== null && 'study' in from ? findStudy(studies, from.study) : undefined;
   if (run !== null && record === null && failure === null) return <Loading shapes={['lines']} />;
   const plan = record?.plan ?? null;
   const [name] = (from !== null && 'dataset' in from ? from.dataset : (plan?.data.fields['dataset'] ?? '')).split('@');
@@ -71,8 +73,8 @@ export function NewStudyScreen({ from }: Pick<Extract<Place, { kind: 'new-study'
   });
   return (
     <NewStudy
-      first={earlier ? repeatedForm(earlier, { offices, models }) : first}
-      earlier={earlier ?? null}
+      first={earlier?.terms ? repeatedForm(earlier.terms, earlier, { offices, models, studies, today }) : first}
+      earlier={earlier?.terms ?? null}
       dataset={card?.dataset}
     />
   );

@@ -1,8 +1,12 @@
 import { expect, it } from 'vitest';
-import { firstForm } from '../../../src-renderer/features/new-study/first-form.ts';
+import { firstForm, repeatedForm } from '../../../src-renderer/features/new-study/first-form.ts';
 import { fittingModel, misfitOf } from '../../../src-renderer/features/new-simulation/model-fit.ts';
 import { emptyState } from '../../support/screens/app-double.ts';
 import { datasetEntry } from '../../support/screens/data-samples.ts';
+import { rolesOfHospital } from '../../../src-renderer/app/study-roles.ts';
+import { sampleTerms } from '../../support/federation/sample-terms.ts';
+import { officeRecord } from '../../support/screens/office-scenarios.ts';
+import { studyView } from '../../support/screens/study-views.ts';
 import { consent } from '../../support/screens/governance-samples.ts';
 
 it('fills in what the user looked for, and the hospital that signed for another dataset', () => {
@@ -47,4 +51,33 @@ it('preselects a generative model for a chat dataset, and asks for its licence',
   expect(fittingModel('spans', 'writer', models)).toBe('minilm-med');
   expect(fittingModel('classification', 'writer', models)).toBe('writer');
   expect(encoders.map((model) => misfitOf('fields', model))).toEqual([undefined, 'needsGenerative']);
+});
+
+const terms = sampleTerms({
+  office: 'Birch research office',
+  hospitals: ['ash', 'birch', 'cedar-clinic'],
+  names: { 'cedar-clinic': 'Cedar Clinic' },
+});
+const atCedar = rolesOfHospital({ ...studyView(), terms, hospital: 'cedar-clinic' }, []);
+const repetition = { offices: [], models: [], studies: [], today: '2027-03-01' };
+
+it('names the hospital that repeats a study as its office, unless this computer was the office before', () => {
+  expect(repeatedForm(terms, atCedar, repetition).office).toBe('Cedar Clinic');
+  expect(repeatedForm(terms, { ...atCedar, office: officeRecord() }, repetition).office).toBe('Birch research office');
+});
+
+const longTitle = 'Delirium in the discharge letters of patients after a hip replacement';
+
+it.each([
+  ['Delirium', 'Delirium (2027-03-01)'],
+  ['Delirium (2027-01-02)', 'Delirium (2027-03-01)'],
+  ['Delirium (2027-03-01)', 'Delirium (2027-03-01, 2)'],
+  [longTitle, `(2027-03-01) ${longTitle}`],
+])('repeats the study “%s” under a title that gives its files new names', (title, expected) => {
+  expect(repeatedForm({ ...terms, title }, atCedar, { ...repetition, studies: [{ title }] }).title).toBe(expected);
+});
+
+it('finds the model of a repeated study by its hash', () => {
+  const models = emptyState().models.map((model) => ({ ...model, name: 'our-copy', sha256: terms.model.sha256 }));
+  expect(repeatedForm(terms, atCedar, { ...repetition, models }).model).toBe('our-copy');
 });
