@@ -8,9 +8,9 @@ import { failureFor } from '../../common/i18n/failure-messages.ts';
 import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import { openAuditLog } from '../../security/ledger/audit-log.ts';
 import { auditEventSchema, type ReadAuditEvent } from '../../common/schemas/datasets/audit-event.ts';
-import { copyVault, restoreVault } from '../../security/storage/vault-copy.ts';
+import type { BackupContents } from '../../common/schemas/datasets/backup-contents.ts';
+import { copyVault, restoreVault, type BackupSource, type RestoreOptions } from '../../security/storage/vault-copy.ts';
 import type { VaultDatabase } from '../../security/storage/vault-database.ts';
-import type { Passphrase, Unlock } from '../../security/storage/vault-key.ts';
 import { accountEntries } from './privacy-account.ts';
 
 /** Returns the hash that a privacy account entry had in the log where it was first written. */
@@ -20,12 +20,12 @@ const originOf = ({ hash, event }: { readonly hash: string; readonly event: Read
 /** @throws The same failures as `copyVault`. */
 export async function makeBackup(
   dataRoot: string,
-  { unlock, to, passphrase }: { readonly unlock: Unlock; readonly to: string; readonly passphrase: string },
+  { unlock, to, passphrase }: { readonly unlock: BackupSource; readonly to: string; readonly passphrase: string },
   nowMs: () => number,
-): Promise<void> {
+): Promise<BackupContents> {
   const entries = await openAuditLog(dataFolders(dataRoot).ledger, nowMs).use(accountEntries);
   const sql = 'insert into account_entry (hash, event) values (?, ?) on conflict do nothing';
-  await copyVault(dataRoot, unlock, to, passphrase, (copy) =>
+  return await copyVault(dataRoot, unlock, to, passphrase, (copy) =>
     copy.transaction(() => {
       for (const entry of entries) copy.run(sql, [originOf(entry), JSON.stringify(entry.event)]);
     }),
@@ -45,15 +45,15 @@ async function carryAccounts(database: VaultDatabase, chain: AuditChain): Promis
 export async function restoreBackup(
   dataRoot: string,
   from: string,
-  passphrase: Passphrase,
+  passphrase: RestoreOptions,
   nowMs: () => number,
-): Promise<void> {
-  await openAuditLog(dataFolders(dataRoot).ledger, nowMs).use(async (chain) => {
+): Promise<BackupContents> {
+  return await openAuditLog(dataFolders(dataRoot).ledger, nowMs).use(async (chain) => {
     const withdrawn = new Set<string>();
     for (const { event } of await chain.history())
       if (event.action === 'records.withdrawn' && event.ids?.['certificate'] !== undefined)
         withdrawn.add(event.ids['certificate']);
-    await restoreVault(dataRoot, from, passphrase, async (database) => {
+    const contents = await restoreVault(dataRoot, from, passphrase, async (database) => {
       const known = new Set(
         database.all('select id from certificate', [], z.object({ id: z.string() })).map(({ id }) => id),
       );
@@ -64,5 +64,6 @@ export async function restoreBackup(
       await carryAccounts(database, chain);
     });
     await chain.append({ action: 'data.restored', role: 'steward', outcome: 'done' });
+    return contents;
   });
 }

@@ -3,6 +3,8 @@
 
 import { resolve } from 'node:path';
 import { Failure } from '../../common/base/failure.ts';
+import { contentsMessages } from '../../common/i18n/backup-messages.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { makeBackup, restoreBackup } from '../../data/registry/backup.ts';
 import { noKeystore, systemKeystore } from '../../security/storage/keystore.ts';
 import { vaultStatus } from '../../security/storage/vault.ts';
@@ -25,9 +27,11 @@ export async function runBackupCommand(action: 'backup' | 'restore', folder: str
     throw new Failure('option-invalid', 'A backup has its own passphrase. Pass it with --backup-passphrase-file FILE.');
   const { dataRoot, nowMs } = context;
   if (action === 'restore') {
-    await restoreBackup(dataRoot, resolve(folder), passphrase, nowMs);
-    print({ folder }, [
+    const restored = await restoreBackup(dataRoot, resolve(folder), passphrase, nowMs);
+    print({ folder, ...restored }, [
       'Restored the stored data. Unlock it with the backup’s passphrase.',
+      ...contentsMessages(restored, 'en'),
+      restored.hasRecoverySheet ? prompts.backup.sheetKept : prompts.backup.sheetNeeded,
       'Privacy budget spent on another computer after the backup was made is not included. Compare cloister dataset privacy NAME with your records.',
     ]);
     return;
@@ -37,11 +41,20 @@ export async function runBackupCommand(action: 'backup' | 'restore', folder: str
   if (state === 'absent')
     throw new Failure('dataset-missing', 'No data is stored yet, so there is nothing to back up.');
   const unlock = await unlockOf(protection, keystore, asked, prompter);
-  await makeBackup(dataRoot, { unlock, to: resolve(folder), passphrase: passphrase.passphrase }, nowMs);
-  print(
-    { folder },
-    `Backed up the stored data to ${folder}. Only the backup’s passphrase can unlock it. It includes privacy budgets and their spending, but not pad books or the rest of the audit log.`,
+  const contents = await makeBackup(
+    dataRoot,
+    { unlock, to: resolve(folder), passphrase: passphrase.passphrase },
+    nowMs,
   );
+  // The backup is kept for the sake of the other datasets, but a scheduled job must not take it for a whole one.
+  const names = contents.damaged.flatMap(({ name, isKnown }) => (isKnown ? [] : name)).join(', ');
+  if (names !== '') throw failureFor('dataset-damaged', 'backupLacksRows', { names });
+  print({ folder, ...contents }, [
+    `Backed up the stored data to ${folder}, and verified the copy. Only the backup’s passphrase can unlock it.`,
+    prompts.backup.includes,
+    ...contentsMessages(contents, 'en'),
+    prompts.backup.lacks,
+  ]);
 }
 
 export async function showVaultStatus({ context, print }: Invocation): Promise<void> {

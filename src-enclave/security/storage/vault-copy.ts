@@ -1,107 +1,205 @@
 // Copies the vault to a backup folder and restores it. The content is already encrypted, and the backup's key is wrapped with a passphrase,
-// because a lost computer's keystore is lost with it.
+// because a lost computer's keystore is lost with it. The key file is written last, so nothing can open an interrupted backup.
 
-import { cp, mkdir, rm } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { mkdir, rm } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { syncFolder } from '../../common/base/atomic-file.ts';
+import { sha256OfFile } from '../../common/base/digest.ts';
 import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
 import { takeFolder } from '../../common/base/folder-lock.ts';
 import { rename } from '../../common/base/rename.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import type { BackupContents } from '../../common/schemas/datasets/backup-contents.ts';
+import { damagedVersions, openWholeDatabase } from './backup-checks.ts';
+import {
+  filesIn,
+  incompleteBackup,
+  piecesOf,
+  verifiedManifest,
+  writeDurably,
+  writeManifest,
+  type Manifest,
+} from './backup-files.ts';
+import { modelsPresent, packModels, unpackModels } from './backup-models.ts';
 import { releaseClosedDatabases } from './closed-databases.ts';
 import { noKeystore } from './keystore.ts';
-import { openVaultDatabase, type VaultDatabase } from './vault-database.ts';
-import { openDataKey, protectionOf, wrapDataKey, type Passphrase, type Unlock } from './vault-key.ts';
-import { databaseKeyOf, inUse, pathsIn, vaultFolder } from './vault.ts';
+import type { VaultDatabase } from './vault-database.ts';
+import {
+  openDataKey,
+  protectionOf,
+  readVaultFile,
+  writeVaultFile,
+  type Passphrase,
+  type Unlock,
+  type VaultFile,
+} from './vault-key.ts';
+import { contentIn, databaseKeyOf, inUse, openVault, pathsIn, subkeyOf, vaultFolder, type Vault } from './vault.ts';
+
+/** The means of unlocking the vault, or the vault itself if this process has it open. */
+export type BackupSource = Unlock | Vault;
+
+export type RestoreOptions = Passphrase & {
+  /** Allows the backup to replace the stored data. It is called once the backup is verified, and the stored data is then set aside. */
+  readonly closeStored?: () => Promise<void>;
+};
 
 /**
- * Copies the stored data into a new folder.
+ * Copies the stored data and the models in use into a new folder, and verifies the copy.
  * @param complete Adds data to the copy that belongs in it but is stored elsewhere.
- * @throws Failure run-exists if the folder exists, data-folder-in-use, run-busy while a run is writing, and the failures of opening the
- * vault. No partial copy is left behind.
+ * @throws Failure run-exists if the folder exists, data-folder-in-use, run-busy while a run is writing, dataset-damaged, and the failures
+ * of opening the vault. No partial copy is left behind.
  */
 export async function copyVault(
   dataRoot: string,
-  unlock: Unlock,
+  source: BackupSource,
   to: string,
   passphrase: string,
   complete: (copy: VaultDatabase) => void,
-): Promise<void> {
-  const from = pathsIn(vaultFolder(dataRoot));
-  const target = pathsIn(to);
-  const lock = await takeFolder(from.folder, inUse);
+): Promise<BackupContents> {
+  const vault = 'database' in source ? source : await openVault(dataRoot, source);
   try {
-    const dataKey = await openDataKey(from.key, unlock);
+    const protection = await vault.wrappedKey(passphrase);
     await mkdir(to, { mode: 0o700 }).catch((error: unknown) => {
       if (hasCode(error, 'EEXIST')) throw new Failure('run-exists', `${to} already exists. Choose a different name.`);
       throw error;
     });
     try {
-      await wrapDataKey(target.key, dataKey, { passphrase, keystore: noKeystore });
-      await cp(from.content, target.content, { recursive: true });
-      const database = openVaultDatabase(from.database, databaseKeyOf(dataKey));
-      try {
-        database.copyTo(target.database);
-      } finally {
-        database.close();
-      }
-      const copy = openVaultDatabase(target.database, databaseKeyOf(dataKey));
-      try {
-        complete(copy);
-      } finally {
-        copy.close();
-      }
+      const contents = await writeBackup(dataRoot, vault, to, complete);
+      await verifiedManifest(to, vault.subkey('backup'));
+      await writeVaultFile(pathsIn(to).key, { schema: 1, protection, hasManifest: true });
+      return contents;
     } catch (error) {
       await releaseClosedDatabases();
       await rm(to, { recursive: true, force: true });
-      throw error;
+      throw hasCode(error, 'dataset-damaged')
+        ? failureFor('dataset-damaged', 'backupUnverified', {}, { cause: error })
+        : error;
     }
   } catch (error) {
     throw asFailure(error, 'writing the backup', 'try again');
   } finally {
-    lock.release();
+    if (vault !== source) vault.close();
   }
 }
 
+async function writeBackup(
+  dataRoot: string,
+  vault: Vault,
+  to: string,
+  complete: (copy: VaultDatabase) => void,
+): Promise<BackupContents> {
+  const from = pathsIn(vaultFolder(dataRoot));
+  const target = pathsIn(to);
+  const key = vault.subkey('backup');
+  const recovery = (await readVaultFile(from.key))?.recovery;
+  // The database comes first, because the app may register rows in the meantime, and their files are written before their entries.
+  vault.database.copyTo(target.database);
+  const files: Manifest['files'] = {};
+  for (const name of await filesIn(from.content))
+    files[`content/${name}`] = await writeDurably(join(target.content, name), piecesOf(join(from.content, name)));
+  const { models, contents } = await withCopy(target.database, vault.subkey('database'), async (copy) => {
+    complete(copy);
+    const damaged = await damagedVersions(copy, await contentIn(to, vault));
+    return {
+      models: await packModels(copy, { dataRoot, backup: to, key }),
+      contents: { ...modelsPresent(copy, dataRoot), damaged, hasRecoverySheet: recovery !== undefined },
+    };
+  });
+  for (const file of [basename(target.database), ...Object.values(models).flatMap((packed) => Object.values(packed))])
+    files[file] = await sha256OfFile(join(to, file));
+  await writeManifest(to, key, { files, models, recovery });
+  return contents;
+}
+
+async function withCopy<Result>(
+  path: string,
+  key: Uint8Array,
+  work: (copy: VaultDatabase) => Promise<Result>,
+): Promise<Result> {
+  const copy = openWholeDatabase(path, key);
+  try {
+    return await work(copy);
+  } finally {
+    copy.close();
+    await releaseClosedDatabases();
+  }
+}
+
+/** Verifies a backup of this vault again, after it was moved. @throws Failure dataset-damaged, option-invalid. */
+export async function verifyBackup(vault: Vault, folder: string): Promise<void> {
+  await keyFileOf(folder);
+  await verifiedManifest(folder, vault.subkey('backup'));
+}
+
+async function keyFileOf(backup: string): Promise<VaultFile> {
+  const { key, database, content } = pathsIn(backup);
+  const file = await readVaultFile(key).catch((error: unknown) => {
+    throw hasCode(error, 'run-invalid') ? incompleteBackup(basename(key)) : error;
+  });
+  if (file !== null) return file;
+  if (existsSync(database) || existsSync(content)) throw incompleteBackup(basename(key));
+  throw failureFor('option-invalid', 'notABackup', { name: basename(backup) });
+}
+
 /**
- * Restores a backup on a computer whose stored data is lost.
+ * Verifies a backup, and restores it with its models and its recovery sheet.
  * @param expectUsable Inspects the copy and throws if it may not be used, in which case nothing is restored.
- * @throws Failure run-exists if there is stored data; passphrase-wrong, run-invalid, state-newer, disk-full, no-permission.
+ * @throws Failure run-exists if there is stored data; dataset-damaged if the backup is incomplete; option-invalid, passphrase-wrong,
+ * state-newer, disk-full, no-permission.
  */
 export async function restoreVault(
   dataRoot: string,
   from: string,
-  passphrase: Passphrase,
+  { closeStored, ...passphrase }: RestoreOptions,
   expectUsable: (database: VaultDatabase) => Promise<void>,
-): Promise<void> {
+): Promise<BackupContents> {
   const folder = vaultFolder(dataRoot);
-  if ((await protectionOf(pathsIn(folder).key)) !== null)
+  if (closeStored === undefined && (await protectionOf(pathsIn(folder).key)) !== null)
     throw new Failure(
       'run-exists',
       'This computer already has stored data, and restoring a backup never overwrites it. If the stored data is damaged, move the "vault" folder elsewhere first.',
     );
-  if ((await protectionOf(pathsIn(from).key)) === null)
-    throw new Failure(
-      'option-invalid',
-      `${from} is not a backup of Cloister’s stored data. Use a folder created by the vault backup command.`,
-    );
-  const staged = `${folder}.restoring`;
-  const paths = pathsIn(staged);
+  const staged = pathsIn(`${folder}.restoring`);
   try {
-    await rm(staged, { recursive: true, force: true });
-    await mkdir(dataRoot, { recursive: true, mode: 0o700 });
-    await cp(from, staged, { recursive: true });
-    const dataKey = await openDataKey(paths.key, { ...passphrase, keystore: noKeystore });
-    const database = openVaultDatabase(paths.database, databaseKeyOf(dataKey));
-    try {
+    const { hasManifest, ...keyFile } = await keyFileOf(from);
+    const dataKey = await openDataKey(pathsIn(from).key, { ...passphrase, keystore: noKeystore });
+    const subkey = (purpose: string): Uint8Array => subkeyOf(dataKey, purpose);
+    await rm(staged.folder, { recursive: true, force: true });
+    for (const file of await filesIn(from)) await writeDurably(join(staged.folder, file), piecesOf(join(from, file)));
+    const manifest = hasManifest ? await verifiedManifest(staged.folder, subkey('backup')) : null;
+    const recovery = manifest?.recovery ?? keyFile.recovery;
+    const contents = await withCopy(staged.database, databaseKeyOf(dataKey), async (database) => {
+      const damaged = await damagedVersions(database, await contentIn(staged.folder, { subkey }));
+      // Only a manifest can show that rows were already unreadable when the backup was made.
+      const lost = manifest === null && damaged.find(({ isKnown }) => !isKnown);
+      if (lost) throw incompleteBackup(`content (${lost.name})`);
       await expectUsable(database);
-    } finally {
-      database.close();
-    }
-    await releaseClosedDatabases();
-    // Remove any folders that an attempt to open the vault created before it had a key.
-    await rm(folder, { recursive: true, force: true });
-    await rename(staged, folder);
+      await unpackModels(database, manifest?.models ?? {}, { dataRoot, backup: staged.folder, key: subkey('backup') });
+      return { ...modelsPresent(database, dataRoot), damaged, hasRecoverySheet: recovery !== undefined };
+    });
+    for (const name of ['manifest', 'models']) await rm(join(staged.folder, name), { recursive: true, force: true });
+    await writeVaultFile(staged.key, { ...keyFile, ...(recovery && { recovery }) });
+    await closeStored?.();
+    await setVaultAside(dataRoot);
+    await rename(staged.folder, folder);
+    await syncFolder(dataRoot);
+    return contents;
   } catch (error) {
     await releaseClosedDatabases();
-    await rm(staged, { recursive: true, force: true });
+    await rm(staged.folder, { recursive: true, force: true });
     throw asFailure(error, 'restoring the backup', 'try again');
   }
+}
+
+/** Makes room for other stored data, by renaming the vault's folder to `vault-set-aside-N`. @throws Failure data-folder-in-use. */
+export async function setVaultAside(dataRoot: string): Promise<void> {
+  const folder = vaultFolder(dataRoot);
+  // An attempt to open the vault creates empty folders before it has a key.
+  if ((await filesIn(folder)).length === 0) return await rm(folder, { recursive: true, force: true });
+  (await takeFolder(folder, inUse)).release();
+  await releaseClosedDatabases();
+  let number = 1;
+  while (existsSync(`${folder}-set-aside-${number}`)) number++;
+  await rename(folder, `${folder}-set-aside-${number}`);
 }

@@ -2,7 +2,7 @@
 // write is on disk before the call returns. The cipher is not authenticated, so a modified page reads as damage or garbage. Data that must
 // be tamper-evident is kept in sealed files and the audit log.
 
-import { copyFileSync, statSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type Database from 'libsql';
 import { z } from 'zod';
@@ -53,6 +53,9 @@ export function openVaultDatabase(
     throw error;
   }
   let depth = 0;
+  // Closing any descriptor of a file drops all of this process's POSIX locks on it, after which another process could delete the
+  // write-ahead log (sqlite.org/howtocorrupt.html, section 2.2). The descriptor for copying therefore stays open as long as the database.
+  let original: number | null = null;
   return {
     all: (sql, parameters, row) => guarded(() => z.array(row).parse(database.prepare(sql).all([...parameters]))),
     one: (sql, parameters, row) =>
@@ -86,7 +89,8 @@ export function openVaultDatabase(
           database.exec('begin immediate');
           try {
             if ((statSync(`${path}-wal`, { throwIfNoEntry: false })?.size ?? 0) > 0) continue;
-            copyFileSync(path, to);
+            original ??= openSync(path, 'r');
+            copyOpenFile(original, to);
             return;
           } finally {
             database.exec('rollback');
@@ -99,9 +103,27 @@ export function openVaultDatabase(
         database.pragma('wal_checkpoint(TRUNCATE)');
       } finally {
         database.close();
+        if (original !== null) closeSync(original);
+        original = null;
       }
     },
   };
+}
+
+function copyOpenFile(original: number, to: string): void {
+  const copy = openSync(to, 'w', 0o600);
+  try {
+    const piece = Buffer.alloc(1_048_576);
+    for (let position = 0; ;) {
+      const length = readSync(original, piece, { position });
+      if (length === 0) break;
+      writeFileSync(copy, piece.subarray(0, length));
+      position += length;
+    }
+    fsyncSync(copy);
+  } finally {
+    closeSync(copy);
+  }
 }
 
 const versionRow = z.object({ user_version: z.number() });

@@ -29,10 +29,14 @@ const scryptSchema = z.strictObject({
   salt: z.base64().length(44),
 });
 
+export const recoverySchema = z.strictObject({ scrypt: scryptSchema, key: sealedKeySchema });
+
 const vaultFileSchema = z.strictObject({
   schema: z.literal(1),
   /** The same data key, wrapped with the code of a recovery sheet. Absent if no sheet was created. */
-  recovery: z.strictObject({ scrypt: scryptSchema, key: sealedKeySchema }).exactOptional(),
+  recovery: recoverySchema.exactOptional(),
+  /** Set in a backup, so that one that has lost its manifest is not taken for that of an earlier release. */
+  hasManifest: z.literal(true).exactOptional(),
   protection: z.discriminatedUnion('kind', [
     z.strictObject({
       kind: z.literal('keystore'),
@@ -46,7 +50,7 @@ const vaultFileSchema = z.strictObject({
     }),
   ]),
 });
-type VaultFile = z.infer<typeof vaultFileSchema>;
+export type VaultFile = z.infer<typeof vaultFileSchema>;
 
 export type Protection = VaultFile['protection']['kind'];
 export type Passphrase = { readonly passphrase: string; readonly otherReadings?: readonly string[] };
@@ -154,7 +158,8 @@ async function byKeystore(dataKey: Uint8Array, keystore: Keystore): Promise<Vaul
   return { kind: 'keystore', name, key: sealedWith(dataKey, wrapping) };
 }
 
-async function byPassphrase(dataKey: Uint8Array, passphrase: string): Promise<VaultFile['protection']> {
+/** @throws Failure option-invalid if the passphrase is too short or too long. */
+export async function byPassphrase(dataKey: Uint8Array, passphrase: string): Promise<VaultFile['protection']> {
   if (passphrase.length < minPassphraseLength || passphrase.length > maxPassphraseLength)
     throw new Failure(
       'option-invalid',
@@ -200,11 +205,12 @@ function unsealed({ nonce, sealed }: VaultFile['protection']['key'], wrapping: U
   }
 }
 
-async function writeVaultFile(path: string, file: VaultFile): Promise<void> {
+export async function writeVaultFile(path: string, file: VaultFile): Promise<void> {
   await writeFileAtomically(path, `${JSON.stringify(file, null, 2)}\n`, 0o600);
 }
 
-async function readVaultFile(path: string): Promise<VaultFile | null> {
+/** Returns null if there is no key file. @throws Failure state-newer, run-invalid. */
+export async function readVaultFile(path: string): Promise<VaultFile | null> {
   const bytes = await readIfThere(path);
   if (bytes === null) return null;
   let value: unknown;

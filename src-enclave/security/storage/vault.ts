@@ -11,6 +11,7 @@ import { openContentStore, type ContentStore } from './content-store.ts';
 import type { Keystore } from './keystore.ts';
 import { openVaultDatabase, type VaultDatabase } from './vault-database.ts';
 import {
+  byPassphrase,
   createDataKey,
   makeRecoveryCode,
   openDataKey,
@@ -18,6 +19,7 @@ import {
   wrapDataKey,
   type Protection,
   type Unlock,
+  type VaultFile,
 } from './vault-key.ts';
 import type { FolderKey } from '../../common/base/sealed-bytes.ts';
 import { deriveFolderKey, holdRootKey } from '../../common/base/sealed-folders.ts';
@@ -42,6 +44,8 @@ export type Vault = {
   folderKey(termsHash?: string): FolderKey;
   /** Wraps the data key again, with a passphrase or, if that is null, with the keystore. */
   protect(unlock: Unlock): Promise<void>;
+  /** Returns the data key, wrapped with the passphrase of a backup. */
+  wrappedKey(passphrase: string): Promise<VaultFile['protection']>;
   /** Creates a code for a recovery sheet, which opens the vault like a passphrase. The previous code stops working. */
   makeRecoveryCode(): Promise<string>;
   /** Closes the vault. It is safe to call twice. */
@@ -64,10 +68,15 @@ export function pathsIn(folder: string) {
   };
 }
 
-const subkeyOf = (dataKey: Uint8Array, purpose: string): Uint8Array =>
+export const subkeyOf = (dataKey: Uint8Array, purpose: string): Uint8Array =>
   new Uint8Array(hkdfSync('sha256', dataKey, 'cloister vault v1', purpose, 32));
 
 export const databaseKeyOf = (dataKey: Uint8Array): Uint8Array => subkeyOf(dataKey, 'database');
+
+/** Opens the files of rows in the folder of a vault or a backup. */
+export async function contentIn(folder: string, keys: Pick<Vault, 'subkey'>, isAlone = true): Promise<ContentStore> {
+  return await openContentStore(pathsIn(folder).content, keys.subkey('content'), keys.subkey('content-names'), isAlone);
+}
 
 /** @throws Failure state-newer, run-invalid. */
 export async function vaultStatus(dataRoot: string, keystore: Keystore): Promise<VaultStatus> {
@@ -116,7 +125,7 @@ async function openWith(
     const dataKey = await dataKeyOf(paths.key);
     const subkey = (purpose: string): Uint8Array => subkeyOf(dataKey, purpose);
     const isAlone = beside === null;
-    const content = await openContentStore(paths.content, subkey('content'), subkey('content-names'), isAlone);
+    const content = await contentIn(paths.folder, { subkey }, isAlone);
     const database = openVaultDatabase(paths.database, subkey('database'));
     const rootKey = subkey('folders');
     const releaseRootKey = holdRootKey(rootKey);
@@ -129,6 +138,7 @@ async function openWith(
       subkey,
       folderKey: (termsHash = 'runs') => deriveFolderKey(rootKey, termsHash),
       protect: async (unlock) => await wrapDataKey(paths.key, dataKey, unlock),
+      wrappedKey: async (passphrase) => await byPassphrase(dataKey, passphrase),
       makeRecoveryCode: async () => await makeRecoveryCode(paths.key, dataKey),
       close: () => {
         if (!isOpen) return;

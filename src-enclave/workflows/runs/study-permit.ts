@@ -1,6 +1,7 @@
 // Controls a hospital's use of a registered dataset in a study, for both the CLI and the app. It decides whether training may begin or
 // continue, and charges the privacy budget. host/permitted-hospital.ts asks these questions and acts on the answers.
 
+import { existsSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
@@ -12,6 +13,8 @@ import { trainsEmbeddings } from '../../common/options/recorded.ts';
 import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import type { StudyModel } from '../../data/registry/close-releases.ts';
 import type { OpenDataset, OpenDatasets, UseEnd } from '../../data/registry/dataset-access.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { modelOnlyFile } from '../../security/storage/backup-models.ts';
 import { hiddenStatesFolder, maybeAtServer } from '../../security/storage/sent-states.ts';
 import { eventsOfFolder } from '../../security/storage/study-events.ts';
 
@@ -67,6 +70,7 @@ export class StudyPermit implements Permit {
   async begin(): Promise<void> {
     await this.end('cancelled');
     const { folder, isCompared } = this.#use;
+    if (!isCompared && existsSync(join(folder, modelOnlyFile))) throw failureFor('study-invalid', 'studyModelOnly');
     const { run, isResumed } = await runOfStudy(this.#use);
     const dataset = await this.#opened();
     const name = await dataset.begin(

@@ -2,6 +2,7 @@
 
 import type { failures as english } from '../en/failures.ts';
 import type { Translation } from '../sentence.ts';
+import { backupFailures } from './backup-failures.ts';
 import { registryFailures } from './registry-failures.ts';
 import { rowFailures } from './row-failures.ts';
 import { runFailures } from './run-failures.ts';
@@ -13,5 +14,6 @@ export const failures: Translation<typeof english> = {
   ...rowFailures,
   ...registryFailures,
   ...runFailures,
+  ...backupFailures,
   ...tfjsFailures,
 };

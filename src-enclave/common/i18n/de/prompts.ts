@@ -7,4 +7,19 @@ export const prompts = {
   stopped: 'Abgebrochen. Ihre bisherigen Eingaben sind gespeichert.',
   passphraseChanged: 'Die Passphrase wurde geändert. Die alte Passphrase öffnet nur noch ältere Sicherungen.',
   passphraseWrong: 'Die Passphrase für die gespeicherten Daten ist falsch.',
+  backup: {
+    includes:
+      'Eine Sicherung enthält die Datensätze mit ihren Labels, die Unterlagen, Widerrufe und Privacy-Budgets sowie das Modell im Einsatz für jeden Datensatz.',
+    lacks:
+      'Nicht enthalten sind andere trainierte Modelle, selbst hinzugefügte Basismodelle, unfertige Importe, Schlüssel und Fortschritt von Studien, Ordner der Studienleitung, Schlüsselbücher, Einstellungen und das Audit-Protokoll.',
+    models: 'Das Modell im Einsatz ist enthalten für: {{names}}.',
+    missingModels:
+      'Das Modell im Einsatz fehlt für: {{names}}. Kopieren Sie seinen Ordner gesondert oder verwenden Sie ein anderes Modell.',
+    damaged:
+      'Diese Zeilen waren schon beim Erstellen der Sicherung beschädigt: {{names}}. Bewahren Sie Ihre früheren Sicherungen auf.',
+    sheetKept:
+      'Das Wiederherstellungsblatt, das beim Erstellen der Sicherung gültig war, entsperrt die Daten. Haben Sie es seitdem ersetzt, speichern Sie unter Einstellungen › Gespeicherte Daten ein neues.',
+    sheetNeeded:
+      'Kein Wiederherstellungsblatt entsperrt die wiederhergestellten Daten. Speichern Sie unter Einstellungen › Gespeicherte Daten ein neues.',
+  },
 };

@@ -1,9 +1,17 @@
 // Assembles the English error messages. ../failure-messages.ts builds failures from them.
 
+import { backupFailures } from './backup-failures.ts';
 import { registryFailures } from './registry-failures.ts';
 import { rowFailures } from './row-failures.ts';
 import { runFailures } from './run-failures.ts';
 import { sourceFailures } from './source-failures.ts';
 import { tfjsFailures } from './tfjs-failures.ts';
 
-export const failures = { ...sourceFailures, ...rowFailures, ...registryFailures, ...runFailures, ...tfjsFailures };
+export const failures = {
+  ...sourceFailures,
+  ...rowFailures,
+  ...registryFailures,
+  ...runFailures,
+  ...backupFailures,
+  ...tfjsFailures,
+};

@@ -7,4 +7,18 @@ export const prompts = {
   stopped: 'Stopped. The answers that you have entered are saved.',
   passphraseChanged: 'The passphrase has been changed. The old passphrase now opens only older backups.',
   passphraseWrong: 'Incorrect passphrase for the stored data.',
+  backup: {
+    includes:
+      'A backup includes the datasets with their labels, the records, withdrawals and privacy budgets, and each dataset’s model in use.',
+    lacks:
+      'A backup does not include other trained models, base models that you added, unfinished imports, the keys and progress of studies, study offices, pad books, settings or the audit log.',
+    models: 'The model in use is included for: {{names}}.',
+    missingModels:
+      'The model in use is missing for: {{names}}. Copy its folder separately, or put another model in use.',
+    damaged: 'These rows were already damaged when the backup was made: {{names}}. Keep your earlier backups.',
+    sheetKept:
+      'The recovery sheet that was valid when the backup was made unlocks the data. If you have replaced it since, save a new one under Settings › Stored data.',
+    sheetNeeded:
+      'No recovery sheet unlocks the restored data. Save a new one in the app, under Settings › Stored data.',
+  },
 } as const;

@@ -1,0 +1,16 @@
+// The English messages for backups that cannot be made or restored.
+
+export const backupFailures = {
+  notABackup:
+    '{{name}} is not a backup of Cloister’s stored data. Choose the backup’s folder, which contains vault.json. Unpack a zip file first.',
+  backupIncomplete:
+    'This backup cannot be used, because {{file}} is missing or damaged. It may have been interrupted or copied only in part. Copy it again, or use another backup.',
+  backupUnverified:
+    'No backup was made, because the copy failed verification. Try another disk. If that fails too, the stored data is damaged, so keep your earlier backups.',
+  backupLacksRows:
+    'The backup was written, but it lacks the rows of {{names}}, which are damaged on this computer. Keep your earlier backups, and restore one or import the data again.',
+  backupModelChanged: 'The model in use for {{dataset}} changed during the backup. Try again.',
+  storedDataBusy: 'A run or study is using the stored data. Stop it, then try again.',
+  studyModelOnly:
+    'A backup restored this study’s model, but not the keys and progress that are needed to take part. Replace the study’s folder with the original one, or ask the study office to free this hospital’s place and join with a new folder.',
+} as const;
