@@ -57,6 +57,7 @@ export function browserShell({ fork, exportsFolder, downloads, ...modules }: Bro
     chooseModel: async () => null,
     choosePad: async () => null,
     chooseStudyFolder: async () => null,
+    chooseBackup: async () => null,
     chooseInvitation: async () => null,
     chooseTable: async () => null,
     chooseSource: async () => null,

@@ -20,6 +20,7 @@ import {
 import { invoke, notify } from '../../src-enclave/common/ipc/contract.ts';
 import {
   auditCalls,
+  backupRequestSchema,
   datasetCalls,
   importCalls,
   labellingCalls,
@@ -27,6 +28,7 @@ import {
   vaultCalls,
   withdrawalCalls,
 } from '../../src-enclave/common/ipc/data-calls.ts';
+import { backupContentsSchema } from '../../src-enclave/common/schemas/datasets/backup-contents.ts';
 import { runCalls } from '../../src-enclave/common/ipc/run-calls.ts';
 import { labelCalls } from '../../src-enclave/common/ipc/label-calls.ts';
 import { importViewSchema } from '../../src-enclave/common/schemas/datasets/import-view.ts';
@@ -269,6 +271,11 @@ export const appContract = {
   },
   vault: {
     ...vaultCalls,
+    /** Saves a verified backup in a folder that the user chooses. Returns null if the user cancels. */
+    backUp: invoke(backupRequestSchema, z.object({ saved: savedSchema, contents: backupContentsSchema }).nullable()),
+    chooseBackup: invoke(z.void(), chosenFileSchema.nullable()),
+    /** Restores and unlocks a backup, and sets any stored data aside. */
+    restore: invoke(backupRequestSchema.extend({ ticket }), backupContentsSchema),
     /**
      * Saves the recovery sheet. The enclave writes the recovery code directly to the file and sends it nowhere else. Returns null if the
      * user cancels.

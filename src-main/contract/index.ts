@@ -13,6 +13,8 @@ export * from '../../src-enclave/common/ipc/app-records.ts';
 export { auditRoles, auditScales, type AuditRole } from '../../src-enclave/common/schemas/datasets/audit-event.ts';
 export * from '../../src-enclave/common/ipc/contract.ts';
 export * from '../../src-enclave/common/schemas/datasets/data-view.ts';
+export type { BackupContents } from '../../src-enclave/common/schemas/datasets/backup-contents.ts';
+export { contentsMessages } from '../../src-enclave/common/i18n/backup-messages.ts';
 export * from '../../src-enclave/common/schemas/datasets/dataset.ts';
 export * from '../../src-enclave/common/schemas/datasets/small-cells.ts';
 export { dayOf } from '../../src-enclave/common/schemas/datasets/days.ts';

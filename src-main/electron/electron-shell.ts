@@ -70,6 +70,8 @@ export function electronShell(options: ElectronShellOptions): Shell {
       ),
     chooseStudyFolder: () =>
       choose('office', { title: words().chooseStudyFolder, properties: ['openDirectory', 'dontAddToRecent'] }),
+    chooseBackup: () =>
+      choose('backup', { title: words().chooseBackup, properties: ['openDirectory', 'dontAddToRecent'] }),
     choosePad: () => choose('pad', { title: words().choosePad, properties: ['openDirectory', 'dontAddToRecent'] }),
     chooseInvitation: () =>
       choose('invitation', {

@@ -312,6 +312,25 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     data: enclave.data,
     vault: {
       ...enclave.vault,
+      backUp: async ({ passphrase }) => {
+        const folder = await shell.chooseSaveFolder();
+        if (folder === null) return null;
+        const { saved, contents } = await enclave.vault.backUp({ folder, passphrase });
+        const delivered = deliverSaved(shell, folder, saved);
+        // A confined enclave has verified the backup only in its own folder, from which it may have been copied to another disk.
+        await enclave.vault.verifyBackup({ path: join(folder, delivered.fileName) });
+        return { saved: delivered, contents };
+      },
+      chooseBackup: () => picked(shell.chooseBackup()),
+      restore: ({ ticket, passphrase }) =>
+        tickets.use(ticket, async ({ path, isOwned }) => {
+          const contents = await enclave.vault.restore({ path, passphrase });
+          if (isOwned) await rm(path, { recursive: true, force: true }).catch(() => {});
+          // A new enclave lists the restored runs, and holds nothing of the data that was replaced.
+          await supervisor.restart();
+          await enclave.vault.unlock({ passphrase });
+          return contents;
+        }),
       saveRecoverySheet: ({ language }) =>
         inSaveFolder((folder) => enclave.vault.saveRecoverySheet({ folder, language })),
     },

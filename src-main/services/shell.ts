@@ -26,6 +26,7 @@ export type Shell = {
   readonly choosePad: () => Promise<string | null>;
   /** Asks the user for a folder created by `cloister study`. Returns null if the user cancels or the shell has no dialogs. */
   readonly chooseStudyFolder: () => Promise<string | null>;
+  readonly chooseBackup: () => Promise<string | null>;
   /** Asks the user for an invitation file. Returns null if the user cancels or the shell has no dialogs. */
   readonly chooseInvitation: () => Promise<string | null>;
   readonly chooseTable: () => Promise<string | null>;

@@ -20,8 +20,14 @@ export type SourceChoice = {
   readonly stop: () => void;
 };
 
-/** @param onChosen Called with the chosen file. If it throws, the error is reported in `failure`. */
-export function useSourceChoice(onChosen: (file: ChosenFile) => Promise<void>): SourceChoice {
+/**
+ * @param onChosen Called with the chosen file. If it throws, the error is reported in `failure`.
+ * @param openDialog Opens the system's dialog.
+ */
+export function useSourceChoice(
+  onChosen: (file: ChosenFile) => Promise<void>,
+  openDialog = api.imports.choose,
+): SourceChoice {
   const [failure, setFailure] = useState<FailureRecord | null>(null);
   const [doing, setDoing] = useState<SourceChoice['doing']>(null);
   const stopping = useRef<AbortController | null>(null);
@@ -45,7 +51,7 @@ export function useSourceChoice(onChosen: (file: ChosenFile) => Promise<void>): 
   return {
     doing,
     failure,
-    browse: (kind) => void choose(async () => await api.imports.choose({ kind })),
+    browse: (kind) => void choose(async () => await openDialog({ kind })),
     take: (files, kind) => {
       const [first] = files;
       if (first === undefined) return;

@@ -42,15 +42,19 @@ import { sampleNames } from '../schemas/datasets/samples.ts';
 const anImport = z.object({ id: importIdSchema });
 const dataset = z.object({ dataset: datasetIdSchema });
 
+export const backupRequestSchema = z.object({ passphrase: z.string().max(1024) });
+
 export const vaultCalls = {
   status: invoke(z.void(), vaultStateSchema),
   /** Unlocks the vault, or creates it if there is none. A null passphrase selects the key in the operating system's keystore. */
   unlock: invoke(z.strictObject({ passphrase: z.string().max(1024).nullable() }), vaultStateSchema),
-  /** Changes the passphrase. `current` is null if the keystore held the key. The old passphrase then opens only older backups. */
+  /** Changes the passphrase. `current` is null if the keystore held the key. The data key stays the same. */
   changePassphrase: invoke(
     z.strictObject({ current: z.string().max(1024).nullable(), next: z.string().max(1024) }),
     vaultStateSchema,
   ),
+  /** Renames the vault's folder, so that a user who cannot unlock it can start again. */
+  setAside: invoke(z.void(), z.void()),
   changed: notify(vaultStateSchema),
 } as const;
 

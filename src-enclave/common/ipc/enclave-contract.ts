@@ -24,6 +24,7 @@ import { costCall, ownWeightsSchema } from '../schemas/study/study-cost.ts';
 import { sealedBytesSchema } from '../schemas/study/hospital-events.ts';
 import {
   auditCalls,
+  backupRequestSchema,
   datasetCalls,
   importCalls,
   labellingCalls,
@@ -31,6 +32,7 @@ import {
   vaultCalls,
   withdrawalCalls,
 } from './data-calls.ts';
+import { backupContentsSchema } from '../schemas/datasets/backup-contents.ts';
 import { enclaveLabelCalls } from './label-calls.ts';
 import { enclavePaperCalls } from './paper-calls.ts';
 import { timedEventSchema } from '../schemas/study/hospital-events.ts';
@@ -200,6 +202,13 @@ export const enclaveContract = {
   },
   vault: {
     ...vaultCalls,
+    backUp: invoke(
+      backupRequestSchema.extend({ folder: path }),
+      z.object({ saved: savedSchema, contents: backupContentsSchema }),
+    ),
+    verifyBackup: invoke(z.object({ path }), z.void()),
+    /** Restores a backup, and sets any stored data aside. The restored vault is locked. */
+    restore: invoke(backupRequestSchema.extend({ path }), backupContentsSchema),
     /** Writes a recovery sheet with a new code that unlocks the vault. The previous code stops working. */
     saveRecoverySheet: invoke(z.object({ folder: path, language: z.enum(resultLanguages) }), savedSchema),
   },

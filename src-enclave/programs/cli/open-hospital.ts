@@ -95,7 +95,7 @@ export async function askPassphrase(prompter: Prompter | null, of: string): Prom
 
 async function choosePassphrase(prompter: Prompter, { context }: Invocation): Promise<string> {
   context.stdout.write(
-    'This computer has no keystore, so the stored data needs a passphrase. If you lose the passphrase, the data cannot be recovered.\n',
+    'This computer has no keystore, so the stored data needs a passphrase. If you lose the passphrase, the data cannot be recovered without a recovery sheet. Save one in the app, under Settings › Stored data.\n',
   );
   return await newPassphrase(prompter, 'Run the command again.');
 }

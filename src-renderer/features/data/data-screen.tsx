@@ -15,6 +15,7 @@ import { Unread } from '../frame/unread.tsx';
 import { OwnFileCard } from '../test-run/own-file-card.tsx';
 import { RegisteredTable } from './registered-table.tsx';
 import { SampleData } from './sample-card.tsx';
+import { BackupButton } from './backup-dialogs.tsx';
 import { VaultUnlock } from './vault-forms.tsx';
 
 const toImport = (): void => go({ kind: 'import', id: null, page: null });
@@ -62,7 +63,16 @@ function Registered(): ReactElement | null {
   if (registered === null) return <Loading shapes={['table']} />;
   if (registered.length === 0)
     return (
-      <EmptyState icon="data" title={t('data.none')} actions={<Button onPress={toImport}>{t('data.import')}</Button>}>
+      <EmptyState
+        icon="data"
+        title={t('data.none')}
+        actions={
+          <>
+            <Button onPress={toImport}>{t('data.import')}</Button>
+            <BackupButton action="restore" />
+          </>
+        }
+      >
         {t('data.registeredEmptyText')}
       </EmptyState>
     );

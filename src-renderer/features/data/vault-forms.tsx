@@ -11,6 +11,8 @@ import { describeFailure, failureOf } from '../../app/failures.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Unread } from '../frame/unread.tsx';
+import { ForgottenPassphrase } from './forgotten-passphrase.tsx';
+import { offerRecoverySheet } from './recovery-sheet.tsx';
 import { PassphraseField, minPassphraseLength } from './passphrase-field.tsx';
 import '../dataset-import/import.css';
 import './data.css';
@@ -32,6 +34,7 @@ export function VaultUnlock(): ReactElement {
             {t(words.button)}
           </Button>
         </div>
+        {vault.state === 'locked' && <ForgottenPassphrase />}
       </Form>
     </Card>
   );
@@ -72,6 +75,7 @@ export function useVaultFields(): VaultFields {
     setFailure(null);
     try {
       await api.vault.unlock({ passphrase: isLocked || isNew ? first : null });
+      if (isNew) offerRecoverySheet(true);
       return true;
     } catch (error) {
       setFailure(failureOf(error));

@@ -17,6 +17,8 @@ import { useRunMessages } from '../../app/run-messages.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useIsNewHere } from '../home/waiting-card.tsx';
+import { BackupDialogs } from '../data/backup-dialogs.tsx';
+import { RecoverySheetOffer } from '../data/recovery-sheet.tsx';
 import { Banners } from './banners.tsx';
 import { insideOf, outsideOf, processState } from './boundary.ts';
 import { CloseDialog } from './close-dialog.tsx';
@@ -97,9 +99,11 @@ export function AppWindow(): ReactElement {
         boundary={<Boundary />}
       >
         <Banners />
+        <RecoverySheetOffer />
         <Screen />
       </AppFrame>
       <RunDialogs />
+      <BackupDialogs />
       <SearchDialog />
       <CloseDialog />
     </>

@@ -1,4 +1,4 @@
-// The settings card for the vault, where the user can change its passphrase and save a recovery sheet in case the passphrase is forgotten.
+// The settings card for the vault, where the user can change its passphrase, save a recovery sheet, and make or restore a backup.
 
 import { useState, type ReactElement } from 'react';
 import type { FailureRecord } from '../../../src-main/contract/index.ts';
@@ -8,51 +8,46 @@ import { Form } from '../../components/form.tsx';
 import { Note } from '../../components/note.tsx';
 import { toasts } from '../../components/toast.tsx';
 import { api } from '../../app/api.ts';
-import { attempt } from '../../app/attempt.ts';
 import { describeFailure, failureOf } from '../../app/failures.ts';
 import { go } from '../../app/places.ts';
-import { showSavedToast } from '../../app/saved-toast.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { BackupButton } from '../data/backup-dialogs.tsx';
+import { RecoverySheetButton } from '../data/recovery-sheet.tsx';
 import { PassphraseField, minPassphraseLength } from '../data/passphrase-field.tsx';
 
-export function StoredDataCard(): ReactElement | null {
+export function StoredDataCard(): ReactElement {
   const { t } = useTexts();
   const vault = useApp((state) => state.vault);
-  if (vault === null || vault.state === 'absent') return null;
+  const protection = vault?.protection;
   return (
-    <Card title={t('settings.stored.title')} help={t(`settings.stored.${vault.protection ?? 'passphrase'}`)}>
-      {vault.state === 'locked' ? (
+    <Card title={t('settings.stored.title')} help={protection ? t(`settings.stored.${protection}`) : undefined}>
+      <div className="stack loose">
+        {vault?.state === 'absent' && <p>{t('settings.stored.absent')}</p>}
+        {vault?.state === 'locked' && (
+          <div className="row wrap">
+            <span>{t('settings.stored.locked')}</span>
+            <Button onPress={() => go({ kind: 'data' })}>{t('governance.vault.unlock')}</Button>
+          </div>
+        )}
+        {vault?.state === 'open' && (
+          <>
+            <Note tone="caution">
+              {t(protection === 'keystore' ? 'settings.stored.lostKey' : 'settings.stored.forgotten')}
+            </Note>
+            <p>{t('settings.stored.sheetText')}</p>
+            <div>
+              <RecoverySheetButton />
+            </div>
+            <NewPassphrase hasOldPassphrase={protection === 'passphrase'} />
+          </>
+        )}
         <div className="row wrap">
-          <span>{t('settings.stored.locked')}</span>
-          <Button onPress={() => go({ kind: 'data' })}>{t('governance.vault.unlock')}</Button>
+          {vault?.state === 'open' && <BackupButton action="make" />}
+          <BackupButton action="restore" />
         </div>
-      ) : (
-        <div className="stack loose">
-          <Note tone="caution">
-            {t(vault.protection === 'keystore' ? 'settings.stored.lostKey' : 'settings.stored.forgotten')}
-          </Note>
-          <RecoverySheet />
-          <NewPassphrase hasOldPassphrase={vault.protection === 'passphrase'} />
-        </div>
-      )}
-    </Card>
-  );
-}
-
-function RecoverySheet(): ReactElement {
-  const { t, language } = useTexts();
-  const save = async (): Promise<void> =>
-    showSavedToast(await attempt(api.vault.saveRecoverySheet({ language })), 'settings.stored.sheetSaved', 20_000);
-  return (
-    <div className="stack">
-      <p>{t('settings.stored.sheetText')}</p>
-      <div>
-        <Button icon="key" onPress={() => void save()}>
-          {t('settings.stored.sheet')}
-        </Button>
       </div>
-    </div>
+    </Card>
   );
 }
 

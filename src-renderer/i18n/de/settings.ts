@@ -154,6 +154,50 @@ export const settings: Texts<typeof english> = {
     set: 'Stattdessen Passphrase verwenden …',
     current: 'Bisherige Passphrase',
     changed: catalogues.de.prompts.passphraseChanged,
+    absent: 'Es sind noch keine Daten gespeichert.',
+    offer: 'Wenn Sie die Passphrase vergessen, entsperrt nur ein Wiederherstellungsblatt Ihre Daten.',
+    notNow: 'Nicht jetzt',
+  },
+  forgot: {
+    title: 'Passphrase vergessen?',
+    sheet:
+      'Geben Sie statt der Passphrase den Code Ihres Wiederherstellungsblatts ein. Danach können Sie die Passphrase in den Einstellungen ändern. Der Code gilt dort als bisherige Passphrase.',
+    noSheet:
+      'Ohne das Blatt kann niemand diese Daten lesen. Sie können eine Sicherung wiederherstellen, deren Passphrase Sie kennen, oder neu beginnen.',
+    again: 'Neu beginnen …',
+    againTitle: 'Ohne die gespeicherten Daten neu beginnen?',
+    againText:
+      'Sie müssen Ihre Dateien erneut importieren und alle Widerrufe erneut erfassen. Ihre Labels sowie die Studien und Modelle, die mit dem Schlüssel dieser Daten verschlüsselt sind, stehen dann nicht mehr zur Verfügung.',
+    confirm: 'Beiseitelegen und neu beginnen',
+  },
+  backup: {
+    make: {
+      open: 'Sichern …',
+      title: 'Gespeicherte Daten sichern',
+      submit: 'Sicherung speichern',
+      done: 'Die Sicherung ist gespeichert und geprüft',
+    },
+    restore: {
+      open: 'Sicherung wiederherstellen …',
+      title: 'Sicherung wiederherstellen',
+      submit: 'Prüfen und wiederherstellen',
+      done: 'Die Sicherung ist wiederhergestellt',
+    },
+    includes: catalogues.de.prompts.backup.includes,
+    lacks: catalogues.de.prompts.backup.lacks,
+    sheetKept: catalogues.de.prompts.backup.sheetKept,
+    sheetNeeded: catalogues.de.prompts.backup.sheetNeeded,
+    passphrase: 'Passphrase der Sicherung',
+    passphraseHelp: 'Nur diese Passphrase öffnet die Sicherung. Ein Wiederherstellungsblatt öffnet sie nicht.',
+    wrong: 'Die Passphrase für diese Sicherung ist falsch.',
+    saved:
+      'Die Sicherung liegt als {{file}} in {{folder}}. Bewahren Sie sie auf einem anderen Datenträger auf als die gespeicherten Daten.',
+    choose: 'Wählen Sie den Ordner der Sicherung. Entpacken Sie eine ZIP-Datei zuerst.',
+    setsAside:
+      'Die jetzt gespeicherten Daten werden in einen Ordner „vault-set-aside“ im Datenordner verschoben. Widerrufe erreichen diesen Ordner nicht. Löschen Sie ihn deshalb, sobald Sie ihn nicht mehr brauchen.',
+    restored: 'Ab jetzt entsperrt die Passphrase der Sicherung die gespeicherten Daten.',
+    later:
+      'Der Sicherung fehlen spätere Widerrufe und später verbrauchtes Privacy-Budget von einem anderen Computer. Gleichen Sie beides vor dem Training mit Ihren Unterlagen ab.',
   },
   storage: {
     title: 'Speicher',

@@ -146,6 +146,49 @@ export const settings = defineTexts({
     set: 'Use a passphrase instead…',
     current: 'Current passphrase',
     changed: catalogues.en.prompts.passphraseChanged,
+    absent: 'No data is stored yet.',
+    offer: 'If you forget the passphrase, only a recovery sheet can unlock your data.',
+    notNow: 'Not now',
+  },
+  forgot: {
+    title: 'Forgot the passphrase?',
+    sheet:
+      'Enter the code from your recovery sheet instead of the passphrase. You can then change the passphrase in Settings, with the code as the current one.',
+    noSheet:
+      'Without a sheet, nobody can read this data. You can restore a backup whose passphrase you know, or start again.',
+    again: 'Start again…',
+    againTitle: 'Start again without the stored data?',
+    againText:
+      'You must import your files and record all withdrawals again. Your labels, and the studies and models that are encrypted with this data’s key, will be unavailable.',
+    confirm: 'Set aside and start again',
+  },
+  backup: {
+    make: {
+      open: 'Back up…',
+      title: 'Back up the stored data',
+      submit: 'Save backup',
+      done: 'The backup is saved and verified',
+    },
+    restore: {
+      open: 'Restore a backup…',
+      title: 'Restore a backup',
+      submit: 'Verify and restore',
+      done: 'The backup is restored',
+    },
+    includes: catalogues.en.prompts.backup.includes,
+    lacks: catalogues.en.prompts.backup.lacks,
+    sheetKept: catalogues.en.prompts.backup.sheetKept,
+    sheetNeeded: catalogues.en.prompts.backup.sheetNeeded,
+    passphrase: 'Passphrase of the backup',
+    passphraseHelp: 'Only this passphrase opens the backup. A recovery sheet does not.',
+    wrong: 'Incorrect passphrase for this backup.',
+    saved: 'The backup is {{file}} in {{folder}}. Keep it on another disk than the stored data.',
+    choose: 'Choose the backup’s folder. If you have a zip file, unpack it first.',
+    setsAside:
+      'The data that is stored now will be moved to a “vault-set-aside” folder in the data folder. Withdrawals do not reach that folder, so delete it when you no longer need it.',
+    restored: 'From now on, the backup’s passphrase unlocks the stored data.',
+    later:
+      'The backup lacks any withdrawals and privacy spending that followed it on another computer. Compare them with your records before you train.',
   },
   storage: {
     title: 'Storage',

@@ -96,6 +96,10 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
     vault: {
       status: () => data.vault,
       unlock: () => setVault('open'),
+      setAside: () => void setVault('absent'),
+      backUp: () => null,
+      chooseBackup: () => null,
+      restore: () => ({ models: [], missingModels: [], damaged: [], hasRecoverySheet: false }),
       changePassphrase: () => data.vault,
       saveRecoverySheet: () => ({ folderName: 'exports', fileName: 'recovery-sheet.html', checkedAccuracy: null }),
     },

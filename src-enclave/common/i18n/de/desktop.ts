@@ -62,6 +62,7 @@ export const desktop = {
   chooseGguf: 'GGUF-Datei wählen',
   ggufFiles: 'GGUF-Modelle',
   choosePad: 'Ordner eines Schlüsselbuchs wählen',
+  chooseBackup: 'Ordner einer Sicherung wählen',
   chooseStudyFolder: 'Ordner einer Studie wählen, die Sie leiten',
   chooseInvitation: 'Studieneinladung öffnen',
   invitationFiles: 'Studieneinladungen',

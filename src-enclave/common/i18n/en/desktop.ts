@@ -55,6 +55,7 @@ export const desktop = {
   chooseGguf: 'Choose a GGUF file',
   ggufFiles: 'GGUF models',
   choosePad: 'Choose a pad book folder',
+  chooseBackup: 'Choose the folder of a backup',
   chooseStudyFolder: 'Choose the folder of a study that you manage',
   chooseInvitation: 'Open a study invitation',
   invitationFiles: 'Study invitations',

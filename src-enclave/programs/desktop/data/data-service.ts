@@ -37,6 +37,7 @@ import type { MeasureLengths } from '../../../workflows/runs/plan/text-lengths.t
 import type { Detectors } from '../../../workflows/runs/word-detectors.ts';
 import type { Keystore } from '../../../security/storage/keystore.ts';
 import { auditVerdict, exportAudit, newestEntries } from './audit-reader.ts';
+import { backupHandlers } from './backups.ts';
 import { DataVault } from './data-vault.ts';
 import { egressHandlers } from './study-egress.ts';
 import { ImportWork } from './import-work.ts';
@@ -125,8 +126,11 @@ export function createDataService(options: DataServiceOptions): DataService {
       await vault.state();
       return withChangeNotifications(await datasetAccess(vault.expectOpen(), nowMs, allowsTestRuns)(request), changed);
     };
-  const end = async (): Promise<void> => {
+  const endWork = async (): Promise<void> => {
     await Promise.all([work.endAll(), labelling.end(), labels.end()]);
+  };
+  const end = async (): Promise<void> => {
+    await endWork();
     await vault.close();
   };
   const ledger = dataFolders(dataRoot).ledger;
@@ -172,6 +176,13 @@ export function createDataService(options: DataServiceOptions): DataService {
         },
       },
       vault: {
+        ...backupHandlers({
+          dataRoot,
+          vault,
+          nowMs,
+          endWork,
+          onChanged: async () => emit('vault.changed', await vault.state()),
+        }),
         status: async () => await vault.state(),
         unlock: async ({ passphrase }) => {
           const state = await vault.unlock(passphrase);
