@@ -83,5 +83,5 @@ export async function changePassphrase(asked: Invocation): Promise<void> {
   } finally {
     vault.close();
   }
-  asked.print({}, prompts.passphraseChanged);
+  asked.print({}, [prompts.passphraseChanged, prompts.keyUnchanged]);
 }

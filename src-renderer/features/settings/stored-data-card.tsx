@@ -91,6 +91,7 @@ function NewPassphrase({ hasOldPassphrase }: { readonly hasOldPassphrase: boolea
         if (!isShort && next === again) void change();
       }}
     >
+      <p>{t('settings.stored.keyUnchanged')}</p>
       {hasOldPassphrase ? (
         <PassphraseField
           label={t('settings.stored.current')}

@@ -154,6 +154,7 @@ export const settings: Texts<typeof english> = {
     set: 'Stattdessen Passphrase verwenden …',
     current: 'Bisherige Passphrase',
     changed: catalogues.de.prompts.passphraseChanged,
+    keyUnchanged: catalogues.de.prompts.keyUnchanged,
     absent: 'Es sind noch keine Daten gespeichert.',
     offer: 'Wenn Sie die Passphrase vergessen, entsperrt nur ein Wiederherstellungsblatt Ihre Daten.',
     notNow: 'Nicht jetzt',

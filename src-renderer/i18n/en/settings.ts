@@ -146,6 +146,7 @@ export const settings = defineTexts({
     set: 'Use a passphrase instead…',
     current: 'Current passphrase',
     changed: catalogues.en.prompts.passphraseChanged,
+    keyUnchanged: catalogues.en.prompts.keyUnchanged,
     absent: 'No data is stored yet.',
     offer: 'If you forget the passphrase, only a recovery sheet can unlock your data.',
     notNow: 'Not now',
