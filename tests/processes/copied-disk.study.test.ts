@@ -9,6 +9,7 @@ import { startCommand } from '../support/hospital-at-work.ts';
 import { filesUnder } from '../support/canary.ts';
 import { isSealedFile } from '../../src-enclave/common/base/read-if-exists.ts';
 import { RunFolder } from '../../src-enclave/workflows/runs/folder/run-folder.ts';
+import { setTableModel } from '../../src-enclave/data/registry/table/stored-predictions.ts';
 import { hospital } from '../support/any-task-hospital.ts';
 import { wordsOf } from '../support/command-words.ts';
 
@@ -73,6 +74,23 @@ it('lets a hospital use the office’s model, but not take it', async () => {
   for (const { last } of attempts)
     expect(last).toMatchObject({ code: 'not-permitted', message: expect.stringContaining('only the study office') });
   expect(existsSync(at('taken'))).toBe(false);
+
+  // The same holds on a new computer, once the model was put in use and backed up.
+  cpSync(at('ash'), at('home/studies/ash'), { recursive: true });
+  const inUse = { id: 'ash', from: 'study', isTestRun: false, tested: 0, right: 0, hasReliable: false } as const;
+  await study.steward(async ({ vault }) => setTableModel(vault, 'notes', inUse, ''));
+  const elsewhere = async (command: string) => (await study.start(command, 'new').ended).last;
+  const backup = 'backup --backup-passphrase-file passphrase.txt';
+  await outcome(`vault backup ${backup}`);
+  expect(await elsewhere(`vault restore ${backup}`)).toMatchObject({ models: ['notes'] });
+  await elsewhere(`${predict} new/studies/ash --out restored.csv`);
+  expect(study.read('restored.csv')).toBe(study.read('own.csv'));
+  expect((await elsewhere('export new/studies/ash --format onnx --out taken')).message).toMatch(
+    /only the study office/,
+  );
+  expect((await elsewhere(study.join.replace('--state ash', '--state new/studies/ash'))).message).toMatch(
+    /but not the keys and progress/,
+  );
 });
 
 it('tests a study’s model for memorisation, and lets a hospital leave without its passphrase', async () => {

@@ -6,6 +6,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasCode } from '../../common/base/failure.ts';
 import { isFolderTaken } from '../../common/base/folder-lock.ts';
+import { modelOnlyFile } from '../../security/storage/backup-models.ts';
 import {
   areVoided,
   hiddenStatesFolder,
@@ -36,11 +37,12 @@ export function hasStatesAtServer(use: UsePlace): boolean {
 
 /**
  * Returns true if, after `voidStates`, the server has confirmed that the hidden states are deleted. A moved or deleted folder is no
- * confirmation.
+ * confirmation, and neither is one that a backup has restored.
  */
 export function areStatesDeleted(use: UsePlace): boolean {
   const states = statesOf(use);
-  return states !== null && existsSync(use.folder ?? '') && !areVoided(states);
+  const folder = use.folder ?? '';
+  return states !== null && existsSync(folder) && !existsSync(join(folder, modelOnlyFile)) && !areVoided(states);
 }
 
 /**

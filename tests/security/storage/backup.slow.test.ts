@@ -15,6 +15,7 @@ import {
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { makeBackup, restoreBackup } from '../../../src-enclave/data/registry/backup.ts';
+import { areStatesDeleted } from '../../../src-enclave/data/registry/run-traces.ts';
 import { setTableModel } from '../../../src-enclave/data/registry/table/stored-predictions.ts';
 import { filesIn } from '../../../src-enclave/security/storage/backup-files.ts';
 import { noKeystore } from '../../../src-enclave/security/storage/keystore.ts';
@@ -121,6 +122,7 @@ it('encrypts the model in use, and restores it on another platform without the s
   expect(readFileSync(at('new/studies/wards', weights), 'utf8')).toBe('plain model bytes');
   const restored = await openStewardData(at('new'));
   expect(modelsOfDataset(restored, at('new'), 'letters')).toMatchObject([{ id: 'wards', number: 1 }]);
+  expect(restored.datasets.placesOf('letters').map(areStatesDeleted)).toEqual([false]);
   restored.close();
 });
 
