@@ -1,6 +1,7 @@
 // The schemas and resolved options of each command. The schemas are derived from the option table. Defaults that depend on other options
 // are null in a schema, and resolveRunOptions fills them in.
 
+import { currentReaderVersion, type ReaderVersion } from '../schemas/datasets/reader-version.ts';
 import type { SentencePooling } from './pooling.ts';
 import type { z } from 'zod';
 import { defaultAggregation, type Aggregation } from '../wire/aggregation-rule.ts';
@@ -92,6 +93,7 @@ type ResolvedTrainingOptions = {
   readonly linearStage: boolean;
   /** True if a person's rows are either all trained on or all left out. False for runs from versions that sampled row by row. */
   readonly keepsPeople: boolean;
+  readonly readerVersion?: ReaderVersion;
   /** True if a DP-SGD run assigns people to the split by hash (see data/rows/by-hash.ts). Absent in runs from versions that shuffled. */
   readonly splitsByHash?: true;
   /** True if that hash always covers the text of a row without a person. Earlier runs hashed the row numbers of a large file. */
@@ -174,6 +176,7 @@ export function resolveRunOptions(
     // Fitting the head first uses the model as published, so it cannot start from an earlier adapter.
     headFirst: !hasRates && choices.from === null,
     linearStage: true,
+    readerVersion: currentReaderVersion,
     keepsPeople: true,
     maskStyle: 'words' as const,
     masksOwnIdentifiers: true,

@@ -2,6 +2,7 @@
 // `completion` as lists of messages (TRL, "Dataset formats"), and `instruction`, `input` and `output` (Alpaca) with LLaMA-Factory's
 // `system` and `history`. A single exchange may also have other usual names for these columns.
 
+import { isDeepStrictEqual } from 'node:util';
 import { conversationText, holdsRoleLine, responseText, type Message, type Role } from '../rows/conversation.ts';
 import { isMarkColumn, isTurnLearned } from './chat-marks.ts';
 import { isObject, jsonText, listOf, member, parseJson, textAt } from './json-value.ts';
@@ -65,6 +66,12 @@ type Chat = {
 export function chatOf(row: object, { options, log }: Pick<ReadContext, 'options' | 'log'>): Chat | string | null {
   const asked = selectedColumns(options);
   const chat = read(row, options);
+  if (
+    options.readerVersion === 1 &&
+    asked.includes('conversation') &&
+    !isDeepStrictEqual(chat, read(row, { ...options, readerVersion: undefined }))
+  )
+    log.note('earlier-reading');
   if (typeof chat === 'string')
     return typeof member(row, 'messages') === 'object' || asked.some((name) => madeColumns.has(name)) ? chat : null;
   if (chat?.isFlattened && asked.includes('prompt'))
@@ -87,7 +94,9 @@ function read(row: object, options: ReadOptions): Chat | string | null {
   const entries =
     from.length > 0
       ? from.flatMap((name) => entriesOf(row, name))
-      : exchangeEntries(row, selectedColumns(options).includes('conversation'));
+      : options.readerVersion === 1
+        ? exchangeEntries(alpacaColumns(row), false)
+        : exchangeEntries(row, selectedColumns(options).includes('conversation'));
   if (entries === null) return null;
   if (from.length === 1 && (entries.length === 0 || !Array.isArray(listAt(row, from[0] ?? ''))))
     return 'the messages must be a non-empty list.';
@@ -95,7 +104,7 @@ function read(row: object, options: ReadOptions): Chat | string | null {
     return `the conversation has more than ${maximumMessages} messages. Shorten or split it.`;
   const messages: Message[] = [];
   for (const entry of entries) {
-    const message = messageOf(entry);
+    const message = messageOf(entry, options);
     if (typeof message === 'string') return message;
     messages.push(message);
   }
@@ -146,6 +155,14 @@ function entriesOf(row: object, name: string): readonly unknown[] {
   return typeof value === 'string' ? [{ role: 'assistant', content: value }] : listOf(value);
 }
 
+/** Returns the part of a row that version 1 of the reader took for an exchange. */
+function alpacaColumns(row: object): object {
+  const output = member(row, 'output');
+  if (isObject(output)) return {};
+  const input = member(row, 'input') === undefined ? undefined : textAt(row, 'input');
+  return { instruction: member(row, 'instruction'), input, output, history: member(row, 'history') };
+}
+
 /** @param isAsked True if the column `conversation` was requested. Otherwise only Alpaca's and Dolly's names show that a row is an exchange. */
 function exchangeEntries(row: object, isAsked: boolean): readonly unknown[] | null {
   const has = (name: string): boolean => member(row, name) !== undefined;
@@ -168,7 +185,7 @@ function exchangeEntries(row: object, isAsked: boolean): readonly unknown[] | nu
   );
 }
 
-function messageOf(entry: unknown): Message | string {
+function messageOf(entry: unknown, { readerVersion }: ReadOptions): Message | string {
   const speaker = (textAt(entry, 'role') || textAt(entry, 'from')).toLowerCase();
   const calls = [member(entry, 'tool_calls'), member(entry, 'function_call')].flatMap(listOf);
   if (toolRoles.has(speaker) || calls.length > 0)
@@ -176,7 +193,7 @@ function messageOf(entry: unknown): Message | string {
   const role = roles.get(speaker);
   if (role === undefined) return 'the role of a message is not system, user (human) or assistant (gpt).';
   const stored = member(entry, 'content') ?? member(entry, 'value');
-  const given = role === 'assistant' && isObject(stored) ? responseObject(stored) : stored;
+  const given = role === 'assistant' && isObject(stored) && readerVersion !== 1 ? responseObject(stored) : stored;
   const isReasoning = (part: unknown): boolean => role === 'assistant' && reasoningNames.includes(textAt(part, 'type'));
   const content = contentOf(Array.isArray(given) ? listOf(given).filter((part) => !isReasoning(part)) : given);
   if (content === null) return 'a message has content that is not text. Images and audio are not supported.';

@@ -72,7 +72,7 @@ type Refused = { readonly kind: RowErrorKind; readonly message: string };
 export function fieldsOfObject(value: object, context: ReadContext): Map<string, string> | Refused {
   const chat = chatOf(value, context);
   if (typeof chat === 'string') return { kind: 'messages', message: chat };
-  const { response } = context.options;
+  const { response, readerVersion } = context.options;
   const fields = new Map<string, string>();
   const add = (members: object, within: string): Refused | null => {
     for (const [name, entry] of Object.entries(members)) {
@@ -80,8 +80,10 @@ export function fieldsOfObject(value: object, context: ReadContext): Map<string,
       if (text !== null) fields.set(within + name, text);
       else if (chat?.from.includes(within + name)) continue;
       else if (isObject(entry)) {
-        if (response !== undefined && findColumn([within + name], response) !== undefined)
-          fields.set(within + name, jsonText(entry));
+        if (response !== undefined && findColumn([within + name], response) !== undefined) {
+          if (readerVersion === 1) context.log.note('earlier-reading');
+          else fields.set(within + name, jsonText(entry));
+        }
         // Label Studio's JSON-MIN has one choice as a string and several as {"choices": […]}, under the same name.
         const choices = member(entry, 'choices');
         if (

@@ -1,6 +1,7 @@
 // Types for reading a data source: the options, the report from inspecting it, and the records and summary from reading it. Everything here
 // except a record's `fields`, `stored` and `identifiers` may be shown to the user, since it holds only file and column names, counts and line numbers.
 
+import type { ReaderVersion } from '../../common/schemas/datasets/reader-version.ts';
 import type { RedcapPlace } from '../../common/schemas/datasets/redcap-keys.ts';
 import type { Encoding, HiddenRows, SourceKind } from '../../common/schemas/datasets/source-kinds.ts';
 import type { OwnIdentifier } from './own-identifiers.ts';
@@ -17,6 +18,8 @@ export type ReadOptions = {
   readonly sheet?: string | undefined;
   /** How to treat workbook rows that are hidden by a filter or manually. By default they are skipped and counted. */
   readonly hiddenRows?: HiddenRows | undefined;
+  /** The rules by which a resumed run read the file when it began. Defaults to the current ones. */
+  readonly readerVersion?: ReaderVersion | undefined;
   /** If set, only these columns are returned. The Parquet reader then skips columns that it does not need. */
   readonly columns?: readonly string[] | undefined;
   /** If true, each record lists its `identifiers`, including those in columns that are not returned. */
@@ -114,6 +117,7 @@ export const sourceNoteCodes = [
   'conversations-flattened',
   'rows-excluded',
   'responses-excluded',
+  'earlier-reading',
   'nested-left-out',
   'several-kinds',
   'more-pages',

@@ -213,8 +213,13 @@ export class RunContext {
       resumed: this.#isResumed,
       plan: this.prepared.plan,
     };
-    if (this.state.eventsBytes > 0) yield event;
-    else {
+    if (this.state.eventsBytes > 0) {
+      yield event;
+      // The release that began the run could not give this warning. A finished run's events must still end with its result.
+      for (const warning of warningsOf(this.prepared).filter(({ note }) => note?.code === 'earlier-reading'))
+        if (this.state.isFinished) yield { kind: 'warning', ...warning };
+        else yield* this.emit({ kind: 'warning', ...warning });
+    } else {
       yield* this.emit(event);
       const { prepared } = this;
       const leaked = leakageWarnings(prepared.leakage.inTest());

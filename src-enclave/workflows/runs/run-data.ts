@@ -66,6 +66,7 @@ type FileChoices = Pick<
       | 'encoding'
       | 'sheet'
       | 'hiddenRows'
+      | 'readerVersion'
       | 'ignoreCase'
       | 'labelTable'
       | 'labelValues'
@@ -220,6 +221,7 @@ export async function loadChosenData(
       encoding: choices.encoding ?? undefined,
       sheet: choices.sheet ?? undefined,
       hiddenRows: choices.hiddenRows ?? undefined,
+      readerVersion: choices.readerVersion,
     },
     labelTable: choices.labelTable && choices.join ? { path: choices.labelTable, id: choices.join } : undefined,
     labelValues: choices.labelValues ?? undefined,

@@ -133,6 +133,7 @@ export async function openSimulatedStudy(
           ...fileChoicesOf(options),
           maskStyle: options.maskStyle,
           ...(options.splitsByHash && { splitsByHash: true }),
+          readerVersion: options.readerVersion,
           sample: options.sample,
           ...(options.isOfFormerLetters && { isOfFormerLetters: true }),
           dataset: prepared.registered?.name ?? null,

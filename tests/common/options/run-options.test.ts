@@ -111,6 +111,7 @@ describe('defaults', () => {
       headFirst: true,
       words: true,
       linearStage: true,
+      readerVersion: 2,
       keepsPeople: true,
       maskStyle: 'words',
       masksOwnIdentifiers: true,

@@ -212,6 +212,10 @@ export const notes = {
     '{{count}} Zeile ist als schlechte Antwort markiert, etwa mit „label: false“, und wird ausgelassen.',
   'rows-excluded_other':
     '{{count}} Zeilen sind als schlechte Antworten markiert, etwa mit „label: false“, und werden ausgelassen.',
+  'earlier-reading_one':
+    'Dieser Lauf begann mit Cloister 0.3.0 oder älter und liest {{count}} Zeile weiterhin wie jene Version: Er lässt die Spalte „context“, Dialoge mit anderen Spaltennamen und Antworten in Form von JSON-Objekten aus. Starten Sie einen neuen Lauf, um sie einzubeziehen.',
+  'earlier-reading_other':
+    'Dieser Lauf begann mit Cloister 0.3.0 oder älter und liest {{count}} Zeilen weiterhin wie jene Version: Er lässt die Spalte „context“, Dialoge mit anderen Spaltennamen und Antworten in Form von JSON-Objekten aus. Starten Sie einen neuen Lauf, um sie einzubeziehen.',
   'responses-excluded_one': '{{count}} Antwort ist vom Training ausgeschlossen, etwa mit „loss: false“.',
   'responses-excluded_other': '{{count}} Antworten sind vom Training ausgeschlossen, etwa mit „loss: false“.',
   'reasoning-left-out_one': 'Das Reasoning von {{count}} Trainingsantwort wird ausgelassen.',

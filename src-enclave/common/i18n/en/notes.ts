@@ -189,6 +189,10 @@ export const notes = {
   'rows-excluded_one': '{{count}} row is marked as a bad response, for example with “label: false”, and is left out.',
   'rows-excluded_other':
     '{{count}} rows are marked as bad responses, for example with “label: false”, and are left out.',
+  'earlier-reading_one':
+    'This run began with Cloister 0.3.0 or earlier, and still reads {{count}} row as that release did: it leaves out the column “context”, exchanges with other column names, and responses that are JSON objects. Start a new run to include them.',
+  'earlier-reading_other':
+    'This run began with Cloister 0.3.0 or earlier, and still reads {{count}} rows as that release did: it leaves out the column “context”, exchanges with other column names, and responses that are JSON objects. Start a new run to include them.',
   'responses-excluded_one': '{{count}} response is excluded from training, for example with “loss: false”.',
   'responses-excluded_other': '{{count}} responses are excluded from training, for example with “loss: false”.',
   'reasoning-left-out_one': 'The reasoning of {{count}} training response is left out.',

@@ -11,6 +11,7 @@ import { membersCodeSchema } from './members.ts';
 import { officeTaskSchema } from './office.ts';
 import { arithmeticSchema, preciseArithmeticSchema, taskSchema } from '../results/run-events.ts';
 import { weightsSchema } from '../../options/run-options.ts';
+import { readerVersionSchema } from '../datasets/reader-version.ts';
 import { encodings, hiddenRowsChoices } from '../datasets/source-kinds.ts';
 import { labelValuesSchema } from '../tasks/multi-label/value-schemas.ts';
 import { labelMapSchema, studyIdSchema } from './study-record.ts';
@@ -55,6 +56,8 @@ const localDataSchema = z.strictObject({
    * that this hospital began the study with is kept.
    */
   splitsByHash: z.literal(true).optional(),
+  /** The rules by which a simulation reads the file that it distributes. */
+  readerVersion: readerVersionSchema.optional(),
   /** The sample that a simulation distributes if it has no other data. If absent, the task's first sample is used. */
   sample: z.enum(sampleNames).optional(),
   /** True if the study began on the sample letters of an earlier version. */
@@ -74,6 +77,7 @@ export const fileChoices = localDataSchema
     maskStyle: true,
     labelMap: true,
     splitsByHash: true,
+    readerVersion: true,
     sample: true,
     isOfFormerLetters: true,
     rows: true,

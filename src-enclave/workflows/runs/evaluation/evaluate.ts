@@ -109,9 +109,12 @@ export async function* evaluate(
       `The adapter predicts ${classes} classes, but the data has ${dataset.labels.length}. Pass the task, columns and --labels that the adapter was trained with.`,
     );
   }
-  // Besides refusals, these notes change what the metrics mean: labels were matched to the adapter's or left out, or rows were joined by patient.
+  // Besides refusals, these notes change what the metrics mean: labels were matched to the adapter's or left out, or rows were joined or read by old rules.
   for (const { message, ...note } of dataset.notes)
-    if (isRefusal(note) || ['labels-punctuation', 'labels-others', 'notes-joined'].includes(note.code))
+    if (
+      isRefusal(note) ||
+      ['labels-punctuation', 'labels-others', 'notes-joined', 'earlier-reading'].includes(note.code)
+    )
       yield { kind: 'warning', code: 'data-note', message, note };
   const isAssumed = sidecar === null && published === null && classes > 0 && options.labels === null;
   if (isAssumed) yield { kind: 'warning', code: 'labels-assumed', message: assumedOrder(dataset) };

@@ -21,7 +21,7 @@ type Run = { readonly data: RunPlan['data']; readonly saved: Values };
 /** `isRunSplit` is true if the dataset's training set is known to be the one that the adapter was trained on. */
 type SplitData = ChosenData & { readonly isRunSplit: boolean; readonly warnings: readonly RunWarning[] };
 
-const splitOptions = ['split', 'seed', 'person', 'keepsPeople', 'mostRows', 'hiddenRows'];
+const splitOptions = ['split', 'seed', 'person', 'keepsPeople', 'mostRows', 'hiddenRows', 'readerVersion'];
 
 const warnings = {
   'split-differs':

@@ -300,6 +300,8 @@ export async function readRunOptions(
     readsMean: false,
     pooling: null,
     frozenLayers: null,
+    // Release 0.4.0 did not record its reader, but it was the first to record `patientLevel`.
+    readerVersion: 'patientLevel' in options ? 2 : 1,
     readsWhole: false,
     headFirst: false,
     linearStage: false,

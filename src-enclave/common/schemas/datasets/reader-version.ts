@@ -1,0 +1,10 @@
+// The version of the rules by which a data file is read. A run records it and reads its file by the same rules when it resumes, so a change
+// that makes a readable file give other rows needs a new version.
+//   1: Up to 0.3.0. A single exchange has only Alpaca's columns, and a response must be text.
+//   2: An exchange can have a `context` and other column names, and a response that is an object is read as JSON.
+
+import { z } from 'zod';
+
+export const readerVersionSchema = z.literal([1, 2]);
+export type ReaderVersion = z.infer<typeof readerVersionSchema>;
+export const currentReaderVersion: ReaderVersion = 2;
