@@ -61,6 +61,18 @@ it('sends neither a small count nor the subgroup from which it would follow', ()
   expect(new Set(bySubgroup.slice(bySubgroup.length / 3))).toEqual(new Set([0]));
 });
 
+it.each([
+  ['positive', 'other', true],
+  ['negative', 'other', false],
+  ['positive', 'unlisted', true],
+])('counts patients when one has all the %s rows of the group "%s"', (_, group, isCase) => {
+  const few = rowsOf(group, 5, 4).map((row) => (row.isCase === isCase ? Object.assign(row, { person: 'one' }) : row));
+  const rows = [...rowsOf('female', 10, 9, 40), ...rowsOf('male', 8, 2), ...few];
+  const { bySubgroup } = readTestCounts(layout, countScores(rows, 0, layout), 'model');
+  expect(bySubgroup.slice(0, 4)).toEqual([10, 30, 9, 1]);
+  expect(new Set(bySubgroup.slice(bySubgroup.length / 3))).toEqual(new Set([0]));
+});
+
 it('does not narrow an interval for copies of a patient’s row', () => {
   const lowestWith = (copies: number) => {
     const copied = hospitals.map((rows) =>

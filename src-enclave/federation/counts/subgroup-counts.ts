@@ -3,11 +3,11 @@
 
 import { caseFigures, withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
 import { withoutSmallGroups } from '../../common/schemas/results/small-counts.ts';
-import { subgroupOf, type Subgroups } from '../../common/schemas/study/count-terms.ts';
+import { isSmallCount, subgroupOf, type Subgroups } from '../../common/schemas/study/count-terms.ts';
 import type { Figures } from '../../common/schemas/study/counts.ts';
 import { classOf, type Targeted } from '../../ml/model/objectives/objective.ts';
-import { byGroup, findingAmong } from '../../ml/tasks/single-label/slice-metrics.ts';
-import type { OfPerson } from '../../ml/training/evaluation/clustering.ts';
+import { byGroup, type ScoredPrediction } from '../../ml/tasks/single-label/slice-metrics.ts';
+import { rowsByPatient, type OfPerson } from '../../ml/training/evaluation/clustering.ts';
 import { isRightFor, type Prediction } from '../../ml/training/evaluation/evaluation.ts';
 
 /** The second label counts as positive. */
@@ -29,6 +29,10 @@ export const subgroupCountsLength = (subgroups: Subgroups): number => perGroup *
 
 type GroupedRow = Targeted & OfPerson & { readonly group?: string | undefined };
 
+/** Returns true if the positive or the negative rows belong to only a few patients. A row without a patient ID counts as one patient. */
+const hasFewPatients = (answers: readonly ScoredPrediction[]): boolean =>
+  [0, 1].some((label) => isSmallCount(rowsByPatient(answers.filter(({ truth }) => truth === label)).length));
+
 export function subgroupCounts(
   subgroups: Subgroups,
   texts: readonly GroupedRow[],
@@ -41,8 +45,12 @@ export function subgroupCounts(
     isRight: isRightFor(text, said[row]),
   }));
   const positive = { label: '', index: 1 };
-  const all = { examples: answers.length, finding: findingAmong(answers, positive), ...byGroup(answers, positive) };
-  const { groups = [] } = withoutSmallGroups(all);
+  const groups = (byGroup(answers, positive).groups ?? [])
+    .filter(({ group }) => !hasFewPatients(answers.filter((answer) => answer.group === group)))
+    .toSorted((a, b) => b.examples - a.examples);
+  // The counts of the rows that are left out follow from the whole test set, so the rule applies to them too.
+  const rest = () => answers.filter((answer) => groups.every(({ group }) => group !== answer.group));
+  while (groups.length > 0 && hasFewPatients(rest())) groups.pop();
   return subgroups.flatMap(([name]) => {
     const { finding, designEffect } = groups.find(({ group }) => group === name) ?? {};
     if (finding === undefined) return Array.from({ length: perGroup }, () => 0);
