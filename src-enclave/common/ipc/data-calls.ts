@@ -34,7 +34,12 @@ import {
   labellingViewSchema,
 } from '../schemas/datasets/labelling.ts';
 import { privacyAccountSchema } from '../schemas/dp/dp-plan.ts';
-import { recordIdSchema, recordSchema, signedCertificateSchema } from '../schemas/datasets/records.ts';
+import {
+  recordIdSchema,
+  recordSchema,
+  missingWithdrawalSchema,
+  signedCertificateSchema,
+} from '../schemas/datasets/records.ts';
 import { textLengthsSchema } from '../schemas/datasets/text-lengths.ts';
 import { signOffCalls } from './sign-off-calls.ts';
 import { sampleNames } from '../schemas/datasets/samples.ts';
@@ -158,6 +163,9 @@ export const recordCalls = {
 export const withdrawalCalls = {
   /** Lists the certificates of past withdrawals, oldest first. */
   list: invoke(z.void(), z.array(signedCertificateSchema)),
+  /** Returns the logged withdrawals that the stored data lacks. Each blocks its datasets until it is settled. */
+  missing: invoke(z.void(), z.array(missingWithdrawalSchema)),
+  settle: invoke(z.strictObject({ id: z.string().max(150) }), z.void()),
   /** Returns what a withdrawal would do, without changing anything. */
   consider: invoke(withdrawalRequestSchema, withdrawalEffectSchema),
   /** Carries out the withdrawal. This cannot be undone. */

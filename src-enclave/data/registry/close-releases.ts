@@ -11,8 +11,9 @@ import { isSmallCount, minShownCount } from '../../common/schemas/study/count-te
 import { shortHash } from '../../security/storage/person-key.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { listCertificates } from './withdrawal.ts';
+import { lostRuns } from './history/lost-runs.ts';
 
-type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'log'>;
+type Registry = Pick<HospitalData, 'vault' | 'datasets'> & { readonly log: AuditLog };
 
 /** What a study's model passes on. `hospitals` is a hash of the names of its training hospitals. */
 export type StudyModel = {
@@ -79,10 +80,21 @@ async function trainingRows({ dataset, version, run }: Training, { vault, datase
 const peopleOnlyIn = (rows: ReadonlyMap<string, number>, others: ReadonlyMap<string, number>): readonly number[] =>
   [...rows].flatMap(([row, person]) => (others.has(row) ? [] : person));
 
-const trainingsIn = ({ datasets }: Registry) =>
-  datasets
+function trainingsIn(registry: Registry) {
+  const { datasets } = registry;
+  const known = datasets
     .names()
     .flatMap((dataset) => datasets.usesOf(dataset).map((use) => ({ ...use, dataset, isStudy: use.kind === 'join' })));
+  // If a run's version was lost in a restore, it may have had the rows of any stored version.
+  const lost = lostRuns(registry).flatMap((run) =>
+    datasets
+      .versionsOf(run.dataset)
+      .flatMap(({ card: { version } }) =>
+        (run.version ?? version) === version ? { ...run, version, firstRound: 1 } : [],
+      ),
+  );
+  return [...known, ...lost];
+}
 
 /** Earlier releases did not log whether a model listed words, so its folder is consulted. If that is gone, it may have. */
 function mayHaveWordFile(folder: string | null): boolean {
@@ -101,6 +113,7 @@ async function releasesCloseTo(own: Training, registry: Registry): Promise<reado
   if (rows === null) return [];
   const close: CloseRelease[] = [];
   for (const other of released) {
+    if (close.some(({ run }) => run === other.run)) continue;
     const theirs = await trainingRows(other, registry);
     if (!theirs || !isSmallCount(new Set([...peopleOnlyIn(rows, theirs), ...peopleOnlyIn(theirs, rows)]).size))
       continue;

@@ -23,6 +23,9 @@ import { relatedIn } from './same-people.ts';
 import { certifyRetraining } from './withdrawal.ts';
 import { confirmedCertificates } from './withdrawal-confirmation.ts';
 import type { FolderKey } from '../../common/base/sealed-bytes.ts';
+import { begunUse, recordedUses } from './history/changes.ts';
+import { lostRuns } from './history/lost-runs.ts';
+import { recordChange, recordState } from './history/record-change.ts';
 
 export type AccessRequest = {
   /** The dataset's name, optionally with a version: `letters` or `letters@2`. */
@@ -136,6 +139,7 @@ async function openDataset(
 ): Promise<OpenDataset> {
   const { dataset: asked, study, kind, termsHash } = request;
   const { vault, datasets, log } = data;
+  await log.catchUp();
   const card = findDataset(data, asked);
   const { dataset, version } = card;
   const question = () => ({ dataset, version, study, atMs: nowMs(), termsHash, isTestRun });
@@ -237,10 +241,13 @@ async function openDataset(
         throw failureFor('run-invalid', 'resumeWithdrawn', { dataset });
       }
       if (model) await expectRoundsMayLeave({ dataset, version, run: name }, model, data);
-      await log.append(audit(isResumed ? 'run.resumed' : 'run.started', 'done', name, model));
+      const event = audit(isResumed ? 'run.resumed' : 'run.started', 'done', name, model);
+      if (isLearnedFrom) {
+        const use = { run: name, dataset, version, kind, study, startedAtMs: nowMs(), rowsUsed, folder, again };
+        const change = begunUse({ ...use, content: card.contentSha256 });
+        await log.use(async (chain) => await recordChange({ vault, log: chain }, event, change));
+      } else await log.append(event);
       run = name;
-      if (isLearnedFrom)
-        datasets.recordUse(dataset, { run, version, kind, study, startedAtMs: nowMs(), rowsUsed, folder, again });
       return name;
     },
     goOnWithout: async (name) => {
@@ -288,7 +295,11 @@ async function openDataset(
         if (how === 'done') datasets.setSecrets(ended, 'deleted');
         await deleteDueSecrets(data, nowMs());
       }
-      await log.append(audit(how === 'done' ? 'run.finished' : 'run.stopped', how, ended));
+      const event = audit(how === 'done' ? 'run.finished' : 'run.stopped', how, ended);
+      await log.use(async (chain) => {
+        if (place === null) await chain.append(event);
+        else await recordState({ vault, log: chain }, event, { uses: recordedUses(vault, dataset, ended) });
+      });
       const again = how === 'done' ? datasets.retrainedBy(ended) : null;
       if (again !== null)
         await log.use(async (chain) => await certifyRetraining(again, ended, { vault, log: chain, nowMs }));
@@ -300,10 +311,11 @@ async function openDataset(
   };
 }
 
-async function unusedName(wanted: string, { datasets, log }: Registry): Promise<string> {
+async function unusedName(wanted: string, { vault, datasets, log }: Registry): Promise<string> {
+  const lost = new Set(lostRuns({ vault, datasets }).map(({ run }) => run));
   for (let count = 1; ; count++) {
     const name = count === 1 ? wanted : `${wanted}.${count}`;
-    if (datasets.placeOf(name) === null && !(await hasSpentPrivacy(log, name))) return name;
+    if (datasets.placeOf(name) === null && !lost.has(name) && !(await hasSpentPrivacy(log, name))) return name;
   }
 }
 

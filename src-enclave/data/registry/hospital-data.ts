@@ -2,8 +2,8 @@
 // wires them together; the rules are in the other files of this folder.
 
 import { dataFolders } from '../../common/base/data-root.ts';
-import { openAuditLog, type AuditLog } from '../../security/ledger/audit-log.ts';
 import type { AuditEvent, AuditRole } from '../../common/schemas/datasets/audit-event.ts';
+import type { Recovered } from '../../common/schemas/datasets/backup-contents.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import type { Consent } from '../../common/schemas/datasets/records.ts';
 import { needsSecondSignatureOf } from './card-facts.ts';
@@ -15,19 +15,22 @@ import { Records } from './records.ts';
 import type { MarkElsewhere } from './row-marks.ts';
 import { deleteDueSecrets } from './run-secrets.ts';
 import type { Vault } from '../../security/storage/vault.ts';
+import { openReconciledLog, type ReconciledLog } from './history/reconciled-log.ts';
 
 export type HospitalData = {
   readonly vault: Vault;
   readonly datasets: DatasetRegistry;
   readonly records: Records;
   readonly imports: Imports;
-  readonly log: AuditLog;
+  readonly log: ReconciledLog;
+  /** What the stored data took from the audit log when it was opened. */
+  readonly recovered: Recovered;
   /** Closes the vault. It is safe to call twice. */
   close(): void;
 };
 
 /**
- * Takes ownership of the vault, which is closed together with the result.
+ * Reconciles the vault with the audit log. Takes ownership of the vault, which is closed together with the result.
  * @throws Failure disk-full, no-permission.
  */
 export async function openHospitalData(
@@ -36,10 +39,12 @@ export async function openHospitalData(
   nowMs: () => number,
   markElsewhere?: MarkElsewhere,
 ): Promise<HospitalData> {
-  const log = openAuditLog(dataFolders(dataRoot).ledger, nowMs);
+  const log = openReconciledLog(dataFolders(dataRoot).ledger, vault, nowMs);
   const datasets = new DatasetRegistry(vault, markElsewhere);
   const records = new Records(vault);
+  let recovered: Recovered;
   try {
+    recovered = await log.catchUp();
     // Finish any erasure that a killed process left incomplete. A certificate may already state that it was done.
     if (vault.isAlone) await datasets.eraseRemoved();
     if (vault.isAlone) await deleteDueSecrets({ datasets, records }, nowMs());
@@ -55,7 +60,11 @@ export async function openHospitalData(
     },
     nowMs,
   });
-  return { vault, datasets, records, imports, log, close: () => vault.close() };
+  const close = (): void => {
+    log.detach();
+    vault.close();
+  };
+  return { vault, datasets, records, imports, log, recovered, close };
 }
 
 function importRecords(records: Records, nowMs: () => number): ImportRecords {

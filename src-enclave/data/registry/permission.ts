@@ -33,7 +33,7 @@ type PermissionQuestion = {
 
 type Registry = {
   readonly datasets: Pick<DatasetRegistry, 'find'>;
-  readonly records: Pick<Records, 'find' | 'consentsOf'>;
+  readonly records: Pick<Records, 'find' | 'consentsOf' | 'missingWithdrawals'>;
 };
 
 const soonMs = 30 * 24 * 3_600_000;
@@ -67,6 +67,8 @@ function permissionInStudy(
   records: Registry['records'],
 ): Permission {
   const { atMs, termsHash } = question;
+  const missing = refusalForMissing(card, records);
+  if (missing !== null) return missing;
   if (!isSignedOff(card)) return refuse('dataset-unsigned', null);
   const study = records.find(question.study);
   if (study?.kind !== 'study') return refuse('study-unknown', question.study);
@@ -97,6 +99,8 @@ function permissionInStudy(
  * For an unsigned dataset they also end at its time limit.
  */
 function refusalOfLocalUse(card: DatasetCard, records: Registry['records'], atMs: number): Refused | null {
+  const missing = refusalForMissing(card, records);
+  if (missing !== null) return missing;
   const { signByMs = Infinity } = card;
   if (!isSignedOff(card) && signByMs <= atMs) return refuse('sign-off-overdue', null, signByMs);
   const consents = records.consentsOf(card.dataset);
@@ -138,6 +142,11 @@ export function refusalOfTextExport(
     why = refusalPhrase(permission);
   }
   return failureFor('not-permitted', 'textsNeedPermission', { dataset: card.dataset, why });
+}
+
+function refusalForMissing(card: DatasetCard, records: Registry['records']): Refused | null {
+  const missing = records.missingWithdrawals().find(({ dataset }) => dataset === null || dataset === card.dataset);
+  return missing === undefined ? null : refuse('withdrawal-missing', missing.id);
 }
 
 function unusableVersion({ state, card }: RegisteredVersion): Permission | null {
@@ -238,6 +247,8 @@ function refusalPhrase({ reason, record, untilMs }: Refused): Phrase {
       return phrase('copyDamaged');
     case 'dataset-unsigned':
       return phrase('datasetUnsigned');
+    case 'withdrawal-missing':
+      return phrase('withdrawalMissing', { record });
     case 'sign-off-overdue':
       return phrase('signOffOverdue', { on });
     case 'dataset-unlabelled':

@@ -1,5 +1,6 @@
 // Tracks the total privacy loss (ε) of a dataset's people across all DP-SGD runs, and enforces its privacy budget. The account lives in the
-// audit log, so restoring a backup cannot reset it, and datasets about the same people share one. Steps are recorded before they are taken.
+// audit log, and the stored data has a copy, so losing either cannot reset it. Datasets about the same people share one account.
+// Steps are recorded before they are taken.
 
 import { z } from 'zod';
 import type { Failure, Wording } from '../../common/base/failure.ts';
@@ -56,7 +57,7 @@ class Spending {
   /** The recorded steps, by run and then by party. */
   readonly runs = new Map<string, Map<string, Party>>();
   /** The most recent budget of each dataset. */
-  readonly #budgets = new Map<string, WantedPrivacy>();
+  readonly #budgets = new Map<string, WantedPrivacy & { readonly atMs: number }>();
   readonly #learned = new Set<string>();
   /**
    * The runs that were resumed. A run that the privacy budget refused counts as not having trained only if it was never resumed, because
@@ -78,7 +79,7 @@ class Spending {
     return { epsilon: least('epsilon'), delta: least('delta') };
   }
 
-  add(event: ReadAuditEvent): void {
+  add({ event, at }: HistoryEntry): void {
     const { action, object, ids, outcome } = event;
     const dataset = datasetOf(event);
     if (object === undefined || dataset === undefined) return;
@@ -88,7 +89,11 @@ class Spending {
     if (outcome !== 'done') return;
     if (action === 'privacy.limited') {
       const { counts } = budgetSchema.parse(event);
+      // A budget that was copied from another log does not replace one that was set later.
+      const originAtMs = event.counts?.['originAtMs'];
+      if (originAtMs !== undefined && originAtMs < (this.#budgets.get(dataset)?.atMs ?? 0)) return;
       this.#budgets.set(dataset, {
+        atMs: originAtMs ?? Date.parse(at),
         epsilon: counts.epsilon / auditScales.epsilon,
         delta: counts.delta / auditScales.delta,
       });
@@ -181,7 +186,7 @@ class Spending {
 type Chain = Pick<AuditChain, 'history'>;
 
 /** Returns the budget and spending entries of all datasets, oldest first. */
-export async function accountEntries(chain: Chain): Promise<readonly HistoryEntry[]> {
+async function accountEntries(chain: Chain): Promise<readonly HistoryEntry[]> {
   return (await chain.history()).filter(
     ({ event: { action, outcome } }) => action.startsWith('privacy.') && outcome === 'done',
   );
@@ -208,7 +213,7 @@ async function withSpending<Result>(
   // Comparing datasets can take a while, so the log is not locked during it.
   const spending = new Spending(dataset, await related(dataset, await log.use(datasetsWithAccount)));
   return await log.use(async (chain) => {
-    for (const { event } of await chain.history()) spending.add(event);
+    for (const entry of await chain.history()) spending.add(entry);
     return await work(spending, chain);
   });
 }

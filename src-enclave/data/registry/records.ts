@@ -5,6 +5,8 @@ import { z } from 'zod';
 import { Failure, type Phrase, type Wording } from '../../common/base/failure.ts';
 import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import {
+  missingWithdrawalSchema,
+  type MissingWithdrawal,
   recordSchema,
   type Approval,
   type Consent,
@@ -130,6 +132,15 @@ export class Records {
 
   consentsOf(dataset: string): readonly Consent[] {
     return this.list('consent').filter((consent) => consent.dataset === dataset);
+  }
+
+  /** Returns the logged withdrawals whose certificate is not stored, and the logged erasures whose rows still are. */
+  missingWithdrawals(): readonly MissingWithdrawal[] {
+    const sql = `select id, kind, dataset, at_ms as atMs from missing_withdrawal as missing
+      where iif(kind = 'withdrawal', id not in (select id from certificate), exists (select 1 from dataset_version
+        where dataset = missing.dataset and state != 'removed' and card ->> 'createdAtMs' < missing.at_ms))
+      order by at_ms`;
+    return this.#database.all(sql, [], missingWithdrawalSchema);
   }
 
   /**

@@ -13,6 +13,8 @@ import { leftOutOf } from './left-out.ts';
 import type { Records } from './records.ts';
 import { nullIfUnreadable } from './row-marks.ts';
 import { catchUp, hasStatesAtServer, hasUnattestedServer, isRunActive } from './run-traces.ts';
+import { lostRuns } from './history/lost-runs.ts';
+import { historyUnknownSince } from './history/stored-history.ts';
 
 export type WithdrawalRequest =
   /** `keys` are person keys as the hospital writes them. A null `dataset` means all datasets, including future ones. */
@@ -46,7 +48,20 @@ export function datasetsOf(request: WithdrawalRequest, datasets: DatasetRegistry
 /** @throws Failure option-invalid, dataset-missing, dataset-damaged. */
 export async function effectOf(request: WithdrawalRequest, registry: Registry): Promise<Effect> {
   const effect = 'keys' in request ? await effectOnPeople(request, registry) : await effectOnWhole(request, registry);
-  return { ...effect, notUndone: [...effect.notUndone, ...(await descendantsOf(effect.notUndone, registry))] };
+  const used = [...effect.notUndone, ...onlyLogged(request, registry)];
+  const historyUnknownSinceMs = historyUnknownSince(registry.vault);
+  return {
+    ...effect,
+    notUndone: [...used, ...(await descendantsOf(used, registry))],
+    ...(historyUnknownSinceMs !== null && { historyUnknownSinceMs }),
+  };
+}
+
+/** The rows of a run that only the log knows cannot be searched, so every such run on the requested datasets is listed. */
+function onlyLogged(request: WithdrawalRequest, registry: Registry): Certificate['notUndone'] {
+  return lostRuns(registry)
+    .filter(({ dataset }) => request.scope === 'hospital' || (request.dataset ?? dataset) === dataset)
+    .map(({ run, study }) => ({ run, study, firstRound: 1, lastRound: 1, models: [], isOnlyLogged: true }));
 }
 
 async function effectOnWhole(request: WithdrawalRequest, { datasets }: Registry): Promise<Effect> {

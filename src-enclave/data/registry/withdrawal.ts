@@ -1,8 +1,6 @@
 // Withdraws people, a dataset or the whole hospital. Their rows are never loaded again, but models keep what they have already learned, and
 // the certificate says so. The people are recorded only as keyed hashes and are never disclosed.
 
-import { z } from 'zod';
-import { canonicalJson } from '../../common/base/digest.ts';
 import { orFail } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
@@ -19,18 +17,19 @@ import {
 import { testRunStudy } from '../../common/schemas/results/test-run.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import type { DatasetRegistry } from './datasets.ts';
-import { eraseWithdrawnLabels } from './given-labels.ts';
-import { eraseWithdrawnRowValues } from './row-values.ts';
-import { datasetsWithAccount } from './privacy-account.ts';
 import type { Records } from './records.ts';
 import { withdrawSecrets } from './run-secrets.ts';
 import { voidStates } from './run-traces.ts';
-import { keepMarks } from './same-people.ts';
 import { datasetsOf, effectOf, type WithdrawalRequest } from './withdrawal-effect.ts';
+import { listCertificates, nextCertificate, signCertificate, statementOf } from './certificates.ts';
+import { prepareErasure } from './erase-dataset.ts';
+import type { Change } from './history/changes.ts';
+import { recordChange, type ChangeLog } from './history/record-change.ts';
 
+export { listCertificates } from './certificates.ts';
 export type { WithdrawalRequest } from './withdrawal-effect.ts';
 
-type WithdrawalLog = Pick<AuditChain, 'append' | 'history' | 'chain' | 'publicKey' | 'sign'>;
+type WithdrawalLog = ChangeLog & Pick<AuditChain, 'history'>;
 
 type WithdrawalOptions = {
   readonly vault: Vault;
@@ -41,33 +40,41 @@ type WithdrawalOptions = {
   readonly nowMs: () => number;
 };
 
+type CertificateBody = Omit<Certificate, 'audit'>;
+
 const maxListedUnmatched = 100;
 
 /**
  * Carries out a withdrawal and issues its certificate.
  * @throws Failure option-invalid (no keys), dataset-missing, or disk-full if it cannot be logged. Nothing is withdrawn in these cases.
+ * Once it is logged, a withdrawal that fails or is killed is completed when the log is next used.
  */
 export async function withdraw(request: WithdrawalRequest, options: WithdrawalOptions): Promise<Withdrawn> {
   const { vault, datasets, records, hospital } = options;
   const isOfPeople = 'keys' in request;
-  const { people, rows, runsStopped, runsBarred, notUndone, listed, touched, statesOut, ...found } = await effectOf(
-    request,
-    options,
-  );
+  const {
+    people,
+    rows,
+    runsStopped,
+    runsBarred,
+    notUndone,
+    listed,
+    touched,
+    statesOut,
+    historyUnknownSinceMs,
+    ...found
+  } = await effectOf(request, options);
   const { unmatched, withoutKeys } = found;
   const first = unmatched.slice(0, maxListedUnmatched).map(({ place, near }) => ({ place, nearKeys: near.length }));
   const id = nextCertificate(vault);
   const atMs = options.nowMs();
   const dataset = request.scope === 'hospital' ? null : request.dataset;
-  if (!isOfPeople) {
-    const accounted = await datasetsWithAccount(options.log);
-    for (const name of datasetsOf(request, datasets)) if (accounted.includes(name)) await keepMarks(name, options);
-  }
-  const signed = await certify(options, 'records.withdrawn', {
+  const body: CertificateBody = {
     schema: 1,
     id,
     ...(unmatched.length === 0 ? {} : { unmatched: { keys: unmatched.length, first } }),
     ...(withoutKeys.length === 0 ? {} : { notSearched: withoutKeys }),
+    ...(historyUnknownSinceMs !== undefined && { historyUnknownSinceMs }),
     hospital,
     scope: request.scope,
     dataset,
@@ -84,24 +91,21 @@ export async function withdraw(request: WithdrawalRequest, options: WithdrawalOp
     notUndone: [...notUndone],
     retrained: [],
     ...(notUndone.length > 0 && { caution: twoVersionsCaution }),
-  });
+  };
+  const names = datasetsOf(request, datasets);
+  const removal: Change = isOfPeople
+    ? { excluded: listed.map((one) => ({ dataset: one.dataset ?? '', people: one.hashes, atMs, certificate: id })) }
+    : {
+        ...(await prepareErasure(names, options, options.log)),
+        withdrawnPermissions: names.flatMap((name) => records.consentsOf(name).map((one) => ({ id: one.id, atMs }))),
+      };
   // Mark the hidden states as invalid before the certificate is stored. A missing marker is later read as confirmation that
   // the server has deleted them.
   for (const use of touched) await voidStates(use);
-  vault.database.transaction(() => {
-    if (isOfPeople) {
-      const sql = 'insert into opt_out values (?, ?, ?, ?) on conflict do nothing';
-      for (const { dataset: name, hashes } of listed)
-        for (const person of hashes) vault.database.run(sql, [name ?? '', person, atMs, id]);
-      eraseWithdrawnLabels(vault);
-      eraseWithdrawnRowValues(vault);
-    } else
-      for (const name of datasetsOf(request, datasets)) {
-        for (const consent of records.consentsOf(name)) records.withdrawConsent(consent.id, atMs);
-        datasets.remove(name);
-      }
-    for (const run of runsBarred) datasets.stopRun(run, id);
-    keepCertificate(vault, signed);
+  const signed = await certify(options, 'records.withdrawn', body, {
+    ...removal,
+    stopped: runsBarred.map((run) => ({ run, certificate: id })),
+    secretsDue: touched.map(({ run }) => run),
   });
   for (const use of touched) await withdrawSecrets(use, datasets);
   if (!isOfPeople) await datasets.eraseRemoved();
@@ -130,9 +134,7 @@ export async function reissueCertificate(
   { audit: _audit, ...body }: Certificate,
   options: Pick<WithdrawalOptions, 'vault' | 'log'>,
 ): Promise<SignedCertificate> {
-  const signed = await certify(options, 'certificate.issued', body);
-  keepCertificate(options.vault, signed);
-  return signed;
+  return await certify(options, 'certificate.issued', body);
 }
 
 export type Retrainable = { readonly run: string; readonly kind: 'simulate' | 'train'; readonly folder: string };
@@ -161,12 +163,6 @@ export function runsToRetrain(
     });
   if (found.length === 0) throw failureFor('run-missing', 'nothingToRetrain', { id });
   return found;
-}
-
-export function listCertificates(vault: Pick<Vault, 'database'>): readonly SignedCertificate[] {
-  return vault.database
-    .all('select body from certificate order by id', [], z.object({ body: z.string() }))
-    .map(({ body }) => signedCertificateSchema.parse(JSON.parse(body)));
 }
 
 /** @throws Failure record-missing. */
@@ -211,11 +207,11 @@ export function verifyCertificate(bytes: Uint8Array, key: string | null): Certif
 }
 
 async function certify(
-  options: Pick<WithdrawalOptions, 'log'>,
+  options: Pick<WithdrawalOptions, 'vault' | 'log'>,
   action: 'records.withdrawn' | 'certificate.issued',
-  body: Omit<Certificate, 'audit'>,
+  body: CertificateBody,
+  change: Change = {},
 ): Promise<SignedCertificate> {
-  const { log } = options;
   const ids = { certificate: body.id };
   const counts = {
     rows: body.rows,
@@ -223,32 +219,13 @@ async function certify(
     ...(body.unmatched === undefined ? {} : { unmatched: body.unmatched.keys }),
   };
   const object = body.dataset === null ? {} : { object: { kind: 'dataset', id: body.dataset } };
-  // Log first, because an action that cannot be logged must not be carried out.
-  await log.append({
-    action,
-    role: 'steward',
-    outcome: 'done',
-    ...object,
-    ids,
-    counts,
-  });
-  const issued = await log.append({ action: 'certificate.issued', role: 'system', outcome: 'done', ...object, ids });
-  const certificate: Certificate = { ...body, audit: { chain: log.chain, index: issued.index, hash: issued.hash } };
-  return { certificate, signature: { key: log.publicKey, value: log.sign(statementOf(certificate)) } };
-}
-
-function nextCertificate(vault: Vault): string {
-  return `WC-${String(listCertificates(vault).length + 1).padStart(4, '0')}`;
-}
-
-function keepCertificate(vault: Vault, signed: SignedCertificate): void {
-  vault.database.run('insert into certificate values (?, ?) on conflict do update set body = excluded.body', [
-    signed.certificate.id,
-    canonicalJson(signedCertificateSchema.parse(signed)),
-  ]);
-}
-
-/** Returns the statement to sign. Nothing else that the device key signs has this form. */
-function statementOf(certificate: Certificate): object {
-  return { statement: 'cloister certificate of withdrawal', certificate };
+  const event = { outcome: 'done', ...object, ids } as const;
+  // Both entries carry the certificate, so that a withdrawal has one even if the process is killed between them.
+  await recordChange(options, { ...event, action, role: 'steward', counts }, { ...change, issued: body });
+  const entry = await recordChange(
+    options,
+    { ...event, action: 'certificate.issued', role: 'system' },
+    { issued: body },
+  );
+  return signCertificate(body, entry, options.log);
 }

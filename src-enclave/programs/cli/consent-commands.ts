@@ -13,10 +13,11 @@ import { requiredText, optionalText, readGiven } from './read-flags.ts';
 import { withHospital } from './open-hospital.ts';
 import { readJson, writeOut } from './record-commands.ts';
 import { runWithdrawal } from './withdraw-command.ts';
-import { describeMisses, describeUnconfirmed } from './withdrawal-messages.ts';
+import { describeMisses, describeUnconfirmed, describeUnknownRuns } from './withdrawal-messages.ts';
 import { localDate } from '../../reports/local-time.ts';
+import { settleWithdrawal } from '../../data/registry/history/missing-withdrawals.ts';
 
-type ConsentAction = 'check' | 'add' | 'list' | 'withdraw' | 'certificate' | 'verify';
+type ConsentAction = 'check' | 'add' | 'list' | 'withdraw' | 'settle' | 'certificate' | 'verify';
 
 /** @throws Failure. */
 export async function runConsentCommand(action: ConsentAction, value: string, asked: Invocation): Promise<ExitCode> {
@@ -24,7 +25,7 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
   if (action === 'verify') return await verifyFile(value, asked);
   if (action === 'withdraw') return await runWithdrawal(asked);
   const body = action === 'add' ? await readJson(requiredText(given, 'from')) : null;
-  return await withHospital(asked, { mayCreate: action === 'add' }, async (data) => {
+  return await withHospital(asked, { mayCreate: action === 'add', isSettling: action === 'settle' }, async (data) => {
     const { vault, datasets, records } = data;
     switch (action) {
       case 'check': {
@@ -52,7 +53,7 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
       case 'list': {
         const consents = records.list('consent');
         const certificates = (await confirmedCertificates(data)).map(({ certificate }) => certificate);
-        print({ consents, certificates }, [
+        print({ consents, certificates, missing: records.missingWithdrawals() }, [
           ...consents.map(
             (consent) =>
               `${consent.id}  ${consent.dataset} version ${consent.version} in ${consent.study}  ${consent.withdrawnAtMs === null ? `until ${consent.validUntil}` : 'withdrawn'}`,
@@ -66,6 +67,11 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
           }),
           ...(consents.length + certificates.length === 0 ? ['No consents have been recorded yet.'] : []),
         ]);
+        return exitCodes.ok;
+      }
+      case 'settle': {
+        await settleWithdrawal(data, value);
+        print({ settled: value }, `Recorded that ${value} is settled. It no longer blocks any rows.`);
         return exitCodes.ok;
       }
       case 'certificate': {
@@ -83,7 +89,9 @@ async function verifyFile(path: string, { given, print }: Invocation): Promise<E
   const key = optionalText(given, 'key');
   const { isGenuine, certificate, key: own } = verifyCertificate(Buffer.from(typedText(await readGiven(path))), key);
   print({ isGenuine, certificate, key: own }, [
-    ...(isGenuine ? [...describeMisses(certificate), ...describeUnconfirmed(certificate)] : []),
+    ...(isGenuine
+      ? [...describeMisses(certificate), ...describeUnknownRuns(certificate), ...describeUnconfirmed(certificate)]
+      : []),
     isGenuine
       ? `Certificate ${certificate.id} has a valid signature from ${key === null ? `the key that it names, ${own}` : 'the key passed with --key'}.`
       : 'The signature is invalid: the certificate was modified, or was signed with a different key.',

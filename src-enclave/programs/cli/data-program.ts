@@ -90,6 +90,12 @@ const consentCommands: readonly CommandText[] = [
       ['list', 'list consents and withdrawal certificates', storedFlags],
       ['withdraw', 'withdraw patients, a dataset or all of this hospital’s data', withdrawFlags],
       [
+        'settle',
+        'confirm that a missing withdrawal was entered again or does not apply',
+        storedFlags,
+        { '<id>': 'certificate ID, or the name of an erased dataset' },
+      ],
+      [
         'certificate',
         'export a withdrawal certificate',
         certificateFlags,

@@ -7,15 +7,13 @@ import { idColumns } from '../../common/schemas/datasets/id-column.ts';
 import { rowsOf } from '../../data/registry/card-facts.ts';
 import { permissionFor } from '../../data/registry/permission.ts';
 import { datasetView } from '../../data/registry/dataset-view.ts';
-import { datasetsWithAccount } from '../../data/registry/privacy-account.ts';
-import { deleteDueSecrets } from '../../data/registry/run-secrets.ts';
-import { keepMarks } from '../../data/registry/same-people.ts';
 import { formatBytes, formatCount } from '../../reports/format.ts';
 import type { Invocation } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { withHospital } from './open-hospital.ts';
 import { localDate, localTime } from '../../reports/local-time.ts';
 import { splitWords } from './import-messages.ts';
+import { eraseDataset } from '../../data/registry/erase-dataset.ts';
 
 type DatasetAction = 'list' | 'show' | 'verify' | 'remove';
 
@@ -24,7 +22,7 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
   const { context, print } = asked;
   if (action === 'verify') await context.confine?.({ named: asked.given });
   return await withHospital(asked, {}, async (data) => {
-    const { datasets, records, log } = data;
+    const { datasets, records } = data;
     switch (action) {
       case 'list': {
         const found: DatasetView[] = [];
@@ -69,19 +67,14 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
         return isWhole ? exitCodes.ok : exitCodes.evidenceBad;
       }
       case 'remove': {
-        const { card } = datasets.version(name, null);
-        await log.append({
-          action: 'dataset.removed',
-          role: 'steward',
-          outcome: 'done',
-          object: { kind: 'dataset', id: name },
-          counts: { rows: rowsOf(card) },
-        });
-        if ((await log.use(datasetsWithAccount)).includes(name)) await keepMarks(name, data);
-        datasets.remove(name);
-        await deleteDueSecrets(data, context.nowMs());
-        await datasets.eraseRemoved();
-        print({ dataset: name }, `Erased the rows of ${name}. Its dataset card and usage history are kept.`);
+        const atServer = await eraseDataset(data, name, context.nowMs());
+        print({ dataset: name, hiddenStatesAtServer: atServer.map(({ run }) => run) }, [
+          `Erased the rows of ${name}. Its dataset card and usage history are kept.`,
+          ...atServer.map(
+            ({ run, folder }) =>
+              `warning: The server of ${run} still has hidden states of these rows, and can train on them until it is notified. Run the same cloister join command again (its state is in ${folder}), or resume the study in the app. The server is then told to delete them.`,
+          ),
+        ]);
         return exitCodes.ok;
       }
       default:

@@ -16,6 +16,21 @@ export function localRecords(asked: Invocation, store?: () => Promise<HospitalDa
   return {
     log,
     allowsUnchecked: asked.given['unchecked'] === true,
+    async reconcile(run) {
+      // A passphrase is asked for only if the log does not even know the run, and so may be a new log.
+      const isLogged = await log.use(async (chain) =>
+        (await chain.history()).some(({ event }) => event.object?.id === run),
+      );
+      try {
+        if (store === undefined) {
+          const { openHospital } = await import('./open-hospital.ts');
+          (await openHospital(asked, { allowsSharedAccess: true, ...(isLogged && { prompter: null }) })).close();
+        } else if (!isLogged) await store();
+      } catch (error) {
+        // If the stored data turns out to be needed, `lookUp` reports why it cannot be opened.
+        if (!(error instanceof Failure)) throw error;
+      }
+    },
     async lookUp(run) {
       const read = async ({ vault, datasets }: HospitalData) => ({
         certificates: listCertificates(vault),

@@ -16,19 +16,27 @@ import {
 import type { Invocation } from './invocation.ts';
 import { optionalText, readGiven } from './read-flags.ts';
 import { terminalPrompter, type Prompter } from './prompter.ts';
+import { describeMissing } from './history-messages.ts';
+import { recoveredMessages } from '../../common/i18n/backup-messages.ts';
 
 type OpenOptions = {
   /** Whether to create the store if it does not exist. */
   readonly mayCreate?: boolean;
   /** Whether to open the store even if another program has it open, as a run needs to. */
   readonly allowsSharedAccess?: boolean;
+  /** Whether the command settles a missing withdrawal, and so needs no warning about it. */
+  readonly isSettling?: boolean;
   readonly prompter?: Prompter | null;
 };
 
 /** @throws Failure vault-locked, passphrase-wrong, data-folder-in-use, option-invalid, or any failure from opening the store. */
 export async function openHospital(asked: Invocation, options: OpenOptions = {}): Promise<HospitalData> {
   const { dataRoot, nowMs } = asked.context;
-  return await openHospitalData(dataRoot, await openStored(asked, options), nowMs, markInConfinedProcess);
+  const data = await openHospitalData(dataRoot, await openStored(asked, options), nowMs, markInConfinedProcess);
+  const missing = options.isSettling === true ? [] : data.records.missingWithdrawals();
+  for (const line of [...recoveredMessages(data.recovered, 'en'), ...missing.map(describeMissing)])
+    asked.context.stderr.write(`warning: ${line}\n`);
+  return data;
 }
 
 /** Opens the stored data, runs `work`, and closes the data again. */

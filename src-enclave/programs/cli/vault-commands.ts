@@ -13,6 +13,7 @@ import { optionalText } from './read-flags.ts';
 import { askPassphrase, newPassphrase, openStored, readPassphrase, unlockOf } from './open-hospital.ts';
 import { terminalPrompter } from './prompter.ts';
 import { prompts } from '../../common/i18n/en/prompts.ts';
+import { describeMissing, describeUnknownHistory } from './history-messages.ts';
 
 /**
  * Backs up the stored data to a new folder, or restores such a backup after the stored data was lost.
@@ -32,7 +33,9 @@ export async function runBackupCommand(action: 'backup' | 'restore', folder: str
       'Restored the stored data. Unlock it with the backup’s passphrase.',
       ...contentsMessages(restored, 'en'),
       restored.hasRecoverySheet ? prompts.backup.sheetKept : prompts.backup.sheetNeeded,
-      'Privacy budget spent on another computer after the backup was made is not included. Compare cloister dataset privacy NAME with your records.',
+      ...restored.missing.map(describeMissing),
+      ...describeUnknownHistory(restored.historyUnknownSinceMs),
+      'Withdrawals and privacy spending on another computer after the backup was made are not included. Compare cloister consent list and cloister dataset privacy NAME with your records.',
     ]);
     return;
   }

@@ -4,6 +4,7 @@
 import type { KeysFound } from '../../common/schemas/datasets/data-view.ts';
 import { unconfirmedOf, type Certificate } from '../../common/schemas/datasets/records.ts';
 import { formatCount, plural } from '../../reports/format.ts';
+import { describeUnknownHistory } from './history-messages.ts';
 
 const maxListed = 20;
 
@@ -88,12 +89,28 @@ export function describeUnconfirmed(certificate: Certificate): readonly string[]
       ];
 }
 
+/** Says what a certificate cannot know about the runs that used the data. */
+export function describeUnknownRuns({ notUndone, historyUnknownSinceMs }: Certificate): readonly string[] {
+  const runs = notUndone.flatMap(({ run, isOnlyLogged }) => (isOnlyLogged ? run : []));
+  return [
+    ...(runs.length > 0
+      ? [
+          `These runs are known only from the audit log, and may have trained on the withdrawn data: ${runs.join(', ')}.`,
+        ]
+      : []),
+    ...describeUnknownHistory(historyUnknownSinceMs),
+  ];
+}
+
 export function describeWithdrawal(certificate: Certificate, out: string | null): readonly string[] {
   const { id, unmatched, notUndone, fromNowOn } = certificate;
-  const runs = notUndone.map(
-    ({ run, firstRound, lastRound, hasLaterModels, buildsOn }) =>
-      `${run}${buildsOn === undefined ? '' : ` (builds on ${buildsOn})`}, rounds ${firstRound ?? 'none'} to ${lastRound ?? 'none'}${hasLaterModels && lastRound !== null ? ' and every later model of that study' : ''}`,
-  );
+  const unknown = describeUnknownRuns(certificate);
+  const runs = notUndone
+    .filter(({ isOnlyLogged }) => !isOnlyLogged)
+    .map(
+      ({ run, firstRound, lastRound, hasLaterModels, buildsOn }) =>
+        `${run}${buildsOn === undefined ? '' : ` (builds on ${buildsOn})`}, rounds ${firstRound ?? 'none'} to ${lastRound ?? 'none'}${hasLaterModels && lastRound !== null ? ' and every later model of that study' : ''}`,
+    );
   return [
     describeLeftOut(certificate),
     ...(fromNowOn.runsStopped.length > 0 ? [`Stopped runs: ${fromNowOn.runsStopped.join(', ')}.`] : []),
@@ -119,7 +136,8 @@ export function describeWithdrawal(certificate: Certificate, out: string | null)
           ]
         : [],
     ),
-    ...(runs.length === 0 && certificate.people !== 0 ? ['No run had used the withdrawn data.'] : []),
+    ...unknown,
+    ...(runs.length + unknown.length === 0 && certificate.people !== 0 ? ['No run had used the withdrawn data.'] : []),
     `Certificate ${id}${out === null ? ` was issued. Export it with cloister consent certificate ${id} --out FILE` : ` was saved to ${out}`}.`,
   ];
 }

@@ -206,7 +206,10 @@ async function openEnclave(
     const { data } = hospital.vault;
     return certificates && { certificates, close: data === null ? [] : await releasesCloseToRun(run, data) };
   };
-  const records = { log: openAuditLog(folders.ledger, () => Date.now()), lookUp };
+  const reconcile = async (): Promise<void> => {
+    await hospital.vault.data?.log.catchUp();
+  };
+  const records = { log: openAuditLog(folders.ledger, () => Date.now()), lookUp, reconcile };
   const exports = createRunExports({ files, surroundings, runs, openDataset: hospital.open, records });
   const pads = openPads(dataRoot);
   const studies = createStudyService({

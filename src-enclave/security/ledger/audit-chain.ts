@@ -17,6 +17,7 @@ import { type AuditRecord, momentOf, maxUnsigned, noHash } from './record.ts';
 import { planRetention, removeSegments } from './retention.ts';
 import { type OpenSegmentFile, openSegmentFile } from './segments.ts';
 import { asLogFailure, SegmentWriter, type Unplaced, type Waiting } from './segment-writer.ts';
+import { writeAttachment } from './attachments.ts';
 
 export type AuditChainOptions = {
   readonly nowMs: () => number;
@@ -50,6 +51,8 @@ export type AuditChain = {
    * @throws TypeError if the event is invalid.
    */
   append(event: AuditEvent): Promise<AuditEntry>;
+  /** Stores encrypted bytes beside the log, and returns the hash by which an entry can name them. They are never exported. */
+  attach(bytes: Uint8Array): Promise<string>;
   /** Returns a freshly signed head over all acknowledged entries, for depositing elsewhere. The head is not written to the log. */
   head(): Promise<Head>;
   /** Returns entries in order, starting at an index. */
@@ -162,6 +165,8 @@ function chainOver({ folder, chain, key, nowMs, writer, lock, history }: Parts):
         );
       return entryOf(await write({ at: now(), event: () => ({ kind: 'event', ...data }) }));
     },
+
+    attach: async (bytes) => await writeAttachment(folder, bytes),
 
     head: async () =>
       await inTurn(async () => {

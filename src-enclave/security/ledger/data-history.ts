@@ -8,9 +8,9 @@ import { asReadFailure, brokenChain, newerChain } from './read-chain.ts';
 import { decodeLine, type AuditRecord } from './record.ts';
 import { listSegments, readSegment, segmentPath } from './segments.ts';
 
-export type HistoryEntry = { readonly hash: string; readonly event: ReadAuditEvent };
+export type HistoryEntry = { readonly hash: string; readonly at: string; readonly event: ReadAuditEvent };
 
-const keptActions = /^(privacy\.|run\.|adapter\.|records\.withdrawn$|data\.restored$)/;
+const keptActions = /^(privacy\.|run\.|adapter\.|records\.withdrawn$|data\.(restored|reconciled)$)/;
 
 /** File systems round times, by up to 2 s, so a file that was written more recently could change again without a new time. */
 const settledAfterMs = 3000;
@@ -59,7 +59,7 @@ async function updated(
     last = record;
     if (record.event.kind !== 'event' || !keptActions.test(record.event.action)) continue;
     const { kind: _kind, ...event } = record.event;
-    entries.push({ hash: record.hash, event });
+    entries.push({ hash: record.hash, at: record.at, event });
   }
   const sizeBytes = found.bytes.length - found.tail.length;
   const digest = sha256Hex(found.bytes.subarray(0, sizeBytes));

@@ -53,6 +53,8 @@ const meanings: Readonly<Record<AuditAction, readonly [Category, Crud]>> = {
   'label.corrected': ['activity', 'U'],
   'labels.exported': ['export', 'R'],
   'dataset.removed': ['activity', 'D'],
+  'data.reconciled': ['activity', 'U'],
+  'withdrawal.settled': ['activity', 'U'],
   'data.restored': ['import', 'C'],
   'rows.shown': ['activity', 'R'],
   'trial.allowed': ['activity', 'R'],

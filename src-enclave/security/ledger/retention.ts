@@ -12,7 +12,8 @@ type RetentionPlan = Omit<Retention, 'kind' | 'signature'>;
 /**
  * Selects the oldest segments whose entries are all before `beforeMs`, or returns null if there are none. It keeps the open segment, and
  * everything from each of these onwards:
- * - the newest segment with a withdrawal, because that entry blocks restoring a backup with the withdrawn rows (registry/backup.ts);
+ * - the newest segment with a withdrawal, because that entry shows that older stored data lacks it;
+ * - the first segment with a withdrawal or erasure that can be applied again after a restore (registry/history);
  * - the first segment that records a privacy budget or spending from one (registry/privacy-account.ts).
  */
 export async function planRetention(
@@ -22,7 +23,7 @@ export async function planRetention(
 ): Promise<RetentionPlan | null> {
   const old: { readonly segment: number; readonly first: AuditRecord; readonly last: AuditRecord }[] = [];
   let newestWithdrawal = 0;
-  let firstSpending = Infinity;
+  let firstNeeded = Infinity;
   let areOld = true;
   for (const segment of await listSegments(folder)) {
     const lines = (await readSegment(folder, segment))?.lines ?? [];
@@ -35,12 +36,13 @@ export async function planRetention(
     if (first === undefined || last === undefined || records.length !== lines.length)
       throw brokenChain((old.at(-1)?.last.index ?? 0) + 1);
     if (records.some(isWithdrawal)) newestWithdrawal = segment;
-    if (records.some(isPrivacyEvent)) firstSpending = Math.min(firstSpending, segment);
+    if (records.some(isPrivacyEvent) || records.some(isRepeatableWithdrawal))
+      firstNeeded = Math.min(firstNeeded, segment);
     areOld &&= segment < openSegment && records.every((one) => Date.parse(one.at) < beforeMs);
     if (areOld) old.push({ segment, first, last });
   }
   const removable = old.filter(
-    ({ segment }) => (newestWithdrawal === 0 || segment < newestWithdrawal) && segment < firstSpending,
+    ({ segment }) => (newestWithdrawal === 0 || segment < newestWithdrawal) && segment < firstNeeded,
   );
   const oldest = removable[0];
   const newest = removable.at(-1);
@@ -54,6 +56,12 @@ export async function planRetention(
 
 function isWithdrawal({ event }: AuditRecord): boolean {
   return event.kind === 'event' && event.action === 'records.withdrawn';
+}
+
+function isRepeatableWithdrawal({ event }: AuditRecord): boolean {
+  if (event.kind !== 'event') return false;
+  if (event.action === 'records.withdrawn') return event.hashes?.['attachment'] !== undefined;
+  return ['dataset.removed', 'consent.withdrawn'].includes(event.action) || (event.counts?.['withdrawals'] ?? 0) > 0;
 }
 
 function isPrivacyEvent({ event }: AuditRecord): boolean {

@@ -175,4 +175,18 @@ export const migrations: readonly Migration[] = [
   end;
 `,
   },
+  // The copy of the audit entries that must outlive their log, which takes over a backup's privacy accounts (registry/history).
+  {
+    version: 17,
+    sql: `
+  create table history_entry (place integer primary key, origin text not null unique, action text not null, at_ms real not null,
+    event text not null);
+  create index history_by_action on history_entry (action);
+  insert into history_entry select place, hash, event ->> 'action', 0, event from account_entry;
+  drop table account_entry;
+  create table log_bookmark (id integer primary key, segment integer not null, line integer not null, hash text not null,
+    at text not null);
+  create table missing_withdrawal (id text primary key, kind text not null, dataset text, at_ms real not null) without rowid;
+`,
+  },
 ];

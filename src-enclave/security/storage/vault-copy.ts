@@ -46,7 +46,6 @@ export type RestoreOptions = Passphrase & {
 
 /**
  * Copies the stored data and the models in use into a new folder, and verifies the copy.
- * @param complete Adds data to the copy that belongs in it but is stored elsewhere.
  * @throws Failure run-exists if the folder exists, data-folder-in-use, run-busy while a run is writing, dataset-damaged, and the failures
  * of opening the vault. No partial copy is left behind.
  */
@@ -55,7 +54,6 @@ export async function copyVault(
   source: BackupSource,
   to: string,
   passphrase: string,
-  complete: (copy: VaultDatabase) => void,
 ): Promise<BackupContents> {
   const vault = 'database' in source ? source : await openVault(dataRoot, source);
   try {
@@ -65,7 +63,7 @@ export async function copyVault(
       throw error;
     });
     try {
-      const contents = await writeBackup(dataRoot, vault, to, complete);
+      const contents = await writeBackup(dataRoot, vault, to);
       await verifiedManifest(to, vault.subkey('backup'));
       await writeVaultFile(pathsIn(to).key, { schema: 1, protection, hasManifest: true });
       return contents;
@@ -83,12 +81,7 @@ export async function copyVault(
   }
 }
 
-async function writeBackup(
-  dataRoot: string,
-  vault: Vault,
-  to: string,
-  complete: (copy: VaultDatabase) => void,
-): Promise<BackupContents> {
+async function writeBackup(dataRoot: string, vault: Vault, to: string): Promise<BackupContents> {
   const from = pathsIn(vaultFolder(dataRoot));
   const target = pathsIn(to);
   const key = vault.subkey('backup');
@@ -99,7 +92,6 @@ async function writeBackup(
   for (const name of await filesIn(from.content))
     files[`content/${name}`] = await writeDurably(join(target.content, name), piecesOf(join(from.content, name)));
   const { models, contents } = await withCopy(target.database, vault.subkey('database'), async (copy) => {
-    complete(copy);
     const damaged = await damagedVersions(copy, await contentIn(to, vault));
     return {
       models: await packModels(copy, { dataRoot, backup: to, key }),
@@ -144,7 +136,6 @@ async function keyFileOf(backup: string): Promise<VaultFile> {
 
 /**
  * Verifies a backup, and restores it with its models and its recovery sheet.
- * @param expectUsable Inspects the copy and throws if it may not be used, in which case nothing is restored.
  * @throws Failure run-exists if there is stored data; dataset-damaged if the backup is incomplete; option-invalid, passphrase-wrong,
  * state-newer, disk-full, no-permission.
  */
@@ -152,7 +143,6 @@ export async function restoreVault(
   dataRoot: string,
   from: string,
   { closeStored, ...passphrase }: RestoreOptions,
-  expectUsable: (database: VaultDatabase) => Promise<void>,
 ): Promise<BackupContents> {
   const folder = vaultFolder(dataRoot);
   if (closeStored === undefined && (await protectionOf(pathsIn(folder).key)) !== null)
@@ -174,7 +164,6 @@ export async function restoreVault(
       // Only a manifest can show that rows were already unreadable when the backup was made.
       const lost = manifest === null && damaged.find(({ isKnown }) => !isKnown);
       if (lost) throw incompleteBackup(`content (${lost.name})`);
-      await expectUsable(database);
       await unpackModels(database, manifest?.models ?? {}, { dataRoot, backup: staged.folder, key: subkey('backup') });
       return { ...modelsPresent(database, dataRoot), damaged, hasRecoverySheet: recovery !== undefined };
     });

@@ -46,7 +46,7 @@ export function EffectCard({ effect, isPending, onReplaceKey, onWithdraw }: Effe
                     : []),
                 ].join(' '),
               },
-              { kind: 'unproved', title: t('withdrawal.stays'), text: <Stays notUndone={effect.notUndone} /> },
+              { kind: 'unproved', title: t('withdrawal.stays'), text: <Stays effect={effect} /> },
               { kind: 'notChecked', title: t('withdrawal.law'), text: t('withdrawal.lawText') },
             ]}
           />
@@ -61,7 +61,8 @@ export function EffectCard({ effect, isPending, onReplaceKey, onWithdraw }: Effe
   );
 }
 
-function Stays({ notUndone }: Pick<WithdrawalEffect, 'notUndone'>): ReactElement {
+function Stays({ effect }: Pick<EffectCardProps, 'effect'>): ReactElement {
+  const { notUndone, historyUnknownSinceMs } = effect;
   const { t, format } = useTexts();
   const words = useRunMessages();
   const runs = useApp((state) => state.runs) ?? [];
@@ -73,17 +74,24 @@ function Stays({ notUndone }: Pick<WithdrawalEffect, 'notUndone'>): ReactElement
       studies.find(({ terms, hospital }) => run.split('.')[0] === `study-${terms.id}-${hospital}`)?.terms.title ?? run
     );
   };
-  const used = notUndone.flatMap(({ run, firstRound, lastRound }) =>
-    firstRound === null || lastRound === null ? [] : [{ run, firstRound, lastRound }],
+  const used = notUndone.flatMap(({ run, firstRound, lastRound, isOnlyLogged }) =>
+    isOnlyLogged || firstRound === null || lastRound === null ? [] : [{ run, firstRound, lastRound }],
   );
   const rounds = used.reduce((sum, { firstRound, lastRound }) => sum + lastRound - firstRound + 1, 0);
   const unattested = notUndone.flatMap(({ run, hasUnattestedServer }) =>
     hasUnattestedServer ? ` ${t('withdrawal.staysUnattested', { run: nameOf(run) })}` : [],
   );
+  const onlyLogged = notUndone.flatMap(({ run, isOnlyLogged }) => (isOnlyLogged ? nameOf(run) : []));
+  const unknown = [
+    ...(onlyLogged.length > 0 ? [t('withdrawal.staysOnlyLogged', { runs: onlyLogged.join(', ') })] : []),
+    ...(historyUnknownSinceMs === undefined
+      ? []
+      : [t('withdrawal.staysUnknown', { date: format.dateTime(historyUnknownSinceMs) })]),
+  ].join(' ');
   if (rounds === 0)
     return (
       <>
-        {t('withdrawal.staysNone')}
+        {unknown || t('withdrawal.staysNone')}
         {unattested}
       </>
     );
@@ -99,6 +107,7 @@ function Stays({ notUndone }: Pick<WithdrawalEffect, 'notUndone'>): ReactElement
         })
         .join('; ')}
       .{unattested}
+      {unknown && ` ${unknown}`}
     </>
   );
 }

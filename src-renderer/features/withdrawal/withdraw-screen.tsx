@@ -21,6 +21,7 @@ import { VaultUnlock } from '../data/vault-forms.tsx';
 import { CertificatesCard, saveCertificate } from './certificates-card.tsx';
 import { EffectCard } from './effect-card.tsx';
 import { KeysNotes } from './keys-notes.tsx';
+import { MissingNotes } from './missing-notes.tsx';
 
 const scopes = ['person', 'list', 'dataset', 'hospital'] as const;
 type Scope = (typeof scopes)[number];
@@ -104,6 +105,7 @@ function WithdrawForm({ chosen }: { readonly chosen: string | null }): ReactElem
   };
   return (
     <>
+      <MissingNotes key={done?.signed.certificate.id} />
       {done === null ? null : (
         <BroughtIntoView>
           <Done withdrawn={done} />

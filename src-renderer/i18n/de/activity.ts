@@ -163,6 +163,8 @@ export const activity: Texts<typeof english> = {
       'label-corrected': 'Label korrigiert',
       'labels-exported': 'Labels exportiert',
       'dataset-removed': 'Datensatz entfernt',
+      'data-reconciled': 'Gespeicherte Daten mit dem Protokoll abgeglichen',
+      'withdrawal-settled': 'Fehlender Widerruf geklärt',
       'data-restored': 'Daten aus Sicherung wiederhergestellt',
       'rows-shown': 'Zeilen angezeigt',
       'trial-allowed': 'Datei für einen Testlauf freigegeben',

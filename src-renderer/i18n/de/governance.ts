@@ -67,6 +67,8 @@ export const governance: Texts<typeof english> = {
     'dataset-damaged': 'Die gespeicherte Kopie passt nicht zu ihrer Prüfsumme und wurde nicht verwendet.',
     'dataset-unlabelled': 'Der Datensatz hat noch keine Labels.',
     'dataset-unsigned': 'Dem Datensatz fehlt die Unterschrift einer datenverantwortlichen Person.',
+    'withdrawal-missing':
+      'In den gespeicherten Daten fehlt ein protokollierter Widerruf oder eine Löschung. Klären Sie das auf der Widerrufsseite.',
     'sign-off-overdue': 'Die Frist, den Datensatz ohne Unterschrift zu nutzen, endete am {{until}}.',
     'study-unknown': 'Das Projekt {{record}} ist auf diesem Computer nicht registriert.',
     'study-not-started': 'Das Projekt beginnt erst am {{from}}.',

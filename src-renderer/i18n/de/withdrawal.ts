@@ -101,6 +101,16 @@ export const withdrawal: Texts<typeof english> = {
     'Die nicht gefundenen IDs werden aus künftigen Datensätzen ausgeschlossen. Die Bescheinigung {{id}} hält das fest.',
   staysUnattested:
     'Der Server von {{run}} ist nicht attestiert. Sein Betreiber kann Summen und Modelle behalten haben, in die die widerrufenen Daten eingeflossen sind.',
+  staysOnlyLogged:
+    'Diese Läufe sind nur aus dem Audit-Protokoll bekannt und können mit diesen Zeilen trainiert haben: {{runs}}.',
+  staysUnknown:
+    'Läufe seit dem {{date}} können hier fehlen, weil die gespeicherten Daten von ihrem Audit-Protokoll getrennt wurden.',
+  missing: {
+    withdrawal: 'Der Widerruf {{id}} vom {{date}} fehlt in den gespeicherten Daten.',
+    erasure: 'Die Löschung von {{id}} am {{date}} fehlt in den gespeicherten Daten.',
+    text: 'Entweder ist der Vorgang fehlgeschlagen, oder ältere Daten wurden wiederhergestellt. Die betroffenen Datensätze sind gesperrt. Erfassen Sie ihn unten erneut, sofern er gilt, und markieren Sie ihn dann als geklärt.',
+    settle: 'Als geklärt markieren',
+  },
   staysRuns: '{{run}}: Runden {{from}} bis {{to}}',
   staysRun: '{{run}}: Runde {{from}}',
 };

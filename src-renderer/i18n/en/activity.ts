@@ -158,6 +158,8 @@ export const activity = defineTexts({
       'label-corrected': 'Label corrected',
       'labels-exported': 'Labels exported',
       'dataset-removed': 'Dataset removed',
+      'data-reconciled': 'Stored data reconciled with the log',
+      'withdrawal-settled': 'Missing withdrawal settled',
       'data-restored': 'Data restored from a backup',
       'rows-shown': 'Rows viewed',
       'trial-allowed': 'File allowed for a test run',

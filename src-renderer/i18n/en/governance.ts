@@ -68,6 +68,7 @@ export const governance = defineTexts({
     'dataset-damaged': 'The stored copy does not match its checksum and was not used.',
     'dataset-unlabelled': 'The dataset has no labels yet.',
     'dataset-unsigned': 'The dataset still needs a data steward’s signature.',
+    'withdrawal-missing': 'The stored data lacks a logged withdrawal or erasure. Settle it on the withdrawal page.',
     'sign-off-overdue': 'The time for using the dataset without a data steward’s signature ended on {{until}}.',
     'study-unknown': 'Project {{record}} is not registered on this computer.',
     'study-not-started': 'The project does not start until {{from}}.',

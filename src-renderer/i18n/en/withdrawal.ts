@@ -88,6 +88,14 @@ export const withdrawal = defineTexts({
   doneNothing: 'The unmatched IDs will be excluded from future datasets. Certificate {{id}} records this.',
   staysUnattested:
     'The server of {{run}} is not attested. Its operator may have kept totals and models that include the withdrawn data.',
+  staysOnlyLogged: 'These runs are known only from the audit log, and may have trained on these rows: {{runs}}.',
+  staysUnknown: 'Runs since {{date}} may be missing here, because the stored data was separated from its audit log.',
+  missing: {
+    withdrawal: 'Withdrawal {{id}} of {{date}} is missing from the stored data.',
+    erasure: 'The erasure of {{id}} on {{date}} is missing from the stored data.',
+    text: 'Either it failed, or older data was restored. The affected datasets are blocked. Enter it again below, unless it does not apply, and then mark it as settled.',
+    settle: 'Mark as settled',
+  },
   staysRuns: '{{run}}: rounds {{from}} to {{to}}',
   staysRun: '{{run}}: round {{from}}',
 });

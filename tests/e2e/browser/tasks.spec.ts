@@ -4,11 +4,12 @@
 import { expect, type Page } from '@playwright/test';
 import { confirmationCode, type StudyView } from '../../../src-main/contract/index.ts';
 import { scenarioRun } from '../../support/screens/scenario-run.ts';
-import type { AppState, Scenario } from '../../support/screens/app-double.ts';
+import { pictureNowMs, type AppState, type Scenario } from '../../support/screens/app-double.ts';
 import { datasetEntry, withData } from '../../support/screens/data-samples.ts';
 import { auditLines, certificate } from '../../support/screens/governance-samples.ts';
 import { invitedStudy } from '../../support/screens/study-views.ts';
 import { scenarioNamed, test } from './stage-fixture.ts';
+import { emptyData } from '../../support/screens/data-double.ts';
 
 /** A study with the same labels as the sample, which can therefore be chosen. */
 function invitation(): StudyView {
@@ -120,6 +121,27 @@ test('join a study', async ({ page, show }) => {
   await on('Agree and join');
   await expect(page.getByText(/^Agreed\./).first()).toBeVisible();
   expect(clicks()).toBe(5);
+});
+
+const afterRestore = () =>
+  withData({
+    registered: [datasetEntry()],
+    missing: [{ id: 'WC-0002', kind: 'withdrawal', dataset: null, atMs: pictureNowMs }],
+    effect: { ...emptyData().effect, historyUnknownSinceMs: pictureNowMs },
+  });
+
+test('the withdrawal page admits an unknown history, and lets the steward settle a missing withdrawal', async ({
+  page,
+  show,
+}) => {
+  await using _opened = await show({ name: 'missing', place: '#/withdraw', state: afterRestore }, { language: 'en' });
+  await page.getByRole('textbox', { name: 'Patient ID' }).fill('1042');
+  await page.getByRole('button', { name: 'Preview effect' }).click();
+  await expect(page.getByText('may be missing here')).toBeVisible();
+  await expect(page.getByText('No run has trained')).toBeHidden();
+  await expect(page.getByText('Withdrawal WC-0002')).toBeVisible();
+  await page.getByRole('button', { name: 'Mark as settled' }).click();
+  await expect(page.getByText('Withdrawal WC-0002')).toBeHidden();
 });
 
 test('withdraw a person', async ({ page, show }) => {

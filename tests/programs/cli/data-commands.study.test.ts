@@ -1,6 +1,6 @@
 // What a data steward does on the command line, from an export to a dataset that may be used, and out again.
 
-import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -189,7 +189,7 @@ describe('a steward', () => {
     expect(await printed('dataset', 'list')).toMatch(/ 59 rows .* 1 withdrawn/);
   });
 
-  it('restores a backup where the data was lost, but none that forgets a withdrawal', async () => {
+  it('restores a backup where the data was lost, and applies later withdrawals again', async () => {
     const secret = ['--backup-passphrase-file', write('backup-passphrase.txt', 'another long passphrase')];
     expect((await cloister(['vault', 'backup', file('backup'), ...secret])).exitCode).toBe(0);
     const present = await cloister(['vault', 'restore', file('backup'), ...secret]);
@@ -212,11 +212,8 @@ describe('a steward', () => {
     expect((await cloister(['consent', 'withdraw', '--keys', keys, '--yes', ...opened])).exitCode).toBe(0);
     renameSync(file('home/vault'), file('newer'));
     const older = await cloister(['vault', 'restore', file('backup'), ...secret]);
-    expect([older.exitCode, older.last?.['message']]).toEqual([
-      4,
-      expect.stringMatching(/withdrawn after this backup was made \(WC-0002\)/),
-    ]);
-    expect(existsSync(file('home/vault/vault.json'))).toBe(false);
+    expect([older.exitCode, older.last?.['recovered']]).toMatchObject([0, { certificates: ['WC-0002'] }]);
+    renameSync(file('home/vault'), file('restored'));
     renameSync(file('lost'), file('home/vault'));
   });
 

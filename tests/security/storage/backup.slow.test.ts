@@ -74,17 +74,25 @@ function flipBit(path: string): void {
 
 it('refuses a backup that was interrupted, or in which any file is missing or changed', async () => {
   const { at, data, restore, expectRefused } = await hospital();
+  // The last key is derived to verify the copy, just before the backup is marked complete.
+  const subkey = (purpose: string): Uint8Array => {
+    cpSync(at('backup'), at('interrupted'), { recursive: true });
+    return data.vault.subkey(purpose);
+  };
+  await copyVault(at('home'), { ...data.vault, subkey }, at('backup'), passphrase);
   data.close();
-  await copyVault(at('home'), unlock, at('backup'), passphrase, () =>
-    cpSync(at('backup'), at('interrupted'), { recursive: true }),
-  );
   await expect(restore('interrupted')).rejects.toThrow(/vault\.json is missing/);
   const files = (await filesIn(at('backup'))).filter((file) => !/-(wal|shm)$/.test(file));
   for (const file of files) await expectRefused(file, rmSync);
   for (const file of ['registry.db', 'manifest']) await expectRefused(file, flipBit);
   await expectRefused('vault.json', halve);
   await expect(restore('letters.csv')).rejects.toThrow(/is not a backup/);
-  expect(await restore()).toEqual({ models: ['letters'], missingModels: [], damaged: [], hasRecoverySheet: false });
+  expect(await restore()).toMatchObject({
+    models: ['letters'],
+    missingModels: [],
+    damaged: [],
+    hasRecoverySheet: false,
+  });
 });
 
 it('restores a backup of an earlier release only if its database and rows are whole', async () => {
@@ -96,7 +104,12 @@ it('restores a backup of an earlier release only if its database and rows are wh
   const blankEnd = (path: string): void => writeFileSync(path, readFileSync(path).fill(0, statSync(path).size - 8192));
   for (const damage of [rmSync, truncateSync, halve, cutPage, blankEnd]) await expectRefused('registry.db', damage);
   for (const damage of [rmSync, halve, flipBit]) await expectRefused(rows.slice(at('home/vault').length), damage);
-  expect(await restore()).toEqual({ models: [], missingModels: ['letters'], damaged: [], hasRecoverySheet: false });
+  expect(await restore()).toMatchObject({
+    models: [],
+    missingModels: ['letters'],
+    damaged: [],
+    hasRecoverySheet: false,
+  });
 });
 
 it('keeps the recovery sheet through a restore, although the sheet does not open the backup', async () => {

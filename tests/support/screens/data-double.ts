@@ -1,5 +1,6 @@
 // The double's calls on stored data: answers come from a state that a test makes up.
 
+import type { MissingWithdrawal } from '../../../src-enclave/common/schemas/datasets/records.ts';
 import { measuredRecall } from '../../../src-enclave/programs/desktop/data/measured-recall.ts';
 import type {
   SamplePage,
@@ -37,6 +38,7 @@ export type DataState = {
   firstRows: FirstRows;
   findings: FindingsPage;
   certificates: SignedCertificate[];
+  missing?: MissingWithdrawal[];
   effect: WithdrawalEffect;
   audit: AuditLine[];
   egress: StudyEgress[];
@@ -125,6 +127,10 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
     },
     withdrawals: {
       list: () => data.certificates,
+      missing: () => data.missing ?? [],
+      settle: ({ id }) => {
+        data.missing = (data.missing ?? []).filter((one) => one.id !== id);
+      },
       consider: () => data.effect,
       withdraw: () => ({ signed: found(data.certificates, () => true), ...data.effect }),
       save: ({ id }) => ({ folderName: 'exports', fileName: `certificate-${id}.json`, checkedAccuracy: null }),

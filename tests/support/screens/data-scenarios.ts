@@ -318,6 +318,15 @@ export const dataScenarios: readonly Scenario[] = [
     state: () => withData({ registered: [datasetEntry()], certificates: [certificate()] }),
   },
   {
+    name: 'withdraw-missing',
+    place: '#/withdraw/discharge-letters-2021-24',
+    state: () =>
+      withData({
+        registered: [datasetEntry()],
+        missing: [{ id: 'WC-0002', kind: 'withdrawal', dataset: null, atMs: pictureNowMs }],
+      }),
+  },
+  {
     name: 'withdraw-unconfirmed',
     place: '#/withdraw/discharge-letters-2021-24',
     state: () => {

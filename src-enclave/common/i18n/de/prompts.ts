@@ -15,6 +15,12 @@ export const prompts = {
     lacks:
       'Nicht enthalten sind andere trainierte Modelle, selbst hinzugefügte Basismodelle, unfertige Importe, Schlüssel und Fortschritt von Studien, Ordner der Studienleitung, Schlüsselbücher, Einstellungen und das Audit-Protokoll.',
     models: 'Das Modell im Einsatz ist enthalten für: {{names}}.',
+    recovered: {
+      certificates:
+        'Diese Widerrufe fehlten in den gespeicherten Daten und wurden aus dem Audit-Protokoll übernommen: {{names}}.',
+      erased: 'Laut Audit-Protokoll waren diese Datensätze gelöscht, daher wurden sie erneut gelöscht: {{names}}.',
+      runs: 'Diese Läufe wurden aus dem Audit-Protokoll in den Nutzungsverlauf übernommen: {{names}}.',
+    },
     missingModels:
       'Das Modell im Einsatz fehlt für: {{names}}. Kopieren Sie seinen Ordner gesondert oder verwenden Sie ein anderes Modell.',
     damaged:

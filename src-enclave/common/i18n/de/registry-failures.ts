@@ -3,8 +3,12 @@
 export const registryFailures = {
   consentUnsignedData:
     'Die Erlaubnis lässt sich nicht speichern, weil keine datenverantwortliche Person Version {{version}} von {{dataset}} unterschrieben hat. Unterschreiben Sie den Datensatz unter „Daten“ und verwenden Sie seine neueste Version.',
-  backupOutdated:
-    'Nach dieser Sicherung wurden Patientendaten widerrufen ({{certificates}}), und das Wiederherstellen würde diese Zeilen zurückbringen. Stellen Sie eine neuere Sicherung wieder her, oder importieren Sie die Daten erneut.',
+  changePending:
+    'Der Datenträger ist voll. Die Änderung steht im Audit-Protokoll, ist aber noch nicht wirksam. Geben Sie Speicherplatz frei und starten Sie Cloister neu, um sie abzuschließen.',
+  withdrawalMissing:
+    'Das Audit-Protokoll enthält einen Widerruf oder eine Löschung, die in den gespeicherten Daten fehlt ({{record}}). Erfassen Sie den Vorgang erneut und markieren Sie ihn dann auf der Widerrufsseite als geklärt.',
+  nothingToSettle:
+    'In den gespeicherten Daten fehlt kein Widerruf und keine Löschung mit der ID {{id}}. Prüfen Sie die ID.',
   resumeWithdrawn:
     'Dieser Lauf lässt sich nicht fortsetzen, weil seit seinem Start Patientendaten in {{dataset}} widerrufen wurden. Starten Sie einen neuen Lauf. Er lässt diese Zeilen aus.',
   withdrawn: 'Patientendaten in {{dataset}} widerrufen wurden ({{certificate}})',

@@ -15,6 +15,11 @@ export const prompts = {
     lacks:
       'A backup does not include other trained models, base models that you added, unfinished imports, the keys and progress of studies, study offices, pad books, settings or the audit log.',
     models: 'The model in use is included for: {{names}}.',
+    recovered: {
+      certificates: 'The stored data lacked these withdrawals, which were applied from the audit log: {{names}}.',
+      erased: 'The audit log shows that these datasets had been erased, so they were erased again: {{names}}.',
+      runs: 'These runs were added to the usage history from the audit log: {{names}}.',
+    },
     missingModels:
       'The model in use is missing for: {{names}}. Copy its folder separately, or put another model in use.',
     damaged: 'These rows were already damaged when the backup was made: {{names}}. Keep your earlier backups.',

@@ -3,8 +3,11 @@
 export const registryFailures = {
   consentUnsignedData:
     'The consent cannot be saved, because no data steward has signed version {{version}} of {{dataset}}. Sign the dataset in the app, under Data, and use its newest version.',
-  backupOutdated:
-    'Patients were withdrawn after this backup was made ({{certificates}}), and restoring it would bring back their rows. Restore a newer backup, or import the data again.',
+  changePending:
+    'The disk is full. The change is recorded in the audit log, but is not yet in effect. Free some space and start Cloister again, which completes it.',
+  withdrawalMissing:
+    'the audit log records a withdrawal or erasure that the stored data lacks ({{record}}). Enter it again, and then mark it as settled on the app’s withdrawal page.',
+  nothingToSettle: 'No withdrawal or erasure with the ID {{id}} is missing from the stored data. Check the ID.',
   resumeWithdrawn:
     'This run cannot be resumed, because patients were withdrawn from {{dataset}} after it began. Start a new run, which will exclude their rows.',
   withdrawn: 'patients were withdrawn from {{dataset}} ({{certificate}})',

@@ -21,6 +21,8 @@ export const auditActions = [
   'labels.exported',
   'dataset.removed',
   'data.restored',
+  'data.reconciled',
+  'withdrawal.settled',
   'rows.shown',
   'trial.allowed',
   'trial.deleted',

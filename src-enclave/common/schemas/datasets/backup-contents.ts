@@ -2,6 +2,14 @@
 
 import { z } from 'zod';
 
+/** What the stored data lacked and took from the audit log. */
+const recoveredSchema = z.object({
+  certificates: z.array(z.string()),
+  erased: z.array(z.string()),
+  runs: z.array(z.string()),
+});
+export type Recovered = z.infer<typeof recoveredSchema>;
+
 export const backupContentsSchema = z.object({
   /** The datasets whose model in use is included. */
   models: z.array(z.string()),
@@ -10,5 +18,6 @@ export const backupContentsSchema = z.object({
   /** The versions, as `name@version`, whose rows were unreadable when the backup was made. `isKnown` ones were marked as damaged. */
   damaged: z.array(z.object({ name: z.string(), isKnown: z.boolean() })),
   hasRecoverySheet: z.boolean(),
+  recovered: recoveredSchema.exactOptional(),
 });
 export type BackupContents = z.infer<typeof backupContentsSchema>;

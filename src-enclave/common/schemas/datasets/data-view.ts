@@ -88,6 +88,7 @@ export const withdrawalEffectSchema = keysFoundSchema.extend({
   rows: count,
   /** The runs that would be stopped, because a process or the server of a split study is currently working on them. */
   runsStopped: z.array(z.string()),
+  historyUnknownSinceMs: certificateSchema.shape.historyUnknownSinceMs,
   notUndone: certificateSchema.shape.notUndone,
 });
 export type WithdrawalEffect = z.infer<typeof withdrawalEffectSchema>;

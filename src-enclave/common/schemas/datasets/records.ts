@@ -129,6 +129,7 @@ const permissionRefusals = [
   'dataset-removed',
   'dataset-damaged',
   'dataset-unsigned',
+  'withdrawal-missing',
   'sign-off-overdue',
   'dataset-unlabelled',
   'study-unknown',
@@ -196,6 +197,8 @@ export const certificateSchema = z.strictObject({
     .exactOptional(),
   /** The datasets without a person column, from which nobody could be withdrawn. Absent if there were none. */
   notSearched: z.array(datasetIdSchema).exactOptional(),
+  /** Present if the stored data was separated from its audit log. `notUndone` may lack runs that began after this time. */
+  historyUnknownSinceMs: z.number().exactOptional(),
   hospital: line,
   scope: z.enum(withdrawalScopes),
   dataset: datasetIdSchema.nullable(),
@@ -228,6 +231,8 @@ export const certificateSchema = z.strictObject({
       hasLaterModels: z.literal(true).exactOptional(),
       /** True if the study's server was not attested, so that its operator may have kept totals and models that include the rows. */
       hasUnattestedServer: z.literal(true).exactOptional(),
+      /** True if only the audit log knows the run. It may have used the rows, and its later rounds and its models are unknown. */
+      isOnlyLogged: z.literal(true).exactOptional(),
       /** The run did not read the rows itself, but started from the adapter of this affected run or of one of its descendants. */
       buildsOn: z.string().exactOptional(),
     }),
@@ -262,3 +267,14 @@ export const signedCertificateSchema = z.strictObject({
   signature: z.strictObject({ key: z.string(), value: z.string() }),
 });
 export type SignedCertificate = z.infer<typeof signedCertificateSchema>;
+
+/** A withdrawal or erasure that the audit log records, that the stored data lacks, and that cannot be applied again automatically. */
+export const missingWithdrawalSchema = z.object({
+  /** The ID of the certificate, or the name of the erased dataset. */
+  id: z.string(),
+  kind: z.enum(['withdrawal', 'erasure']),
+  /** Null if it concerns all datasets. */
+  dataset: z.string().nullable(),
+  atMs: z.number(),
+});
+export type MissingWithdrawal = z.infer<typeof missingWithdrawalSchema>;

@@ -8,6 +8,7 @@ import { confirmedCertificates } from '../../../data/registry/withdrawal-confirm
 import { effectOf } from '../../../data/registry/withdrawal-effect.ts';
 import { underFreeName } from '../../../workflows/host/save-place.ts';
 import type { DataVault } from './data-vault.ts';
+import { settleWithdrawal } from '../../../data/registry/history/missing-withdrawals.ts';
 
 type WithdrawalsOptions = {
   readonly vault: DataVault;
@@ -19,6 +20,11 @@ export function withdrawalHandlers(options: WithdrawalsOptions): Handlers<Enclav
   const { vault, nowMs, onChanged } = options;
   return {
     list: async () => (vault.data === null ? [] : [...(await confirmedCertificates(vault.data))]),
+    missing: () => [...(vault.data?.records.missingWithdrawals() ?? [])],
+    settle: async ({ id }) => {
+      await settleWithdrawal(vault.expectOpen(), id);
+      onChanged();
+    },
     consider: async (request) => {
       const {
         listed: _listed,

@@ -109,6 +109,7 @@ export async function releaseModel<Result>(
       hashes: { weights: sha256 },
     });
     isLogged = true;
+    if (run !== '') await records.reconcile?.(run);
   };
   const card: Release['card'] = (content) => modelCard(content, { adapter, withdrawals, close, memorisation });
   const result = await deliver({ adapter, warnings: (warnings ?? []).map(plainText), card, log });

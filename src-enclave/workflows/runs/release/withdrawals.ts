@@ -14,6 +14,8 @@ export type LocalRecords = {
   readonly log: AuditLog;
   /** True if the user has decided to pass a word list on although it cannot be compared with earlier ones. */
   readonly allowsUnchecked?: boolean;
+  /** Reconciles the log with the stored data, if that can be opened. */
+  readonly reconcile?: (run: string) => Promise<void>;
   /** Returns all withdrawal certificates and the released models that are close to a run's, or null while the stored data is locked. */
   readonly lookUp: (
     run: string | null,
@@ -52,7 +54,7 @@ async function loggedWithdrawals(log: AuditLog): Promise<readonly string[] | nul
     for (const { event } of await chain.history()) {
       const isWithdrawal = event.action === 'records.withdrawn';
       // A restored backup may contain withdrawal certificates that this audit log does not mention.
-      mayBeStored ||= isWithdrawal || event.action === 'data.restored';
+      mayBeStored ||= isWithdrawal || event.action === 'data.restored' || (event.counts?.['withdrawals'] ?? 0) > 0;
       if (isWithdrawal) certificates.push(...[event.ids?.['certificate'] ?? []].flat());
     }
     // If old entries were pruned, one of them may have recorded the restoration of a backup, so certificates may exist.
@@ -86,8 +88,10 @@ export async function historyOf(
   records: LocalRecords,
   isCompared = false,
 ): Promise<History> {
-  const logged = lineage.some(mayHaveRegisteredData) ? await loggedWithdrawals(records.log) : null;
   const { run } = lineage[0];
+  const registered = lineage.find((training) => training.run !== undefined)?.run;
+  if (registered !== undefined) await records.reconcile?.(registered);
+  const logged = lineage.some(mayHaveRegisteredData) ? await loggedWithdrawals(records.log) : null;
   const others = isCompared ? await otherReleases(records.log, run) : [];
   const hasOthers = others.length > 0;
   const hasOtherWordList = others.some(({ listsWords }) => listsWords !== 0);
