@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { toHex } from '../../src-enclave/security/attestation/bytes.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
@@ -35,6 +35,7 @@ import { withoutBaseline } from '../support/run-metrics.ts';
 import { defaultPositions, makeExecutor, runOnce } from '../support/golden-models.ts';
 import { writeTinyModel } from '../support/tiny-model.ts';
 import { adapterIn } from '../../src-enclave/ml/training/linear/published-model.ts';
+import type { Placement } from '../../src-enclave/workflows/simulation/placement.ts';
 
 let folder = '';
 let data: readonly string[] = [];
@@ -91,18 +92,13 @@ it('ends with the same bits inside of one process, as the app runs it', async ()
   expect(existsSync(join(folder, 'here/hidden-states/hospital-1'))).toBe(false);
 });
 
-it('goes on without the rounds that ended while a hospital was away', async () => {
-  const options = optionsOf('away');
+/** Runs the study's hospitals and server, and returns its last completed round. */
+async function runFederation(out: string, placement: Placement, onEvent: FaultHooks['onEvent'] = () => {}) {
+  const options = optionsOf(out);
   const prepared = await prepareRun(options, null);
+  onTestFinished(async () => await prepared.dispose());
   const study = await openSimulatedStudy(options.out ?? '', prepared, options, toHex(simulatedMeasurement()));
   const { signal } = new AbortController();
-  const placement = new ChildProcesses();
-  let isCut = false;
-  const onEvent: FaultHooks['onEvent'] = (_federation, hospital, event) => {
-    if (event.kind !== 'announced' || isCut) return;
-    isCut = true;
-    placement.process(hospital)?.cut();
-  };
   const engine = new EngineLender(prepared.executor);
   const turns = new OrderedTurns(study.terms.hospitals);
   const parts = { study, placement, signal, turns, hooks: { onEvent }, data: null, engine };
@@ -110,8 +106,35 @@ it('goes on without the rounds that ended while a hospital was away', async () =
   const already = { steps: new Map(), evaluations: new Set<string>(), contributions: new Set<string>(), rounds: 0 };
   for await (const told of new ProcessFederation(parts).run(already))
     if (told.kind === 'round-completed') last = { round: told.event.round, hash: adapterHash(adapterIn(told.adapter)) };
+  return last;
+}
+
+it('fails if a hospital crashes after every start, although it reports its status', async () => {
+  const starts: string[] = [];
+  const placement: Placement = {
+    startServer: async () => {},
+    close: async () => {},
+    wasKilled: () => starts.length < 100,
+    startHospital(name, { onEvent }) {
+      starts.push(name);
+      onEvent({ kind: 'status', message: 'Reading the rows.' });
+      return { ended: Promise.reject(new Error('The hospital crashed.')), stop: () => {} };
+    },
+  };
+  await expect(runFederation('crashing', placement)).rejects.toThrow('The hospital crashed.');
+  expect(starts.filter((name) => name === 'hospital-1')).toHaveLength(6);
+});
+
+it('continues without the rounds that ended while a hospital was away', async () => {
+  const placement = new ChildProcesses();
+  let isCut = false;
+  const onEvent: FaultHooks['onEvent'] = (_federation, hospital, event) => {
+    if (event.kind !== 'announced' || isCut) return;
+    isCut = true;
+    placement.process(hospital)?.cut();
+  };
+  const last = await runFederation('away', placement, onEvent);
   expect(isCut).toBe(true);
-  await prepared.dispose();
   const base = openCheckpoint(join(folder, 'tiny'));
   const { parameters } = loadAdapter(join(folder, 'run/adapter'), base.config);
   base.close();

@@ -35,6 +35,8 @@ type SimulationEvent = RunEvent | CompletedRound;
 
 /** The maximum number of consecutive restarts of a process that dies without making progress. */
 const maxFailedStarts = 5;
+/** A hospital repeats its other events, such as its status and warnings, after every start. */
+const progressEvents: ReadonlySet<HospitalEvent['kind']> = new Set(['step', 'server-step', 'contributed', 'published']);
 
 type RoundEvents = {
   steps: Of<'step'>[];
@@ -282,7 +284,7 @@ export class ProcessFederation {
         onEvent: (event) => {
           if (event.kind === 'finished') this.#finished.add(hospital);
           if (event.kind === 'verified') this.protections.verifiers.add(hospital);
-          if (event.kind !== 'connecting' && event.kind !== 'verified') vainStarts = 0;
+          if (progressEvents.has(event.kind)) vainStarts = 0;
           this.#onHospitalEvent(hospital, event);
         },
         onBytes: (up, down) => {
