@@ -20,9 +20,14 @@ export function defaultHyperparameters({ adapter, task }: { readonly adapter: Ad
   return { batch: defaultBatchSize(task), epochs: isHead ? 5 : 3, learningRate, headLearningRate };
 }
 
+type Targets = 'all' | readonly string[];
+
 /** Returns LoRA's default layers. As in the SPF paper, it goes on the attention output projection when attention heads are trained directly. */
-export const defaultTargets = (task: Task, hasSpf: boolean): 'all' | readonly string[] =>
-  hasSpf ? ['o'] : (specOf(task).defaults.targets ?? adapterOptions.targets.default);
+export const defaultTargets = (
+  task: Task,
+  hasSpf: boolean,
+  otherwise: Targets = adapterOptions.targets.default,
+): Targets => (hasSpf ? ['o'] : (specOf(task).defaults.targets ?? otherwise));
 
 /** A user who gives one of these options has chosen an adapter. */
 const adapterChoices: ReadonlySet<string> = new Set(

@@ -164,7 +164,7 @@ export function resolveRunOptions(
     adapter: isLinearExtractor({ ...choices, ...shared }) ? 'head' : choices.adapter,
     targets: surroundings.given.includes('targets')
       ? choices.targets
-      : defaultTargets(shared.task, choices.spf !== null),
+      : defaultTargets(shared.task, choices.spf !== null, choices.targets),
     shielding: isShielded ? choices.masks : null,
     open: trainingNumberSchema.options.filter(
       (number) => choices[number] === null && !(hasRates && number.endsWith('Rate')),
