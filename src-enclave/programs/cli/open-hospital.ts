@@ -115,9 +115,14 @@ async function choosePassphrase(prompter: Prompter, { context }: Invocation): Pr
  */
 export async function newPassphrase(prompter: Prompter, next: string): Promise<string> {
   const first = await prompter.secret(`New passphrase (at least ${minPassphraseLength} characters)`);
+  await confirmPassphrase(prompter, first, next);
+  return first;
+}
+
+/** Asks for a new passphrase once more. @throws Failure option-invalid, whose message ends with `next`, if the two differ. */
+export async function confirmPassphrase(prompter: Prompter, first: string, next: string): Promise<void> {
   const second = await prompter.secret('Repeat the passphrase');
   if (first !== second) throw new Failure('option-invalid', `The passphrases do not match. ${next}`);
-  return first;
 }
 
 async function passphraseOf({ given, context }: Invocation): Promise<Passphrase | null> {

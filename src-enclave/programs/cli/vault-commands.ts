@@ -10,7 +10,14 @@ import { noKeystore, systemKeystore } from '../../security/storage/keystore.ts';
 import { vaultStatus } from '../../security/storage/vault.ts';
 import type { Invocation } from './invocation.ts';
 import { optionalText } from './read-flags.ts';
-import { askPassphrase, newPassphrase, openStored, readPassphrase, unlockOf } from './open-hospital.ts';
+import {
+  askPassphrase,
+  confirmPassphrase,
+  newPassphrase,
+  openStored,
+  readPassphrase,
+  unlockOf,
+} from './open-hospital.ts';
 import { terminalPrompter } from './prompter.ts';
 import { prompts } from '../../common/i18n/en/prompts.ts';
 import { describeMissing, describeUnknownHistory } from './history-messages.ts';
@@ -26,6 +33,9 @@ export async function runBackupCommand(action: 'backup' | 'restore', folder: str
   const passphrase = path === null ? await askPassphrase(prompter, 'backup') : await readPassphrase(path);
   if (passphrase === null)
     throw new Failure('option-invalid', 'A backup has its own passphrase. Pass it with --backup-passphrase-file FILE.');
+  // A mistyped passphrase would be noticed only when the backup is needed.
+  if (action === 'backup' && path === null && prompter !== null)
+    await confirmPassphrase(prompter, passphrase.passphrase, 'No backup was made.');
   const { dataRoot, nowMs } = context;
   if (action === 'restore') {
     const restored = await restoreBackup(dataRoot, resolve(folder), passphrase, nowMs);
