@@ -130,7 +130,8 @@ const versionRow = z.object({ user_version: z.number() });
 
 function migrate(database: Database.Database, steps: readonly Migration[]): void {
   const newest = steps.at(-1)?.version ?? 0;
-  const found = versionRow.parse(database.prepare('pragma user_version').get([])).user_version;
+  const storedVersion = (): number => versionRow.parse(database.prepare('pragma user_version').all([])[0]).user_version;
+  const found = storedVersion();
   if (found > newest)
     throw new Failure(
       'state-newer',
@@ -146,7 +147,9 @@ function migrate(database: Database.Database, steps: readonly Migration[]): void
     if (version <= found) continue;
     database.exec('begin immediate');
     try {
-      database.exec(`${sql} pragma user_version = ${version}; commit;`);
+      // Another process may have applied the step while this one waited for the transaction.
+      if (storedVersion() < version) database.exec(`${sql} pragma user_version = ${version};`);
+      database.exec('commit');
     } catch (error) {
       if (database.inTransaction) database.exec('rollback');
       throw error;

@@ -134,6 +134,21 @@ describe('the database of a vault', () => {
     );
   });
 
+  it('skips a step that another process has applied in the meantime', () => {
+    const path = join(root, 'c.db');
+    const step = { version: 1, sql: 'create table one (id integer); insert into one values (4);' };
+    const overtaken = {
+      version: 1,
+      get sql() {
+        openVaultDatabase(path, key, [step]).close();
+        return step.sql;
+      },
+    };
+    const database = openVaultDatabase(path, key, [overtaken]);
+    expect(database.all('select id from one', [], z.object({ id: z.number() }))).toEqual([{ id: 4 }]);
+    database.close();
+  });
+
   it('takes each step once, all of it or nothing', () => {
     const path = join(root, 'b.db');
     const first = { version: 1, sql: 'create table one (id integer);' };
