@@ -19,6 +19,7 @@ const kinds = {
     /^study\/(sampling-secret|members|own-privacy|arithmetic|inference-arithmetic|mask-style|splits-by-hash)\.json$/,
     /^study\/hidden-states\/.*\.part$/,
     /^study\/sparse-deltas\/[0-9a-f]{64}$/,
+    /^home\/ledger\/attachments\/[0-9a-f]{64}$/,
   ],
   /** These give the model, and must be encrypted if only the office may take it. */
   model: [
