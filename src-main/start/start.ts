@@ -6,6 +6,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { endWithParent } from '../../bin/launch.js';
 import {
   findElectron,
   hasDisplay,
@@ -91,4 +92,5 @@ async function start(): Promise<number> {
   return await (isOnDesktop ? runBrowserShell('--open') : runBrowserShell());
 }
 
+endWithParent();
 process.exitCode = await start();

@@ -32,7 +32,7 @@ async function freshCheckout({
   const entry = zip.lastIndexOf('PK\u0001\u0002');
   zip.writeUInt8(3, entry + 5);
   zip.writeUInt16LE(0o100755, entry + 40);
-  for (const path of ['src-main/start', 'node_modules/electron/install.js'])
+  for (const path of ['bin', 'src-main/start', 'node_modules/electron/install.js'])
     cpSync(join(project, path), join(root, path), { recursive: true });
   mkdirSync(join(root, 'dist'));
   const hashes = { [`electron-v45.0.0-linux-${process.arch}.zip`]: createHash('sha256').update(zip).digest('hex') };
