@@ -126,7 +126,7 @@ it('leads from nothing to the model', async () => {
   const sent = join(folder, 'real/send');
   expect(await here([...command('join ash'), ...approveReal], sent)).toMatchObject({ exitCode: 4 });
   const real = start([...registered, ...approveReal], sent);
-  await real.says(/Signed a consent for these terms[^]*Offline/);
+  await real.says(/Signed a permission for these terms[^]*Offline/);
   await real.stop();
   await study('study pairs', 0);
   const quick = [...small.slice(0, 2), '--max-tokens', '16', '--adapter', 'head', '--no-local'];

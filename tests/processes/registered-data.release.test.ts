@@ -116,7 +116,7 @@ describe('a registered dataset', () => {
     const { exitCode, error } = await runHere([command, ...flags, '--study', 'other', ...more], folder);
     expect([exitCode, error?.code]).toEqual([4, 'not-permitted']);
     expect(error?.message).toBe(
-      'questions cannot be used: this version has no consent for the project other. A data steward can add one.',
+      'questions cannot be used: this version has no permission for the project other. A data steward can add one.',
     );
   });
 

@@ -40,7 +40,7 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
         print(
           { permission },
           isPermitted
-            ? `Permitted by consent ${permission.consent} until ${localDate(permission.untilMs - 1)}.${permission.endsSoon ? ' The permission expires within 30 days.' : ''}`
+            ? `Allowed by permission ${permission.consent} until ${localDate(permission.untilMs - 1)}.${permission.endsSoon ? ' The permission expires within 30 days.' : ''}`
             : `Not permitted: ${describeRefusal(permission)}`,
         );
         return isPermitted ? exitCodes.ok : exitCodes.policyRefuses;
@@ -65,7 +65,7 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
               ...describeUnconfirmed(certificate).map((line) => `  ${line}`),
             ];
           }),
-          ...(consents.length + certificates.length === 0 ? ['No consents have been recorded yet.'] : []),
+          ...(consents.length + certificates.length === 0 ? ['No permissions have been recorded yet.'] : []),
         ]);
         return exitCodes.ok;
       }

@@ -33,7 +33,7 @@ export const tableFlags: readonly FlagGroup[] = [
     'Table:',
     ['--out <file>', 'file to write, ending in .csv or .xlsx'],
     ['--redcap', 'write a CSV file for REDCap’s Data Import Tool'],
-    ['--texts', 'include the redacted texts; needs a consent in force'],
+    ['--texts', 'include the redacted texts; needs a permission in force'],
     ['--language <en|de>', 'language of the headers and statuses', 'en'],
     ['--overwrite', 'replace an existing file'],
   ],
@@ -78,7 +78,7 @@ export const recordExportFlags: readonly FlagGroup[] = [
   [
     'Format:',
     ['--fhir', 'export as FHIR R5 resources'],
-    ['--iso27560', 'export a consent as an ISO/IEC TS 27560 consent record'],
+    ['--iso27560', 'export a permission as an ISO/IEC TS 27560 consent record'],
     outFlag,
   ],
   storedGroup,

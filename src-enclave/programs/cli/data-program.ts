@@ -86,8 +86,8 @@ const consentCommands: readonly CommandText[] = [
   ...actions(
     [
       ['check', 'check whether a dataset may be used in a project', consentCheckFlags],
-      ['add', 'add a consent record', recordAddFlags],
-      ['list', 'list consents and withdrawal certificates', storedFlags],
+      ['add', 'add a permission', recordAddFlags],
+      ['list', 'list permissions and withdrawal certificates', storedFlags],
       ['withdraw', 'withdraw patients, a dataset or all of this hospital’s data', withdrawFlags],
       [
         'settle',
@@ -171,7 +171,7 @@ export const dataCommands: readonly TopCommand[] = [
   {
     name: 'record',
     role: 'data',
-    summary: 'manage records of projects, ethics approvals, agreements and consents',
+    summary: 'manage records of projects, ethics approvals, agreements and permissions',
     description: 'Manages the governance records that permit the use of a dataset.',
     examples: recordExamples,
     commands: recordCommands,
@@ -179,7 +179,7 @@ export const dataCommands: readonly TopCommand[] = [
   {
     name: 'consent',
     role: 'data',
-    summary: 'check, add and withdraw consent',
+    summary: 'manage patients’ consent and the hospital’s permissions',
     description: 'Manages what a dataset may be used for, and withdraws patients or datasets from use.',
     examples: consentExamples,
     commands: consentCommands,

@@ -48,10 +48,10 @@ export async function runDatasetCommand(action: DatasetAction, name: string, ask
           ...describeDataset(view),
           ...permissions.map(({ study, consent, permission }) =>
             permission.kind === 'permitted'
-              ? `May be used in ${study} until ${localDate(permission.untilMs - 1)} (consent ${consent})`
+              ? `May be used in ${study} until ${localDate(permission.untilMs - 1)} (permission ${consent})`
               : `May not be used in ${study}: ${permission.reason}`,
           ),
-          ...(permissions.length === 0 ? ['May not be used in a study yet: this version has no consent record.'] : []),
+          ...(permissions.length === 0 ? ['May not be used in a study yet: this version has no permission.'] : []),
           ...describeMisreading(view),
         ]);
         return exitCodes.ok;
@@ -151,7 +151,7 @@ function describeMisreading({ card, misread }: DatasetView): readonly string[] {
     '',
     'This dataset was imported by an older version of Cloister, which silently misread some files. Possible problems:',
     ...misread.map(({ message }) => `  - ${message}`),
-    `Run cloister import on ${card.source.fileName} again with the name ${card.dataset}. This creates version ${card.version + 1}, which needs its own consent record.`,
+    `Run cloister import on ${card.source.fileName} again with the name ${card.dataset}. This creates version ${card.version + 1}, which needs its own permission.`,
     'Withdrawn patients stay withdrawn. Models trained on this version are not corrected, so retrain them.',
   ];
 }

@@ -138,11 +138,11 @@ export async function runImport(
         ? [`The ${restored.length > 0 ? 'new ' : ''}rows have no labels yet. Label them on the app’s Data page.`]
         : consents.length === 0
           ? [
-              'Only test runs can use this dataset until it has a consent record. To add one, run: cloister consent add --from FILE',
+              'Only test runs can use this dataset until it has a permission. To add one, run: cloister consent add --from FILE',
             ]
           : consents.map(
               ({ id, study }) =>
-                `Recorded consent ${id}. To train, run: cloister train --dataset ${card.dataset} --study ${study}`,
+                `Recorded permission ${id}. To train, run: cloister train --dataset ${card.dataset} --study ${study}`,
             )),
     ]);
     return exitCodes.ok;

@@ -24,7 +24,7 @@ const hints: Partial<Record<ImportProblem['code'], string>> = {
   'sample-left': 'Review more texts, or add patterns for the missed identifiers.',
   'record-ids-identify':
     'In the answers file, remove "recordId" under "fields", or fill in "override" under "identifiers".',
-  'permission-later': 'Add a consent record with cloister consent add.',
+  'permission-later': 'Add a permission with cloister consent add.',
   'duplicates-across':
     'Set "duplicates": "one-side" under "split" in the answers file, or remove the duplicates from the source.',
 };

@@ -135,7 +135,7 @@ const titles: Readonly<Record<ImportStepId, string>> = {
   fields: 'columns',
   minimise: 'data minimisation',
   identifiers: 'de-identification',
-  permission: 'approval and consent',
+  permission: 'approval and permission',
   split: 'split and size',
   'sign-off': 'sign-off',
 };
@@ -344,7 +344,7 @@ async function askPermission({ data }: ImportSession, prompter: Prompter): Promi
   const isNow =
     studies.length > 0 &&
     approvals.length > 0 &&
-    (await prompter.confirm('Record the consent now? Until then, only test runs can use the dataset.', true));
+    (await prompter.confirm('Record the permission now? Until then, only test runs can use the dataset.', true));
   if (!isNow) return { when: 'later' };
   const study = await prompter.select(
     'Project',

@@ -1,4 +1,4 @@
-// Supports `cloister join --dataset`. It finds the study record that matches the invitation and, with `--sign`, carries an existing consent
+// Supports `cloister join --dataset`. It finds the study record that matches the invitation and, with `--sign`, carries an existing permission
 // over to the invitation's terms.
 
 import { Failure } from '../../common/base/failure.ts';
@@ -33,7 +33,7 @@ export async function studyToJoin(
   if (id === undefined)
     throw new Failure(
       'not-permitted',
-      `No project has the title “${invited.terms.title}”. Select one with --study (see cloister record list), or add the project, its approval and a consent with cloister record add.`,
+      `No project has the title “${invited.terms.title}”. Select one with --study (see cloister record list), or add the project, its approval and a permission with cloister record add.`,
     );
   const names = [optionalText(given, 'sign'), optionalText(given, 'secondSign')].filter((name) => name !== null);
   const question = { dataset: card.dataset, version: card.version, study: id, atMs };
@@ -42,19 +42,19 @@ export async function studyToJoin(
   const permitted = requirePermission(question, data);
   const approval = permitted.approval === null ? null : data.records.get(permitted.approval, 'approval');
   const study = data.records.get(id, 'study');
-  // Users rerun `join --sign` after a stop, and doing so must not renew a consent that was withdrawn.
+  // Users rerun `join --sign` after a stop, and doing so must not renew a permission that was withdrawn.
   if (consentsForTerms(joining, study).some(({ withdrawnAtMs }) => withdrawnAtMs !== null))
     throw new Failure(
       'not-permitted',
-      `The consent for these terms was withdrawn, and --sign cannot renew it. A data steward can add a new consent with cloister record add, using the termsHash ${invited.termsHash}.`,
+      `The permission for these terms was withdrawn, and --sign cannot renew it. A data steward can add a new permission with cloister record add, using the termsHash ${invited.termsHash}.`,
     );
   if (needsTwoSignatures(joining, study) && names.length < 2)
     throw new Failure('not-permitted', `${card.dataset} requires two signatures. Pass --sign and --second-sign.`);
   const earlier = earlierConsent(joining, study);
-  if (earlier === null) throw new TypeError('a dataset that is permitted has a consent');
+  if (earlier === null) throw new TypeError('a dataset that is permitted has a permission');
   for (const record of recordsToJoin(joining, { ...earlier, study, uses: study.uses, approval, names }))
     await addRecord(data, record, atMs);
   const basis = approval ? `under ethics approval ${approval.number}` : 'for public data';
-  say(`Signed a consent for these terms ${basis} of the project ${study.title}.`);
+  say(`Signed a permission for these terms ${basis} of the project ${study.title}.`);
   return id;
 }

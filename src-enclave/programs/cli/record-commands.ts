@@ -1,4 +1,4 @@
-// Implements `cloister record`, which adds, lists, shows and exports studies, approvals, agreements and consents as JSON.
+// Implements `cloister record`, which adds, lists, shows and exports studies, approvals, agreements and permissions as JSON.
 
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
@@ -66,7 +66,7 @@ function expectRecord({ records }: HospitalData, id: string): GovernanceRecord {
 function exported({ records, datasets }: HospitalData, record: GovernanceRecord, given: GivenFlags): object {
   if (given['fhir'] === true) return toFhirR5(record);
   if (given['iso27560'] !== true) return record;
-  if (record.kind !== 'consent') throw new Failure('option-invalid', '--iso27560 applies only to consent records.');
+  if (record.kind !== 'consent') throw new Failure('option-invalid', '--iso27560 applies only to permission records.');
   return toIso27560({
     consent: record,
     study: records.get(record.study, 'study'),
@@ -85,7 +85,7 @@ function describe(record: GovernanceRecord): string {
       return `agreement  ${record.id}  ${record.title}  until ${record.validUntil}`;
     case 'consent': {
       const state = record.withdrawnAtMs === null ? `until ${record.validUntil}` : 'withdrawn';
-      return `consent    ${record.id}  ${record.dataset} version ${record.version} in ${record.study}  ${state}`;
+      return `permission ${record.id}  ${record.dataset} version ${record.version} in ${record.study}  ${state}`;
     }
   }
 }

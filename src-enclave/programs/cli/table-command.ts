@@ -55,7 +55,7 @@ export async function runTableCommand(name: string, asked: Invocation): Promise<
       ...(request.format === 'redcap' ? ['Predictions that need review, and those of a test run, are left out.'] : []),
       ...(withheld.length === 0
         ? []
-        : [`Left out until the dataset is signed and has a consent in force: ${withheld.join(', ')}.`]),
+        : [`Left out until the dataset is signed and has a permission in force: ${withheld.join(', ')}.`]),
       ...notes.map(({ message }) => `warning: ${message}`),
     ]);
     return exitCodes.ok;

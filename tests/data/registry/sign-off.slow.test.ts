@@ -219,7 +219,7 @@ it('exports the table without texts until the dataset is signed and has a consen
   expect(await exported(false)).not.toContain('Admitted');
   await expect(exported(true)).rejects.toMatchObject({ code: 'not-permitted' });
   await signOff(data, { ...declaration, sample: { read: 0, left: [] } }, atMs);
-  await expect(exported(true)).rejects.toThrow('no consent record');
+  await expect(exported(true)).rejects.toThrow('no permission');
   data.records.add({ ...pilotStudy, id: 'later', startsOn: '2080-01-01' }, atMs);
   data.records.add({ ...pilotApproval, id: 'later-approval', studies: ['later'] }, atMs);
   data.records.add({ ...consentFor(2), id: 'later-consent', study: 'later', approval: 'later-approval' }, atMs);

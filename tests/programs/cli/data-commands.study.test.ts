@@ -135,7 +135,7 @@ describe('a steward', () => {
       /\nquestions version 1 {2}Questions {2}\d+ rows {2}4 of 4 columns\n$/,
     );
     const shown = await printed('dataset', 'show', 'questions');
-    expect(shown).toContain('May be used in pilot until 31 Mar 2027 (consent questions-v1-pilot)');
+    expect(shown).toContain('May be used in pilot until 31 Mar 2027 (permission questions-v1-pilot)');
     expect(shown).not.toContain(shortRows(60)[0]?.split(',')[1]);
     expect(await printed('dataset', 'verify', 'questions')).toBe(
       'The stored rows match the hash on the dataset card.\n',

@@ -39,7 +39,7 @@ it('suggests a record ID and exports the table with it, without replacing a file
   const exported = async (name: string, ...flags: readonly string[]) =>
     await cloister('dataset', 'export', 'letters', '--out', join(saved, name), ...flags);
   const table = (): string => readFileSync(join(saved, 'a.csv'), 'utf8');
-  expect(await exported('a.csv', '--texts')).toContain('no consent record');
+  expect(await exported('a.csv', '--texts')).toContain('no permission');
   const data = await openStewardData(file('home'));
   for (const record of [pilotStudy, pilotApproval]) data.records.add(record, Date.now());
   data.close();

@@ -142,7 +142,7 @@ it('exports no responses, in any format, from a signed dataset without a consent
     },
   });
   const table = new DatasetTable(data, dataset, Date.now);
-  await expect(exportTable(table, request, temporaryFolder())).rejects.toThrow('no consent record');
+  await expect(exportTable(table, request, temporaryFolder())).rejects.toThrow('no permission');
   const { file, withheld } = await exportTable(table, { ...request, format: 'csv' }, temporaryFolder());
   expect(withheld).toEqual(['value']);
   expect(readFileSync(file, 'utf8')).not.toContain('tablets');

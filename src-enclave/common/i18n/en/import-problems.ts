@@ -85,7 +85,7 @@ export const importProblems = {
     'approval-ends-before-study':
       'The approval ends on {{approval}}, before the project ends on {{study}}. Runs will stop on {{approval}}.',
     'permission-later':
-      'You can label rows and start test runs, but studies and regular training need a recorded consent.',
+      'You can label rows and start test runs, but studies and regular training need a recorded permission.',
     'no-test-rows': 'The test set is empty. Increase its share of the rows.',
     'duplicates-across':
       'Some rows are duplicated across the training and test sets (exact pairs: {{exact}}, near-duplicate pairs: {{near}}). Move each pair into one set.',

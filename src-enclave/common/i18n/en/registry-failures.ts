@@ -2,7 +2,7 @@
 
 export const registryFailures = {
   consentUnsignedData:
-    'The consent cannot be saved, because no data steward has signed version {{version}} of {{dataset}}. Sign the dataset in the app, under Data, and use its newest version.',
+    'The permission cannot be saved, because no data steward has signed version {{version}} of {{dataset}}. Sign the dataset in the app, under Data, and use its newest version.',
   changePending:
     'The disk is full. The change is recorded in the audit log, but is not yet in effect. Free some space and start Cloister again, which completes it.',
   withdrawalMissing:
@@ -15,7 +15,7 @@ export const registryFailures = {
   studyWithdrawn:
     'This hospital stopped training, as the study requires, because {{why}}. To resume without their rows, run the same command with --without-withdrawn.',
   consentOtherTerms:
-    'The consent for {{dataset}} in the study {{study}} does not cover the terms of this invitation. A data steward can sign a consent for these terms by joining with --sign "YOUR NAME".',
+    'The permission for {{dataset}} in the study {{study}} does not cover the terms of this invitation. A data steward can sign a permission for these terms by joining with --sign "YOUR NAME".',
   versionExists: 'Version {{version}} of {{dataset}} already exists. Start the import again.',
   datasetMissing:
     'There is no dataset {{dataset}}{{version}} on this computer. Run cloister dataset list to see the available datasets.',
@@ -87,7 +87,7 @@ export const registryFailures = {
   sealedModelNeedsDataset:
     'In this study, hospitals store the model encrypted with the key of their stored data. Import the data first, and join with that dataset.',
   studyNeedsDataset:
-    'This study accepts only registered datasets. Import the file with its approval and consent (cloister import), then join with --dataset and --sign. No data was read or sent.',
+    'This study accepts only registered datasets. Import the file with its approval and permission (cloister import), then join with --dataset and --sign. No data was read or sent.',
   onDay: ' on {{day}}',
   laterDate: 'a later date',
   datasetUnknown: 'there is no such dataset on this computer. Import it first.',
@@ -101,16 +101,16 @@ export const registryFailures = {
   projectUnknown: 'the project {{record}} is not registered. Add it with cloister record add.',
   projectNotStarted: 'the project {{record}} does not start until {{firstDay}}.',
   projectEnded: 'the project {{record}} ended{{on}}.',
-  consentMissing: 'this version has no consent for the project {{record}}. A data steward can add one.',
-  consentUnsigned: 'consent {{record}} needs the signature of a second data steward.',
-  consentWithdrawn: 'consent {{record}} was withdrawn and no longer permits any use.',
+  consentMissing: 'this version has no permission for the project {{record}}. A data steward can add one.',
+  consentUnsigned: 'permission {{record}} needs the signature of a second data steward.',
+  consentWithdrawn: 'permission {{record}} was withdrawn and no longer permits any use.',
   consentExpired:
-    'consent {{record}} has not started yet or has expired (its validity ends{{on}}). A data steward can add a new consent.',
+    'permission {{record}} has not started yet or has expired (its validity ends{{on}}). A data steward can add a new permission.',
   approvalMissing: 'approval {{record}} is not registered. Add it with cloister record add.',
   approvalNotYet: 'approval {{record}} only becomes valid on {{firstDay}}.',
-  approvalExpired: 'approval {{record}} expired{{on}}. Add the new approval and a consent that refers to it.',
+  approvalExpired: 'approval {{record}} expired{{on}}. Add the new approval and a permission that refers to it.',
   agreementExpired:
-    'the data-use agreement {{record}} {{problem}}. Add a valid agreement and a consent that refers to it.',
+    'the data-use agreement {{record}} {{problem}}. Add a valid agreement and a permission that refers to it.',
   notRegistered: 'is not registered',
   expired: 'expired{{on}}',
   useConflict: "the project's purpose conflicts with the dataset's permitted uses ({{record}}).",
@@ -124,14 +124,14 @@ export const registryFailures = {
   diseaseNeeded: 'uses.disease is required for a disease-specific study',
   approvalOrder: 'the approval ends before it starts',
   agreementOrder: 'the agreement ends before it was signed',
-  consentOrder: 'the consent ends before it starts',
+  consentOrder: 'the permission ends before it starts',
   approvalOtherStudy: 'the approval {{approval}} does not cover the study {{study}}',
   consentOutlives:
-    'a consent cannot last longer than its approval: {{approval}} ends on {{until}}; choose that date or an earlier one',
+    'a permission cannot last longer than its approval: {{approval}} ends on {{until}}; choose that date or an earlier one',
   agreementOtherStudy: 'the agreement {{agreement}} does not cover the study {{study}}',
   approvalNeeded: 'only public data can be used without an ethics approval',
   sameSigner: 'the two signatures must be from different people',
-  signedTwice: 'the consent already has two signatures',
+  signedTwice: 'the permission already has two signatures',
   recordInvalid: 'The record cannot be saved: {{problem}}.',
   onlyRegistered:
     'Your IT department allows training and evaluation only on registered datasets on this computer. Import the file first, with cloister import or in the app under Data.',

@@ -153,7 +153,7 @@ export const runFailures = {
   cellTooLong: 'Row {{row}} has a text that is too long',
   textsNeedSignature: 'Texts can be exported once a data steward has signed the dataset.',
   textsNeedPermission: 'The texts of {{dataset}} cannot be exported: {{why}}',
-  noConsentYet: 'the dataset has no consent record. Add one, or export the table without texts.',
+  noConsentYet: 'the dataset has no permission. Add one, or export the table without texts.',
   redcapWithoutTexts: 'A REDCap file has no column for the texts. Export them as CSV or Excel.',
   nothingToExport: 'No row has a value that can be exported yet. Review some rows first.',
   notForRedcap: '{{why}} Export it as CSV or Excel instead.',
