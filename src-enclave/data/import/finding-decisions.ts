@@ -78,7 +78,7 @@ export class FindingDecisions {
   }
 
   masked(row: StagedRow, task: Task): Omit<DatasetRow, 'part'> {
-    const { first, second, outcome, person, stored, year, group } = row;
+    const { first, second, outcome, person, stored, resource, year, group } = row;
     const { text, edits } = maskWithEdits(first, this.#decided(row, 0, first));
     return {
       first: text,
@@ -88,6 +88,7 @@ export class FindingDecisions {
         (hasFields(task) ? this.#values(row, { text, edits }) : this.#mask(row, 2, outcome)),
       person,
       ...(stored === undefined ? {} : { stored }),
+      ...(resource === undefined ? {} : { resource }),
       year,
       group,
     };

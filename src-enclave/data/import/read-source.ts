@@ -23,7 +23,7 @@ import { ownDetector } from '../identifiers/detectors/own-values.ts';
 import { identifiersToRedact, type OwnIdentifier } from '../readers/own-identifiers.ts';
 import { ConsentWatch } from '../readers/consent-watch.ts';
 import { readRecords } from '../readers/read-records.ts';
-import type { ReadOptions, ReadSummary, ReadControls } from '../readers/source-types.ts';
+import type { ReadOptions, ReadSummary, ReadControls, RevisionObserver } from '../readers/source-types.ts';
 import type { Failure, Phrase } from '../../common/base/failure.ts';
 import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import {
@@ -64,13 +64,16 @@ type ReadSourceOptions = {
   /** True to keep the rows without a value, which are otherwise only counted. */
   readonly keepsUnlabelled?: boolean;
   readonly isEmptyUnknown?: ReadOptions['isEmptyUnknown'];
+  readonly revisions?: RevisionObserver;
+  /** Changes or drops rows before their identifiers are detected. */
+  readonly amend?: (rows: AsyncIterable<UncheckedRow>) => AsyncIterable<UncheckedRow>;
   readonly stagingPath: string;
   readonly stagingKey: Uint8Array;
   readonly onProgress?: ((bytesDone: number, bytesTotal: number, rows: number) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
 };
 
-type UncheckedRow = Omit<StagedRow, 'findings'> & { readonly own: readonly OwnIdentifier[] };
+export type UncheckedRow = Omit<StagedRow, 'findings'> & { readonly own: readonly OwnIdentifier[] };
 
 /** The field name for labels joined from a second table. No real column has this name. */
 const joinedLabels = '\0labels';
@@ -157,6 +160,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     codes: target.kind === 'class' && columns.outcome !== null ? [columns.outcome] : [],
   };
   const controls: ReadControls = {
+    revisions: options.revisions,
     signal: options.signal,
     onProgress: options.onProgress,
     consent: options.consent,
@@ -214,6 +218,8 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
         yield {
           row,
           ...(id !== '' && { id, place }),
+          resource: personHash(personSecret, record.resource?.reference ?? '') ?? undefined,
+          recency: record.resource?.recency,
           first,
           second: pair,
           outcome,
@@ -238,7 +244,8 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     own: row.own,
   });
   const idCheck = columns.id === null ? null : new RecordIdCheck(columns.id);
-  const checked = mapInParallel(findingsJob, options.sitePatterns, { items: usableRows(), inputOf, signal });
+  const items = options.amend?.(usableRows()) ?? usableRows();
+  const checked = mapInParallel(findingsJob, options.sitePatterns, { items, inputOf, signal });
   for await (const [{ own: _own, ...row }, byRules] of checked) {
     const found = [
       await completed(row.first, byRules[0]),

@@ -20,6 +20,9 @@ const stagedRowSchema = z.strictObject({
   /** The user's own record ID, as it is written in the source. */
   id: z.string().optional(),
   place: redcapPlaceSchema.optional(),
+  /** The keyed hash of a FHIR resource's reference, and the recency of this version of it. */
+  resource: z.string().optional(),
+  recency: z.number().optional(),
   first: z.string(),
   second: z.string().nullable(),
   outcome: z.string(),

@@ -1,12 +1,26 @@
 // Decides which resources of a FHIR export are current. It keeps the newest version of each, and leaves out those that were entered in
-// error or have since been deleted on the server. The `deleted` files of Bulk Data are Bundles of DELETE requests.
+// error, replaced or deleted on the server. The `deleted` files of Bulk Data are Bundles of DELETE requests.
 
-import { personOf, typeOf } from './fhir-resource.ts';
+import { idInReference, personOf, typeOf } from './fhir-resource.ts';
 import { listOf, member, textAt } from './json-value.ts';
 import { maximumKnownIds } from './limits.ts';
 import type { RowLog } from './row-log.ts';
+import type { ResourceVersion, RevisionObserver } from './source-types.ts';
 
 export type ReasonToLeaveOut = 'entered-in-error' | 'older-versions' | 'deleted';
+
+/** A replacement outranks every version of its target, which a server may still update to mark it as superseded. */
+const replacedRecency = Number.MAX_SAFE_INTEGER;
+
+/** False for the recency of a resource without `meta.lastUpdated`, which is its version number or 0. */
+export const isDated = (value: number): boolean => value >= 1e9;
+
+export const isDeletion = (entry: unknown): boolean => textAt(entry, 'request', 'method') === 'DELETE';
+
+export const versionOf = (resource: object): ResourceVersion => ({
+  reference: `${typeOf(resource)}/${textAt(resource, 'id')}`,
+  recency: recencyOf(resource),
+});
 
 /**
  * Returns the references, such as `Patient/p9`, that a Bundle deletes. Null for other resources, and for Bundles with any other kind of
@@ -15,8 +29,7 @@ export type ReasonToLeaveOut = 'entered-in-error' | 'older-versions' | 'deleted'
 export function deletedBy(resource: unknown): readonly string[] | null {
   if (typeOf(resource) !== 'Bundle') return null;
   const entries = listOf(member(resource, 'entry'));
-  const isDeletion = entries.length > 0 && entries.every((entry) => textAt(entry, 'request', 'method') === 'DELETE');
-  return isDeletion ? entries.map((entry) => referenceIn(textAt(entry, 'request', 'url'))) : null;
+  return entries.length > 0 && entries.every(isDeletion) ? entries.map(deletedIn) : null;
 }
 
 export function isEnteredInError(resource: object): boolean {
@@ -24,7 +37,35 @@ export function isEnteredInError(resource: object): boolean {
   return [textAt(resource, 'status'), textAt(resource, 'docStatus'), ...codes].includes('entered-in-error');
 }
 
-const referenceIn = (url: string): string => /(?:^|\/)([A-Za-z]+\/[A-Za-z0-9\-.]+)$/.exec(url)?.[1] ?? '';
+const deletedIn = (entry: unknown): string =>
+  /(?:^|\/)([A-Za-z]+\/[A-Za-z0-9\-.]+)(?:\/_history\/[^/]+)?(?:\?.*)?$/.exec(textAt(entry, 'request', 'url'))?.[1] ??
+  '';
+
+const identifierKey = (type: string, identifier: unknown): string =>
+  `${type}?identifier=${textAt(identifier, 'system')}|${textAt(identifier, 'value')}`;
+
+const identifierKeysOf = (resource: object): string[] =>
+  ['masterIdentifier', 'identifier']
+    .flatMap((name) => listOf(member(resource, name)))
+    .map((identifier) => identifierKey(typeOf(resource), identifier));
+
+/**
+ * Returns the references or identifiers of the documents that a resource replaces (http://hl7.org/fhir/document-relationship-type).
+ * `relatesTo.code` is a code in R4 and a CodeableConcept in R5. A Composition has `target[x]` in R4, and a RelatedArtifact in R5.
+ */
+function replacedBy(resource: object): string[] {
+  const type = typeOf(resource);
+  return listOf(member(resource, 'relatesTo')).flatMap((relation) => {
+    const codes = [relation, ...listOf(member(relation, 'code', 'coding'))].map((one) => textAt(one, 'code'));
+    if (![...codes, textAt(relation, 'type')].includes('replaces')) return [];
+    const target =
+      member(relation, 'target') ?? member(relation, 'targetReference') ?? member(relation, 'resourceReference');
+    const id = idInReference(textAt(target, 'reference'), type);
+    if (id !== '') return `${type}/${id}`;
+    const identifier = member(target, 'identifier') ?? member(relation, 'targetIdentifier');
+    return textAt(identifier, 'value') === '' ? [] : identifierKey(type, identifier);
+  });
+}
 
 // Matches the usual start of a resource as servers write it. Any other line has to be parsed in full.
 const beginning =
@@ -32,14 +73,19 @@ const beginning =
 
 export class ResourceVersions {
   readonly #log: RowLog;
-  readonly #deleted = new Set<string>();
+  readonly #observer: RevisionObserver | undefined;
+  /** The time of each deletion, or 0 if the export does not give it. */
+  readonly #deleted = new Map<string, number>();
+  readonly #replacements: (ResourceVersion & { readonly target: string })[] = [];
+  readonly #replaced = new Set<string>();
   /** The recency of each resource when it was first seen. Null after `dropUniqueEntries`. */
   #newest: Map<string, number> | null = new Map();
   /** The recency of the newest version of each resource that occurs more than once. */
   readonly #repeated = new Map<string, number>();
   readonly #given = new Set<string>();
 
-  constructor(log: RowLog) {
+  constructor(log: RowLog, observer?: RevisionObserver) {
+    this.#observer = observer;
     this.#log = log;
   }
 
@@ -59,25 +105,55 @@ export class ResourceVersions {
     if (textAt(resource, 'id') !== '') this.#add(`${typeOf(resource)}/${textAt(resource, 'id')}`, recencyOf(resource));
   }
 
-  delete(reference: string): void {
-    this.#deleted.add(reference);
+  delete(reference: string, atMs = 0): void {
+    this.#deleted.set(reference, Math.max(atMs, this.#deleted.get(reference) ?? 0));
   }
 
-  /** Frees the entries of resources that occur only once. Call it after all resources have been seen. */
+  /** Records what a resource deletes or replaces. */
+  seeRetractions(resource: object): void {
+    for (const entry of deletedBy(resource) === null ? [] : listOf(member(resource, 'entry')))
+      this.delete(deletedIn(entry), recency(textAt(entry, 'response', 'lastModified'), ''));
+    const version = versionOf(resource);
+    for (const target of isEnteredInError(resource) ? [] : replacedBy(resource))
+      if (target !== version.reference) this.#replacements.push({ ...version, target });
+  }
+
+  /** Reports the deletions and replacements, and frees the entries of resources that occur only once. Call it after the first pass. */
   dropUniqueEntries(): void {
     this.#newest = null;
+    for (const one of this.#replacements) if (!this.#isOlder(one)) this.#replaced.add(one.target);
+    for (const [reference, atMs] of this.#deleted) this.#observer?.addRetraction({ reference, recency: atMs });
+    for (const reference of this.#replaced) this.#observer?.addRetraction({ reference, recency: replacedRecency });
   }
 
   /** Returns why a resource is skipped, or null if it should be read. */
   reasonToLeaveOut(resource: object): ReasonToLeaveOut | null {
-    if (isEnteredInError(resource)) return 'entered-in-error';
-    const reference = `${typeOf(resource)}/${textAt(resource, 'id')}`;
-    if (this.#deleted.has(reference) || this.#deleted.has(`Patient/${personOf(resource)}`)) return 'deleted';
-    const newest = this.#repeated.get(reference);
-    if (newest === undefined) return null;
-    if (recencyOf(resource) < newest || this.#given.has(reference)) return 'older-versions';
+    const version = versionOf(resource);
+    const { reference } = version;
+    if (isEnteredInError(resource)) {
+      if (!this.#isOlder(version)) this.#observer?.addRetraction(version);
+      return 'entered-in-error';
+    }
+    const deletedAtMs = this.#deleted.get(reference) ?? this.#deleted.get(`Patient/${personOf(resource)}`);
+    if (deletedAtMs !== undefined && (deletedAtMs === 0 || deletedAtMs >= Math.floor(version.recency)))
+      return 'deleted';
+    if (this.#replaced.has(reference) || this.#isReplacedByIdentifier(resource)) {
+      this.#observer?.addRetraction({ reference, recency: replacedRecency });
+      return 'older-versions';
+    }
+    if (!this.#repeated.has(reference)) return null;
+    if (this.#isOlder(version) || this.#given.has(reference)) return 'older-versions';
     this.#given.add(reference);
     return null;
+  }
+
+  #isOlder(version: ResourceVersion): boolean {
+    return version.recency < (this.#repeated.get(version.reference) ?? -Infinity);
+  }
+
+  /** A correction may carry the identifier of the document that it replaces. */
+  #isReplacedByIdentifier(resource: object): boolean {
+    return identifierKeysOf(resource).some((key) => this.#replaced.has(key) && !replacedBy(resource).includes(key));
   }
 
   #add(reference: string, isNew: number): void {

@@ -19,7 +19,7 @@ import {
   textOfResource,
   typeOf,
 } from './fhir-resource.ts';
-import { ResourceVersions, deletedBy, isEnteredInError } from './fhir-versions.ts';
+import { ResourceVersions, deletedBy, isDeletion, isEnteredInError, versionOf } from './fhir-versions.ts';
 import { PatientIdentifiers } from './fhir-identifiers.ts';
 import { FhirConsents, isRestricted } from './fhir-consent.ts';
 import { fhirRefusals } from '../../common/schemas/datasets/refusals.ts';
@@ -51,6 +51,8 @@ export const isFhirFile = (path: string): boolean => /\.(ndjson|jsonl)(\.gz)?$/i
 
 export const bundleRefused = (name: string): Failure => invalid('fhirBundle', { name });
 
+const readsReplacements = ({ options }: ReadContext): boolean => (options.readerVersion ?? Infinity) >= 3;
+
 /** Yields a file's resources, unwrapping the entries if the file is a Bundle. */
 async function* resourcesIn(
   { file, form }: FhirSource['files'][number],
@@ -59,7 +61,9 @@ async function* resourcesIn(
 ): ReturnType<typeof readJsonObjects> {
   for await (const { line, value } of readJsonObjects(file, form, context, isWanted)) {
     const resource = form.under === 'entry' ? member(value, 'resource') : value;
-    if (isObject(resource)) yield { line, value: resource };
+    if (isDeletion(value) && readsReplacements(context))
+      yield { line, value: { resourceType: 'Bundle', entry: [value] } };
+    else if (isObject(resource)) yield { line, value: resource };
   }
 }
 
@@ -126,6 +130,7 @@ async function* readWords(
       ];
       const linkedIds = index.links.of(personOf(value));
       yield {
+        ...(textAt(value, 'id') !== '' && { resource: versionOf(value) }),
         file: file.name,
         line,
         fields: fieldsOf(value, text, index, log),
@@ -150,13 +155,14 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
     consents: new FhirConsents(),
     conditions: new JoinIndex('Condition'),
     binaries,
-    versions: new ResourceVersions(context.log),
+    versions: new ResourceVersions(context.log, context.revisions),
   };
   const quiet: ReadContext = { ...context, log: new RowLog('skip', Number.POSITIVE_INFINITY) };
   // Most lines need not be parsed, because their start gives their type and version.
   let isUnseen = false;
   const isWanted = (text: string): boolean =>
     (isUnseen = index.versions.see(text)) ||
+    text.includes('"relatesTo"') ||
     /"resourceType"\s*:\s*"(?:Patient|Consent|Condition|Binary|Bundle)"/.test(text);
   for (const one of source.files)
     for await (const { value } of resourcesIn(one, quiet, isWanted)) {
@@ -165,6 +171,7 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
       switch (typeOf(value)) {
         case 'Patient':
           for (const other of linkedPatientsOf(value)) {
+            context.revisions?.addLink(id, other);
             index.links.add(id, other);
             index.links.add(other, id);
           }
@@ -183,7 +190,7 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
           if (id !== '') binaries.add(id, textAt(value, 'contentType').toLowerCase(), textAt(value, 'data'));
           break;
         default:
-          for (const reference of deletedBy(value) ?? []) index.versions.delete(reference);
+          if (typeOf(value) === 'Bundle' || readsReplacements(context)) index.versions.seeRetractions(value);
       }
     }
   index.versions.dropUniqueEntries();

@@ -7,10 +7,11 @@ import { RowLog } from './row-log.ts';
 import { formatCount } from './source-failure.ts';
 import { readBytes } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
-import type { ConsentObserver, Encoding, ReadOptions, SourceRecord } from './source-types.ts';
+import type { ConsentObserver, Encoding, ReadOptions, RevisionObserver, SourceRecord } from './source-types.ts';
 
 export type ReadContext = {
   readonly options: ReadOptions;
+  readonly revisions?: RevisionObserver | undefined;
   readonly log: RowLog;
   readonly progress: ReadProgress;
   readonly consent?: ConsentObserver | undefined;

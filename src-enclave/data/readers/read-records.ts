@@ -34,6 +34,7 @@ export async function* readRecords(
     const { consent } = controls;
     for await (const record of source.read({
       options,
+      revisions: controls.revisions,
       log,
       progress,
       consent,

@@ -180,7 +180,19 @@ export type ConsentObserver = {
   addRefuser(column: string, patientId: string): void;
 };
 
+/** One version of a FHIR resource. `reference` is such as `DocumentReference/n2`, and fhir-versions.ts defines `recency`. */
+export type ResourceVersion = { readonly reference: string; readonly recency: number };
+
+/** Receives what a FHIR export says about the letters and patients of earlier exports. All links arrive before the first record. */
+export type RevisionObserver = {
+  /** Receives a resource that was entered in error, deleted or replaced. */
+  addRetraction(resource: ResourceVersion): void;
+  /** Receives two IDs of one patient. */
+  addLink(patientId: string, otherId: string): void;
+};
+
 export type ReadControls = {
+  readonly revisions?: RevisionObserver | undefined;
   readonly consent?: ConsentObserver | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called after each chunk, with byte counts as on disk. */
@@ -200,6 +212,8 @@ export type SourceRecord = {
   readonly stored?: ReadonlyMap<string, string>;
   /** Set if the line of a text table ended early (`short`) or had empty fields after the last column (`long`). */
   readonly uneven?: 'short' | 'long';
+  /** Present for a FHIR resource with an ID. It must never be shown. */
+  readonly resource?: ResourceVersion;
   /** Present in a REDCap export with events or repeating instruments. */
   readonly place?: RedcapPlace;
   /** The cells of all rows of the same REDCap record. They must never be shown. */

@@ -111,7 +111,7 @@ describe('defaults', () => {
       headFirst: true,
       words: true,
       linearStage: true,
-      readerVersion: 2,
+      readerVersion: 3,
       keepsPeople: true,
       maskStyle: 'words',
       masksOwnIdentifiers: true,

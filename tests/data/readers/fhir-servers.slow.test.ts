@@ -52,6 +52,25 @@ describe('FHIR as servers write it', () => {
     expect(codesOf(summary)).toEqual(['entered-in-error', 'superseded']);
   });
 
+  it.each([
+    [{ code: 'replaces', target: { reference: 'DocumentReference/1' } }, ['2']],
+    [{ code: { coding: [{ code: 'replaces' }] }, target: { reference: 'DocumentReference/1/_history/2' } }, ['2']],
+    [{ code: 'replaces', target: { identifier: { value: 'A' } } }, ['2']],
+    [{ code: 'appends', target: { reference: 'DocumentReference/1' } }, ['1', '2']],
+  ])('leaves out only a replaced document, except in a run of an earlier release: %j', async (relation, ids) => {
+    const identifier = [{ value: 'A' }];
+    const path = write(
+      temporaryFolder(),
+      'DocumentReference.ndjson',
+      lines(
+        { ...letter('1', plain('Left.')), identifier },
+        { ...letter('2', plain('Right.')), identifier, relatesTo: [relation] },
+      ),
+    );
+    expect((await fieldsIn(path)).map(({ id }) => id)).toEqual(ids);
+    expect(await fieldsIn(path, { readerVersion: 2 })).toHaveLength(2);
+  });
+
   it('reads the newest version of a resource, wherever it stands, whether its line says so first or last', async () => {
     const version = (id: string, number: number, text: string): object => {
       const { resourceType, id: _, ...rest } = Object(letter(id, plain(text)));

@@ -26,3 +26,12 @@ export const additions = {
       'Zeilen, die weggelassen werden, weil sie außerhalb der Jahre oder der Länge des Imports liegen: {{rows}}.',
   },
 };
+
+export const revisionNotes = {
+  'letters-retracted':
+    'Briefe, die weggelassen werden, weil ein anderer Export sie zurückgezogen, gelöscht oder ersetzt hat: {{rows}}.',
+  'letters-corrected':
+    'Briefe, die ihren gespeicherten Text und Wert behalten, weil dieser Export eine ältere Fassung enthält: {{rows}}.',
+  'letters-outdated':
+    'Briefe, die weggelassen werden, weil ein anderer Export eine neuere Fassung enthielt: {{rows}}. Fügen Sie jenen Export nach diesem Import hinzu.',
+};

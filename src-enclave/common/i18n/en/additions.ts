@@ -24,3 +24,11 @@ export const additions = {
     outsideLimits: 'Rows left out because they exceed the import’s years or length: {{rows}}.',
   },
 };
+
+export const revisionNotes = {
+  'letters-retracted': 'Letters left out because another export retracted, deleted or replaced them: {{rows}}.',
+  'letters-corrected':
+    'Letters that keep their stored text and value, because this export has an older version: {{rows}}.',
+  'letters-outdated':
+    'Letters left out because another export had a newer version: {{rows}}. Add that export after this import.',
+};

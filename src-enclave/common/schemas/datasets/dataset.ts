@@ -91,6 +91,10 @@ export const datasetRowSchema = z.strictObject({
   sourceRow: z.int().positive().optional(),
   /** The version that added the row from a later file. `sourceRow` then refers to that file. */
   addedIn: z.int().positive().optional(),
+  /** The number of the file to which `sourceRow` refers instead, after the file that added the row was removed. */
+  file: z.int().positive().optional(),
+  /** The keyed hash of the row's FHIR reference, by which a later export retracts it. */
+  resource: hash.optional(),
 });
 export type DatasetRow = z.infer<typeof datasetRowSchema>;
 
