@@ -109,6 +109,21 @@ export function hospitalRows(
     .map(({ part, cells }, at) => ({ part, cells: { id: `${idPrefix}${1001 + at}`, ...cells } }));
 }
 
+/** The number of further patients at each hospital who have refused. */
+const refusals: Readonly<Record<string, number>> = { Ash: 12, Birch: 11, Cedar: 9, Elm: 8 };
+
+export function refusedLetters(random: Random): Pick<Row, 'cells'>[] {
+  return Object.entries(refusals)
+    .flatMap(([hospital, length], index) => {
+      const phrases = phrasesOf(hospital, index);
+      return Array.from({ length }, (_, at) => {
+        const isPositive = at % 3 === 0;
+        return { hospital, letter: letter(phrases, isPositive, random), thrombosis: isPositive ? 'yes' : 'no' };
+      });
+    })
+    .map((cells, at) => ({ cells: { id: `L${2001 + at}`, ...cells } }));
+}
+
 export function letters(random: Random): Row[] {
   return hospitalRows('L', random, (phrases) => (isPositive) => letter(phrases, isPositive, random));
 }

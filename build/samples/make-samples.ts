@@ -7,7 +7,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createRandom } from '../../src-enclave/common/base/random.ts';
 import { heartLetters } from './heart-letters.ts';
-import { letters } from './letters.ts';
+import { letters, refusedLetters } from './letters.ts';
 import { notes } from './notes.ts';
 import { answers, pairs } from './questions.ts';
 import { asCsv, asJsonLines, asSplit } from './rows.ts';
@@ -26,8 +26,15 @@ for (const [name, compose, ending] of [
 }
 writeFileSync(join(folder, 'sample-heart-letters.csv'), asCsv(heartLetters(createRandom(1, 'heart-letters'))));
 
-// The tutorials use three hospitals' letters, and some of the fourth's as a new month without labels.
 const all = letters(createRandom(1, 'discharge-letters'));
+const refused = refusedLetters(createRandom(1, 'refused-letters'));
+const decisions = Object.entries({ yes: all, no: refused }).flatMap(([decision, rows]) =>
+  rows.map(({ cells: { id = '' } }) => ({ cells: { id, research_consent: decision } })),
+);
+writeFileSync(join(folder, 'sample-discharge-letters.further.csv'), asCsv(refused));
+writeFileSync(join(folder, 'sample-discharge-letters.consent.csv'), asCsv(decisions));
+
+// The tutorials use three hospitals' letters, and some of the fourth's as a new month without labels.
 const lettersOf = (name: string) =>
   all.flatMap(({ cells: { hospital, id = '', ...cells } }) =>
     hospital?.toLowerCase() === name ? { cells: { letter_id: id, ...cells } } : [],

@@ -85,7 +85,7 @@ describe('the samples', () => {
   it('are what their script composes', () => {
     const folder = temporaryFolder();
     execFileSync(process.execPath, [join(import.meta.dirname, '../../build/samples/make-samples.ts'), folder]);
-    expect(readdirSync(folder)).toHaveLength(13);
+    expect(readdirSync(folder)).toHaveLength(15);
     for (const file of readdirSync(folder))
       expect(readFileSync(join(folder, file)).equals(readFileSync(assetPath('samples', file))), file).toBe(true);
   });

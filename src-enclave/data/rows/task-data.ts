@@ -35,6 +35,7 @@ import { matchLabels } from './match-labels.ts';
 import { restrictToLabels, rareLabels, zerosNotes } from './label-counts.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { joinPatientRows, readPatientRows } from './patient-rows.ts';
+import type { ConsentShare } from '../../common/schemas/datasets/consent-share.ts';
 
 export type Example = RowTarget & {
   /** The row's number in the file, counted from 0. */
@@ -127,6 +128,8 @@ export type TaskDataset = {
   readonly masking?: Masking;
   /** A column that seems to identify the patient although it was not named. Only the leakage check uses it. */
   readonly likelyPatients?: ReadRows['likelyPatients'];
+  /** The consent of a sample's made-up patients. Absent for all other data. */
+  readonly sampleConsent?: ConsentShare;
   /** Reads the texts again. It is set if the examples hold no texts because they exceeded `maxCharacters`. */
   readonly readAgain?: ReadAgain;
 };

@@ -26,6 +26,7 @@ import { loadForms } from '../../data/forms/load-forms.ts';
 import { inForm } from '../../data/forms/in-form.ts';
 import { expectFilesAllowed } from '../../data/registry/registration-rule.ts';
 import { joinPatientExamples } from '../../data/rows/patient-examples.ts';
+import { withSampleConsent } from '../../data/rows/sample-consent.ts';
 
 /** Returns the path of the split file that belongs to a sample file. */
 export function splitBeside(path: string): string {
@@ -44,7 +45,8 @@ export async function loadSample(
 ): Promise<TaskDataset> {
   const { task, columns } = samples[sample];
   const path = sample === 'letters' && isOfFormerLetters ? assetPath('samples', formerLettersFile) : samplePath(sample);
-  return await loadDataset({ task, ...columns, path, split: splitBeside(path), seed: 0, ...reading });
+  const dataset = await loadDataset({ task, ...columns, path, split: splitBeside(path), seed: 0, ...reading });
+  return sample === 'letters' && !isOfFormerLetters ? await withSampleConsent(dataset, path) : dataset;
 }
 
 function sampleFor({ task, sample: chosen }: FileChoices): SampleName {

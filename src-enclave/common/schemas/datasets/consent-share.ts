@@ -1,0 +1,26 @@
+// Schemas for the share of patients whose letters may be used, as in "Consent: 128 of 140 patients".
+
+import { z } from 'zod';
+import type { ConsentCounts } from './patient-consent.ts';
+
+const count = z.int().nonnegative();
+
+export const consentShareSchema = z.object({
+  isRecorded: z.boolean(),
+  /** The patients who have consented, or whom an opt-out list does not name. */
+  usable: count,
+  patients: count,
+});
+export type ConsentShare = z.infer<typeof consentShareSchema>;
+
+export const consentShareOf = (counts: ConsentCounts | null | undefined): ConsentShare | undefined =>
+  counts
+    ? { isRecorded: counts.isRecorded, usable: counts.consented + counts.notRecorded, patients: counts.patients }
+    : undefined;
+
+/** The consent with which a run began to train. These counts are exact, so they are kept only in the encrypted data. */
+export const runConsentSchema = consentShareSchema.extend({
+  /** The stored rows that were excluded from the run's version, and from the imported version that it derives from. */
+  excludedRows: z.object({ used: count, imported: count }),
+});
+export type RunConsent = z.infer<typeof runConsentSchema>;
