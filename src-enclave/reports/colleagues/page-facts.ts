@@ -15,7 +15,8 @@ import { sayStages } from '../../common/i18n/stage-messages.ts';
 export type TakenOut = {
   readonly certificate: string;
   readonly atMs: number;
-  readonly rows: number;
+  /** Null if the rows belong to so few patients that the small-count rule applies. */
+  readonly rows: number | null;
   readonly rounds: { readonly first: number; readonly last: number } | null;
   /** True if it has not yet been observed that the run stopped or that its server deleted the hidden states. */
   readonly isUnconfirmed: boolean;

@@ -8,6 +8,7 @@ import { attackAccuracyPercent } from '../../common/schemas/dp/dp-plan.ts';
 import { hasPair, specOf } from '../../common/schemas/tasks/index.ts';
 import { anyOf, reportMessages } from '../report-messages.ts';
 import type { PageFacts } from './page-facts.ts';
+import { minShownCount } from '../../common/schemas/study/count-terms.ts';
 
 export const pageMessages = { en: messagesIn<typeof en>(en, 'en'), de: messagesIn<typeof en>(de, 'de') };
 export type PageMessages = typeof pageMessages.en;
@@ -45,7 +46,8 @@ export function withdrawals({ language, takenOut }: PageFacts): readonly string[
   if (takenOut === null) return [say.locked];
   if (takenOut.length === 0) return [say.none];
   return takenOut.map(({ certificate, atMs, rows: count, rounds, isUnconfirmed }) => {
-    const withdrawn = say.withdrawn({ rows: rows({ count }), day: formatIn(language).longDateOf(atMs), certificate });
+    const what = count === null ? say.fewPatients({ min: minShownCount }) : rows({ count });
+    const withdrawn = say.withdrawn({ rows: what, day: formatIn(language).longDateOf(atMs), certificate });
     const used = rounds === null ? say.unused : say.used({ ...rounds, count: rounds.last - rounds.first + 1 });
     return [withdrawn, used, ...(isUnconfirmed ? [say.unconfirmed] : [])].join(' ');
   });

@@ -11,6 +11,7 @@ import type { Aggregation } from '../../common/wire/aggregation-rule.ts';
 import type { Argument } from '../../common/i18n/sentence.ts';
 import { otherLinearStage } from '../../common/i18n/kept-messages.ts';
 import type { ResultModel } from '../../common/schemas/results/result-model.ts';
+import type { ConsentShare, RunConsent } from '../../common/schemas/datasets/consent-share.ts';
 
 export type ModelName = Contender | 'centralised' | 'meanAlone';
 
@@ -30,6 +31,8 @@ export type PaperDataset = {
   readonly card: DatasetCard;
   /** The version that was imported. It is `card` itself unless the rows were labelled in Cloister. */
   readonly imported: DatasetCard;
+  /** Absent without patient IDs, and for a run of an earlier release. */
+  readonly consent?: RunConsent | undefined;
   readonly toLabel: Pick<ToLabel, 'question' | 'description'> | null;
   /** Cohen's κ between two annotators, and the number of rows that both labelled. Null if no second annotator took part. */
   readonly agreement: { readonly kappa: number; readonly rows: number } | null;
@@ -42,6 +45,7 @@ export type LocalRows = {
   readonly validation: number | null;
   readonly test: number;
   readonly dataset: PaperDataset | null;
+  readonly sampleConsent?: ConsentShare | undefined;
 };
 
 /** What happened, with the settings that the methods state. */

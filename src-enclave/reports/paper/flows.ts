@@ -1,12 +1,14 @@
 // Accounts for the hospitals, patients and documents at each stage of a run or a study. A count that is not known is named as such.
 
-import { sumBy, sumOf } from '../../common/base/sums.ts';
+import { sumBy } from '../../common/base/sums.ts';
 import { hasPatientIds, type DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import { minShownCount } from '../../common/schemas/study/count-terms.ts';
 import { rowsOf } from '../../data/registry/card-facts.ts';
 import type { Evaluation, LocalRows, PaperFacts, StudyFacts } from './facts.ts';
 import type { Flow, FlowBox } from './flow-diagram.ts';
 import type { Wording } from './wording.ts';
+import { sayConsent } from '../../common/i18n/consent-share-messages.ts';
+import { consentStage } from './consent-stage.ts';
 
 function positivesOf(evaluations: readonly Evaluation[], { say }: Wording): string[] {
   const findings = evaluations.flatMap(({ model }) => model.finding ?? []);
@@ -17,18 +19,29 @@ function positivesOf(evaluations: readonly Evaluation[], { say }: Wording): stri
 }
 
 function stagesOf(
-  { dataset, train, validation, test }: LocalRows,
+  { dataset, sampleConsent, train, validation, test }: LocalRows,
   { reading }: PaperFacts,
-  { say: { flow }, count }: Wording,
+  wording: Wording,
 ): Flow['stages'] {
+  const { flow } = wording.say;
+  const share = dataset?.consent ?? sampleConsent;
   const documents = (rows: number): string => flow.documents({ count: rows });
-  if (train === null) return [{ box: [flow.analysed, flow.documents({ count: flow.withheld })], excluded: null }];
+  if (train === null) {
+    const consent = share?.isRecorded ? flow.consentWithheld : sayConsent(share, wording.language);
+    return [{ box: [flow.analysed, flow.documents({ count: flow.withheld }), consent], excluded: null }];
+  }
+  const first = consentStage(share, wording);
   const used = train + (validation ?? 0) + test;
   const analysed = validation === null && train > 0 ? flow.withoutValidation : flow.analysed;
   if (dataset === null)
     return [
+      first,
       {
-        box: [analysed, documents(used), flow.patients({ count: reading.patientLevel ? used : flow.unknown })],
+        box: [
+          analysed,
+          documents(used),
+          flow.patients({ count: reading.patientLevel ? used : (share?.usable ?? flow.unknown) }),
+        ],
         excluded: null,
       },
     ];
@@ -40,31 +53,39 @@ function stagesOf(
     const total = sumBy(given, ([, rows]) => rows);
     return total === 0
       ? null
-      : [flow.excluded({ count: total }), ...given.map(([why, rows]) => `${why}: ${count(rows)}`)];
+      : [flow.excluded({ count: total }), ...given.map(([why, rows]) => `${why}: ${wording.count(rows)}`)];
   };
   const leftOut = { unreadable: imported.source.rowErrors, ...imported.leftOut };
   const reasons = ['unreadable', 'withoutText', 'withoutLabel', 'outsideWindow', 'identifiers', 'duplicates'] as const;
-  const skipped = card.labelled?.skipped ?? 0;
-  // A version with reviewed forms lacks only the rows of withdrawn people, so its flow is that of the imported version.
-  const kept = card.reviewed === undefined ? card : imported;
+  const excludedRows = dataset.consent?.excludedRows ?? { used: 0, imported: 0 };
+  const importedRows = rowsOf(card) + (card.labelled?.without ?? 0) - excludedRows.imported;
+  const keptRows = rowsOf(card) - excludedRows.used;
+  const skipped = Math.min(card.labelled?.skipped ?? 0, importedRows - keptRows);
+  // A version with reviewed forms does not contain the rows that were withdrawn before it was made.
+  const hasLostRows = excludedRows.imported > 0 || importedRows < rowsOf(imported);
+  // A card also counts the patients who withdrew later, whose number would follow from the difference to the first stage.
+  const boxOf = (heading: string, version: DatasetCard, rows: number): FlowBox =>
+    hasLostRows || rows !== rowsOf(version)
+      ? [heading, documents(rows)]
+      : [heading, documents(rows), patients(version)];
+  const source = hasLostRows || first.excluded !== null ? flow.usableSource : flow.source;
   // A hospital's agreement records no validation set, so its rows cannot be told from those of people who withdrew.
   const cause = validation === null ? flow.reasons.heldOut : flow.reasons.withdrawn;
-  const unused = removed([
-    [reading.patientLevel ? flow.reasons.joined({ reason: cause }) : cause, rowsOf(kept) - used],
-  ]);
-  const last = (heading: string) => ({ box: [heading, documents(rowsOf(kept)), patients(kept)], excluded: unused });
+  const unused = removed([[reading.patientLevel ? flow.reasons.joined({ reason: cause }) : cause, keptRows - used]]);
+  const last = (heading: string) => ({ box: boxOf(heading, card, keptRows), excluded: unused });
   return [
+    first,
     {
-      box: [flow.source, documents(rowsOf(imported) + sumOf(Object.values(leftOut)))],
+      box: [source, documents(importedRows + sumBy(reasons, (reason) => leftOut[reason]))],
       excluded: removed(reasons.map((reason) => [flow.reasons[reason], leftOut[reason]])),
     },
     ...(card.labelled === undefined
       ? [last(flow.imported)]
       : [
           {
-            box: [flow.imported, documents(rowsOf(imported)), patients(imported)],
+            box: boxOf(flow.imported, imported, importedRows),
             excluded: removed([
-              [flow.reasons.unlabelled, card.labelled.without - skipped],
+              [flow.reasons.unlabelled, importedRows - keptRows - skipped],
               [flow.reasons.skipped, skipped],
             ]),
           },

@@ -192,7 +192,7 @@ export function sentencesOfPage(
     `Training finished on ${longDayOf(summary.finishedAtMs ?? 0)}. Generated on ${longDayOf(nowMs)} by Cloister ${version} from the training logs.`,
     `${summary.hospitals} virtual hospitals completed ${summary.roundsDone} of ${summary.rounds} rounds of federated training.`,
     `${data.name}: ${count(data.train)} rows in the training set, ${count(data.validation)} in the validation set and ${count(data.test)} in the test set. The test set was not used for training.`,
-    `${several(certificate.rows, 'row')} withdrawn on ${longDayOf(certificate.atMs)} (certificate ${certificate.id}). The rows were used in rounds ${used?.firstRound} to ${used?.lastRound}. The withdrawal does not undo that training.`,
+    `${(certificate.people ?? certificate.rows) < 5 ? 'Rows of fewer than 5 patients' : several(certificate.rows, 'row')} withdrawn on ${longDayOf(certificate.atMs)} (certificate ${certificate.id}). The rows were used in rounds ${used?.firstRound} to ${used?.lastRound}. The withdrawal does not undo that training.`,
     `${model.name} ${model.sha256}`,
     `LoRA rank ${adapter.rank}, ${count(adapter.trainableParameters)} trained parameters; the base model is unchanged`,
     'Data, SHA-256',

@@ -70,6 +70,7 @@ export const colleaguesPage = {
       'Widerrufe konnten nicht geprüft werden, weil die gespeicherten Daten beim Erstellen dieser Seite gesperrt waren.',
     none: 'Für die verwendeten Daten liegt kein Widerruf vor.',
     withdrawn: '{{rows}} am {{day}} nach Widerruf entfernt (Bescheinigung {{certificate}}).',
+    fewPatients: 'Zeilen von weniger als {{min}} Patienten',
     unused: 'Die Zeilen wurden in keiner Trainingsrunde verwendet.',
     used_one: 'Die Zeilen wurden in Runde {{first}} verwendet. Der Widerruf macht dieses Training nicht rückgängig.',
     used_other:

@@ -21,6 +21,7 @@ import { machineChecks } from './machine-checks.ts';
 import { combinations } from './combinations.ts';
 import { contributors } from './contributors.ts';
 import { members } from './members.ts';
+import { consentShare } from './consent-share.ts';
 import { cost } from './cost.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
@@ -48,6 +49,7 @@ export const de: Texts<Catalogue> = {
   combinations,
   contributors,
   members,
+  consentShare,
   cost,
   counts,
   desktop,

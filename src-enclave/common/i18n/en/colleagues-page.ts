@@ -69,6 +69,7 @@ export const colleaguesPage = {
     locked: 'Withdrawals could not be checked, because the stored data was locked when this page was generated.',
     none: 'None of the data used has been withdrawn.',
     withdrawn: '{{rows}} withdrawn on {{day}} (certificate {{certificate}}).',
+    fewPatients: 'Rows of fewer than {{min}} patients',
     unused: 'The rows were not used in any training round.',
     used_one: 'The rows were used in round {{first}}. The withdrawal does not undo that training.',
     used_other: 'The rows were used in rounds {{first}} to {{last}}. The withdrawal does not undo that training.',

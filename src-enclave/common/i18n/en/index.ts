@@ -20,6 +20,7 @@ import { machineChecks } from './machine-checks.ts';
 import { combinations } from './combinations.ts';
 import { contributors } from './contributors.ts';
 import { members } from './members.ts';
+import { consentShare } from './consent-share.ts';
 import { cost } from './cost.ts';
 import { counts } from './counts.ts';
 import { desktop } from './desktop.ts';
@@ -45,6 +46,7 @@ export const en = {
   combinations,
   contributors,
   members,
+  consentShare,
   cost,
   counts,
   desktop,

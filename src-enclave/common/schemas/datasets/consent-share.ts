@@ -20,7 +20,7 @@ export const consentShareOf = (counts: ConsentCounts | null | undefined): Consen
 
 /** The consent with which a run began to train. These counts are exact, so they are kept only in the encrypted data. */
 export const runConsentSchema = consentShareSchema.extend({
-  /** The stored rows that were excluded from the run's version, and from the imported version that it derives from. */
+  /** The stored rows that were excluded from the run's version, and from all rows, including those that were never labelled. */
   excludedRows: z.object({ used: count, imported: count }),
 });
 export type RunConsent = z.infer<typeof runConsentSchema>;

@@ -27,6 +27,7 @@ import { describeCount } from '../../../common/i18n/count-messages.ts';
 import { resultOfHospital, resultOfRun } from '../../../common/schemas/results/result-model.ts';
 import { progressOf } from '../../../common/schemas/study/study-progress.ts';
 import { decodeTerms } from '../../../common/schemas/study/study.ts';
+import { isSmallCount } from '../../../common/schemas/study/count-terms.ts';
 
 /** The withdrawal certificates, or null while the stored data is locked. */
 type Certificates = readonly SignedCertificate[] | null;
@@ -34,7 +35,7 @@ type Certificates = readonly SignedCertificate[] | null;
 function takenOutOf(certificates: Certificates, run: string): readonly TakenOut[] | null {
   return (
     certificates?.flatMap(({ certificate }) => {
-      const { id, atMs, rows, notUndone } = certificate;
+      const { id, atMs, rows, people, notUndone } = certificate;
       const used = notUndone.find((one) => one.run === run);
       if (used === undefined) return [];
       const { firstRound: first, lastRound: last } = used;
@@ -43,7 +44,7 @@ function takenOutOf(certificates: Certificates, run: string): readonly TakenOut[
         {
           certificate: id,
           atMs,
-          rows,
+          rows: [rows, people ?? 0].some(isSmallCount) ? null : rows,
           isUnconfirmed,
           rounds: first === null || last === null ? null : { first, last },
         },
