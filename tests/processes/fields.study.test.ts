@@ -140,7 +140,7 @@ it('imports forms only with their dates kept, and stores no text value that reda
     const card = await importFile(steward, path, questionAnswers({ task, fields, identifiers, 'sign-off': signOff }));
     expect(card.form?.fields.map(({ type }) => type)).toEqual(['number', 'date', 'text']);
 
-    const dataset = await steward.datasets.load('hips', null, new Set());
+    const dataset = await steward.datasets.load('hips', null);
     expect(JSON.stringify(dataset.examples)).not.toContain('Hartmann');
     const inGrams = inForm(dataset, {
       fields: [

@@ -3,15 +3,13 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
 import { Failure } from '../../common/base/failure.ts';
 import type { AuditLog } from '../../security/ledger/audit-log.ts';
 import { auditName } from '../../common/schemas/datasets/audit-event.ts';
 import { isSmallCount, minShownCount } from '../../common/schemas/study/count-terms.ts';
-import { shortHash } from '../../security/storage/person-key.ts';
 import type { HospitalData } from './hospital-data.ts';
-import { listCertificates } from './withdrawal.ts';
 import { lostRuns } from './history/lost-runs.ts';
+import { skippedRows } from './consent/run-rows.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets'> & { readonly log: AuditLog };
 
@@ -58,22 +56,11 @@ export async function loggedReleases(log: AuditLog) {
 async function trainingRows({ dataset, version, run }: Training, { vault, datasets }: Registry) {
   const found = datasets.find(dataset, version);
   if (!found || found.state === 'removed' || found.state === 'damaged') return null;
-  // A certificate lists the runs that had already trained on the people whom it withdrew.
-  const later = new Set(
-    listCertificates(vault).flatMap(({ certificate: { id, notUndone } }) =>
-      notUndone.some((one) => one.run === run && one.buildsOn === undefined && one.firstRound !== null) ? id : [],
-    ),
-  );
-  const sql = `select person, certificate from opt_out where dataset in ('', ?)`;
-  const leftOut = new Set<number | null>(
-    vault.database
-      .all(sql, [dataset], z.object({ person: z.string(), certificate: z.string() }))
-      .flatMap(({ person, certificate }) => (later.has(certificate) ? [] : shortHash(person))),
-  );
+  const recorded = run === null ? null : await skippedRows({ vault, datasets }, run, found.card);
+  const skipped = recorded ?? (await datasets.excludedRows(found.card));
   const rows = new Map<string, number>();
-  for (const { part, person, stored, text, isUnlabelled } of await datasets.marks.of(found.card))
-    if (part === 'train' && !isUnlabelled && !leftOut.has(person) && !leftOut.has(stored))
-      rows.set(`${person} ${text}`, person ?? text);
+  for (const [row, { part, person, text, isUnlabelled }] of [...(await datasets.marks.of(found.card))].entries())
+    if (part === 'train' && !isUnlabelled && !skipped.has(row)) rows.set(`${person} ${text}`, person ?? text);
   return rows;
 }
 

@@ -16,7 +16,6 @@ import type { HospitalData } from './hospital-data.ts';
 import { permissionFor, requirePermission } from './permission.ts';
 import { rowsOf } from './card-facts.ts';
 import { expectBudgetFor, hasBudget, hasSpentPrivacy, spendPrivacy } from './privacy-account.ts';
-import { leftOutOf } from './left-out.ts';
 import { deleteDueSecrets, withdrawSecrets } from './run-secrets.ts';
 import { catchUp, removeStates } from './run-traces.ts';
 import { relatedIn } from './same-people.ts';
@@ -26,6 +25,7 @@ import type { FolderKey } from '../../common/base/sealed-bytes.ts';
 import { begunUse, recordedUses } from './history/changes.ts';
 import { lostRuns } from './history/lost-runs.ts';
 import { recordChange, recordState } from './history/record-change.ts';
+import { isSubset, skippedRows } from './consent/run-rows.ts';
 
 export type AccessRequest = {
   /** The dataset's name, optionally with a version: `letters` or `letters@2`. */
@@ -92,7 +92,7 @@ export type OpenDataset = {
   /** Returns true if this dataset, or one about the same people, has a privacy budget. */
   hasBudget(): Promise<boolean>;
   /** Returns true if people were withdrawn since the rows were last read or granted. A run that continues must then read them again. */
-  hasLostPeople(): boolean;
+  hasLostPeople(): Promise<boolean>;
   /** Records that a round of a study has begun. The rows count as used from then on, because what has been sent cannot be recalled. */
   roundBegun(round: number): void;
   /** Records that a round that used the rows has been aggregated. `sha256` is the hash of the resulting adapter. */
@@ -176,11 +176,19 @@ async function openDataset(
   }
   let run: string | null = null;
   let rowsUsed: number | null = null;
-  let peopleLeftOut = 0;
-  const leftOut = (): ReadonlySet<string> => {
-    const people = leftOutOf(vault, dataset);
-    peopleLeftOut = people.size;
-    return people;
+  /** The positions of the rows that were left out when the rows were last read or granted. A later consent adds no row to a run. */
+  let skipped: ReadonlySet<number> = new Set();
+  let checkedRevision: string | null = null;
+  const skipExcluded = async (): Promise<ReadonlySet<number>> => {
+    skipped = new Set([...skipped, ...(await datasets.excludedRows(card))]);
+    return skipped;
+  };
+  const hasLostPeople = async (): Promise<boolean> => {
+    const revision = datasets.revision(dataset);
+    if (revision === checkedRevision) return false;
+    if (!isSubset(await datasets.excludedRows(card), skipped)) return true;
+    checkedRevision = revision;
+    return false;
   };
   const isLearnedFrom = kind !== 'evaluate';
   const related = relatedIn(data);
@@ -225,18 +233,22 @@ async function openDataset(
     folderKey: () => vault.folderKey(),
     read: async () => {
       ask();
-      const found = await datasets.load(dataset, version, leftOut());
+      const found = await datasets.load(dataset, version, await skipExcluded());
       rowsUsed = Object.values(found.examples).reduce((sum, part) => sum + part.length, 0);
       return found;
     },
     begin: async ({ run: wanted, folder, isResumed, again = null, model }) => {
       const name = isResumed || !isLearnedFrom ? wanted : await unusedName(wanted, data);
       expectNotStopped(datasets.stoppedBy(name), request);
-      rowsUsed ??= rowsOf(card) - rowsOf(await datasets.countRows(card, leftOut()));
+      const atStart = isResumed ? await skippedRows(data, name, card) : null;
+      if (rowsUsed === null) {
+        skipped = atStart ?? skipped;
+        rowsUsed = rowsOf(card) - (await skipExcluded()).size;
+      }
       // A federated study can resume with fewer rows after a withdrawal. A local run cannot, because it must give bit-identical results to
       // an uninterrupted run.
       const before = isResumed && kind !== 'join' ? datasets.rowsUsedBy(name, dataset) : null;
-      if (before !== null && before !== rowsUsed) {
+      if (before !== null && (before !== rowsUsed || !isSubset(atStart ?? skipped, skipped))) {
         await withdrawSecrets({ run: name }, datasets);
         throw failureFor('run-invalid', 'resumeWithdrawn', { dataset });
       }
@@ -244,7 +256,7 @@ async function openDataset(
       const event = audit(isResumed ? 'run.resumed' : 'run.started', 'done', name, model);
       if (isLearnedFrom) {
         const use = { run: name, dataset, version, kind, study, startedAtMs: nowMs(), rowsUsed, folder, again };
-        const change = begunUse({ ...use, content: card.contentSha256 });
+        const change = begunUse({ ...use, content: card.contentSha256, skipped: [...(atStart ?? skipped)] });
         await log.use(async (chain) => await recordChange({ vault, log: chain }, event, change));
       } else await log.append(event);
       run = name;
@@ -260,18 +272,21 @@ async function openDataset(
       datasets.stopRun(name, null);
     },
     expectPermitted: async (learning) => {
+      const hasLostRows = run !== null && isLearnedFrom && kind !== 'join' && (await hasLostPeople());
       // Erasing a dataset also stops its runs, possibly between these two reads. The permission is read last, so that it gives the reason.
       const certificate = run === null ? null : datasets.stoppedBy(run);
       ask();
       if (run === null) return;
       expectNotStopped(certificate, request);
+      // No certificate stops a run if a consent expires, or if a refusal came between its reading and its start.
+      if (hasLostRows) throw failureFor('not-permitted', 'runWithdrawn', { why: phrase('consentEnded', { dataset }) });
       if (learning !== undefined) await spend(run, learning);
     },
     expectBudget: async (planned) => {
       if (run !== null) await expectBudgetFor(log, learnerOf(run), planned);
     },
     hasBudget: async () => await hasBudget(log, learnerOf(run ?? '')),
-    hasLostPeople: () => leftOutOf(vault, dataset).size !== peopleLeftOut,
+    hasLostPeople,
     roundBegun: (round) => {
       if (run !== null && isLearnedFrom && round > lastBegun) datasets.recordRoundBegun(run, round);
       lastBegun = Math.max(lastBegun, round);
@@ -306,7 +321,7 @@ async function openDataset(
     },
     grantTo: async (publicKey) => {
       ask();
-      return grantJson(publicKey, await datasets.grantOf(card, leftOut()));
+      return grantJson(publicKey, await datasets.grantOf(card, await skipExcluded()));
     },
   };
 }

@@ -18,14 +18,14 @@ import {
   segmentsOf,
 } from '../../common/schemas/datasets/dataset.ts';
 import { retrainingSchema, type Retraining } from '../../common/schemas/datasets/records.ts';
-import { shortHash } from '../../security/storage/person-key.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import { rowsOf } from './card-facts.ts';
 import { FilledForms } from './filled-forms.ts';
 import { RowMarks, type MarkElsewhere, sealedRowsOf } from './row-marks.ts';
 import { putRowValues } from './row-values.ts';
-import { isAmong, rowsOfContent, taskDatasetOf, type LeftOut } from './stored-rows.ts';
+import { rowsExcept, rowsOfContent, taskDatasetOf, type PooledRow } from './stored-rows.ts';
+import { CurrentRegister } from './consent/current-register.ts';
 
 const versionRow = z.object({ state: datasetStateSchema, card: z.string() });
 const yesOrNo = z.number().transform((answer) => answer === 1);
@@ -43,14 +43,6 @@ const registered = ({ state, card }: z.infer<typeof versionRow>): RegisteredVers
 
 /** The maximum number of rows that are scanned for a sample. */
 const maxScannedRows = 5000;
-
-/** The people in a version, identified by their shortened hashes (`shortHash`). */
-export type People = {
-  /** The number of each person's rows that are still loaded, which is 0 after a withdrawal. */
-  readonly rows: ReadonlyMap<number, number>;
-  /** Maps the shortened hash of a second spelling (a row's `stored`) to the full hashes of the person IDs that have it. */
-  readonly byStored: ReadonlyMap<number, readonly string[]>;
-};
 
 type BegunUse = Omit<DatasetUse, 'models' | 'firstRound' | 'lastRound'> & {
   /** The run's folder, or null if it has none. */
@@ -78,10 +70,12 @@ const places = `select run, study, kind, folder, ended_at_ms is not null as hasE
 
 export class DatasetRegistry {
   readonly marks: RowMarks;
+  readonly consent: CurrentRegister;
   readonly filledForms = new FilledForms((card) => this.rows(card));
   readonly #vault: Pick<Vault, 'database' | 'content'>;
 
-  constructor(vault: Pick<Vault, 'database' | 'content'>, markElsewhere?: MarkElsewhere) {
+  constructor(vault: Pick<Vault, 'database' | 'content'>, markElsewhere?: MarkElsewhere, nowMs = Date.now) {
+    this.consent = new CurrentRegister(vault, nowMs);
     this.marks = new RowMarks(vault, markElsewhere);
     this.#vault = vault;
   }
@@ -152,7 +146,7 @@ export class DatasetRegistry {
     const { card, state } = this.version(dataset, version);
     if (state === 'removed') return true;
     try {
-      for await (const row of this.rows(card)) void row;
+      for await (const row of this.allRows(card)) void row;
       if (state === 'damaged') this.setState(dataset, card.version, 'ready');
       return true;
     } catch (error) {
@@ -163,69 +157,61 @@ export class DatasetRegistry {
   }
 
   /**
-   * Loads a version for training, without the rows of the people in `leftOut`.
+   * Loads a version's usable rows for training.
+   * @param skipped Further rows to leave out.
    * @throws Failure dataset-missing, dataset-damaged, or data-empty if no training rows remain.
    */
-  async load(dataset: string, version: number | null, leftOut: LeftOut): Promise<TaskDataset> {
+  async load(dataset: string, version: number | null, skipped: Iterable<number> = []): Promise<TaskDataset> {
     const { card } = this.version(dataset, version);
-    return await taskDatasetOf(card, this.rows(card), leftOut);
+    return await taskDatasetOf(card, this.#contentOf(card), new Set([...skipped, ...(await this.excludedRows(card))]));
   }
 
   /** Returns up to `most` rows, spread evenly over the start of a version, for taking measurements. They stay in this process. */
-  async someRows(card: DatasetCard, most: number, leftOut: LeftOut = new Set()): Promise<readonly Example[]> {
+  async someRows(card: DatasetCard, most: number): Promise<readonly Example[]> {
     const every = Math.max(1, Math.floor(Math.min(rowsOf(card), maxScannedRows) / most));
     const some: Example[] = [];
-    let row = -1;
-    for await (const stored of this.rows(card)) {
-      if (++row % every !== 0 || isAmong(stored, leftOut)) continue;
-      const { first, second, outcome } = stored;
+    for await (const { row, first, second, outcome } of this.rows(card)) {
+      if (row % every !== 0) continue;
       const target = specOf(card.task).target.numbered(outcome, (label) => card.labels.indexOf(label));
       if (some.push({ row, first, second, ...target }) === most) break;
     }
     return some;
   }
 
-  /** Returns what a separate process needs to read one version. It gives no access to the rest of the store. */
-  async grantOf(card: DatasetCard, leftOut: ReadonlySet<string>): Promise<DatasetGrant> {
+  /** Returns what a separate process needs to load one version as `load` does. It gives no access to the rest of the store. */
+  async grantOf(card: DatasetCard, skipped: Iterable<number> = []): Promise<DatasetGrant> {
     const files: SealedRows[] = [];
     for (const segment of segmentsOf(card)) files.push(await sealedRowsOf(this.#vault.content, segment));
-    return { files, card: datasetGrantSchema.shape.card.strip().parse(card), leftOut: [...leftOut] };
+    const excludedRows = [...new Set([...skipped, ...(await this.excludedRows(card))])];
+    return { files, card: datasetGrantSchema.shape.card.strip().parse(card), excludedRows };
   }
 
   /**
-   * Counts a version's rows and people that match the given person hashes. It reads only the per-row hashes (row-marks.ts), not the texts.
+   * Returns the positions of the rows that must not be used (consent/row-gate.ts). It reads row marks, never any text.
+   * @throws Failure dataset-damaged, dataset-missing.
    */
-  async countRows(
-    card: DatasetCard,
-    hashes: ReadonlySet<string>,
-  ): Promise<Pick<DatasetCard, 'rows'> & { people: number }> {
-    const rows = { train: 0, validation: 0, test: 0 };
-    const wanted = new Set([...hashes].map(shortHash));
-    const people = new Set<number>();
-    for (const { part, person, stored } of wanted.size === 0 ? [] : await this.marks.of(card)) {
-      if (person === null || !(wanted.has(person) || (stored !== null && wanted.has(stored)))) continue;
-      rows[part]++;
-      people.add(person);
-    }
-    return { rows, people: people.size };
+  async excludedRows(card: DatasetCard): Promise<ReadonlySet<number>> {
+    if (this.consent.gateOf(card.dataset).isEmpty) return new Set();
+    const marks = [...(await this.marks.of(card))];
+    return this.consent.gateOf(card.dataset).excludedRows(card, marks);
   }
 
-  async peopleOf(card: DatasetCard, leftOut: LeftOut): Promise<People> {
-    const rows = new Map<number, number>();
-    const byStored = new Map<number, readonly string[]>();
-    for await (const row of this.rows(card)) {
-      if (row.person === null) continue;
-      const person = shortHash(row.person);
-      rows.set(person, (rows.get(person) ?? 0) + (isAmong(row, leftOut) ? 0 : 1));
-      if (row.stored === undefined) continue;
-      const known = byStored.get(shortHash(row.stored)) ?? [];
-      if (!known.includes(row.person)) byStored.set(shortHash(row.stored), [...known, row.person]);
-    }
-    return { rows, byStored };
+  /** Returns a value that changes whenever `excludedRows` may have changed for a version of the dataset. */
+  revision(dataset: string): string {
+    return this.consent.revisionOf(dataset);
   }
 
-  /** Yields all stored rows, including those of withdrawn people. */
-  async *rows(card: DatasetCard): AsyncGenerator<DatasetRow, void, undefined> {
+  /** Yields the rows that may be used. @throws Failure dataset-damaged, dataset-missing. */
+  async *rows(card: DatasetCard): AsyncGenerator<PooledRow, void, undefined> {
+    yield* rowsExcept(this.#contentOf(card), await this.excludedRows(card));
+  }
+
+  /** Also yields the rows that must not be used. It is only for verifying, matching and rewriting stored rows; a test lists its callers. */
+  allRows(card: DatasetCard): AsyncGenerator<PooledRow, void, undefined> {
+    return rowsExcept(this.#contentOf(card), new Set());
+  }
+
+  async *#contentOf(card: DatasetCard): AsyncGenerator<DatasetRow, void, undefined> {
     for (const segment of segmentsOf(card))
       yield* rowsOfContent(segment, this.#vault.content.read(segment.contentSha256));
   }

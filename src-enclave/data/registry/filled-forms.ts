@@ -4,13 +4,12 @@
 import { mayReadRows } from '../../security/confinement/row-guard.ts';
 import type { DatasetCard, DatasetRow, DatasetView } from '../../common/schemas/datasets/dataset.ts';
 import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
-import { isAmong } from './stored-rows.ts';
 
 type Counts = NonNullable<DatasetView['filled']>;
 
 export class FilledForms {
   readonly #rows: (card: DatasetCard) => AsyncIterable<DatasetRow>;
-  /** The counts by content hash and number of withdrawn people, so that a version is read again only after a withdrawal. */
+  /** The counts by content hash and revision of the register, so that a version is read again only after a change. */
   readonly #known = new Map<string, Counts>();
 
   constructor(rows: (card: DatasetCard) => AsyncIterable<DatasetRow>) {
@@ -21,20 +20,19 @@ export class FilledForms {
    * Returns null if all rows have a value, or if this process may not read rows.
    * @throws Failure dataset-damaged, dataset-missing.
    */
-  async of(card: DatasetCard, leftOut: ReadonlySet<string>): Promise<Counts | null> {
+  async of(card: DatasetCard, revision: string): Promise<Counts | null> {
     if (!mayReadRows()) return null;
-    const key = `${card.dataset} ${card.contentSha256} ${leftOut.size}`;
-    const counts = this.#known.get(key) ?? (await this.#count(card, leftOut));
+    const key = `${card.dataset} ${card.contentSha256} ${revision}`;
+    const counts = this.#known.get(key) ?? (await this.#count(card));
     this.#known.set(key, counts);
     return counts.unfilled === 0 ? null : counts;
   }
 
-  async #count(card: DatasetCard, leftOut: ReadonlySet<string>): Promise<Counts> {
+  async #count(card: DatasetCard): Promise<Counts> {
     const counts = { rows: { train: 0, validation: 0, test: 0 }, unfilled: 0 };
     // A row without a patient ID counts as one person, as it does in DP-SGD.
     const people = new Set<string | number>();
     for await (const row of this.#rows(card)) {
-      if (isAmong(row, leftOut)) continue;
       if (row.outcome === unfilled) {
         counts.unfilled++;
         continue;

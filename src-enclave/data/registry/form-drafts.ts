@@ -32,9 +32,11 @@ export class FormDrafts {
     this.#database.run('delete from form_draft where dataset = ? and version = ? and row = ?', [...this.#version, row]);
   }
 
-  /** Moves a row's draft, if it has one, to that row's place in another version. */
-  move(row: number, to: { readonly version: number; readonly row: number }): void {
-    const sql = 'update form_draft set version = ?, row = ? where dataset = ? and version = ? and row = ?';
-    this.#database.run(sql, [to.version, to.row, ...this.#version, row]);
+  /** Moves all drafts to a later version with the same rows. */
+  moveTo(version: number): void {
+    this.#database.run('update form_draft set version = ? where dataset = ? and version = ?', [
+      version,
+      ...this.#version,
+    ]);
   }
 }

@@ -29,8 +29,6 @@ export function outcomeOfLabels(task: Task, names: readonly string[], places: re
   return hasLabelSets(task) ? outcomeOf(chosen) : (chosen[0] ?? '');
 }
 
-const labelTables = ['given_label', 'second_label', 'reviewed_label', 'form_draft'];
-
 export class GivenLabels {
   readonly #database: Vault['database'];
   readonly #version: readonly [dataset: string, version: number];
@@ -124,13 +122,6 @@ export class GivenLabels {
     const found = this.#database.all(sql, this.#version, givenSchema.pick({ row: true, labels: true }));
     return new Map(found.map(({ row, labels }) => [row, labels]));
   }
-}
-
-/** Deletes the first, second and reviewed labels of everyone on an exclusion list that applies to their dataset. */
-export function eraseWithdrawnLabels({ database }: Pick<Vault, 'database'>): void {
-  for (const table of labelTables)
-    database.run(`delete from ${table}
-      where exists (select 1 from opt_out where opt_out.person = ${table}.person and opt_out.dataset in ('', ${table}.dataset))`);
 }
 
 /** Returns a hash of the assigned labels that covers each one's row and labeller. */

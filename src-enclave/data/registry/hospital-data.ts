@@ -16,6 +16,8 @@ import type { MarkElsewhere } from './row-marks.ts';
 import { deleteDueSecrets } from './run-secrets.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import { openReconciledLog, type ReconciledLog } from './history/reconciled-log.ts';
+import { mayReadRows } from '../../security/confinement/row-guard.ts';
+import { isWithholdingDue, withholdValues } from './consent/withheld-values.ts';
 
 export type HospitalData = {
   readonly vault: Vault;
@@ -40,11 +42,12 @@ export async function openHospitalData(
   markElsewhere?: MarkElsewhere,
 ): Promise<HospitalData> {
   const log = openReconciledLog(dataFolders(dataRoot).ledger, vault, nowMs);
-  const datasets = new DatasetRegistry(vault, markElsewhere);
+  const datasets = new DatasetRegistry(vault, markElsewhere, nowMs);
   const records = new Records(vault);
   let recovered: Recovered;
   try {
     recovered = await log.catchUp();
+    if (mayReadRows() && isWithholdingDue(vault)) await withholdValues({ vault, datasets });
     // Finish any erasure that a killed process left incomplete. A certificate may already state that it was done.
     if (vault.isAlone) await datasets.eraseRemoved();
     if (vault.isAlone) await deleteDueSecrets({ datasets, records }, nowMs());
@@ -54,6 +57,7 @@ export async function openHospitalData(
   }
   const imports = new Imports({
     vault,
+    registry: { vault, datasets, records, log },
     records: importRecords(records, nowMs),
     audit: async (event, role) => {
       await log.append(auditEventOf(event, role));

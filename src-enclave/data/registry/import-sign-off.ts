@@ -22,12 +22,15 @@ import type { SamplePage, SampleRequest } from '../../common/schemas/datasets/im
 import { sampleState } from '../../common/schemas/datasets/text-sample.ts';
 import { rowsOf } from './card-facts.ts';
 import { auditEventOf, type HospitalData } from './hospital-data.ts';
-import { numberedRows, cardToLabel, keepLabels } from './labelled-versions.ts';
+import { cardToLabel, keepLabels } from './labelled-versions.ts';
 import { copyDescription } from './labelling-descriptions.ts';
-import { leftOutOf } from './left-out.ts';
 import { requireLocalUse } from './permission.ts';
 import { redactForms } from './redacted-forms.ts';
-import type { LeftOut } from './stored-rows.ts';
+import type { PooledRow } from './stored-rows.ts';
+import { storeItems } from './consent/register-store.ts';
+import { copiedRemovals } from './consent/removals.ts';
+import { noteUnstored, unstoredPatients } from './consent/unstored-patients.ts';
+import { releaseValues, withholdValues } from './consent/withheld-values.ts';
 
 /** @throws Failure option-invalid if the dataset is already signed, and the failures of `cardToLabel`. */
 function unsignedCard(data: HospitalData, dataset: string, atMs: number): DatasetCard {
@@ -46,17 +49,14 @@ function unsignedCard(data: HospitalData, dataset: string, atMs: number): Datase
 
 /** Yields the stored rows in the form of staged rows. They have no findings, because the import has redacted those already. */
 async function* asStaged(
-  data: HospitalData,
-  card: DatasetCard,
-  leftOut: LeftOut = new Set(),
+  rows: AsyncIterable<PooledRow>,
 ): AsyncGenerator<StagedRow & Pick<DatasetRow, 'part' | 'sourceRow' | 'addedIn'>, void, undefined> {
-  for await (const stored of numberedRows(data, card, leftOut)) yield { ...stored, findings: [[], [], []] };
+  for await (const stored of rows) yield { ...stored, findings: [[], [], []] };
 }
 
 /** Returns the sample's seed and the number of rows that it is drawn from, which excludes those of withdrawn people. */
-async function sampleFacts({ vault, datasets }: HospitalData, card: DatasetCard) {
-  const withdrawn = await datasets.countRows(card, leftOutOf(vault, card.dataset));
-  return { of: card.contentSha256, texts: rowsOf(card) - rowsOf(withdrawn) };
+async function sampleFacts({ datasets }: HospitalData, card: DatasetCard) {
+  return { of: card.contentSha256, texts: rowsOf(card) - (await datasets.excludedRows(card)).size };
 }
 
 /** @throws Failure dataset-missing, dataset-damaged, not-permitted, option-invalid, or disk-full if the access cannot be logged. */
@@ -67,7 +67,7 @@ export async function storedSample(
   atMs: number,
 ): Promise<SamplePage> {
   const card = unsignedCard(data, dataset, atMs);
-  const rows = asStaged(data, card, leftOutOf(data.vault, dataset));
+  const rows = asStaged(data.datasets.rows(card));
   const decisions = new FindingDecisions(undefined, data.vault.subkey('findings'));
   const page = await sampleTexts(rows, decisions, await sampleFacts(data, card), request);
   await data.log.append({
@@ -123,11 +123,11 @@ async function signRedactedCopy(data: HospitalData, source: DatasetCard, review:
   const { dataset, task, statistics } = source;
   const { left, signed, atMs } = review;
   const secret = vault.subkey('findings');
-  const missed = await MissedIdentifiers.of(asStaged(data, source), left, secret);
+  const missed = await MissedIdentifiers.of(asStaged(datasets.allRows(source)), left, secret);
   const decisions = new FindingDecisions(undefined, secret, missed);
   const writer = await ContentWriter.create(vault.content, task, source.form && source.labels);
   const { sealed } = await writer.whole(async () => {
-    for await (const row of asStaged(data, source))
+    for await (const row of asStaged(datasets.allRows(source)))
       await writer.add({
         part: row.part,
         ...decisions.masked(row, task),
@@ -149,20 +149,25 @@ async function signRedactedCopy(data: HospitalData, source: DatasetCard, review:
   try {
     await log.append(auditEventOf({ kind: 'signed', card }));
     await copyDescription(vault, source, card);
-    const redact = source.form && (await redactForms(vault, asStaged(data, source), decisions));
+    const redact = source.form && (await redactForms(vault, asStaged(datasets.allRows(source)), decisions));
+    const removals = await copiedRemovals(data, source, card);
     // The dataset may have been erased, or have got a version with more forms, while the copy was written.
     if (unsignedCard(data, dataset, atMs).version !== source.version)
       throw failureFor('option-invalid', 'signAgain', { title: source.title });
     vault.database.transaction(() => {
       datasets.register(card, 'ready');
       moveLabels(vault, source, card.version);
+      storeItems(vault, removals);
+      noteUnstored(vault, card, unstoredPatients(vault, source));
+      // Withheld forms may quote the identifiers too.
+      releaseValues(vault, card, new Set());
       redact?.(card);
     });
   } catch (error) {
     await datasets.eraseRemoved(card);
     throw error;
   }
-  await datasets.marks.write(card);
+  await withholdValues(data);
   return wasLabelled ? await keepLabels(data, dataset, atMs) : card;
 }
 

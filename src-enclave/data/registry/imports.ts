@@ -37,7 +37,7 @@ import type {
   SampleRequest,
 } from '../../common/schemas/datasets/import-view.ts';
 import { redcapIdNote } from '../../common/schemas/datasets/redcap-keys.ts';
-import { DatasetRegistry } from './datasets.ts';
+import type { DatasetRegistry } from './datasets.ts';
 import { expectKnownClasses, plausibilityCheckOf, roleOf, viewOf } from './import-answers.ts';
 import { cardOfImport } from './import-card.ts';
 import { ImportDrafts, missedIdentifiersOf, splitHash, stagingHash, type Draft } from './import-draft.ts';
@@ -49,9 +49,12 @@ import { trainingSample, type TryTraining } from './training-sample.ts';
 import { withDetector } from './with-detector.ts';
 import { earlierSets } from './earlier/earlier-sets.ts';
 import { nullIfUnreadable } from './row-marks.ts';
-import { excludePatients, withdrawalsInImport } from './withdrawals-in-import.ts';
 import { stagedRefusals } from './refusals.ts';
 import { keepChoices } from './additions/import-choices.ts';
+import { commitChange } from './consent/commit-change.ts';
+import { planChange } from './consent/plan-change.ts';
+import type { FilePatient, RegisterRequest } from './consent/register-request.ts';
+import { withholdValues } from './consent/withheld-values.ts';
 
 export class Imports {
   readonly #options: ImportsOptions;
@@ -63,7 +66,7 @@ export class Imports {
   constructor(options: ImportsOptions) {
     this.#options = options;
     this.#drafts = new ImportDrafts(options.vault);
-    this.#registry = new DatasetRegistry(options.vault);
+    this.#registry = options.registry.datasets;
   }
 
   async list(): Promise<readonly ImportView[]> {
@@ -214,8 +217,8 @@ export class Imports {
     );
     const idNote = redcapIdNote({ ...fields, columns: draft.facts.source?.columns ?? [], form: counted.form });
     const stagedBy = stagingHash(draft);
-    const withdrawn = await this.#withdrawals({ ...draft, stagedBy });
-    const refusals = await stagedRefusals(consent, this.#staged({ ...draft, stagedBy }), withdrawn.patients);
+    const withdrawn = await planChange(this.#options.registry, await this.#request({ ...draft, stagedBy }), nowMs());
+    const refusals = await stagedRefusals(consent, this.#staged({ ...draft, stagedBy }), withdrawn);
     const reading = {
       ...counted,
       ...(refusals.length > 0 && { refusals }),
@@ -251,13 +254,15 @@ export class Imports {
     return plan.arrangement;
   }
 
-  async #withdrawals(draft: Draft) {
+  async #request(draft: Draft): Promise<RegisterRequest> {
     const { dataset } = expectDefined(draft.answers.task, 'task');
-    return await withdrawalsInImport(
-      { vault: this.#options.vault, datasets: this.#registry },
-      dataset,
-      this.#staged(draft),
-    );
+    const patients = new Map<string, FilePatient>();
+    for await (const { person, stored, patientId = '' } of this.#rows(draft))
+      if (person !== null) patients.set(person, { person, stored, patientId });
+    const merges: [string, string][] = [];
+    for await (const { patientId = '', linkedIds = [] } of this.#rows(draft))
+      for (const other of linkedIds) merges.push([patientId, other]);
+    return { dataset, merges, file: { patients: [...patients.values()], rows: () => this.#rows(draft) } };
   }
 
   #staged(draft: Draft): Staged {
@@ -396,7 +401,7 @@ export class Imports {
     expectLabelsKept(vault, this.#registry.find(task.dataset, null)?.card);
     const decisions = await this.#decisions(draft);
     // More patients may have withdrawn since the file was read.
-    const withdrawn = await this.#withdrawals(draft);
+    await commitChange(this.#options.registry, await this.#request(draft), { nowMs });
     const written = await writeContent({
       staged: this.#staged(draft),
       decisions,
@@ -423,13 +428,13 @@ export class Imports {
     }
     await this.#drafts.write({ ...draft, signedAtMs: card.createdAtMs });
     vault.database.transaction(() => {
-      excludePatients(vault, card.dataset, withdrawn.patients);
       this.#registry.register(card, 'ready', written.recordIds);
       keepChoices(vault, card.dataset, draft.answers);
       for (const batch of written.places) putRowValues(vault, 'row_place', card, batch);
       if (permission?.when === 'now') records.consent(card, permission);
     });
     await this.#registry.marks.write(card);
+    await withholdValues(this.#options.registry);
     await this.#drafts.remove(id);
     this.#planned = null;
     return card;

@@ -5,11 +5,12 @@ import { createSecretKey, type KeyObject } from 'node:crypto';
 import type { Vault } from '../../security/storage/vault.ts';
 import { dateText } from '../readers/cell-format.ts';
 import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
-import { normalisedKey, personHash } from '../../security/storage/person-key.ts';
+import { normalisedKey, personHash, shortHash } from '../../security/storage/person-key.ts';
 
 const isNumber = (key: string): boolean => /^\d+$/.test(key);
 const withoutZeros = (digits: string): string => digits.replace(/^0+(?=\d)/, '');
 const maxDigits = 20;
+const allWidths = Array.from({ length: maxDigits }, (_, at) => at + 1);
 
 /** Strips what a list may add to a key: CSV quotes, a trailing separator and invisible characters. */
 function bare(key: string): string {
@@ -31,6 +32,13 @@ export function equivalentSpellings(key: string): readonly string[] {
   return [...new Set(keys.flatMap((one) => (isNumber(one) ? [one, `${one}.0`] : [one])))];
 }
 
+/** Returns a listed key without what the list has added, and its normalised form. Both are empty for a blank line. */
+export function listedSpellings(key: string): { readonly written: string; readonly normalised: string } {
+  if (isNumber(key)) return { written: key, normalised: key };
+  const written = plain(bare(key));
+  return { written, normalised: normalisedKey(written) };
+}
+
 /** Returns the usual ways to write a key. Earlier releases stored no `normalisedKey`, so their hashes can be found only by trying these. */
 export function usualSpellings(key: string): readonly string[] {
   const normal = normalisedKey(key);
@@ -49,14 +57,21 @@ export function usualSpellings(key: string): readonly string[] {
 /**
  * Returns the key with more or fewer leading zeros, which spreadsheets add and remove. If a dataset has the exact key, these spellings
  * denote other people.
+ * @param widths The numbers of digits to try, or null for all.
  */
-export function paddedSpellings(key: string): readonly string[] {
-  const [, prefix = '', number] = /^(\p{L}*)(\d+)$/u.exec(normalisedKey(key)) ?? [];
+export function paddedSpellings(key: string, widths: readonly number[] | null = null): readonly string[] {
+  const [, prefix = '', number] = /^(\p{L}*)(\d+)$/u.exec(isNumber(key) ? key : normalisedKey(key)) ?? [];
   if (number === undefined) return [];
   const digits = withoutZeros(number);
-  const widths = Array.from({ length: maxDigits - digits.length }, (_, more) => digits.length + more + 1);
-  return [digits, `${digits}.0`, ...widths.map((width) => digits.padStart(width, '0'))].map((one) => prefix + one);
+  const padded = (widths ?? allWidths)
+    .filter((width) => width > digits.length)
+    .map((width) => digits.padStart(width, '0'));
+  return [digits, ...(widths === null ? [`${digits}.0`] : []), ...padded].map((one) => prefix + one);
 }
+
+/** Returns the number of digits of a key that has leading zeros. */
+export const paddedWidthOf = (key: string): number | undefined =>
+  /^\p{L}*(0\d+)$/u.exec(normalisedKey(key))?.[1]?.length;
 
 /**
  * Returns what the first version of the file readers made of a key. In workbooks they read a number without its format, to 15 digits, and
@@ -87,6 +102,11 @@ export class SpellingHashes {
 
   constructor(vault: Pick<Vault, 'subkey'>) {
     this.#secret = createSecretKey(vault.subkey('person-key'));
+  }
+
+  /** Returns the shortened hash of exactly this spelling, or NaN for a blank one. */
+  short(spelling: string): number {
+    return shortHash(personHash(this.#secret, spelling) ?? '');
   }
 
   /** Returns the hashes that always denote the same patient. */

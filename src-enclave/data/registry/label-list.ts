@@ -9,10 +9,8 @@ import { rowsOf } from './card-facts.ts';
 import { GivenLabels } from './given-labels.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { cardToLabel } from './labelled-versions.ts';
-import { leftOutOf } from './left-out.ts';
 import { requireLocalUse } from './permission.ts';
 import { SecondLabels } from './second-labels.ts';
-import { isAmong } from './stored-rows.ts';
 import { keepEarlierValue } from './table/row-history.ts';
 import { labelsValue } from './table/table-values.ts';
 import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
@@ -42,8 +40,8 @@ export function cardToReview(data: HospitalData, dataset: string, atMs: number):
 }
 
 /** Returns a value that changes when there is another version, a withdrawal, or a label from the labelling screen. */
-const stateOf = ({ vault }: HospitalData, card: DatasetCard): string =>
-  [card.dataset, card.version, leftOutOf(vault, card.dataset).size, new GivenLabels(vault, card).revision()].join();
+const stateOf = ({ vault, datasets }: HospitalData, card: DatasetCard): string =>
+  [card.dataset, card.version, datasets.revision(card.dataset), new GivenLabels(vault, card).revision()].join();
 
 export class LabelList {
   readonly card: DatasetCard;
@@ -72,14 +70,12 @@ export class LabelList {
   async #load(): Promise<void> {
     const { card } = this;
     const [given, correctedFrom] = [this.#store.all(), this.#store.correctedFrom()];
-    const leftOut = leftOutOf(this.#data.vault, card.dataset);
     const { labelsIn } = specOf(card.task).target;
-    let row = -1;
     for await (const stored of this.#data.datasets.rows(card)) {
-      const label = given.get(++row);
-      const { part, first, second, person, outcome, sourceRow } = stored;
+      const { row, part, first, second, person, outcome, sourceRow } = stored;
+      const label = given.get(row);
       this.#hasSourceRows ||= sourceRow !== undefined;
-      if (isAmong(stored, leftOut) || (label === undefined && outcome === unfilled)) continue;
+      if (label === undefined && outcome === unfilled) continue;
       this.#rows.set(row, {
         row,
         sourceRow: sourceRow ?? row + 1,

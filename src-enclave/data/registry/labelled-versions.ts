@@ -10,27 +10,13 @@ import type { ToLabel } from '../../common/schemas/datasets/labelling.ts';
 import { rowsOf } from './card-facts.ts';
 import { GivenLabels, hasNewLabels, labelsSha256, type GivenLabel, outcomeOfLabels } from './given-labels.ts';
 import type { HospitalData } from './hospital-data.ts';
-import { leftOutOf } from './left-out.ts';
 import { requireLocalUse } from './permission.ts';
-import { isAmong, type LeftOut } from './stored-rows.ts';
+import type { PooledRow } from './stored-rows.ts';
 import type { AuditEvent } from '../../common/schemas/datasets/audit-event.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records'>;
 export type UnlabelledCard = DatasetCard & { readonly toLabel: ToLabel };
-export type PooledRow = DatasetRow & { readonly row: number };
-
-/** Yields a version's rows with their numbers, without those of the people in `leftOut`. @throws Failure dataset-damaged. */
-export async function* numberedRows(
-  { datasets }: Pick<Registry, 'datasets'>,
-  card: DatasetCard,
-  leftOut: LeftOut,
-): AsyncGenerator<PooledRow> {
-  let row = -1;
-  for await (const stored of datasets.rows(card)) {
-    row++;
-    if (!isAmong(stored, leftOut)) yield { ...stored, row };
-  }
-}
+export type { PooledRow };
 
 /**
  * Returns the version whose rows are being labelled, if that is permitted.
@@ -66,11 +52,10 @@ const unlabelledPoolSize = 5000;
  * @throws Failure dataset-damaged.
  */
 export async function poolOf(registry: Registry, card: DatasetCard, answered: ReadonlyMap<number, unknown>) {
-  const leftOut = leftOutOf(registry.vault, card.dataset);
   const share = (unlabelledPoolSize + answered.size) / rowsOf(card);
   const drawn: { readonly lot: number; readonly row: PooledRow }[] = [];
   let rows = 0;
-  for await (const stored of numberedRows(registry, card, leftOut)) {
+  for await (const stored of registry.datasets.rows(card)) {
     const { row } = stored;
     rows++;
     const lot = createHash('sha256').update(`${card.contentSha256} ${row}`).digest().readUInt32BE() / 2 ** 32;

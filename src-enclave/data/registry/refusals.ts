@@ -9,17 +9,17 @@ import { type Staged, readStaging } from '../import/staging.ts';
 import type { ConsentWatch } from '../readers/consent-watch.ts';
 import type { DatasetRegistry } from './datasets.ts';
 import { SpellingHashes } from './key-spellings.ts';
-import { leftOutOf } from './left-out.ts';
-import { type LeftOut, isAmong } from './stored-rows.ts';
+import { permitsUse } from '../../common/schemas/datasets/patient-consent.ts';
+import type { ChangePlan } from './consent/plan-change.ts';
 
 /** Counts the staged rows whose patients have refused and are not withdrawn. */
 export async function stagedRefusals(
   consent: ConsentWatch,
   { path, key }: Staged,
-  withdrawn: LeftOut,
+  withdrawn: Pick<ChangePlan, 'statusOf'>,
 ): Promise<Refusal[]> {
   async function* used() {
-    for await (const row of readStaging(path, key)) if (!isAmong(row, withdrawn)) yield row;
+    for await (const row of readStaging(path, key)) if (permitsUse(withdrawn.statusOf(row))) yield row;
   }
   return await consent.refusalsAmong(used(), ({ patientId }) => patientId);
 }
@@ -31,14 +31,13 @@ export async function expectNoRefusals(
   consent: ConsentWatch,
   staged: Staged,
 ): Promise<void> {
-  const withdrawn = leftOutOf(vault, card.dataset);
+  const withdrawn = datasets.consent.gateOf(card.dataset);
   const hashes = new SpellingHashes(vault);
-  const listed = new Set<number | null>([...withdrawn].map(shortHash));
   for (const { column, rows } of await stagedRefusals(consent, staged, withdrawn)) {
     const refusers = new Set<number | null>(consent.refusersIn(column).flatMap((id) => hashes.same(id).map(shortHash)));
     let storedRows = 0;
     for (const { person, stored } of await datasets.marks.of(card))
-      if ((refusers.has(person) || refusers.has(stored)) && !listed.has(person) && !listed.has(stored)) storedRows++;
+      if ((refusers.has(person) || refusers.has(stored)) && withdrawn.permits({ person, stored })) storedRows++;
     if (rows + storedRows === 0) continue;
     if (column === fhirRefusals.restricted) throw failureFor('data-invalid', 'addRestricted', { rows });
     throw failureFor('data-invalid', 'addRefused', { column, rows, storedRows });

@@ -1,5 +1,5 @@
 // Stores the forms that people have reviewed among a version's given labels, and creates the dataset's next version from them. That version
-// has all rows of the previous one except those of withdrawn people, each in the same split.
+// has all rows of the previous one in their positions and sets, including the unusable ones, whose patients may consent again.
 
 import type { Failure } from '../../common/base/failure.ts';
 import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
@@ -10,13 +10,11 @@ import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { outcomeOf, statedIn, unfilled } from '../../common/schemas/tasks/fields/index.ts';
 import { typedValue } from '../../common/schemas/tasks/fields/typed-value.ts';
 import { FormDrafts } from './form-drafts.ts';
-import { eraseWithdrawnLabels, GivenLabels } from './given-labels.ts';
+import { GivenLabels } from './given-labels.ts';
 import type { HospitalData } from './hospital-data.ts';
-import { numberedRows, registerVersion, type PooledRow } from './labelled-versions.ts';
-import { leftOutOf } from './left-out.ts';
+import { registerVersion } from './labelled-versions.ts';
 import { requireLocalUse } from './permission.ts';
 import { moveRowValues } from './row-values.ts';
-import { isAmong } from './stored-rows.ts';
 import { putOutcome } from './table/row-history.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
@@ -39,22 +37,18 @@ export function formCard(data: Registry, dataset: string, atMs: number, expected
   return { ...card, form };
 }
 
-/** Yields a version's rows, without those of withdrawn people. @throws Failure dataset-damaged. */
-export const currentRows = (data: Registry, card: DatasetCard): AsyncGenerator<PooledRow> =>
-  numberedRows(data, card, leftOutOf(data.vault, card.dataset));
-
 const noRow = (): Failure => failureFor('option-invalid', 'letterGone');
 
 /** @throws Failure option-invalid if there is no such row or its patient has been withdrawn, and those of `formCard`. */
 export async function formRow(data: Registry, { dataset, version, row }: Place, atMs: number) {
   const card = formCard(data, dataset, atMs, version);
-  for await (const stored of currentRows(data, card)) {
+  for await (const stored of data.datasets.rows(card)) {
     if (stored.row > row) break;
     if (stored.row < row) continue;
     /** Call this after every wait, because the permission may have ended or the patient may have been withdrawn. */
     const expectCurrent = (): void => {
       formCard(data, dataset, atMs, version);
-      if (isAmong(stored, leftOutOf(data.vault, dataset))) throw noRow();
+      if (!data.datasets.consent.gateOf(dataset).permits(stored)) throw noRow();
     };
     return { card, stored, expectCurrent };
   }
@@ -114,7 +108,7 @@ export async function missingForms(data: Registry, dataset: string, atMs: number
   const card = formCard(data, dataset, atMs);
   const saved = new GivenLabels(data.vault, card).outcomes();
   const [missing, blank] = [{ ...minForms }, { train: 0, validation: 0, test: 0 }];
-  for await (const { row, part, outcome } of currentRows(data, card)) {
+  for await (const { row, part, outcome } of data.datasets.rows(card)) {
     if (outcome === unfilled && !saved.has(row)) blank[part]++;
     else missing[part] = Math.max(0, missing[part] - 1);
     if (missing.train + missing.test === 0) break;
@@ -132,18 +126,17 @@ export async function keepForms(data: Registry, dataset: string, atMs: number): 
   const store = new GivenLabels(vault, source);
   const [outcomes, given, earlier, revision] = [store.outcomes(), store.all(), store.reviewers(), store.revision()];
   if (outcomes.size === 0) return source;
+  const registerRevision = datasets.revision(dataset);
   const writer = await ContentWriter.create(vault.content, source.task, source.labels);
   const rows = { train: 0, validation: 0, test: 0 };
   const marks: { readonly row: number; readonly by: string; readonly person: string | null }[] = [];
-  const keptRows: number[] = [];
   const { sealed, labels, statistics } = await writer.whole(async () => {
     const people = new Set<string>();
-    for await (const { row, ...kept } of currentRows(data, source)) {
+    for await (const { row, ...kept } of datasets.allRows(source)) {
       const by = given.get(row)?.by ?? earlier.get(row);
-      if (by !== undefined) marks.push({ row: rows.train + rows.validation + rows.test, by, person: kept.person });
+      if (by !== undefined) marks.push({ row, by, person: kept.person });
       await writer.add({ ...kept, outcome: outcomes.get(row) ?? kept.outcome });
       rows[kept.part]++;
-      keptRows.push(row);
       if (kept.person !== null) people.add(kept.person);
     }
     return { people: people.size, lengths: source.statistics.lengths };
@@ -161,16 +154,16 @@ export async function keepForms(data: Registry, dataset: string, atMs: number): 
   };
   const expectCurrent = (): void => {
     formCard(data, dataset, atMs, source.version);
+    if (datasets.revision(dataset) !== registerRevision)
+      throw failureFor('not-permitted', 'datasetChanged', { title: source.title });
     if (store.revision() !== revision) throw failureFor('option-invalid', 'formJustSaved', { title: source.title });
   };
   await registerVersion(data, card, { counts: { reviewed: marks.length } }, expectCurrent, () => {
-    const [next, drafts] = [new GivenLabels(vault, card), new FormDrafts(vault, source)];
+    const next = new GivenLabels(vault, card);
     // These marks keep the reviewed rows out of later reviews.
     for (const { row, by, person } of marks) next.putReviewed({ row, labels: [], by }, person, atMs);
-    for (const row of drafts.all().keys())
-      if (keptRows.includes(row)) drafts.move(row, { version: card.version, row: keptRows.indexOf(row) });
-    moveRowValues(vault, source, card.version, keptRows);
-    eraseWithdrawnLabels(vault);
+    new FormDrafts(vault, source).moveTo(card.version);
+    moveRowValues(vault, source, card.version);
   });
   return card;
 }

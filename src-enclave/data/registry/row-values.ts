@@ -7,15 +7,20 @@ import type { RowValue } from '../import/build-content.ts';
 import { type TableOwner, tableVersionOf } from '../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 
-const tables = ['row_id', 'row_place', 'row_prediction', 'row_detail', 'row_history'] as const;
+const tables = [
+  'row_id',
+  'row_place',
+  'row_prediction',
+  'row_detail',
+  'row_history',
+  'deleted_id',
+  'withheld_row',
+] as const;
 type Table = (typeof tables)[number];
 type Store = Pick<Vault, 'database'>;
 
-const isWithdrawn = (dataset: string, person: string, stored: string): string =>
-  `exists (select 1 from opt_out where opt_out.dataset in ('', ${dataset}) and opt_out.person in (${person}, ${stored}))`;
-
 /**
- * Stores the values, except those of people who have been withdrawn.
+ * Stores the values, except those of rows that have become unusable (consent/withheld-values.ts).
  * @param values The values, or their JSON.
  * @throws Failure disk-full.
  */
@@ -27,12 +32,13 @@ export function putRowValues(
 ): void {
   database.run(
     `insert or replace into ${table} select ?, ?, value ->> 0, value ->> 1, value ->> 2, value ->> 3 from json_each(?)
-     where not ${isWithdrawn('?', 'value ->> 2', 'value ->> 3')}`,
+     where value ->> 0 not in (select row from withheld_row where dataset = ? and version = ?)`,
     [
       card.dataset,
       tableVersionOf(card),
       Buffer.isBuffer(values) ? values.toString() : JSON.stringify(values),
       card.dataset,
+      tableVersionOf(card),
     ],
   );
 }
@@ -49,21 +55,15 @@ export function rowValue({ database }: Store, table: Table, card: TableOwner, ro
   return database.one(sql, [card.dataset, tableVersionOf(card), row], z.object({ value: z.string() }))?.value ?? null;
 }
 
-/** Moves all values to a later version. @param rows For each row of that version, its position in `from`. */
-export function moveRowValues({ database }: Store, from: TableOwner, to: number, rows: readonly number[]): void {
+/** Moves all values to a later version with the same rows. */
+export function moveRowValues({ database }: Store, from: TableOwner, to: number): void {
   for (const table of tables) {
     database.run(
-      `insert into ${table} select own.dataset, ?, kept.key, own.value, own.person, own.stored
-       from json_each(?) as kept cross join ${table} as own on own.dataset = ? and own.version = ? and own.row = kept.value`,
-      [to, JSON.stringify(rows), from.dataset, tableVersionOf(from)],
+      `insert into ${table} select dataset, ?, row, value, person, stored from ${table} where dataset = ? and version = ?`,
+      [to, from.dataset, tableVersionOf(from)],
     );
     // The versions from before an addition can still be opened, and need their IDs.
     if (table === 'row_id' && from.table !== undefined) continue;
     database.run(`delete from ${table} where dataset = ? and version = ?`, [from.dataset, tableVersionOf(from)]);
   }
-}
-
-export function eraseWithdrawnRowValues({ database }: Store): void {
-  for (const table of tables)
-    database.run(`delete from ${table} as own where ${isWithdrawn('own.dataset', 'own.person', 'own.stored')}`);
 }

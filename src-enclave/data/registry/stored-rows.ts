@@ -22,11 +22,17 @@ import { noteOf } from '../../common/i18n/note-messages.ts';
 import { readSealedWithFileKey } from '../../security/storage/sealed-stream.ts';
 import { misreadWarning } from './misreadings.ts';
 
-/** The keyed hashes of the people whose rows are excluded. */
-export type LeftOut = { readonly has: (person: string) => boolean };
+/** A stored row with its position in the version. */
+export type PooledRow = DatasetRow & { readonly row: number };
 
-export const isAmong = ({ person, stored }: Pick<DatasetRow, 'person' | 'stored'>, people: LeftOut): boolean =>
-  person !== null && (people.has(person) || (stored !== undefined && people.has(stored)));
+/** Numbers a version's rows, and skips those at the `excluded` positions. */
+export async function* rowsExcept(
+  rows: AsyncIterable<DatasetRow>,
+  excluded: ReadonlySet<number>,
+): AsyncGenerator<PooledRow, void, undefined> {
+  let row = -1;
+  for await (const stored of rows) if (!excluded.has(++row)) yield { ...stored, row };
+}
 
 /**
  * Yields a version's rows, validating each one. The content hash is checked after the last row, so iteration completes only if it matches
@@ -57,15 +63,15 @@ export async function* rowsOfFiles(files: readonly SealedRows[]): AsyncGenerator
  * Loads the rows that a grant gives access to.
  * @throws Failure dataset-damaged, or data-empty if no training rows remain.
  */
-export async function loadGranted({ files, card, leftOut }: DatasetGrant): Promise<TaskDataset> {
-  return await taskDatasetOf(card, rowsOfFiles(files), new Set(leftOut));
+export async function loadGranted({ files, card, excludedRows }: DatasetGrant): Promise<TaskDataset> {
+  return await taskDatasetOf(card, rowsOfFiles(files), new Set(excludedRows));
 }
 
 /** @throws Failure dataset-damaged, or data-empty if no training rows remain. */
 export async function taskDatasetOf(
   card: DatasetGrant['card'] & Pick<DatasetCard, 'declaredForm'>,
   rows: AsyncIterable<DatasetRow>,
-  leftOut: LeftOut,
+  excluded: ReadonlySet<number>,
 ): Promise<TaskDataset> {
   const { target } = specOf(card.task);
   const numbers = new Map(card.labels.map((label, number) => [label, number]));
@@ -73,16 +79,14 @@ export async function taskDatasetOf(
   // Earlier releases imported without the check. A signed dataset always opens, so its findings are only warnings here.
   const check = new PlausibilityCheck(card.task, { known: card.labelled && card.labels });
   const store = exampleStore();
-  let [row, withoutLabel] = [-1, 0];
-  for await (const kept of rows) {
-    row++;
-    if (isAmong(kept, leftOut)) continue;
+  let withoutLabel = 0;
+  for await (const kept of rowsExcept(rows, excluded)) {
     if (hasTarget(card.task) && kept.outcome === unfilled) {
       withoutLabel++;
       continue;
     }
     check.add(kept);
-    const { part, first, second, outcome, person, group } = kept;
+    const { row, part, first, second, outcome, person, group } = kept;
     examples[part].push(
       store.keep({
         row,

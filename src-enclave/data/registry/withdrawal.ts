@@ -1,10 +1,9 @@
-// Withdraws people, a dataset or the whole hospital. Their rows are never loaded again, but models keep what they have already learned, and
+// Withdraws people, a dataset or the whole hospital. Their rows are no longer loaded, but models keep what they have already learned, and
 // the certificate says so. The people are recorded only as keyed hashes and are never disclosed.
 
 import { orFail } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { parseJsonBytes } from '../../common/base/json.ts';
-import type { AuditChain } from '../../security/ledger/audit-chain.ts';
 import { verifierOf } from '../../security/ledger/device-key.ts';
 import type { Withdrawn } from '../../common/schemas/datasets/data-view.ts';
 import {
@@ -16,100 +15,36 @@ import {
 } from '../../common/schemas/datasets/records.ts';
 import { testRunStudy } from '../../common/schemas/results/test-run.ts';
 import type { Vault } from '../../security/storage/vault.ts';
-import type { DatasetRegistry } from './datasets.ts';
-import type { Records } from './records.ts';
-import { withdrawSecrets } from './run-secrets.ts';
-import { voidStates } from './run-traces.ts';
-import { datasetsOf, effectOf, type WithdrawalRequest } from './withdrawal-effect.ts';
-import { listCertificates, nextCertificate, signCertificate, statementOf } from './certificates.ts';
+import { expectDefined } from '../../common/base/expect.ts';
+import { carryOutWithdrawal, certify, type WithdrawalOptions } from './carry-out-withdrawal.ts';
+import { listCertificates, statementOf } from './certificates.ts';
+import { commitLocked } from './consent/commit-change.ts';
+import { stewardRequest } from './consent/steward-request.ts';
 import { prepareErasure } from './erase-dataset.ts';
-import type { Change } from './history/changes.ts';
-import { recordChange, type ChangeLog } from './history/record-change.ts';
+import { planErasure, type WithdrawalRequest } from './withdrawal-effect.ts';
 
 export { listCertificates } from './certificates.ts';
 export type { WithdrawalRequest } from './withdrawal-effect.ts';
 
-type WithdrawalLog = ChangeLog & Pick<AuditChain, 'history'>;
-
-type WithdrawalOptions = {
-  readonly vault: Vault;
-  readonly datasets: DatasetRegistry;
-  readonly records: Records;
-  readonly log: WithdrawalLog;
-  readonly hospital: string;
-  readonly nowMs: () => number;
-};
-
-type CertificateBody = Omit<Certificate, 'audit'>;
-
-const maxListedUnmatched = 100;
-
 /**
  * Carries out a withdrawal and issues its certificate.
  * @throws Failure option-invalid (no keys), dataset-missing, or disk-full if it cannot be logged. Nothing is withdrawn in these cases.
- * Once it is logged, a withdrawal that fails or is killed is completed when the log is next used.
  */
 export async function withdraw(request: WithdrawalRequest, options: WithdrawalOptions): Promise<Withdrawn> {
-  const { vault, datasets, records, hospital } = options;
-  const isOfPeople = 'keys' in request;
-  const {
-    people,
-    rows,
-    runsStopped,
-    runsBarred,
-    notUndone,
-    listed,
-    touched,
-    statesOut,
-    historyUnknownSinceMs,
-    ...found
-  } = await effectOf(request, options);
-  const { unmatched, withoutKeys } = found;
-  const first = unmatched.slice(0, maxListedUnmatched).map(({ place, near }) => ({ place, nearKeys: near.length }));
-  const id = nextCertificate(vault);
+  if ('keys' in request) {
+    const { effect, signed } = await commitLocked(stewardRequest({ ...request, action: 'refuse' }), options);
+    const { unmatched, foundAs, withoutKeys, foundIn, stillIn } = effect;
+    return { unmatched, foundAs, withoutKeys, foundIn, stillIn, signed: expectDefined(signed, 'certificate') };
+  }
+  const { names, effect, duties } = await planErasure(request, options);
   const atMs = options.nowMs();
-  const dataset = request.scope === 'hospital' ? null : request.dataset;
-  const body: CertificateBody = {
-    schema: 1,
-    id,
-    ...(unmatched.length === 0 ? {} : { unmatched: { keys: unmatched.length, first } }),
-    ...(withoutKeys.length === 0 ? {} : { notSearched: withoutKeys }),
-    ...(historyUnknownSinceMs !== undefined && { historyUnknownSinceMs }),
-    hospital,
-    scope: request.scope,
-    dataset,
-    people,
-    rows,
-    atMs,
-    fromNowOn: {
-      leftOutOfLoads: true,
-      contentErased: !isOfPeople,
-      runsStopped: [],
-      ...(runsStopped.length > 0 && { runsStopping: [...runsStopped] }),
-      ...(statesOut.length > 0 && { hiddenStates: statesOut.map((run) => ({ run, isDeleted: false })) }),
-    },
-    notUndone: [...notUndone],
-    retrained: [],
-    ...(notUndone.length > 0 && { caution: twoVersionsCaution }),
+  const change = {
+    ...(await prepareErasure(names, options, options.log)),
+    withdrawnPermissions: names.flatMap((name) => options.records.consentsOf(name).map(({ id }) => ({ id, atMs }))),
   };
-  const names = datasetsOf(request, datasets);
-  const removal: Change = isOfPeople
-    ? { excluded: listed.map((one) => ({ dataset: one.dataset ?? '', people: one.hashes, atMs, certificate: id })) }
-    : {
-        ...(await prepareErasure(names, options, options.log)),
-        withdrawnPermissions: names.flatMap((name) => records.consentsOf(name).map((one) => ({ id: one.id, atMs }))),
-      };
-  // Mark the hidden states as invalid before the certificate is stored. A missing marker is later read as confirmation that
-  // the server has deleted them.
-  for (const use of touched) await voidStates(use);
-  const signed = await certify(options, 'records.withdrawn', body, {
-    ...removal,
-    stopped: runsBarred.map((run) => ({ run, certificate: id })),
-    secretsDue: touched.map(({ run }) => run),
-  });
-  for (const use of touched) await withdrawSecrets(use, datasets);
-  if (!isOfPeople) await datasets.eraseRemoved();
-  return { ...found, signed };
+  const signed = await carryOutWithdrawal({ dataset: null, ...request, atMs, effect, duties, change }, options);
+  await options.datasets.eraseRemoved();
+  return { unmatched: [], foundAs: [], withoutKeys: [], signed };
 }
 
 /**
@@ -204,28 +139,4 @@ export function verifyCertificate(bytes: Uint8Array, key: string | null): Certif
     // A malformed key means that the certificate is not genuine.
   }
   return { isGenuine, certificate, key: signature.key };
-}
-
-async function certify(
-  options: Pick<WithdrawalOptions, 'vault' | 'log'>,
-  action: 'records.withdrawn' | 'certificate.issued',
-  body: CertificateBody,
-  change: Change = {},
-): Promise<SignedCertificate> {
-  const ids = { certificate: body.id };
-  const counts = {
-    rows: body.rows,
-    ...(body.people === null ? {} : { people: body.people }),
-    ...(body.unmatched === undefined ? {} : { unmatched: body.unmatched.keys }),
-  };
-  const object = body.dataset === null ? {} : { object: { kind: 'dataset', id: body.dataset } };
-  const event = { outcome: 'done', ...object, ids } as const;
-  // Both entries carry the certificate, so that a withdrawal has one even if the process is killed between them.
-  await recordChange(options, { ...event, action, role: 'steward', counts }, { ...change, issued: body });
-  const entry = await recordChange(
-    options,
-    { ...event, action: 'certificate.issued', role: 'system' },
-    { issued: body },
-  );
-  return signCertificate(body, entry, options.log);
 }

@@ -37,7 +37,7 @@ export async function runWithdrawal(asked: Invocation): Promise<ExitCode> {
   return await withHospital(asked, {}, async (data) => {
     const request = await bestOf(requests, data);
     const isStrict = given['requireMatch'] === true;
-    const before = isStrict || prompter !== null ? await effectOf(request, data) : null;
+    const before = isStrict || prompter !== null ? await effectOf(request, data, Date.now()) : null;
     if (before !== null && isStrict && before.unmatched.length > 0) {
       const refusal = 'Nothing was withdrawn, because --require-match requires every ID to match a patient.';
       print({ ...keysIn(before), certificate: null, out: null }, [...describeKeys(before), refusal]);
@@ -105,7 +105,7 @@ async function requestsOf(given: GivenFlags): Promise<Requests> {
 async function bestOf(requests: Requests, data: HospitalData): Promise<WithdrawalRequest> {
   let [best, fewest] = [requests[0], Number.POSITIVE_INFINITY];
   for (const request of requests.length === 1 ? [] : requests) {
-    const { length } = (await effectOf(request, data)).unmatched;
+    const { length } = (await effectOf(request, data, Date.now())).unmatched;
     if (length < fewest) [best, fewest] = [request, length];
     if (length === 0) break;
   }

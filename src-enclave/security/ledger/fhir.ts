@@ -68,6 +68,8 @@ const meanings: Readonly<Record<AuditAction, readonly [Category, Crud]>> = {
   'agreement.recorded': ['activity', 'C'],
   'consent.recorded': ['activity', 'C'],
   'consent.withdrawn': ['activity', 'U'],
+  'decisions.recorded': ['activity', 'C'],
+  'patient.searched': ['activity', 'R'],
   'records.withdrawn': ['activity', 'D'],
   'certificate.issued': ['activity', 'C'],
   'model.added': ['import', 'C'],

@@ -61,7 +61,10 @@ function isWithdrawal({ event }: AuditRecord): boolean {
 function isRepeatableWithdrawal({ event }: AuditRecord): boolean {
   if (event.kind !== 'event') return false;
   if (event.action === 'records.withdrawn') return event.hashes?.['attachment'] !== undefined;
-  return ['dataset.removed', 'consent.withdrawn'].includes(event.action) || (event.counts?.['withdrawals'] ?? 0) > 0;
+  const { withdrawals = 0, decisions = 0 } = event.counts ?? {};
+  return (
+    ['dataset.removed', 'consent.withdrawn', 'decisions.recorded'].includes(event.action) || withdrawals + decisions > 0
+  );
 }
 
 function isPrivacyEvent({ event }: AuditRecord): boolean {

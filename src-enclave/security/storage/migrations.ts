@@ -189,4 +189,35 @@ export const migrations: readonly Migration[] = [
   create table missing_withdrawal (id text primary key, kind text not null, dataset text, at_ms real not null) without rowid;
 `,
   },
+  // The register of patients' decisions, which takes over the exclusion list (registry/consent).
+  {
+    version: 18,
+    sql: `
+  create table register_item (place integer primary key autoincrement, id text not null unique, body text not null);
+  insert into register_item (id, body)
+    select certificate || ' ' || dataset || ' ' || at_ms, json_object('kind', 'entry', 'decision', 'refused',
+      'source', json_object('kind', 'withdrawal'),
+      'scope', json(iif(dataset = '', '{"kind":"all","foundIn":[]}', json_object('kind', 'dataset', 'dataset', dataset))),
+      'decidedAtMs', null, 'untilMs', null, 'recordedAtMs', at_ms, 'certificate', certificate,
+      'patients', group_concat(substr(person, 1, 13), ''))
+    from opt_out group by certificate, dataset, at_ms;
+  drop table opt_out;
+  drop table rows_left;
+  alter table dataset_use add column skipped_rows text;
+  create table unstored_patient (dataset text not null, version integer not null, person integer not null, stored integer,
+    primary key (dataset, version, person)) without rowid;
+  create table id_widths (dataset text primary key, widths text not null) without rowid;
+  create table deleted_id (dataset text not null, version integer not null, row integer not null, value text not null,
+    person text, stored text, primary key (dataset, version, row)) without rowid;
+  create table withheld_row (dataset text not null, version integer not null, row integer not null, value text not null,
+    person text, stored text, primary key (dataset, version, row)) without rowid;
+  create table withheld_until (revision integer not null);
+  insert into withheld_until values (0);
+  create trigger erase_withheld after update of state on dataset_version when new.state = 'removed' begin
+    delete from unstored_patient where dataset = new.dataset and version = new.version;
+    delete from deleted_id where dataset = new.dataset and version = new.version;
+    delete from withheld_row where dataset = new.dataset and version = new.version;
+  end;
+`,
+  },
 ];

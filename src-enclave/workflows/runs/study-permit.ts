@@ -109,7 +109,7 @@ export class StudyPermit implements Permit {
     if (dataset === null) return 'read-again';
     if (hasNews) await dataset.catchUp();
     // No privacy budget is spent if the rows must first be read again because of a withdrawal.
-    const isStale = dataset.hasLostPeople();
+    const isStale = await dataset.hasLostPeople();
     await dataset.expectPermitted(isStale ? undefined : this.#use.isCompared ? null : learning);
     return isStale ? 'read-again' : 'go-on';
   }

@@ -164,6 +164,8 @@ export const activity: Texts<typeof english> = {
       'labels-exported': 'Labels exportiert',
       'dataset-removed': 'Datensatz entfernt',
       'data-reconciled': 'Gespeicherte Daten mit dem Protokoll abgeglichen',
+      'decisions-recorded': 'Entscheidungen von Patienten erfasst',
+      'patient-searched': 'Patient nachgeschlagen',
       'withdrawal-settled': 'Fehlender Widerruf geklärt',
       'data-restored': 'Daten aus Sicherung wiederhergestellt',
       'rows-shown': 'Zeilen angezeigt',

@@ -12,6 +12,7 @@ export const withdrawal: Texts<typeof english> = {
   thisHospital: 'Dieses Krankenhaus',
   who: 'Wofür gilt der Widerruf?',
   scopes: {
+    letters: 'Einzelne Briefe',
     person: 'Ein Patient',
     list: 'Eine Liste von Patienten',
     dataset: 'Ein Datensatz',

@@ -159,6 +159,8 @@ export const activity = defineTexts({
       'labels-exported': 'Labels exported',
       'dataset-removed': 'Dataset removed',
       'data-reconciled': 'Stored data reconciled with the log',
+      'decisions-recorded': 'Patients’ decisions recorded',
+      'patient-searched': 'Patient looked up',
       'withdrawal-settled': 'Missing withdrawal settled',
       'data-restored': 'Data restored from a backup',
       'rows-shown': 'Rows viewed',

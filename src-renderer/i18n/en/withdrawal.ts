@@ -10,7 +10,13 @@ export const withdrawal = defineTexts({
   help: 'You can preview the effect before you confirm, and you receive a signed certificate.',
   thisHospital: 'This hospital',
   who: 'What do you want to withdraw?',
-  scopes: { person: 'One patient', list: 'A list of patients', dataset: 'A dataset', hospital: 'The whole hospital' },
+  scopes: {
+    letters: 'Single letters',
+    person: 'One patient',
+    list: 'A list of patients',
+    dataset: 'A dataset',
+    hospital: 'The whole hospital',
+  },
   scopesHelp: {
     person: 'by patient ID',
     list: 'one ID per line',

@@ -49,7 +49,7 @@ describe('an import', () => {
     expect(card.statistics.people).toBe(120);
     expect(card.identifiers.findings).toBeGreaterThan(20);
     expect(card.identifiers.verdict.kind).toBe('mask');
-    const { examples } = await data.datasets.load('fhir-notes', null, new Set());
+    const { examples } = await data.datasets.load('fhir-notes', null);
     expect(examples.train.length + examples.validation.length + examples.test.length).toBe(
       card.rows.train + card.rows.validation + card.rows.test,
     );

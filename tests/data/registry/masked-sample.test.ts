@@ -40,7 +40,7 @@ async function imported() {
 }
 
 const textsOf = async (data: Awaited<ReturnType<typeof imported>>['data']): Promise<string[]> => {
-  const { examples } = await data.datasets.load('letters', null, new Set());
+  const { examples } = await data.datasets.load('letters', null);
   return [...examples.train, ...examples.validation, ...examples.test].map(({ first }) => first);
 };
 

@@ -8,7 +8,6 @@ import { Failure } from '../../../src-enclave/common/base/failure.ts';
 import { releasesCloseToRun } from '../../../src-enclave/data/registry/close-releases.ts';
 import { eraseDataset } from '../../../src-enclave/data/registry/erase-dataset.ts';
 import { openHospitalData } from '../../../src-enclave/data/registry/hospital-data.ts';
-import { leftOutOf } from '../../../src-enclave/data/registry/left-out.ts';
 import { privacyAccount, setPrivacyBudget, spendPrivacy } from '../../../src-enclave/data/registry/privacy-account.ts';
 import { certificateText, listCertificates, verifyCertificate } from '../../../src-enclave/data/registry/withdrawal.ts';
 import { describeWithdrawal } from '../../../src-enclave/programs/cli/withdrawal-messages.ts';
@@ -51,7 +50,7 @@ describe('stored data that is older than the log', () => {
       readdirSync(folder)
         .map((name) => readFileSync(join(folder, name), 'latin1'))
         .join();
-    for (const hash of leftOutOf(site.data.vault, 'letters')) expect(files).not.toContain(hash);
+    for (const entry of site.data.datasets.consent.register.entries) expect(files).not.toContain(entry.patients);
   });
 
   it('certifies later runs, also a killed one and one on a version that was lost', async () => {

@@ -45,7 +45,7 @@ async function withdrawFrom(data: HospitalData, request: WithdrawalRequest): Pro
 it('refuses stored rows and files to a process that has not confined itself, but not the samples', async () => {
   const { data, path } = await hospitalWith({ first: [0, 20] });
   guardRows();
-  await expect(data.datasets.load('first', null, new Set())).rejects.toThrow('must confine itself');
+  await expect(data.datasets.load('first', null)).rejects.toThrow('must confine itself');
   await expect(readFirst(path, {}, 1)).rejects.toThrow('must confine itself');
   expect((await loadSample('pairs')).examples.train.length).toBeGreaterThan(0);
 });

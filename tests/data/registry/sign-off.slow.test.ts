@@ -68,7 +68,7 @@ async function hospital() {
   writeFileSync(path, readFileSync(path, 'utf8').replaceAll('kg."', 'kg. The zorblat helps. Phone 0171 2345678."'));
   const rowsOf = async (card: DatasetCard): Promise<DatasetRow[]> => {
     const rows: DatasetRow[] = [];
-    for await (const row of data.datasets.rows(card)) rows.push(row);
+    for await (const { row: _position, ...row } of data.datasets.rows(card)) rows.push(row);
     return rows;
   };
   return {

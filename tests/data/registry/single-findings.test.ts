@@ -63,7 +63,7 @@ it('go before the decision for their class; one that is kept needs a reason and 
     singly: { mask: 0, generalise: 0, drop: 1, keep: 1 },
     verdict: { kind: 'override' },
   });
-  const { examples } = await data.datasets.load('notes', null, new Set());
+  const { examples } = await data.datasets.load('notes', null);
   const texts = [...examples.train, ...examples.validation, ...examples.test].map(({ first }) => first);
   expect(texts).toHaveLength(39);
   expect(texts.filter((text) => text.includes('7946'))).toEqual([expect.stringContaining(phone(0))]);

@@ -6,6 +6,7 @@ import { describeKeys } from '../../../src-enclave/programs/cli/withdrawal-messa
 import { personHash } from '../../../src-enclave/security/storage/person-key.ts';
 import { fhirFields, fhirLetter, fhirLetters, jsonLinesFile } from '../../support/fhir-letters.ts';
 import { growingDataset, letter, letterFile, letters } from '../../support/growing-dataset.ts';
+import { recordChange } from '../../../src-enclave/data/registry/history/record-change.ts';
 
 const spellings = [
   ['0004801', '4801'],
@@ -41,10 +42,12 @@ it.each([0, 1])('finds every spelling, whether the withdrawal or the import come
 it.each([0, 1])('applies the withdrawals of earlier releases, which stored one spelling (direction %i)', async (at) => {
   const site = await growingDataset();
   const { vault } = site.data;
-  for (const key of side(at).slice(0, 5))
-    vault.database.run(`insert into opt_out values ('', ?, 1, 'WC-0001')`, [
-      personHash(vault.subkey('person-key'), key),
-    ]);
+  const people = side(at)
+    .slice(0, 5)
+    .flatMap((key) => personHash(vault.subkey('person-key'), key) ?? []);
+  const excluded = [{ dataset: '', people, atMs: 1, certificate: 'WC-0001' }];
+  const event = { action: 'records.withdrawn', role: 'steward', outcome: 'done' } as const;
+  await site.data.log.use(async (log) => await recordChange({ vault, log }, event, { excluded }));
   await site.importRows(lettersOf(side(1 - at).slice(0, 5)));
   expect((await site.rows()).map(({ id }) => id)).toEqual(twentyIds);
 });

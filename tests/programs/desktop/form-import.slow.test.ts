@@ -6,7 +6,6 @@ import { expect, it, onTestFinished } from 'vitest';
 import { guardRows, releaseRows } from '../../../src-enclave/security/confinement/row-guard.ts';
 import type { ImportAnswer } from '../../../src-enclave/common/schemas/datasets/import-steps.ts';
 import { datasetView } from '../../../src-enclave/data/registry/dataset-view.ts';
-import { leftOutOf } from '../../../src-enclave/data/registry/left-out.ts';
 import { keepForms, saveForm } from '../../../src-enclave/data/registry/reviewed-forms.ts';
 import { unprotectedLabelsNote } from '../../../src-enclave/workflows/runs/plan/dp-labels.ts';
 import { asJsonLines, filledLetters, letterColumns, surgeryDictionary } from '../../support/filled-forms.ts';
@@ -28,7 +27,7 @@ async function setUp(letters: readonly object[] = filledLetters(40)) {
   for (const record of [pilotStudy, pilotApproval]) data.records.add(record, Date.now());
   const imported = async (fields: ImportAnswer<'fields'>) =>
     await importFile(data, path, questionAnswers({ task, fields }));
-  const load = async () => await data.datasets.load('hips', null, new Set());
+  const load = async () => await data.datasets.load('hips', null);
   return { data, service, path, imports: service.handlers.imports, imported, load };
 }
 
@@ -98,8 +97,7 @@ it('counts the filled forms as training does, also after a withdrawal', async ()
   const { data, service, imported } = await setUp(letters);
   const card = await imported({ columns: letterColumns });
   const expectCounts = async (used: number, unfilled: number): Promise<void> => {
-    const { train, validation, test } = (await data.datasets.load('hips', null, leftOutOf(data.vault, 'hips')))
-      .examples;
+    const { train, validation, test } = (await data.datasets.load('hips', null)).examples;
     expect(train.length + validation.length + test.length).toBe(used);
     expect((await datasetView('hips', data)).filled).toEqual({
       rows: { train: train.length, validation: validation.length, test: test.length },

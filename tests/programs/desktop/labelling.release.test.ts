@@ -115,7 +115,7 @@ it('proposes training rows only: the rows to measure on are the same whatever wa
     const card = await keepLabels(data, dataset, nowMs());
     const rows = await rowsIn(data, card);
     const of = (part: string) => rows.filter((row) => row.part === part).map(({ first }) => first);
-    const { notes } = await data.datasets.load(dataset, null, new Set());
+    const { notes } = await data.datasets.load(dataset, null);
     return { train: of('train'), test: of('test'), proposed: card.labelled?.proposed, gain, notes };
   };
   const [proposed, random] = [await sitting(true), await sitting(false)];
@@ -197,7 +197,7 @@ it('allows a trial without records to the app’s own runs only, and only on lab
   const fields = { columns: { letter: 'text', patient_id: 'answer' }, isModelLabelled: true } as const;
   await importFile(data, path, { ...labellingAnswers(), fields });
   await expect(service.openForRun(asked)).rejects.toThrow(`the project ${testRunStudy} is not registered`);
-  expect((await data.datasets.load(dataset, null, new Set())).notes).toMatchObject([{ code: 'model-labelled' }]);
+  expect((await data.datasets.load(dataset, null)).notes).toMatchObject([{ code: 'model-labelled' }]);
   await expect(importFile(data, path, labellingAnswers('spans'))).rejects.toThrow('cannot-label');
   const twice = labellingAnswers('classification', { labels: ['yes', 'Yes'] });
   await expect(importFile(data, path, twice)).rejects.toThrow('labels-wrong');

@@ -10,7 +10,7 @@ export const registryFailures = {
   nothingToSettle:
     'In den gespeicherten Daten fehlt kein Widerruf und keine Löschung mit der ID {{id}}. Prüfen Sie die ID.',
   resumeWithdrawn:
-    'Dieser Lauf lässt sich nicht fortsetzen, weil seit seinem Start Patientendaten in {{dataset}} widerrufen wurden. Starten Sie einen neuen Lauf. Er lässt diese Zeilen aus.',
+    'Dieser Lauf lässt sich nicht fortsetzen, weil seit seinem Start Patientendaten in {{dataset}} widerrufen wurden oder Patienten erneut eingewilligt haben. Starten Sie einen neuen Lauf. Er verwendet die erlaubten Zeilen.',
   withdrawn: 'Patientendaten in {{dataset}} widerrufen wurden ({{certificate}})',
   runWithdrawn: 'Dieser Lauf wurde beendet, weil {{why}}. Starten Sie einen neuen Lauf. Er lässt diese Zeilen aus.',
   studyWithdrawn:
@@ -20,7 +20,21 @@ export const registryFailures = {
   versionExists: 'Version {{version}} von {{dataset}} existiert bereits. Starten Sie den Import erneut.',
   datasetMissing: 'Auf diesem Computer gibt es keinen Datensatz {{dataset}}{{version}}.',
   inVersion: ' in Version {{version}}',
-  tooManyIds: 'Die Liste hat mehr als 1.000.000 Patientenkennungen. Widerrufen Sie stattdessen den ganzen Datensatz.',
+  tooManyIds:
+    'Die Liste hat mehr als 2.000.000 Zeilen. Beschränken Sie sie auf die Patienten dieses Krankenhauses, oder teilen Sie sie auf.',
+  consentEnded: 'die Einwilligung von Patienten in {{dataset}} geendet hat',
+  otherIdKind:
+    '{{dataset}} hat Patienten-IDs der Art {{idKind}}. Behalten Sie diese Art bei, oder importieren Sie die Datei unter einem anderen Namen.',
+  severalIdKinds:
+    'Dieselbe ID steht in diesen Arten von Patienten-IDs für verschiedene Patienten: {{idKinds}}. Es wurde nichts geändert. Wählen Sie eine Art oder einen Datensatz.',
+  unknownIdKind: 'Kein Datensatz hat Patienten-IDs der Art {{idKind}}. Es gibt diese Arten: {{idKinds}}.',
+  keepNeedsDataset:
+    'Eine Liste der Patienten, die bleiben dürfen, gehört zu einem Datensatz. Wählen Sie diesen Datensatz.',
+  decisionDate:
+    'Das Datum einer Entscheidung muss wie 2026-12-31 geschrieben sein und darf nicht in der Zukunft liegen.',
+  listNotText:
+    'Diese Liste ist keine Textdatei. Speichern Sie sie als CSV oder als Text mit einer Patienten-ID je Zeile.',
+  listColumn: 'Die Liste ist keine Tabelle mit der Spalte {{column}} in der ersten Zeile.',
   noIds: 'Es wurden keine Patientenkennungen angegeben. Geben Sie eine Kennung je Zeile ein.',
   labelsUnsaved:
     '{{dataset}} hat Labels, die noch in keiner Version des Datensatzes gespeichert sind. Schließen Sie zuerst die Vergabe der Labels ab, oder wählen Sie einen anderen Namen für diesen Import.',

@@ -9,7 +9,7 @@ export const registryFailures = {
     'the audit log records a withdrawal or erasure that the stored data lacks ({{record}}). Enter it again, and then mark it as settled on the app’s withdrawal page.',
   nothingToSettle: 'No withdrawal or erasure with the ID {{id}} is missing from the stored data. Check the ID.',
   resumeWithdrawn:
-    'This run cannot be resumed, because patients were withdrawn from {{dataset}} after it began. Start a new run, which will exclude their rows.',
+    'This run cannot be resumed, because patients were withdrawn from {{dataset}} after it began, or have consented again. Start a new run, which will use the permitted rows.',
   withdrawn: 'patients were withdrawn from {{dataset}} ({{certificate}})',
   runWithdrawn: 'This run was stopped, because {{why}}. Start a new run, which will exclude their rows.',
   studyWithdrawn:
@@ -20,7 +20,18 @@ export const registryFailures = {
   datasetMissing:
     'There is no dataset {{dataset}}{{version}} on this computer. Run cloister dataset list to see the available datasets.',
   inVersion: ' version {{version}}',
-  tooManyIds: 'The list has more than 1,000,000 patient IDs. Withdraw the whole dataset instead.',
+  tooManyIds: 'The list has more than 2,000,000 lines. Limit it to this hospital’s patients, or divide it.',
+  consentEnded: 'the consent of patients in {{dataset}} has ended',
+  otherIdKind:
+    '{{dataset}} has patient IDs of the kind {{idKind}}. Keep that kind, or import this file under another name.',
+  severalIdKinds:
+    'The same ID means different patients in these kinds of patient ID: {{idKinds}}. Nothing was changed. Choose one kind or one dataset. Pass --id-kind or --dataset.',
+  unknownIdKind: 'No dataset has patient IDs of the kind {{idKind}}. The kinds are: {{idKinds}}.',
+  keepNeedsDataset:
+    'A list of the patients who may stay belongs to one dataset. Choose that dataset. Pass it with --dataset.',
+  decisionDate: 'The date of a decision must be written as in 2026-12-31, and must not be in the future.',
+  listNotText: 'This list is not a text file. Save it as CSV, or as text with one patient ID on each line.',
+  listColumn: 'The list is not a table with the column {{column}} in its first line.',
   noIds: 'No patient IDs were given. Enter one ID per line.',
   labelsUnsaved:
     '{{dataset}} has labels that have not been saved to a dataset version yet. Finish labelling first, or choose another name for this import.',

@@ -35,6 +35,8 @@ export const auditActions = [
   'agreement.recorded',
   'consent.recorded',
   'consent.withdrawn',
+  'decisions.recorded',
+  'patient.searched',
   'records.withdrawn',
   'certificate.issued',
   'model.added',

@@ -7,6 +7,7 @@ import { labelledSchema, toLabelSchema } from './labelling.ts';
 import { taskSchema } from '../results/run-events.ts';
 import { formSchema } from '../tasks/fields/form.ts';
 import { maxLabels } from '../tasks/max-labels.ts';
+import { consentCountsSchema } from './patient-consent.ts';
 
 const count = z.int().nonnegative();
 const hash = z.string().regex(/^[0-9a-f]{64}$/);
@@ -322,8 +323,8 @@ export const datasetGrantSchema = z.strictObject({
     labelled: true,
     isModelLabelled: true,
   }),
-  /** The keyed hashes of the people whose rows must be skipped. */
-  leftOut: z.array(hash),
+  /** The positions of the rows that must be skipped. */
+  excludedRows: z.array(count),
 });
 export type DatasetGrant = z.infer<typeof datasetGrantSchema>;
 
@@ -360,6 +361,8 @@ export const datasetViewSchema = z.object({
   state: datasetStateSchema,
   /** The number of withdrawn people in this version. Their rows are skipped whenever it is loaded. */
   withdrawn: count,
+  /** Absent if the dataset has no patient IDs. */
+  consent: consentCountsSchema.optional(),
   /** The card's row counts, minus the rows of withdrawn people. */
   rowsLeft: datasetCardSchema.shape.rows,
   /** Present if this version holds only the labelled rows. It counts the unlabelled ones too, without those of withdrawn people. */

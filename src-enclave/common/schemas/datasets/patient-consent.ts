@@ -32,7 +32,7 @@ export const decisionScopeSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('dataset'), dataset: z.string() }),
   /** `dataset` is the one with whose file the decision came. */
   z.object({ kind: z.literal('id-kind'), idKind: z.string(), dataset: z.string().nullable() }),
-  /** No kind was named. `foundIn` lists the kinds that had these patients, so that a dataset declared to be of another kind is spared. */
+  /** No kind was named. `foundIn` lists the datasets that had these patients, so that a dataset declared to be of another kind is spared. */
   z.object({ kind: z.literal('all'), foundIn: z.array(z.string()).readonly() }),
 ]);
 export type DecisionScope = z.infer<typeof decisionScopeSchema>;

@@ -167,7 +167,7 @@ export const permissionSchema = z.discriminatedUnion('kind', [
 ]);
 export type Permission = z.infer<typeof permissionSchema>;
 
-const withdrawalScopes = ['person', 'list', 'dataset', 'hospital'] as const;
+const withdrawalScopes = ['person', 'list', 'letters', 'dataset', 'hospital'] as const;
 
 /** The id of a withdrawal certificate, numbered consecutively from WC-0001. */
 export const certificateIdSchema = z.string().regex(/^WC-\d{4,}$/);

@@ -4,11 +4,9 @@
 import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import type { IncomingRow } from './read-addition.ts';
-import { type PooledRow, numberedRows } from '../labelled-versions.ts';
+import type { PooledRow } from '../labelled-versions.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { groupBy } from '../../../common/base/group-by.ts';
-import { isAmong } from '../stored-rows.ts';
-import { leftOutOf } from '../left-out.ts';
 import { patientColumnOf } from '../earlier/earlier-imports.ts';
 import { rowValues } from '../row-values.ts';
 import { sumOf } from '../../../common/base/sums.ts';
@@ -109,10 +107,10 @@ export async function matchAddition(
   const mayDiffer = incoming.some(isSame.mayDiffer);
   const unmatched: PooledRow[] = [];
   const byOwner = groupBy([...rows.keys()], (one) => ownerOf(recordIn(one), one.row));
-  const leftOut = leftOutOf(data.vault, card.dataset);
-  for await (const stored of numberedRows(data, card, new Set())) {
+  const excluded = await data.datasets.excludedRows(card);
+  for await (const stored of data.datasets.allRows(card)) {
     onStored(stored);
-    if (isAmong(stored, leftOut)) continue;
+    if (excluded.has(stored.row)) continue;
     const found = unique.get(keyOf(recordOf(stored.row), stored));
     if (found && found.row.person !== stored.person)
       throw failureFor('data-invalid', 'addOtherPatient', { row: String(found.row.sourceRow) });

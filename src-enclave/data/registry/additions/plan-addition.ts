@@ -15,8 +15,6 @@ import { cardToReview } from '../label-list.ts';
 import { changeMark, patientColumnOf } from '../earlier/earlier-imports.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { hasOffsets, specOf, supports } from '../../../common/schemas/tasks/index.ts';
-import { isAmong } from '../stored-rows.ts';
-import { leftOutOf } from '../left-out.ts';
 import { parts } from '../../import/arrange-rows.ts';
 import { rowsOf } from '../card-facts.ts';
 import { savedBy } from '../earlier/form-transfers.ts';
@@ -116,10 +114,10 @@ export async function planAddition(
 ): Promise<AdditionPlan> {
   const [card, mark] = [cardToReview(data, dataset, atMs), changeMark(data, dataset)];
   const { rows: read, reading, columns } = await readAddition(data, card, path, controls);
-  const withdrawn = leftOutOf(data.vault, dataset);
-  const incoming = read.filter(({ row }) => !isAmong(row, withdrawn));
+  const gate = data.datasets.consent.gateOf(dataset);
+  const incoming = read.filter(({ row }) => gate.permits(row));
   const [sets, tally] = [setMemory(incoming), new ContentTally(card.task, card.labels)];
-  const returning = new ReturningLetters(incoming, withdrawn);
+  const returning = new ReturningLetters(incoming, gate);
   const matched = await matchAddition(data, card, incoming, (stored) => {
     sets.keep(stored);
     returning.addStored(stored);

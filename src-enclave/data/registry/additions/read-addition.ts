@@ -12,12 +12,10 @@ import type { ReadingFacts } from '../../../common/schemas/datasets/import-facts
 import type { WorkControls } from '../import-context.ts';
 import { SpellingHashes } from '../key-spellings.ts';
 import { expectNoRefusals } from '../refusals.ts';
-import { isAmong } from '../stored-rows.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { findColumn } from '../../readers/column-names.ts';
 import { hasFields, specOf } from '../../../common/schemas/tasks/index.ts';
 import { isIdentifierColumn } from '../../readers/own-identifiers.ts';
-import { leftOutOf } from '../left-out.ts';
 import { openQuestions } from '../../../common/schemas/tasks/multi-label/label-values.ts';
 import { shortHash } from '../../../security/storage/person-key.ts';
 import { consentWatchFor, readSource } from '../../import/read-source.ts';
@@ -75,21 +73,26 @@ function columnsIn(found: readonly string[], { fields }: ImportChoices, card: Da
  */
 async function patientIdCheck({ vault, datasets }: HospitalData, card: DatasetCard) {
   const hashes = new SpellingHashes(vault);
-  const withdrawn = leftOutOf(vault, card.dataset);
+  const gate = datasets.consent.gateOf(card.dataset);
+  const isRefused = (person: string): boolean => gate.statusOf({ person }) === 'refused';
   const people = new Set<number | null>();
-  const spellings = new Set<number | null>([...withdrawn].map(shortHash));
+  const spellings = new Set<number | null>();
   for (const { person, stored } of await datasets.marks.of(card)) {
     people.add(person);
     spellings.add(person).add(stored);
   }
   return (staged: StagedRow): void => {
     const { person, patientId = '', linkedIds = [] } = staged;
-    if (person === null || isAmong(staged, withdrawn)) return;
+    if (person === null || !gate.permits(staged)) return;
     const row = String(staged.row + 1);
-    if (linkedIds.flatMap((id) => hashes.same(id)).some((hash) => withdrawn.has(hash)))
+    if (linkedIds.flatMap((id) => hashes.same(id)).some(isRefused))
       throw failureFor('data-invalid', 'addWithdrawnLink', { row });
     if (people.has(shortHash(person))) return;
-    if ([...hashes.same(patientId), ...hashes.padded(patientId)].some((hash) => spellings.has(shortHash(hash))))
+    if (
+      [...hashes.same(patientId), ...hashes.padded(patientId)].some(
+        (hash) => spellings.has(shortHash(hash)) || isRefused(hash),
+      )
+    )
       throw failureFor('data-invalid', 'addPatientZeros', { row });
   };
 }

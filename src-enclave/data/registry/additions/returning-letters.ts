@@ -4,8 +4,8 @@
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import type { DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
 import { type Texts, isDistinctive, isRedactionOf, textKey } from '../same-letter.ts';
-import { type LeftOut, isAmong } from '../stored-rows.ts';
 import type { IncomingRow } from './read-addition.ts';
+import type { RowGate } from '../consent/row-gate.ts';
 
 /** Fewer copies of other patients' letters than this are no sign of renumbering. */
 const minRenumberedRows = 10;
@@ -15,14 +15,14 @@ const comparable = (texts: Texts): string => textKey(texts).replaceAll(/\s+/g, '
 export class ReturningLetters {
   /** The stored patients who have each of the file's texts. */
   readonly #owners: ReadonlyMap<string, Set<string>>;
-  readonly #withdrawn: LeftOut;
+  readonly #gate: RowGate;
   readonly #withdrawnTexts = new Set<string>();
   readonly #textsInUse = new Set<string>();
   #storedRows = 0;
 
-  constructor(incoming: readonly IncomingRow[], withdrawn: LeftOut) {
+  constructor(incoming: readonly IncomingRow[], gate: RowGate) {
     this.#owners = new Map(incoming.map(({ row }) => [comparable(row), new Set()]));
-    this.#withdrawn = withdrawn;
+    this.#gate = gate;
   }
 
   addStored(stored: DatasetRow): void {
@@ -30,7 +30,7 @@ export class ReturningLetters {
     const text = comparable(stored);
     this.#storedRows++;
     this.#owners.get(text)?.add(stored.person);
-    if (isAmong(stored, this.#withdrawn)) this.#withdrawnTexts.add(text);
+    if (!this.#gate.permits(stored)) this.#withdrawnTexts.add(text);
     else if (this.#owners.has(text)) this.#textsInUse.add(text);
   }
 

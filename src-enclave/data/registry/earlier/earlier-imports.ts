@@ -6,9 +6,9 @@ import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { importedVersionOf, type DatasetCard, tableVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 import type { DatasetRegistry } from '../datasets.ts';
-import { leftOutOf } from '../left-out.ts';
 import { FormDrafts } from '../form-drafts.ts';
 import { GivenLabels } from '../given-labels.ts';
+import { unstoredPatients } from '../consent/unstored-patients.ts';
 
 export type Store = { readonly vault: Pick<Vault, 'database'>; readonly datasets: DatasetRegistry };
 
@@ -40,13 +40,14 @@ export const patientColumnOf = ({ columns }: DatasetCard): string | undefined =>
  * Refuses a version in which withdrawn patients cannot be found, because they are known only by the patient IDs of a later import.
  * @throws Failure not-permitted, dataset-damaged.
  */
-export async function expectWithdrawalsApply(store: Store, card: DatasetCard): Promise<void> {
-  const { vault, datasets } = store;
-  const leftOut = leftOutOf(vault, card.dataset);
+export async function expectWithdrawalsApply({ vault, datasets }: Store, card: DatasetCard): Promise<void> {
+  const gate = datasets.consent.gateOf(card.dataset);
+  if (gate.isEmpty) return;
   for (const { card: later, state } of datasets.versionsOf(card.dataset)) {
     if (state === 'removed' || later.version <= card.version || patientColumnOf(later) === patientColumnOf(card))
       continue;
-    if ((await datasets.countRows(later, leftOut)).people > 0)
+    const patients = [...(await datasets.marks.of(later)), ...unstoredPatients(vault, later)];
+    if (patients.some((patient) => !gate.permits(patient)))
       throw failureFor('not-permitted', 'withdrawnUnknown', { version: card.version, title: card.title });
   }
 }
@@ -57,7 +58,7 @@ export function changeMark({ vault, datasets }: Store, dataset: string): string 
   return [
     card.version,
     state,
-    leftOutOf(vault, dataset).size,
+    datasets.revision(dataset),
     new GivenLabels(vault, card).revision(),
     new FormDrafts(vault, card).all().size,
   ].join();

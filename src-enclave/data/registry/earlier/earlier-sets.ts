@@ -28,9 +28,8 @@ export async function earlierSets(store: Store, { task, split }: ImportAnswers):
   if (card?.split.seed !== split.split.seed) return null;
   const ids = rowValues(store.vault, 'row_id', card);
   const sets = new Map<number, DatasetRow['part']>();
-  let row = 0;
-  for await (const stored of store.datasets.rows(card))
-    for (const key of keysOf(stored, ids.get(row++))) sets.set(key, stored.part);
+  for await (const stored of store.datasets.allRows(card))
+    for (const key of keysOf(stored, ids.get(stored.row))) sets.set(key, stored.part);
   return (redacted, id) =>
     keysOf(redacted, id)
       .map((key) => sets.get(key))

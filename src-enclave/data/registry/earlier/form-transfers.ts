@@ -8,7 +8,6 @@ import { entryOf } from '../../../common/schemas/tasks/fields/typed-value.ts';
 import { fieldAt, findInValues } from '../../forms/form-identifiers.ts';
 import { FormDrafts } from '../form-drafts.ts';
 import { GivenLabels } from '../given-labels.ts';
-import { numberedRows } from '../labelled-versions.ts';
 import type { Store } from './earlier-imports.ts';
 import { contentOf, type MatchedRow, type PlanTransfer, type Transfer } from './match-rows.ts';
 
@@ -37,7 +36,7 @@ async function importedForms(store: Store, card: DatasetCard): Promise<Map<strin
   const forms = new Map<string, string>();
   if (!card.columns.some(({ use }) => use === 'answer')) return forms;
   const imported = store.datasets.version(card.dataset, importedVersionOf(card)).card;
-  for await (const row of numberedRows(store, imported, new Set())) forms.set(contentOf(row), row.outcome);
+  for await (const row of store.datasets.allRows(imported)) forms.set(contentOf(row), row.outcome);
   return forms;
 }
 

@@ -5,10 +5,8 @@
 import { sha256OfJson } from '../../../common/base/digest.ts';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import type { LeftReason } from '../../../common/schemas/datasets/earlier-values.ts';
-import { numberedRows, type PooledRow } from '../labelled-versions.ts';
-import { leftOutOf } from '../left-out.ts';
+import type { PooledRow } from '../labelled-versions.ts';
 import { rowValues } from '../row-values.ts';
-import { isAmong } from '../stored-rows.ts';
 import { patientColumnOf, type Store } from './earlier-imports.ts';
 
 /** A row without its text. `content` is the hash of the text and the patient. */
@@ -27,7 +25,6 @@ export async function matchRows(
   newest: DatasetCard,
   wanted: ReadonlySet<number>,
 ): Promise<Match[]> {
-  const leftOut = leftOutOf(store.vault, newest.dataset);
   const comparesIds = earlier.recordId === newest.recordId;
   const comparesPatients = [earlier, newest].every((card) => patientColumnOf(card) !== undefined);
   const comparesEvents = [earlier, newest].every((card) => rowValues(store.vault, 'row_place', card).size > 0);
@@ -36,14 +33,15 @@ export async function matchRows(
     const ids = rowValues(store.vault, 'row_id', card);
     const events = rowValues(store.vault, 'row_place', card);
     const groups = new Map<string, (MatchedRow | null)[]>();
-    for await (const stored of numberedRows(store, card, new Set())) {
+    const excluded = await store.datasets.excludedRows(card);
+    for await (const stored of store.datasets.allRows(card)) {
       const { row, part, person, outcome, first, second } = stored;
       const id = ids.get(row) ?? null;
       const event = events.get(row) ?? null;
       const key = sha256OfJson([first, second, comparesIds && id, comparesEvents && event, comparesPatients && person]);
       if (!isSelected(key, row)) continue;
       const rows = groups.get(key) ?? [];
-      rows.push(isAmong(stored, leftOut) ? null : { row, part, person, outcome, id, content: contentOf(stored) });
+      rows.push(excluded.has(row) ? null : { row, part, person, outcome, id, content: contentOf(stored) });
       groups.set(key, rows);
     }
     return groups;

@@ -12,13 +12,15 @@ import type { AuditEntry } from '../../../security/ledger/read-chain.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 import { keepCertificate, listCertificates, signCertificate, type Signer } from '../certificates.ts';
 import { DatasetRegistry, type RegisteredVersion } from '../datasets.ts';
-import { eraseWithdrawnLabels } from '../given-labels.ts';
 import { Records } from '../records.ts';
-import { eraseWithdrawnRowValues } from '../row-values.ts';
+import { shortHash } from '../../../security/storage/person-key.ts';
+import { type Entry, packHashes, registerItemSchema } from '../consent/register-content.ts';
+import { storedItems, storeItems } from '../consent/register-store.ts';
+import { recordSkippedRows, storedUse } from '../consent/run-rows.ts';
 
 const list = <Item extends z.ZodType>(item: Item) => z.array(item).readonly();
 
-/** `people` are keyed hashes. An empty `dataset` means all datasets. */
+/** A withdrawal as it was logged before the register existed. `people` are keyed hashes. An empty `dataset` means all datasets. */
 const exclusionSchema = z.object({
   dataset: z.string(),
   people: list(z.string()),
@@ -42,11 +44,14 @@ const useSchema = datasetUseSchema.extend({
   dataset: z.string(),
   content: z.string(),
   again: retrainingSchema.nullable(),
+  /** The positions of the rows that the run never read. */
+  skipped: list(z.int()).nullish(),
 });
 const stopSchema = z.object({ run: z.string(), certificate: z.string() });
 
 export const changeSchema = z
   .strictObject({
+    register: list(registerItemSchema),
     excluded: list(exclusionSchema),
     erased: list(erasureSchema),
     withdrawnPermissions: list(z.object({ id: z.string(), atMs: z.number() })),
@@ -70,24 +75,29 @@ export function applyChange(vault: Vault, change: Change, entry: AuditEntry, sig
   const { database } = vault;
   const datasets = new DatasetRegistry(vault);
   const records = new Records(vault);
-  for (const { dataset, people, atMs, certificate } of change.excluded ?? []) {
-    const sql = 'insert or ignore into opt_out select ?, value, ?, ? from json_each(?)';
-    database.run(sql, [dataset, atMs, certificate, JSON.stringify(people)]);
-  }
-  if (change.excluded) {
-    eraseWithdrawnLabels(vault);
-    eraseWithdrawnRowValues(vault);
-  }
+  storeItems(vault, change.register ?? change.excluded?.map(entryOfExclusion) ?? []);
   for (const erasure of change.erased ?? []) applyErasure(vault, datasets, erasure);
   for (const { id, atMs } of change.withdrawnPermissions ?? [])
     if (records.find(id)?.kind === 'consent') records.withdrawConsent(id, atMs);
-  for (const use of change.uses ?? []) applyUse(datasets, use);
+  for (const use of change.uses ?? []) applyUse(vault, datasets, use);
   for (const { run, certificate } of change.stopped ?? []) datasets.stopRun(run, certificate);
   for (const run of change.secretsDue ?? []) datasets.setSecrets(run, 'due');
   for (const signed of change.certificates ?? []) keepCertificate(vault, signed, 'ignore');
   if (change.issued) keepCertificate(vault, signCertificate(change.issued, entry, signer), 'replace');
   if (change.settled !== undefined) database.run('delete from missing_withdrawal where id = ?', [change.settled]);
 }
+
+const entryOfExclusion = ({ dataset, people, atMs, certificate }: z.infer<typeof exclusionSchema>): Entry => ({
+  kind: 'entry',
+  decision: 'refused',
+  source: { kind: 'withdrawal' },
+  scope: dataset === '' ? { kind: 'all', foundIn: [] } : { kind: 'dataset', dataset },
+  decidedAtMs: null,
+  untilMs: null,
+  recordedAtMs: atMs,
+  certificate,
+  patients: packHashes(people.map(shortHash)),
+});
 
 function applyErasure({ database }: Vault, datasets: DatasetRegistry, { dataset, versions, marks }: Erasure): void {
   for (const { kind, mark } of marks)
@@ -100,11 +110,12 @@ function applyErasure({ database }: Vault, datasets: DatasetRegistry, { dataset,
 }
 
 /** A run on a version that the stored data lacks cannot be registered, and is found by lost-runs.ts instead. */
-function applyUse(datasets: DatasetRegistry, use: Use): void {
+function applyUse(vault: Vault, datasets: DatasetRegistry, use: Use): void {
   const { run, dataset, endedAtMs, secrets } = use;
   if (datasets.find(dataset, use.version)?.card.contentSha256 !== use.content) return;
   // A finished run keeps its stored folder, which a restore may have moved.
   if (endedAtMs === null || datasets.placeOf(run)?.hasEnded !== true) datasets.recordUse(dataset, use);
+  if (use.skipped) recordSkippedRows(vault, run, use, use.skipped);
   for (const round of [use.firstRound, use.lastRound]) if (round !== null) datasets.recordRoundBegun(run, round);
   for (const { round, sha256 } of use.models) datasets.recordRound(run, round, sha256);
   if (endedAtMs !== null) datasets.endUse(run, endedAtMs);
@@ -135,7 +146,10 @@ export function recordedUses(vault: Vault, dataset: string, run?: string): reado
     .flatMap((use) => {
       const state = vault.database.one(sql, [use.run, dataset, use.version], useStateSchema);
       const content = datasets.version(dataset, use.version).card.contentSha256;
-      return state === null ? [] : { ...use, ...state, dataset, content, again: datasets.retrainedBy(use.run) };
+      const skipped = storedUse(vault, use.run, { dataset, version: use.version })?.skipped;
+      return state === null
+        ? []
+        : { ...use, ...state, dataset, content, skipped, again: datasets.retrainedBy(use.run) };
     });
 }
 
@@ -143,13 +157,8 @@ export function recordedUses(vault: Vault, dataset: string, run?: string): reado
 export function snapshotOf(vault: Vault) {
   const { database } = vault;
   const datasets = new DatasetRegistry(vault);
-  const people = z.string().transform((text) => exclusionSchema.shape.people.parse(JSON.parse(text)));
   return {
-    excluded: database.all(
-      'select dataset, json_group_array(person) as people, at_ms as atMs, certificate from opt_out group by dataset, at_ms, certificate',
-      [],
-      exclusionSchema.extend({ people }),
-    ),
+    register: storedItems(vault),
     erased: datasets.names().flatMap((name) => {
       const removed = datasets.versionsOf(name).filter(({ state }) => state === 'removed');
       return removed.length === 0 ? [] : erasureOf(vault, name, removed);

@@ -24,6 +24,7 @@ export function applyBareEntry(vault: Vault, { atMs, event: { action, outcome, o
     );
   };
   if (action === 'records.withdrawn' && ids?.['certificate']) note('withdrawal', ids['certificate']);
+  if (action === 'decisions.recorded' && ids?.['refusals']) note('withdrawal', ids['refusals']);
   if (action === 'dataset.removed' && object) note('erasure', object.id);
 }
 

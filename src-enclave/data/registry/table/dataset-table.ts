@@ -17,8 +17,7 @@ import { rowsOf } from '../card-facts.ts';
 import { GivenLabels } from '../given-labels.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';
-import { numberedRows, type PooledRow } from '../labelled-versions.ts';
-import { leftOutOf } from '../left-out.ts';
+import type { PooledRow } from '../labelled-versions.ts';
 import { rowValues } from '../row-values.ts';
 import { identifyingIdsNote } from './identifying-ids.ts';
 import { modelUse } from './model-in-use.ts';
@@ -89,7 +88,7 @@ export class DatasetTable {
   readonly #nowMs: () => number;
   /** The version that was asked for, or null for the newest. */
   readonly version: number | null;
-  readonly #leftOut: ReadonlySet<string>;
+  readonly #revision: string;
   readonly #names: readonly string[];
   #cached: readonly PooledRow[] | null = null;
   #entries: (ReturnType<typeof readEntries> & { readonly changes: number | undefined }) | null = null;
@@ -99,7 +98,7 @@ export class DatasetTable {
     [this.data, this.#nowMs] = [data, nowMs];
     this.version = version;
     this.card = tableCard(data, dataset, version, nowMs());
-    this.#leftOut = leftOutOf(data.vault, dataset);
+    this.#revision = data.datasets.revision(dataset);
     this.#names = this.card.toLabel?.labels ?? this.card.labels;
   }
 
@@ -108,7 +107,7 @@ export class DatasetTable {
     const { dataset, version } = this.card;
     return (
       tableCard(this.data, dataset, this.version, this.#nowMs()).version === version &&
-      leftOutOf(this.data.vault, dataset).size === this.#leftOut.size
+      this.data.datasets.revision(dataset) === this.#revision
     );
   }
 
@@ -185,7 +184,7 @@ export class DatasetTable {
   async *#read(): AsyncGenerator<PooledRow, void, undefined> {
     await expectWithdrawalsApply(this.data, this.card);
     const all: PooledRow[] | null = this.card.contentBytes <= maxCachedBytes ? [] : null;
-    for await (const row of numberedRows(this.data, this.card, this.#leftOut)) {
+    for await (const row of this.data.datasets.rows(this.card)) {
       all?.push(row);
       yield row;
     }

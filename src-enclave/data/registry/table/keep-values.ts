@@ -13,7 +13,7 @@ import { cardToReview } from '../label-list.ts';
 import { changeMark } from '../earlier/earlier-imports.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { keepForms } from '../reviewed-forms.ts';
-import { keepLabels, numberedRows, registerVersion } from '../labelled-versions.ts';
+import { keepLabels, registerVersion } from '../labelled-versions.ts';
 import { writeEditedContent } from './edited-content.ts';
 
 /** Saves the corrections of a dataset that came with its labels, spans or responses. Every row keeps its position. */
@@ -24,7 +24,7 @@ async function keepCorrections(data: HospitalData, dataset: string, atMs: number
   const store = new GivenLabels(vault, source);
   const [outcomes, given] = [store.outcomesIn(source), store.all()];
   const [edits, tally] = [new Map<number, DatasetRow>(), new ContentTally(source.task, source.labels)];
-  for await (const { row, ...stored } of numberedRows(data, source, new Set())) {
+  for await (const { row, ...stored } of datasets.allRows(source)) {
     const outcome = outcomes.get(row) ?? stored.outcome;
     if (outcome !== stored.outcome) edits.set(row, { ...stored, outcome });
     tally.add({ ...stored, outcome });

@@ -23,7 +23,6 @@ import {
 } from '../../../data/registry/dataset-access.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
 import { currentToLabel } from '../../../data/registry/labelling-descriptions.ts';
-import { leftOutOf } from '../../../data/registry/left-out.ts';
 import { permissionFor, requireLocalUse } from '../../../data/registry/permission.ts';
 import { datasetView } from '../../../data/registry/dataset-view.ts';
 import { setPrivacyBudget, privacyAccount } from '../../../data/registry/privacy-account.ts';
@@ -205,7 +204,7 @@ export function createDataService(options: DataServiceOptions): DataService {
           const data = vault.expectOpen();
           const card = findDataset(data, dataset);
           requireLocalUse(card, data, nowMs());
-          const examples = await data.datasets.someRows(card, maxMeasuredTexts, leftOutOf(data.vault, card.dataset));
+          const examples = await data.datasets.someRows(card, maxMeasuredTexts);
           return await measureLengths({ task: card.task, examples }, model);
         },
         privacy: async ({ dataset }) => await accountOf(vault.expectOpen(), dataset),

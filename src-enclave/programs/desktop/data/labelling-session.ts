@@ -12,7 +12,6 @@ import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import { GivenLabels, type GivenLabel } from '../../../data/registry/given-labels.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
 import {
-  numberedRows,
   cardToLabel,
   hasEnoughLabels,
   poolOf,
@@ -20,7 +19,6 @@ import {
   type UnlabelledCard,
 } from '../../../data/registry/labelled-versions.ts';
 import { descriptionOf, saveDescription } from '../../../data/registry/labelling-descriptions.ts';
-import { leftOutOf } from '../../../data/registry/left-out.ts';
 import { ActiveLearner } from '../../../workflows/runs/labelling/follower.ts';
 import { checkpointsAround } from '../../../workflows/runs/labelling/learning-curve.ts';
 import type { TextReader } from '../../../workflows/runs/labelling/text-reader.ts';
@@ -36,7 +34,7 @@ type Opened = {
   readonly card: UnlabelledCard;
   readonly pool: readonly PooledRow[];
   readonly rows: number;
-  readonly leftOut: ReadonlySet<string>;
+  readonly revision: string;
 };
 
 const maxListedMatches = 8;
@@ -61,7 +59,7 @@ export class LabellingSession {
     this.#store = new GivenLabels(options.data.vault, card);
     this.follower = new ActiveLearner({
       pool,
-      allRows: pool.length < rows ? () => numberedRows(options.data, opened.card, opened.leftOut) : undefined,
+      allRows: pool.length < rows ? () => options.data.datasets.rows(card) : undefined,
       answered: { has: (row) => this.#labels.has(row) || this.#shown?.one.row === row },
       labels: card.toLabel.labels,
       isMultiLabel: hasLabelSets(card.task),
@@ -79,10 +77,10 @@ export class LabellingSession {
   static async open(dataset: string, options: SessionOptions, row?: number): Promise<LabellingSession> {
     const { data } = options;
     const card = cardToLabel(data, dataset, options.nowMs());
-    const leftOut = leftOutOf(data.vault, dataset);
+    const revision = data.datasets.revision(dataset);
     const needed = new Map<number, unknown>(new GivenLabels(data.vault, card).all());
     if (row !== undefined) needed.set(row, null);
-    const session = new LabellingSession(options, { card, leftOut, ...(await poolOf(data, card, needed)) });
+    const session = new LabellingSession(options, { card, revision, ...(await poolOf(data, card, needed)) });
     session.#description = await descriptionOf(data.vault, card);
     session.#loadLabels();
     await session.#log('labelling.begun', {});
@@ -97,10 +95,10 @@ export class LabellingSession {
    * @throws Failure from `cardToLabel`.
    */
   isFor(dataset: string, row?: number): boolean {
-    const [{ data, nowMs }, { card, leftOut, rows }] = [this.#options, this.#opened];
+    const [{ data, nowMs }, { card, revision, rows }] = [this.#options, this.#opened];
     if (dataset !== card.dataset || cardToLabel(data, dataset, nowMs()).version !== card.version) return false;
     const hasRow = row === undefined ? this.#labels.size < this.#rows.size : this.#rows.has(row);
-    return (this.#rows.size === rows || hasRow) && leftOutOf(data.vault, dataset).size === leftOut.size;
+    return (this.#rows.size === rows || hasRow) && data.datasets.revision(dataset) === revision;
   }
 
   /** Picks up labels that were changed elsewhere. If a row must be chosen by a description, it also waits briefly for the ranking. */

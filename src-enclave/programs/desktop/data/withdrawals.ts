@@ -25,16 +25,7 @@ export function withdrawalHandlers(options: WithdrawalsOptions): Handlers<Enclav
       await settleWithdrawal(vault.expectOpen(), id);
       onChanged();
     },
-    consider: async (request) => {
-      const {
-        listed: _listed,
-        runsBarred: _barred,
-        touched: _touched,
-        statesOut: _out,
-        ...effect
-      } = await effectOf(request, vault.expectOpen());
-      return effect;
-    },
+    consider: async (request) => await effectOf(request, vault.expectOpen(), nowMs()),
     withdraw: async ({ request, hospital }) => {
       const { vault: stored, datasets, records, log } = vault.expectOpen();
       const done = await log.use(

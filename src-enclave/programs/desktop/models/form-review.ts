@@ -20,8 +20,7 @@ import { FormDrafts } from '../../../data/registry/form-drafts.ts';
 import { GivenLabels } from '../../../data/registry/given-labels.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
 import type { PooledRow } from '../../../data/registry/labelled-versions.ts';
-import { leftOutOf } from '../../../data/registry/left-out.ts';
-import { currentRows, formCard, formRow, type FormCard } from '../../../data/registry/reviewed-forms.ts';
+import { formCard, formRow, type FormCard } from '../../../data/registry/reviewed-forms.ts';
 import { predictTexts } from '../../../workflows/runs/predict/predict-texts.ts';
 import type { Predictor } from '../../../workflows/runs/predict/predictor.ts';
 import { candidatesOf } from '../../../ml/training/fields/candidates.ts';
@@ -99,7 +98,7 @@ async function knownForms(data: HospitalData, card: FormCard, extractor: Extract
   const limit = Math.max(minForms, extractor?.batchSize ?? maxForms);
   const known: KnownForm[] = [];
   let characters = 0;
-  for await (const { row, part, person, first, outcome } of currentRows(data, card)) {
+  for await (const { row, part, person, first, outcome } of data.datasets.rows(card)) {
     const own = saved.get(row) ?? (card.isModelLabelled && !earlier.has(row) ? unfilled : outcome);
     if (own === unfilled || (isTrained && part === 'train' && outcome !== unfilled)) continue;
     known.push({
@@ -139,8 +138,8 @@ export class FormReview {
 
   async #suggestions(card: FormCard, extractor: Extractor | null, isStale: (last: Measured) => boolean) {
     // A withdrawal changes the key, so nothing that was learned from that patient is used again.
-    const withdrawn = leftOutOf(this.#data.vault, card.dataset).size;
-    const key = JSON.stringify([card.dataset, card.version, withdrawn, extractor?.filler]);
+    const revision = this.#data.datasets.revision(card.dataset);
+    const key = JSON.stringify([card.dataset, card.version, revision, extractor?.filler]);
     const chosen = extractor && fillOf(extractor, card);
     if (this.#measured?.key !== key || isStale(this.#measured)) {
       const { known, isFull } = await knownForms(this.#data, card, extractor);
@@ -175,7 +174,7 @@ export class FormReview {
     const [given, earlier, drafts] = [store.all(), store.reviewers(), new FormDrafts(data.vault, card).all()];
     const [batch, drafted] = [new Array<PooledRow>(), new Array<number>()];
     let later = 0;
-    for await (const stored of currentRows(data, card)) {
+    for await (const stored of data.datasets.rows(card)) {
       const { row, outcome } = stored;
       if (start === 0 && drafts.has(row)) drafted.push(row);
       if (row < start || given.has(row) || earlier.has(row) || drafts.has(row)) continue;

@@ -10,12 +10,11 @@ import { whileDoing } from '../../../common/base/failure.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { importedVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { Permission } from '../../../common/schemas/datasets/records.ts';
-import { rowsOf } from '../../../data/registry/card-facts.ts';
 import { datasetAccess, findDataset } from '../../../data/registry/dataset-access.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
-import { leftOutOf } from '../../../data/registry/left-out.ts';
 import { permissionFor } from '../../../data/registry/permission.ts';
 import { readLineage } from './read-lineage.ts';
+import { isSubset, skippedRows } from '../../../data/registry/consent/run-rows.ts';
 
 type Permitted = { readonly study: string | null; readonly permission: Permission };
 
@@ -59,8 +58,9 @@ export async function keepTestRun(data: HospitalData, kept: KeptRun, nowMs: () =
   const { dataset, version } = card;
   const [own, ...parents] = readLineage(folder);
   const run = expectDefined(own.run, 'run');
-  const rows = rowsOf(card) - rowsOf(await datasets.countRows(card, leftOutOf(vault, dataset)));
-  if (rows !== datasets.rowsUsedBy(run, dataset))
+  const rows = datasets.rowsUsedBy(run, dataset);
+  const skipped = await skippedRows(data, run, card);
+  if (rows === null || skipped === null || !isSubset(await datasets.excludedRows(card), skipped))
     throw failureFor('not-permitted', 'keepWithdrawn', { title: card.title });
   if (own.privacy === null && (await opened.hasBudget()))
     throw failureFor('not-permitted', 'keepNotPrivate', { title: card.title });

@@ -1,0 +1,74 @@
+// Compares the register before and after a change: which stored rows leave or return, and which runs have read those that leave.
+
+import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
+import { type Doubt, permitsUse } from '../../../common/schemas/datasets/patient-consent.ts';
+import { groupBy } from '../../../common/base/group-by.ts';
+import { type Registry, runsThatRead } from '../affected-runs.ts';
+import type { RowMark } from '../row-marks.ts';
+import type { KnownPatients } from './known-patients.ts';
+import type { RowGate } from './row-gate.ts';
+
+type Gates = { readonly before: RowGate; readonly after: RowGate };
+
+/** Fewer patients than this can be most of a small dataset without any mistake. */
+const minDoubtfulPatients = 5;
+
+export const doubtAbout = (dataset: string, patients: number, of: number): Doubt[] =>
+  patients >= minDoubtfulPatients && 2 * patients > of ? [{ kind: 'removes-most', dataset, patients, of }] : [];
+
+/** Includes rows that were already unused for another reason, because the certificate must name the runs that read them earlier. */
+function affectedRows({ before, after }: Gates, card: DatasetCard, marks: readonly RowMark[]): number[] {
+  const removedBefore = before.removedRows(card, marks);
+  const removed = after.removedRows(card, marks);
+  return marks.flatMap((mark, row) => {
+    if (removed.has(row) && !removedBefore.has(row)) return row;
+    const status = after.statusOf(mark);
+    if (permitsUse(status)) return [];
+    return before.permits(mark) || (status === 'refused' && before.statusOf(mark) !== status) ? row : [];
+  });
+}
+
+function movedRows({ before, after }: Gates, { card, marks }: KnownPatients) {
+  const was = before.excludedRows(card, marks);
+  const is = after.excludedRows(card, marks);
+  return {
+    inUse: marks.filter((_, row) => !was.has(row)),
+    leaving: marks.filter((_, row) => !was.has(row) && is.has(row)),
+    returning: marks.filter((_, row) => was.has(row) && !is.has(row)),
+  };
+}
+
+export async function effectOnRows(
+  registry: Registry,
+  known: readonly KnownPatients[],
+  gatesOf: (dataset: string) => Gates,
+) {
+  const leaving = { people: 0, rows: 0 };
+  const returning = { people: 0, rows: 0 };
+  const counted = new Set<number>();
+  const foundIn: string[] = [];
+  const doubts: Doubt[] = [];
+  const runs = new Map<string, readonly string[]>();
+  for (const [dataset, imports] of groupBy(known, (one) => one.dataset)) {
+    const gates = gatesOf(dataset);
+    const { before, after } = gates;
+    if (before.isEmpty && after.isEmpty) continue;
+    const moved = imports.map((one) => movedRows(gates, one));
+    // Rows are counted in the newest import that has any. This need not be the latest, because older ones can still be loaded.
+    const rows = moved.find((one) => one.leaving.length > 0)?.leaving.length ?? 0;
+    if (rows > 0) foundIn.push(dataset);
+    leaving.rows += rows;
+    leaving.people += after.distinct(
+      moved.flatMap((one) => one.leaving),
+      counted,
+    ).length;
+    for (const newest of moved.slice(0, 1)) {
+      returning.rows += newest.returning.length;
+      returning.people += after.distinct(newest.returning, counted).length;
+      const refusers = after.distinct(newest.leaving.filter((mark) => !after.permits(mark)));
+      doubts.push(...doubtAbout(dataset, refusers.length, after.distinct(newest.inUse).length));
+    }
+    runs.set(dataset, await runsThatRead(registry, dataset, (card, marks) => affectedRows(gates, card, marks)));
+  }
+  return { ...leaving, returning, foundIn, doubts, runs };
+}

@@ -1,0 +1,50 @@
+// Counts a dataset's patients by their decisions. It reads row marks, never any text.
+
+import { type DatasetCard, hasPatientIds } from '../../../common/schemas/datasets/dataset.ts';
+import { type ConsentCounts, hospitalIdKind } from '../../../common/schemas/datasets/patient-consent.ts';
+import type { Store } from '../earlier/earlier-imports.ts';
+import { readableMarks } from './known-patients.ts';
+import type { Entry } from './register-content.ts';
+import { ownHashes } from './row-gate.ts';
+import { unstoredPatients } from './unstored-patients.ts';
+
+/** Returns null if the version has no patient IDs or cannot be read. A labelled version counts the patients of its whole table. */
+export async function consentCounts(store: Store, version: DatasetCard): Promise<ConsentCounts | null> {
+  const { vault, datasets } = store;
+  const { dataset, labelled } = version;
+  const card = labelled ? datasets.version(dataset, labelled.of).card : version;
+  const marks = hasPatientIds(card.split) ? await readableMarks(store, card) : null;
+  if (marks === null) return null;
+  const gate = datasets.consent.gateOf(dataset);
+  const removed = gate.removedRows(card, marks);
+  const seen = new Set<number>();
+  const stored = gate.distinct(
+    marks.filter((_, row) => !removed.has(row)),
+    seen,
+  );
+  const unstored = gate.distinct(unstoredPatients(vault, card), seen);
+  const counts = { consented: 0, notRecorded: 0, refused: 0, expired: 0, unknown: 0, awaitingLetters: 0 };
+  // An opt-out list is a source even if it names none of these patients.
+  const entries = new Set<Entry>([...gate.entries].filter(({ source }) => source.kind === 'opt-out-list'));
+  for (const [at, patient] of [...stored, ...unstored].entries()) {
+    const isStored = at < stored.length;
+    const status = gate.statusOf(patient);
+    if (status === 'not-recorded') counts[isStored ? 'notRecorded' : 'unknown']++;
+    else counts[status]++;
+    if (status === 'consented' && !isStored) counts.awaitingLetters++;
+    for (const { entry } of gate.decisionsUnder(ownHashes(patient))) entries.add(entry);
+  }
+  // Nightly files have many names, so only the latest of each source is given.
+  const latest = [...entries].toSorted((one, other) => one.recordedAtMs - other.recordedAtMs);
+  const sources = [...new Map(latest.map(({ source }) => [`${source.kind} ${source.column}`, source])).values()];
+  return {
+    // Single withdrawals and consents say nothing about the other patients.
+    isRecorded:
+      (counts.notRecorded === 0 && counts.consented > 0) ||
+      sources.some(({ kind }) => kind !== 'withdrawal' && kind !== 'steward'),
+    patients: stored.length + unstored.length,
+    ...counts,
+    idKind: datasets.consent.register.numberingOf(dataset)?.idKind ?? hospitalIdKind,
+    sources,
+  };
+}

@@ -1,0 +1,33 @@
+// Decides what one patient's decisions amount to. In every case of doubt, the patient is left out.
+
+import type { ConsentStatus, Decision } from '../../../common/schemas/datasets/patient-consent.ts';
+import { byDate, effectiveMs, type Entry } from './register-content.ts';
+import type { PatientDecision } from './register.ts';
+
+const isFromKeepList = ({ entry }: PatientDecision): boolean => entry.source.kind === 'keep-list';
+
+/** A consent without a date may come from an old file, so it is never later than anything. */
+const isLater = ({ decidedAtMs }: PatientDecision, thanMs: number): boolean =>
+  decidedAtMs !== null && decidedAtMs > thanMs;
+
+/** A list of those who may stay knows nothing of refusals that were given elsewhere. */
+const lifts = (consent: PatientDecision, refusal: PatientDecision): boolean =>
+  isLater(consent, effectiveMs(refusal)) && (!isFromKeepList(consent) || isFromKeepList(refusal));
+
+/** @param keepList The dataset's latest list of those who may stay, if it has one. */
+export function consentStatus(
+  decisions: readonly PatientDecision[],
+  keepList: Entry | undefined,
+  nowMs: number,
+): ConsentStatus {
+  const all = (decision: Decision) => decisions.filter(({ entry }) => entry.decision === decision);
+  const consents = all('consented');
+  if (all('refused').some((refusal) => !consents.some((consent) => lifts(consent, refusal)))) return 'refused';
+  if (keepList && !consents.some((one) => one.entry === keepList || isLater(one, effectiveMs(keepList))))
+    return 'unknown';
+  const personal = consents.filter((consent) => !isFromKeepList(consent));
+  if (all('undecided').some((open) => personal.every(({ recordedAtMs }) => recordedAtMs <= open.recordedAtMs)))
+    return 'unknown';
+  if ((personal.toSorted(byDate).at(-1)?.untilMs ?? Infinity) <= nowMs) return 'expired';
+  return consents.length > 0 ? 'consented' : 'not-recorded';
+}

@@ -1,0 +1,207 @@
+// Collects the items that a request adds to the register, and what became of its patient IDs. It stores nothing.
+
+import { expectDefined } from '../../../common/base/expect.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import type { KeysFound } from '../../../common/schemas/datasets/data-view.ts';
+import { type DecisionScope, hospitalIdKind } from '../../../common/schemas/datasets/patient-consent.ts';
+import type { Vault } from '../../../security/storage/vault.ts';
+import { PeopleSearch } from '../find-people.ts';
+import { spellingPairs } from './file-patients.ts';
+import type { KnownPatients } from './known-patients.ts';
+import { newEntries, type Named } from './new-entries.ts';
+import type { Links, RegisterItem } from './register-content.ts';
+import type { RegisterRequest, RowPatient, Statement } from './register-request.ts';
+import type { Register } from './register.ts';
+import { RowGate, ownHashes } from './row-gate.ts';
+
+type Situation = {
+  readonly register: Register;
+  readonly known: readonly KnownPatients[];
+  readonly recordedAtMs: number;
+  readonly nowMs: number;
+};
+
+/** The sources whose IDs do not come from the file with the letters. */
+export const isList = ({ source }: Statement): boolean => source.kind !== 'column' && source.kind !== 'fhir';
+
+function scopeOf({ dataset, isOnlyDataset, idKind }: RegisterRequest, register: Register): DecisionScope {
+  if (dataset === null)
+    return idKind === undefined ? { kind: 'all', foundIn: [] } : { kind: 'id-kind', idKind, dataset };
+  if (isOnlyDataset) return { kind: 'dataset', dataset };
+  return { kind: 'id-kind', idKind: register.numberingOf(dataset)?.idKind ?? hospitalIdKind, dataset };
+}
+
+export class DraftChange {
+  /** The register with the items so far. */
+  register: Register;
+  readonly scope: DecisionScope;
+  /** The imports of the datasets within the scope. */
+  readonly reached: readonly KnownPatients[];
+  unmatched: KeysFound['unmatched'] = [];
+  readonly foundAs = new Map<string, string>();
+  readonly stillIn = new Set<string>();
+  /** The IDs of each statement. */
+  readonly searches = new Map<Statement, PeopleSearch>();
+  readonly #vault: Vault;
+  readonly #request: RegisterRequest;
+  readonly #situation: Situation;
+
+  /** @throws Failure option-invalid. */
+  constructor(vault: Vault, request: RegisterRequest, situation: Situation) {
+    const { register, known } = situation;
+    const { statements = [], merges = [] } = request;
+    this.#vault = vault;
+    this.#request = request;
+    this.#situation = situation;
+    this.register = register;
+    this.scope = scopeOf(request, register);
+    this.reached = known.filter(({ dataset }) => register.reaches(this.scope, dataset, true));
+    for (const statement of statements) this.#addStatement(statement);
+    if (merges.length > 0) this.#addMerges(merges);
+    if (register.items.some(({ kind }) => kind !== 'numbering') || statements.some(isList)) this.#addFileSpellings();
+    for (const statement of statements) if (statement.source.kind === 'keep-list') this.#refuseUnlisted(statement);
+  }
+
+  /** True if a list names no patient of the datasets or of the file. */
+  get hasListWithoutMatch(): boolean {
+    const { dataset, file } = this.#request;
+    const patients = [
+      ...this.reached,
+      ...(file && dataset !== null ? [{ dataset, hashes: file.patients.flatMap(ownHashes) }] : []),
+    ];
+    const lists = [...this.searches].filter(([statement]) => isList(statement));
+    if (lists.length === 0) return false;
+    const all = new Set(patients.flatMap((one) => this.gateOf(one.dataset).linkedWith([...one.hashes])));
+    return lists.some(([, ids]) => !ids.positions.some((at) => ids.hashesAt(at).some((hash) => all.has(hash))));
+  }
+
+  gateOf(dataset: string): RowGate {
+    return new RowGate(this.register, dataset, this.#situation.nowMs);
+  }
+
+  add(items: readonly RegisterItem[]): void {
+    this.register = this.register.with(items);
+  }
+
+  #addLinks(scope: DecisionScope, dataset: string, pairs: Links['pairs']): void {
+    if (pairs.length === 0) return;
+    const gate = this.gateOf(dataset);
+    const unknown = pairs.filter(([one, other]) => !gate.linkedWith([one]).includes(other));
+    if (unknown.length > 0) this.add([{ kind: 'links', scope, pairs: unknown }]);
+  }
+
+  #addEntries(statement: Statement, named: Named, scope: DecisionScope): void {
+    const { register, recordedAtMs } = this.#situation;
+    this.add(newEntries(register, statement, named, { scope, recordedAtMs }));
+  }
+
+  /** Links the IDs to their spellings in each dataset, and returns the datasets that know each ID. */
+  #find(search: PeopleSearch): ReadonlyMap<number, readonly string[]> {
+    const found = new Map<number, readonly string[]>();
+    for (const known of this.reached) {
+      const { dataset } = known;
+      const merged = new Set(this.gateOf(dataset).linkedWith([...known.hashes]));
+      const { positions, pairs, foundAs } = search.findIn(known);
+      this.#addLinks({ kind: 'dataset', dataset }, dataset, pairs);
+      for (const { key, as } of foundAs) this.foundAs.set(key, as);
+      for (const at of search.positions)
+        if (positions.has(at) || merged.has(search.hashesAt(at)[0])) found.set(at, [...(found.get(at) ?? []), dataset]);
+    }
+    return found;
+  }
+
+  #addStatement(statement: Statement): void {
+    const { dataset, file } = this.#request;
+    const search = new PeopleSearch(this.#vault, statement.patientIds);
+    if (search.positions.length === 0 && isList(statement)) throw failureFor('option-invalid', 'noIds');
+    this.searches.set(statement, search);
+    const found = this.#find(search);
+    if (file === undefined)
+      this.unmatched = this.unmatched.concat(search.unmatched(new Set(found.keys()), this.reached));
+    if (file === undefined && statement.decision === 'refused') this.#noteOthers(search);
+    const add = (scope: DecisionScope, isMeant: (at: number) => boolean = () => true): void =>
+      this.#addEntries(
+        statement,
+        { positions: search.positions.filter(isMeant), hashesAt: (at) => search.hashesAt(at) },
+        scope,
+      );
+    if (statement.decision === 'undecided' || statement.source.kind === 'keep-list')
+      add({ kind: 'dataset', dataset: expectDefined(dataset, 'dataset') });
+    else if (this.scope.kind === 'all') {
+      for (const datasets of found.values()) this.#expectOneKind(datasets, statement);
+      add({ kind: 'all', foundIn: [...new Set([...found.values()].flat())].toSorted() }, (at) => found.has(at));
+      add(this.scope, (at) => !found.has(at));
+    } else add(this.scope);
+  }
+
+  /** Earlier releases withdrew an ID from all datasets, so only a kind that a steward has declared can prevent that. */
+  #expectOneKind(datasets: readonly string[], { decision }: Statement): void {
+    const numberings = datasets.flatMap((dataset) => this.register.numberingOf(dataset) ?? []);
+    const idKinds = [...new Set(numberings.map(({ idKind }) => idKind))];
+    if (idKinds.length > 1 && (decision !== 'refused' || numberings.some(({ isDeclared }) => isDeclared)))
+      throw failureFor('option-invalid', 'severalIdKinds', { idKinds });
+  }
+
+  /** Notes the datasets outside the scope that keep using rows under these IDs. */
+  #noteOthers(search: PeopleSearch): void {
+    for (const other of this.#situation.known.filter((one) => !this.reached.includes(one))) {
+      const gate = this.gateOf(other.dataset);
+      const hashes = new Set(other.marks.filter((mark) => gate.permits(mark)).flatMap(ownHashes));
+      if (search.findIn({ ...other, hashes }).positions.size > 0) this.stillIn.add(other.dataset);
+    }
+  }
+
+  #addMerges(merges: NonNullable<RegisterRequest['merges']>): void {
+    const ids = merges.flat().map((side) => (typeof side === 'string' ? side : ''));
+    const search = new PeopleSearch(this.#vault, ids);
+    const given = new Set(search.positions);
+    this.#find(search);
+    const hashesOf = (side: string | RowPatient, at: number): readonly number[] => {
+      if (typeof side !== 'string') return ownHashes(side);
+      return given.has(at) ? search.hashesAt(at) : [];
+    };
+    const pairs = merges.flatMap(([one, other], at) =>
+      hashesOf(one, 2 * at).flatMap((own) =>
+        hashesOf(other, 2 * at + 1).map((theirs): [number, number] => [own, theirs]),
+      ),
+    );
+    this.#addLinks(this.scope, this.#request.dataset ?? '', pairs);
+  }
+
+  /** The newest import of the request's dataset. */
+  get #own(): KnownPatients | undefined {
+    return this.reached.find(({ dataset }) => dataset === this.#request.dataset);
+  }
+
+  #addFileSpellings(): void {
+    const { dataset, file } = this.#request;
+    if (dataset === null || file === undefined) return;
+    const pairs = spellingPairs(this.#vault, this.register, file, this.#own?.hashes ?? new Set());
+    this.#addLinks({ kind: 'dataset', dataset }, dataset, pairs);
+  }
+
+  /**
+   * A list of those who may stay was drawn up for one dataset. Its unlisted patients have refused, and listed ones may have changed their
+   * minds. Both facts outlast the list and apply to the other datasets too.
+   */
+  #refuseUnlisted(statement: Statement): void {
+    const gate = this.gateOf(expectDefined(this.#request.dataset, 'dataset'));
+    const { recordedAtMs } = this.#situation;
+    const patients = gate.distinct([
+      ...(this.#own?.marks ?? []),
+      ...(this.#own?.unstored ?? []),
+      ...(this.#request.file?.patients ?? []),
+    ]);
+    const unlisted: (readonly number[])[] = [];
+    const returning: (readonly number[])[] = [];
+    for (const hashes of patients.map(ownHashes)) {
+      const listings = gate.decisionsUnder(hashes).filter(({ entry }) => entry.source.kind === 'keep-list');
+      if (!listings.some((one) => one.recordedAtMs === recordedAtMs)) unlisted.push(hashes);
+      else if (listings.some(({ entry }) => entry.decision === 'refused')) returning.push(hashes);
+    }
+    const named = (all: typeof unlisted): Named => ({ positions: [...all.keys()], hashesAt: (at) => all[at] ?? [] });
+    const scope = scopeOf({ dataset: this.#request.dataset }, this.register);
+    this.#addEntries({ ...statement, decision: 'refused' }, named(unlisted), scope);
+    this.#addEntries(statement, named(returning), scope);
+  }
+}

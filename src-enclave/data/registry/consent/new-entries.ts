@@ -1,0 +1,73 @@
+// Turns a statement into the register's entries. What a nightly file only repeats is not recorded again.
+
+import { groupBy } from '../../../common/base/group-by.ts';
+import type { DecisionScope } from '../../../common/schemas/datasets/patient-consent.ts';
+import { isKeepList, packHashes, type Entry } from './register-content.ts';
+import type { Statement } from './register-request.ts';
+import type { Register } from './register.ts';
+
+/** The patients of a statement that an entry is made for, by their positions in the statement. */
+export type Named = {
+  readonly positions: readonly number[];
+  readonly hashesAt: (at: number) => readonly number[];
+};
+
+type Dates = Pick<Entry, 'decidedAtMs' | 'untilMs'>;
+type Stated = Pick<Statement, 'decision' | 'source' | 'dates'>;
+
+function datesAt({ dates, source }: Stated, at: number, recordedAtMs: number): Dates {
+  const { atMs = null, untilMs = null } = (dates && 'atMs' in dates ? dates : dates?.[at]) ?? {};
+  // A steward who gives no date states today's decision. A date in the future is wrong, and counts as none.
+  if (atMs === null) return { decidedAtMs: source.kind === 'steward' ? recordedAtMs : null, untilMs };
+  return { decidedAtMs: atMs > recordedAtMs ? null : atMs, untilMs };
+}
+
+export function newEntries(
+  register: Register,
+  statement: Stated,
+  { positions, hashesAt }: Named,
+  { scope, recordedAtMs }: { readonly scope: DecisionScope; readonly recordedAtMs: number },
+): Entry[] {
+  const { decision, source } = statement;
+  const hasOwnDates = Array.isArray(statement.dates);
+  const common: Entry = {
+    kind: 'entry',
+    decision,
+    source,
+    scope,
+    recordedAtMs,
+    certificate: null,
+    patients: '',
+    ...(hasOwnDates ? { decidedAtMs: null, untilMs: null } : datesAt(statement, 0, recordedAtMs)),
+  };
+  const scopeText = JSON.stringify(scope);
+  const alike = new Set(
+    register.entries.filter((entry) => entry.source.kind === source.kind && JSON.stringify(entry.scope) === scopeText),
+  );
+  const noveltyAt = (at: number): 'new' | 'repetition' | 'known' => {
+    const earlier = register.decisionsUnder(hashesAt(at)[0] ?? 0);
+    // A decision counts as new again once another one has come between.
+    const same = earlier.filter(
+      (one) =>
+        alike.has(one.entry) &&
+        one.entry.decision === decision &&
+        earlier.every((other) => other.entry.decision === decision || other.recordedAtMs < one.recordedAtMs),
+    );
+    if (same.length === 0 || isKeepList(common)) return 'new';
+    const { decidedAtMs, untilMs } = datesAt(statement, at, recordedAtMs);
+    // An undated refusal counts from now, so it also outweighs a consent that was given since its last mention.
+    if (decision === 'refused' && decidedAtMs === null) return 'repetition';
+    if (same.some((one) => one.decidedAtMs === decidedAtMs && one.untilMs === untilMs)) return 'known';
+    return decision === 'refused' && !hasOwnDates ? 'repetition' : 'new';
+  };
+  return [...groupBy(positions, noveltyAt)].flatMap(([novelty, own]): Entry[] => {
+    if (novelty === 'known') return [];
+    const entry = { ...common, patients: packHashes(own.flatMap((at) => hashesAt(at))) };
+    if (novelty === 'repetition') return [{ ...entry, isRepetition: true }];
+    if (!hasOwnDates) return [entry];
+    const dated = own
+      .flatMap((at) => hashesAt(at).map((hash) => ({ hash, ...datesAt(statement, at, recordedAtMs) })))
+      .toSorted((one, other) => one.hash - other.hash);
+    return [{ ...entry, dates: dated.map(({ decidedAtMs, untilMs }) => [decidedAtMs, untilMs]) }];
+  });
+}

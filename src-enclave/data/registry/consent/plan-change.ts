@@ -1,0 +1,144 @@
+// Works out what a request would add to the register, and what that would do to the stored rows and to runs. It stores nothing.
+
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { type DataNote, noteOf } from '../../../common/i18n/note-messages.ts';
+import type { WithdrawalEffect } from '../../../common/schemas/datasets/data-view.ts';
+import { type ConsentStatus, type Doubt, hospitalIdKind } from '../../../common/schemas/datasets/patient-consent.ts';
+import { effectOnRuns, type Registry, type RunDuties } from '../affected-runs.ts';
+import type { UsePlace } from '../datasets.ts';
+import { doubtAbout, effectOnRows } from './change-effect.ts';
+import { DraftChange, isList } from './draft-change.ts';
+import { carriedRefusals } from './file-patients.ts';
+import { inferredNumberings, requestedNumbering } from './id-kinds.ts';
+import { knownPatients } from './known-patients.ts';
+import type { RegisterItem } from './register-content.ts';
+import type { RegisterRequest, RowPatient } from './register-request.ts';
+import { removalOf } from './removals.ts';
+import { RowGate, ownHashes } from './row-gate.ts';
+
+export type ChangeEffect = WithdrawalEffect & {
+  /** The user must confirm these before the change is made. */
+  readonly doubts: Doubt[];
+  /** The stored patients and rows that come back into use. */
+  readonly returning: { readonly people: number; readonly rows: number };
+  /** The number of patients whose consent lifts no refusal, because it has no date or an earlier one. */
+  readonly stillRefused: number;
+};
+
+export type ChangePlan = {
+  readonly items: readonly RegisterItem[];
+  /** The declared or proposed kind of patient ID of the request's dataset. */
+  readonly idKind: string;
+  /** Returns a patient's status in the request's dataset after the change. */
+  readonly statusOf: (patient: RowPatient) => ConsentStatus;
+  readonly effect: ChangeEffect;
+  readonly duties: RunDuties;
+  /** What the steward should know about earlier refusals of the file's patients. */
+  readonly notes: readonly DataNote[];
+};
+
+/** @throws Failure option-invalid, dataset-missing. */
+export async function planChange(registry: Registry, request: RegisterRequest, nowMs: number): Promise<ChangePlan> {
+  const { vault, datasets } = registry;
+  const { dataset, file } = request;
+  if (dataset !== null && file === undefined) datasets.version(dataset, null);
+  const stored = datasets.consent.register;
+  const recordedAtMs = stored.nextTime(nowMs);
+  const known = await knownPatients(registry);
+  const inferred = stored.with(inferredNumberings(vault, stored, known));
+  const register = inferred.with(
+    await requestedNumbering(registry, request, { register: inferred, known, recordedAtMs }),
+  );
+  const draft = new DraftChange(vault, request, { register, known, recordedAtMs, nowMs });
+  expectKnownKind(request, draft);
+  for (const { card, rows } of request.removals ?? []) draft.add(await removalOf(registry, card, rows));
+  const notes: DataNote[] = [];
+  if (dataset !== null && file !== undefined) {
+    const carried = await carriedRefusals(registry, { dataset, file }, { register: draft.register, known, nowMs });
+    const patients = refusedEarlier(draft, request, recordedAtMs);
+    notes.push(...(patients > 0 ? [noteOf('patients-withdrawn', { patients })] : []), ...carried.notes);
+    draft.add(carried.entries);
+  }
+  const items = draft.register.items.slice(stored.items.length);
+  const { runs, doubts, ...onRows } = await effectOnRows(registry, items.length === 0 ? [] : known, (name) => ({
+    before: new RowGate(stored, name, nowMs),
+    after: draft.gateOf(name),
+  }));
+  const hasRefusals = items.some((item) => item.kind === 'entry' && item.decision === 'refused');
+  const { duties, ...onRuns } = await effectOnRuns(registry, runs, {
+    isMeant: (name) => (hasRefusals ? mayReach(draft, name) : name === dataset && onRows.rows > 0),
+    stops: (use) => isStoppedByWithdrawal(registry, use),
+  });
+  const gate = draft.gateOf(dataset ?? '');
+  const unsearched = known.filter(
+    (one) => one.hashes.size === 0 && draft.searches.size > 0 && mayReach(draft, one.dataset),
+  );
+  const effect: ChangeEffect = {
+    ...onRows,
+    ...onRuns,
+    unmatched: draft.unmatched,
+    foundAs: Array.from(draft.foundAs, ([key, as]) => ({ key, as })),
+    withoutKeys: [...new Set(unsearched.map((one) => one.dataset))],
+    stillIn: [...draft.stillIn],
+    stillRefused: stillRefused(draft, dataset),
+    doubts: [
+      ...(draft.hasListWithoutMatch ? [{ kind: 'matches-nobody' } as const] : []),
+      ...(doubts.length > 0 ? doubts : doubtAboutFile(gate, request)),
+    ],
+  };
+  const idKind = register.numberingOf(dataset ?? '')?.idKind ?? request.idKind ?? hospitalIdKind;
+  return { items, idKind, statusOf: (patient) => gate.statusOf(patient), effect, duties, notes };
+}
+
+/** A dataset without a known kind of ID, such as one that a restore has lost, may be about the same patients. */
+const mayReach = ({ register, scope }: DraftChange, dataset: string): boolean =>
+  register.reaches(scope, dataset, true) || (scope.kind !== 'dataset' && register.numberingOf(dataset) === undefined);
+
+/** A misspelt kind would apply to nobody. */
+function expectKnownKind({ dataset, idKind = hospitalIdKind }: RegisterRequest, { register }: DraftChange): void {
+  const idKinds = new Set([
+    hospitalIdKind,
+    ...register.items.flatMap((item) => (item.kind === 'numbering' ? item.idKind : [])),
+  ]);
+  if (dataset === null && !idKinds.has(idKind))
+    throw failureFor('option-invalid', 'unknownIdKind', { idKind, idKinds: [...idKinds] });
+}
+
+/** A local run has to be started again. A federated study stops unless its project says otherwise. */
+function isStoppedByWithdrawal({ records }: Registry, { study, kind }: UsePlace): boolean {
+  const record = records.find(study);
+  return kind !== 'join' || record?.kind !== 'study' || record.onWithdrawal === 'stop';
+}
+
+/** Counts the file's patients who had refused before this request, and have not consented since. */
+function refusedEarlier(draft: DraftChange, { dataset, file }: RegisterRequest, recordedAtMs: number): number {
+  const gate = draft.gateOf(dataset ?? '');
+  const refusers = gate.distinct(file?.patients.filter((patient) => gate.statusOf(patient) === 'refused') ?? []);
+  return refusers.filter((patient) =>
+    gate
+      .decisionsUnder(ownHashes(patient))
+      .some(({ entry }) => entry.decision === 'refused' && entry.recordedAtMs < recordedAtMs),
+  ).length;
+}
+
+function stillRefused(draft: DraftChange, dataset: string | null): number {
+  const names =
+    dataset === null && draft.reached.length > 0 ? draft.reached.map((one) => one.dataset) : [dataset ?? ''];
+  const refused = new Set<number>();
+  for (const gate of [...new Set(names)].map((name) => draft.gateOf(name)))
+    for (const [{ decision }, ids] of draft.searches)
+      for (const at of decision === 'consented' ? ids.positions : []) {
+        const hashes = ids.hashesAt(at);
+        const decisions = new Set(gate.decisionsUnder(hashes).map(({ entry }) => entry.decision));
+        if (decisions.has('refused') && decisions.has('consented') && gate.statusUnder(hashes) === 'refused')
+          refused.add(hashes[0]);
+      }
+  return refused.size;
+}
+
+/** A list that is taken for its opposite leaves out most patients of a file, even though no stored row leaves. */
+function doubtAboutFile(gate: RowGate, { dataset, file, statements = [] }: RegisterRequest): Doubt[] {
+  if (dataset === null || file === undefined || !statements.some(isList)) return [];
+  const patients = gate.distinct(file.patients);
+  return doubtAbout(dataset, patients.filter((patient) => !gate.permits(patient)).length, patients.length);
+}

@@ -1,0 +1,102 @@
+// The register's content, in the form in which it is stored and logged. It names patients only by shortened keyed hashes (`shortHash`).
+// Contents can be combined in any order and any number of times, which is what a restore does.
+
+import { z } from 'zod';
+import { type DatasetCard, importedVersionOf } from '../../../common/schemas/datasets/dataset.ts';
+import {
+  decisionSchema,
+  decisionScopeSchema,
+  decisionSourceSchema,
+} from '../../../common/schemas/datasets/patient-consent.ts';
+
+const time = z.number().nullable();
+const pairs = z.array(z.tuple([z.number(), z.number()]));
+
+/** One decision of any number of patients. */
+const entrySchema = z.object({
+  kind: z.literal('entry'),
+  decision: decisionSchema,
+  source: decisionSourceSchema,
+  scope: decisionScopeSchema,
+  decidedAtMs: time,
+  untilMs: time,
+  recordedAtMs: z.number(),
+  certificate: z.string().nullable(),
+  /** The result of `packHashes`. */
+  patients: z.string(),
+  /** Each patient's own `decidedAtMs` and `untilMs`, in the order of `patients`. */
+  dates: z.array(z.tuple([time, time])).optional(),
+  /** True if these patients had already refused. Only the latest repetition is kept. */
+  isRepetition: z.boolean().optional(),
+});
+export type Entry = z.infer<typeof entrySchema>;
+
+/** Pairs of hashes that denote one patient: two spellings of an ID, or two merged IDs. */
+const linksSchema = z.object({ kind: z.literal('links'), scope: decisionScopeSchema, pairs });
+export type Links = z.infer<typeof linksSchema>;
+
+/** Each row is a position and the mark of its text, because another letter can take that position after a restore. */
+const removalSchema = z.object({ kind: z.literal('removal'), dataset: z.string(), layout: z.string(), rows: pairs });
+export type Removal = z.infer<typeof removalSchema>;
+
+const numberingSchema = z.object({
+  kind: z.literal('numbering'),
+  dataset: z.string(),
+  idKind: z.string(),
+  /** False if Cloister inferred the kind. */
+  isDeclared: z.boolean(),
+  recordedAtMs: z.number(),
+});
+export type Numbering = z.infer<typeof numberingSchema>;
+
+export const registerItemSchema = z.discriminatedUnion('kind', [
+  entrySchema,
+  linksSchema,
+  removalSchema,
+  numberingSchema,
+]);
+export type RegisterItem = z.infer<typeof registerItemSchema>;
+
+/** Returns a name that the versions share whose rows have the same positions. */
+export const layoutOf = (card: DatasetCard): string =>
+  card.labelled === undefined ? String(importedVersionOf(card)) : card.contentSha256;
+
+/** True for a dataset's list of those who may stay, which also says something about the patients whom it lacks. */
+export const isKeepList = ({ source, scope, decision }: Entry): boolean =>
+  source.kind === 'keep-list' && decision === 'consented' && scope.kind === 'dataset';
+
+export const effectiveMs = ({ decidedAtMs, recordedAtMs }: Pick<Entry, 'decidedAtMs' | 'recordedAtMs'>): number =>
+  decidedAtMs ?? recordedAtMs;
+
+export const byDate = (one: Parameters<typeof effectiveMs>[0], other: typeof one): number =>
+  effectiveMs(one) - effectiveMs(other) || one.recordedAtMs - other.recordedAtMs;
+
+const hashDigits = 13;
+
+/** Writes hashes as hexadecimal digits without separators, so that a million patients are one value in the database. */
+export function packHashes(hashes: ArrayLike<number>): string {
+  const digits = Buffer.alloc(hashes.length * hashDigits);
+  for (const [at, hash] of Float64Array.from(hashes).toSorted().entries())
+    digits.write(BigInt(hash).toString(16).padStart(hashDigits, '0'), at * hashDigits, 'latin1');
+  return digits.toString('latin1');
+}
+
+/** Returns the hashes in ascending order, which the migration of earlier withdrawals does not guarantee. */
+export function unpackHashes(packed: string): Float64Array {
+  const hashes = new Float64Array(packed.length / hashDigits);
+  for (let at = 0; at < hashes.length; at++)
+    hashes[at] = Number.parseInt(packed.slice(at * hashDigits, (at + 1) * hashDigits), 16);
+  return hashes.toSorted();
+}
+
+/** Returns the first position of a hash among sorted ones, or -1. */
+export function positionOf(sorted: Float64Array, hash: number): number {
+  let low = 0;
+  let high = sorted.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((sorted[middle] ?? Infinity) < hash) low = middle + 1;
+    else high = middle;
+  }
+  return sorted[low] === hash ? low : -1;
+}

@@ -1,0 +1,106 @@
+// Applies the register to one dataset. `excludedRows` is the one function that decides whether a stored row may be used.
+
+import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
+import { type ConsentStatus, permitsUse } from '../../../common/schemas/datasets/patient-consent.ts';
+import { shortHash } from '../../../security/storage/person-key.ts';
+import type { RowMark } from '../row-marks.ts';
+import { consentStatus } from './consent-status.ts';
+import { byDate, isKeepList, layoutOf, type Entry, type Removal } from './register-content.ts';
+import type { RowPatient } from './register-request.ts';
+import type { PatientDecision, Register } from './register.ts';
+import { sha256OfJson } from '../../../common/base/digest.ts';
+
+/** A row's patient, as the row or its mark names them. */
+export type Patient = RowPatient | Pick<RowMark, 'person' | 'stored'>;
+
+export const ownHashes = ({ person, stored }: Patient): number[] =>
+  [person, stored].flatMap((hash) => (typeof hash === 'string' ? shortHash(hash) : (hash ?? [])));
+
+export class RowGate {
+  /** The entries that apply to the dataset. */
+  readonly entries: ReadonlySet<Entry>;
+  /** Differs between two states of the register in which other items concern the dataset. */
+  readonly fingerprint: string;
+  readonly #register: Register;
+  readonly #nowMs: number;
+  readonly #keepList: Entry | undefined;
+  readonly #links = new Map<number, readonly number[]>();
+  readonly #removals: Removal[] = [];
+
+  constructor(register: Register, dataset: string, nowMs: number) {
+    this.#register = register;
+    this.#nowMs = nowMs;
+    this.entries = new Set(
+      register.entries.filter(({ scope, decision }) => register.reaches(scope, dataset, decision === 'refused')),
+    );
+    this.#keepList = [...this.entries].filter(isKeepList).toSorted(byDate).at(-1);
+    for (const item of register.items) {
+      if (item.kind === 'removal' && item.dataset === dataset) this.#removals.push(item);
+      if (item.kind !== 'links' || !register.reaches(item.scope, dataset, false)) continue;
+      for (const [one, other] of item.pairs) {
+        this.#links.set(one, [...(this.#links.get(one) ?? []), other]);
+        this.#links.set(other, [...(this.#links.get(other) ?? []), one]);
+      }
+    }
+    const times = [...this.entries].map(({ recordedAtMs }) => recordedAtMs);
+    this.fingerprint = sha256OfJson([times, [...this.#links.values()].flat().length, this.#removals.length]);
+  }
+
+  /** True if nothing in the register concerns the dataset. */
+  get isEmpty(): boolean {
+    return this.entries.size + this.#removals.length === 0;
+  }
+
+  /** Returns the positions of the rows that must not be used. */
+  excludedRows(card: DatasetCard, marks: readonly RowMark[]): Set<number> {
+    const excluded = this.removedRows(card, marks);
+    for (const [row, mark] of marks.entries()) if (!this.permits(mark)) excluded.add(row);
+    return excluded;
+  }
+
+  /** Returns the positions of the letters that were retracted, or removed with their file. */
+  removedRows(card: DatasetCard, marks: readonly RowMark[]): Set<number> {
+    const removed = this.#removals.flatMap(({ layout, rows }) => (layout === layoutOf(card) ? rows : []));
+    return new Set(removed.flatMap(([row, text]) => (marks[row]?.text === text ? row : [])));
+  }
+
+  permits(patient: Patient): boolean {
+    return permitsUse(this.statusOf(patient));
+  }
+
+  statusOf(patient: Patient): ConsentStatus {
+    return this.statusUnder(ownHashes(patient));
+  }
+
+  statusUnder(hashes: readonly number[]): ConsentStatus {
+    return consentStatus(this.decisionsUnder(hashes), this.#keepList, this.#nowMs);
+  }
+
+  decisionsUnder(hashes: readonly number[]): PatientDecision[] {
+    return this.linkedWith(hashes)
+      .flatMap((hash) => this.#register.decisionsUnder(hash))
+      .filter(({ entry }) => this.entries.has(entry));
+  }
+
+  /** Returns these hashes together with all others that denote the same patient. */
+  linkedWith(hashes: readonly number[]): readonly number[] {
+    if (!hashes.some((hash) => this.#links.has(hash))) return hashes;
+    const all = new Set(hashes);
+    // The loop also visits the hashes that it adds.
+    for (const hash of all) for (const other of this.#links.get(hash) ?? []) all.add(other);
+    return [...all];
+  }
+
+  /**
+   * Returns one of the given items for each patient.
+   * @param seen The hashes of the patients who were already counted. The function adds to it.
+   */
+  distinct<Item extends Patient>(items: readonly Item[], seen = new Set<number>()): Item[] {
+    return items.filter((item) => {
+      const hashes = this.linkedWith(ownHashes(item));
+      const isNew = hashes.length > 0 && !hashes.some((hash) => seen.has(hash));
+      for (const hash of hashes) seen.add(hash);
+      return isNew;
+    });
+  }
+}
