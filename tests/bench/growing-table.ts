@@ -1,5 +1,6 @@
 // Times `cloister dataset add` with 1,000 letters on a dataset of 50,000 beside `cloister import` of those letters alone, and the first
 // page of that dataset's table with a prediction for every row. The letters are mixed from the sample's.
+// Before that, a list of a million IDs is applied, first as those who opted out and then as those who may stay.
 // The page is timed in the built app, from the click to the first painted row.
 // Usage: node tests/bench/growing-table.ts [PAIRS]
 
@@ -21,6 +22,8 @@ const env = { ...process.env, CLOISTER_HOME: join(folder, 'home'), CLOISTER_PASS
 const sample = (await loadSample('letters')).examples.train;
 const random = createRandom(1, 'letters');
 
+const patientId = (at: number): string => String(9_990_000_000 + at);
+
 function write(name: string, from: number, count: number): void {
   // Lines of several letters are mixed, so that the letters are not copies of each other.
   const line = (at: number): string => {
@@ -28,7 +31,7 @@ function write(name: string, from: number, count: number): void {
       { length: 8 },
       (_, place) => sample[random.integer(sample.length)]?.first.split(/\n+/)[place],
     ).join('\n');
-    return JSON.stringify({ note_id: `N${at}`, patient: `p${at >> 1}`, note, label: at % 3 ? 'no' : 'yes' });
+    return JSON.stringify({ note_id: `N${at}`, patient: patientId(at >> 1), note, label: at % 3 ? 'no' : 'yes' });
   };
   writeFileSync(
     join(folder, `${name}.jsonl`),
@@ -42,13 +45,22 @@ function write(name: string, from: number, count: number): void {
   writeFileSync(join(folder, `${name}.json`), JSON.stringify(answers));
 }
 
-function seconds(command: string): number {
+const reportPeak = `data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))`;
+
+function measure(command: string) {
   const startMs = performance.now();
-  execFileSync(process.execPath, [join(import.meta.dirname, '../../bin/cloister.js'), ...command.split(' ')], {
-    cwd: folder,
-    env,
-  });
-  return (performance.now() - startMs) / 1000;
+  const words = ['--import', reportPeak, join(import.meta.dirname, '../../bin/cloister.js'), ...command.split(' ')];
+  const lines = execFileSync(process.execPath, words, { cwd: folder, env, encoding: 'utf8' }).trim().split('\n');
+  return { seconds: (performance.now() - startMs) / 1000, peakMb: Number(lines.at(-1)) / 1024, said: lines[0] };
+}
+
+const seconds = (command: string): number => measure(command).seconds;
+
+function applyList(command: string, patientAt: (line: number) => number): void {
+  const ids = Array.from({ length: 1_000_000 }, (_, line) => patientId(patientAt(line)));
+  writeFileSync(join(folder, 'list.txt'), ids.join('\n'));
+  const cost = measure(`${command} --keys list.txt --yes`);
+  print(`${command}: ${cost.seconds.toFixed(1)} s, ${cost.peakMb.toFixed(0)} MB. ${cost.said}`);
 }
 
 const print = (line: string): boolean => process.stdout.write(`${line}\n`);
@@ -66,6 +78,9 @@ try {
     ];
     print(`added ${added.toFixed(2)} s, alone ${alone.toFixed(2)} s, ratio ${(added / alone).toFixed(2)}`);
   }
+  // Each list excludes one patient in twenty.
+  applyList('consent opt-out', (line) => 20 * line + 7);
+  applyList('consent keep --dataset large', (line) => line + Math.floor(line / 19));
   const data = await openStewardData(env.CLOISTER_HOME);
   const { card } = data.datasets.version('large', null);
   const prediction = JSON.stringify([{ value: 'no', confidence: 0.97, isReliable: true }]);

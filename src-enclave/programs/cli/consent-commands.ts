@@ -9,21 +9,34 @@ import { confirmedCertificates } from '../../data/registry/withdrawal-confirmati
 import { formatCount } from '../../reports/format.ts';
 import type { Invocation } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
-import { requiredText, optionalText, readGiven } from './read-flags.ts';
+import { requiredText, optionalText, readGiven, readGivenOrInput } from './read-flags.ts';
 import { withHospital } from './open-hospital.ts';
 import { readJson, writeOut } from './record-commands.ts';
 import { runWithdrawal } from './withdraw-command.ts';
 import { describeMisses, describeUnconfirmed, describeUnknownRuns } from './withdrawal-messages.ts';
 import { localDate } from '../../reports/local-time.ts';
 import { settleWithdrawal } from '../../data/registry/history/missing-withdrawals.ts';
+import { Failure } from '../../common/base/failure.ts';
+import { readIdList } from '../../data/readers/id-list.ts';
+import { lookUpPatient } from '../../data/registry/consent/look-up.ts';
+import { runDecision, runIdKind } from './decision-command.ts';
+import { describeLookup } from './decision-messages.ts';
 
-type ConsentAction = 'check' | 'add' | 'list' | 'withdraw' | 'settle' | 'certificate' | 'verify';
+type PatientAction = 'withdraw' | 'grant' | 'opt-out' | 'keep' | 'show' | 'id-kind';
+type ConsentAction = PatientAction | 'check' | 'add' | 'list' | 'settle' | 'certificate' | 'verify';
 
 /** @throws Failure. */
 export async function runConsentCommand(action: ConsentAction, value: string, asked: Invocation): Promise<ExitCode> {
   const { given, context, print } = asked;
   if (action === 'verify') return await verifyFile(value, asked);
-  if (action === 'withdraw') return await runWithdrawal(asked);
+  if (action === 'show') return await showPatient(asked);
+  if (action === 'id-kind') return await runIdKind(value, asked);
+  if (action === 'grant') return await runDecision('consent', asked);
+  if (action === 'opt-out' || action === 'keep') return await runDecision(action, asked);
+  if (action === 'withdraw') {
+    const isOfPatients = given['keys'] !== undefined && given['hospital'] !== true;
+    return isOfPatients ? await runDecision('refuse', asked) : await runWithdrawal(asked);
+  }
   const body = action === 'add' ? await readJson(requiredText(given, 'from')) : null;
   return await withHospital(asked, { mayCreate: action === 'add', isSettling: action === 'settle' }, async (data) => {
     const { vault, datasets, records } = data;
@@ -82,6 +95,19 @@ export async function runConsentCommand(action: ConsentAction, value: string, as
       default:
         return assertNever(action);
     }
+  });
+}
+
+async function showPatient(asked: Invocation): Promise<ExitCode> {
+  const [{ keys }] = readIdList(await readGivenOrInput(requiredText(asked.given, 'keys')));
+  const [id, ...others] = keys.filter((key) => key.trim() !== '');
+  if (id === undefined || others.length > 0)
+    throw new Failure('option-invalid', 'The file of --keys must hold exactly one patient ID.');
+  await asked.context.confine?.({ named: null, own: ['/'] });
+  return await withHospital(asked, {}, async (data) => {
+    const found = await lookUpPatient(data, id);
+    asked.print(found, describeLookup(found));
+    return exitCodes.ok;
   });
 }
 

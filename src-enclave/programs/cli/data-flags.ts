@@ -95,17 +95,62 @@ export const consentCheckFlags: readonly FlagGroup[] = [
   output,
 ];
 
+const idListGroup: FlagGroup = [
+  'Patients:',
+  ['--keys <file>', 'file of patient IDs, one per line; - reads standard input'],
+  ['--column <name>', 'read the IDs from this column of a CSV file'],
+  ['--date <day>', 'day of the decision or of the list, such as 2026-12-31'],
+];
+const idKindFlag = ['--id-kind <kind>', 'apply only to the datasets with this kind of patient ID'] as const;
+const changeGroups: readonly FlagGroup[] = [
+  [
+    'Confirmation:',
+    ['--dry-run', 'show the effect and change nothing'],
+    ['--yes', 'skip the confirmation prompt'],
+    ['--accept-list', 'go on if a list is malformed, matches nobody or removes most patients'],
+  ],
+  storedGroup,
+  output,
+];
+const issuedGroup: FlagGroup = [
+  'Certificate:',
+  ['--name <hospital>', 'hospital name to put on the certificate'],
+  outFlag,
+];
+const scopeGroup: FlagGroup = ['Scope:', ['--dataset <name>', 'apply only to this dataset'], idKindFlag];
+
 export const withdrawFlags: readonly FlagGroup[] = [
+  idListGroup,
   [
     'Withdrawal:',
-    ['--keys <file>', 'file of patient IDs, one per line; - reads standard input'],
     ['--dataset <name>', 'withdraw this whole dataset or, with --keys, only those patients from it'],
+    idKindFlag,
     ['--hospital', 'withdraw all of this hospital’s datasets'],
-    ['--name <hospital>', 'hospital name to put on the certificate'],
     ['--require-match', 'withdraw nothing and exit with code 2 if any ID matches no patient'],
-    ['--yes', 'skip the confirmation prompt'],
-    outFlag,
   ],
+  issuedGroup,
+  ...changeGroups,
+];
+
+export const grantFlags: readonly FlagGroup[] = [idListGroup, scopeGroup, ...changeGroups];
+
+export const optOutFlags: readonly FlagGroup[] = [idListGroup, scopeGroup, issuedGroup, ...changeGroups];
+
+export const keepFlags: readonly FlagGroup[] = [
+  idListGroup,
+  ['Scope:', ['--dataset <name>', 'the dataset for whose patients the list was drawn up']],
+  issuedGroup,
+  ...changeGroups,
+];
+
+export const idKindFlags: readonly FlagGroup[] = [
+  ['Scope:', ['--dataset <name>', 'the dataset whose patient IDs are of this kind']],
+  issuedGroup,
+  ...changeGroups,
+];
+
+export const patientFlags: readonly FlagGroup[] = [
+  ['Patient:', ['--keys <file>', 'file with one patient ID; - reads standard input']],
   storedGroup,
   output,
 ];

@@ -46,6 +46,7 @@ export const consentExamples: Examples = [
     'consent withdraw --keys people.txt --require-match --yes',
     'for scripts: exit with code 2 if any ID matches no patient',
   ],
+  ['consent keep --keys may-stay.txt --dataset discharge-letters', 'keep only the listed patients'],
   ['consent withdraw --dataset discharge-letters'],
   ['consent retrain WC-0001', 'retrain the affected runs without the withdrawn rows'],
   ['consent settle WC-0001'],

@@ -14,6 +14,11 @@ import {
   storedFlags,
   tableFlags,
   withdrawFlags,
+  grantFlags,
+  optOutFlags,
+  keepFlags,
+  idKindFlags,
+  patientFlags,
   addFlags,
 } from './data-flags.ts';
 import {
@@ -89,6 +94,16 @@ const consentCommands: readonly CommandText[] = [
       ['add', 'add a permission', recordAddFlags],
       ['list', 'list permissions and withdrawal certificates', storedFlags],
       ['withdraw', 'withdraw patients, a dataset or all of this hospital’s data', withdrawFlags],
+      ['grant', 'record that patients have consented, also after a refusal', grantFlags],
+      ['opt-out', 'apply a list of the patients who have opted out', optOutFlags],
+      ['keep', 'apply a list of the patients who may stay', keepFlags],
+      ['show', 'show a patient’s decisions and the runs that used their letters', patientFlags],
+      [
+        'id-kind',
+        'declare a dataset’s kind of patient ID',
+        idKindFlags,
+        { '<kind>': 'hospital, or a name for a project’s own numbering' },
+      ],
       [
         'settle',
         'confirm that a missing withdrawal was entered again or does not apply',

@@ -172,7 +172,7 @@ describe('a steward', () => {
     const [key = ''] = shortRows(60)[3]?.split(',') ?? [];
     const keys = write('keys.txt', `${key}\nnobody-has-this\n`);
     const asked = await cloister(['consent', 'withdraw', '--keys', keys]);
-    expect([asked.exitCode, asked.last?.['message']]).toEqual([2, expect.stringMatching(/cannot be undone.*--yes/)]);
+    expect([asked.exitCode, asked.last?.['message']]).toEqual([2, expect.stringMatching(/Pass --yes to confirm/)]);
     const certificate = file('certificate.json');
     const done = await cloister(['consent', 'withdraw', '--keys', keys, '--yes', '--out', certificate]);
     expect(done.last).toMatchObject({

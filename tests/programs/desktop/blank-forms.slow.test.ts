@@ -97,8 +97,8 @@ it('keeps a half-filled form with its letter in a new version, until it is saved
   });
   expect([...new FormDrafts(data.vault, { dataset, version: 1 }).all().keys()]).toEqual([20]);
   const card = await keepForms(data, dataset, Date.now());
-  expect([card.reviewed?.forms, (await queue()).rows[0], (await show(18))[2]?.draft]).toEqual([1, 18, 'half 20']);
-  expect((await labels.text({ dataset, row: 18 })).draft).toEqual([{ name: 'place', entry: 'half 20' }]);
+  expect([card.reviewed?.forms, (await queue()).rows[0], (await show(20))[2]?.draft]).toEqual([1, 20, 'half 20']);
+  expect((await labels.text({ dataset, row: 20 })).draft).toEqual([{ name: 'place', entry: 'half 20' }]);
   data.datasets.remove(dataset);
   expect(new FormDrafts(data.vault, card).all().size).toBe(0);
 });

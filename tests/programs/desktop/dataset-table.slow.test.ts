@@ -66,7 +66,7 @@ async function opened(
 
 const always23 = (): readonly Guess[] => [23, true, 'left'].map((value) => ({ value, isConfident: true }));
 
-it('exports a value that was corrected from 23 to 11 with its record ID, also after a withdrawal has renumbered the rows', async () => {
+it('exports a value that was corrected from 23 to 11 with its record ID, also after a withdrawal', async () => {
   const { data, labels, service, predict, exported, withdraw } = await opened();
   await predict(always23);
   const entries = [

@@ -100,7 +100,7 @@ it('erases the forms of a withdrawn patient, and refuses every call once the con
   await expect(save(1, 'weight_kg', '80')).rejects.toMatchObject({ code: 'option-invalid' });
   await service.handlers.labelling.keep({ dataset });
   const rows = await queued(data);
-  expect([rows.length, rows.includes(3)]).toEqual([37, false]);
+  expect([rows.length, rows.includes(5)]).toEqual([37, false]);
   await service.handlers.records.withdrawConsent({ id: data.records.consentsOf(dataset)[0]?.id ?? '' });
   await expect(show(5)).rejects.toMatchObject({ code: 'not-permitted' });
   await expect(save(5, 'weight_kg', '80')).rejects.toMatchObject({ code: 'not-permitted' });

@@ -55,8 +55,11 @@ export async function commitLocked(
     const isOfOneDataset = (effect.foundIn ?? []).every((name) => name === dataset);
     const change = { ...options.more, register };
     const scope = certificateScope(statements, items);
+    // A list about a whole population is complete even though most of its IDs match nobody.
+    const isTyped = statements.some(({ source }) => source.kind === 'withdrawal');
+    const certified = isTyped ? effect : { ...effect, unmatched: [] };
     signed = await carryOutWithdrawal(
-      { scope, dataset: isOfOneDataset ? dataset : null, atMs, effect, duties, change },
+      { scope, dataset: isOfOneDataset ? dataset : null, atMs, effect: certified, duties, change },
       options,
     );
   } else await recordItems(request, items, options);
