@@ -20,6 +20,7 @@ export function consentStatus(
   keepList: Entry | undefined,
   nowMs: number,
 ): ConsentStatus {
+  if (decisions.length === 0) return keepList ? 'unknown' : 'not-recorded';
   const all = (decision: Decision) => decisions.filter(({ entry }) => entry.decision === decision);
   const consents = all('consented');
   if (all('refused').some((refusal) => !consents.some((consent) => lifts(consent, refusal)))) return 'refused';

@@ -45,6 +45,7 @@ export class DraftChange {
   readonly #vault: Vault;
   readonly #request: RegisterRequest;
   readonly #situation: Situation;
+  #knownHashes: ReadonlySet<number> | undefined;
 
   /** @throws Failure option-invalid. */
   constructor(vault: Vault, request: RegisterRequest, situation: Situation) {
@@ -62,17 +63,20 @@ export class DraftChange {
     for (const statement of statements) if (statement.source.kind === 'keep-list') this.#refuseUnlisted(statement);
   }
 
-  /** True if a list names no patient of the datasets or of the file. */
-  get hasListWithoutMatch(): boolean {
+  /** True if any of these hashes is that of a patient of the datasets or of the file. */
+  isKnown(hashes: readonly number[]): boolean {
     const { dataset, file } = this.#request;
-    const patients = [
-      ...this.reached,
-      ...(file && dataset !== null ? [{ dataset, hashes: file.patients.flatMap(ownHashes) }] : []),
-    ];
-    const lists = [...this.searches].filter(([statement]) => isList(statement));
-    if (lists.length === 0) return false;
-    const all = new Set(patients.flatMap((one) => this.gateOf(one.dataset).linkedWith([...one.hashes])));
-    return lists.some(([, ids]) => !ids.positions.some((at) => ids.hashesAt(at).some((hash) => all.has(hash))));
+    const known = (this.#knownHashes ??= new Set([
+      ...this.reached.flatMap((one) => this.gateOf(one.dataset).linkedWith([...one.hashes])),
+      ...this.gateOf(dataset ?? '').linkedWith(file?.patients.flatMap(ownHashes) ?? []),
+    ]));
+    return hashes.some((hash) => known.has(hash));
+  }
+
+  get hasListWithoutMatch(): boolean {
+    return [...this.searches].some(
+      ([statement, ids]) => isList(statement) && !ids.positions.some((at) => this.isKnown(ids.hashesAt(at))),
+    );
   }
 
   gateOf(dataset: string): RowGate {

@@ -126,9 +126,11 @@ function stillRefused(draft: DraftChange, dataset: string | null): number {
     dataset === null && draft.reached.length > 0 ? draft.reached.map((one) => one.dataset) : [dataset ?? ''];
   const refused = new Set<number>();
   for (const gate of [...new Set(names)].map((name) => draft.gateOf(name)))
-    for (const [{ decision }, ids] of draft.searches)
+    for (const [{ decision, source }, ids] of draft.searches)
       for (const at of decision === 'consented' ? ids.positions : []) {
         const hashes = ids.hashesAt(at);
+        // A list of those who may stay can name a whole population.
+        if (source.kind === 'keep-list' && !draft.isKnown(hashes)) continue;
         const decisions = new Set(gate.decisionsUnder(hashes).map(({ entry }) => entry.decision));
         if (decisions.has('refused') && decisions.has('consented') && gate.statusUnder(hashes) === 'refused')
           refused.add(hashes[0]);

@@ -84,9 +84,15 @@ export function packHashes(hashes: ArrayLike<number>): string {
 /** Returns the hashes in ascending order, which the migration of earlier withdrawals does not guarantee. */
 export function unpackHashes(packed: string): Float64Array {
   const hashes = new Float64Array(packed.length / hashDigits);
-  for (let at = 0; at < hashes.length; at++)
-    hashes[at] = Number.parseInt(packed.slice(at * hashDigits, (at + 1) * hashDigits), 16);
-  return hashes.toSorted();
+  let previous = 0;
+  let isSorted = true;
+  for (let at = 0; at < hashes.length; at++) {
+    const hash = Number.parseInt(packed.slice(at * hashDigits, (at + 1) * hashDigits), 16);
+    isSorted &&= previous <= hash;
+    hashes[at] = hash;
+    previous = hash;
+  }
+  return isSorted ? hashes : hashes.toSorted();
 }
 
 /** Returns the first position of a hash among sorted ones, or -1. */

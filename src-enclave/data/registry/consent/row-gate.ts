@@ -13,8 +13,12 @@ import { sha256OfJson } from '../../../common/base/digest.ts';
 /** A row's patient, as the row or its mark names them. */
 export type Patient = RowPatient | Pick<RowMark, 'person' | 'stored'>;
 
-export const ownHashes = ({ person, stored }: Patient): number[] =>
-  [person, stored].flatMap((hash) => (typeof hash === 'string' ? shortHash(hash) : (hash ?? [])));
+const shortened = (hash: string | number): number => (typeof hash === 'string' ? shortHash(hash) : hash);
+
+export function ownHashes({ person, stored = null }: Patient): number[] {
+  if (person === null) return [];
+  return stored === null ? [shortened(person)] : [shortened(person), shortened(stored)];
+}
 
 export class RowGate {
   /** The entries that apply to the dataset. */
@@ -25,6 +29,7 @@ export class RowGate {
   readonly #nowMs: number;
   readonly #keepList: Entry | undefined;
   readonly #links = new Map<number, readonly number[]>();
+  readonly #statuses = new Map<Patient['person'], { stored: Patient['stored']; status: ConsentStatus }>();
   readonly #removals: Removal[] = [];
 
   constructor(register: Register, dataset: string, nowMs: number) {
@@ -69,7 +74,12 @@ export class RowGate {
   }
 
   statusOf(patient: Patient): ConsentStatus {
-    return this.statusUnder(ownHashes(patient));
+    const { person, stored } = patient;
+    const known = this.#statuses.get(person);
+    if (known !== undefined && known.stored === stored) return known.status;
+    const status = this.statusUnder(ownHashes(patient));
+    this.#statuses.set(person, { stored, status });
+    return status;
   }
 
   statusUnder(hashes: readonly number[]): ConsentStatus {
@@ -77,9 +87,11 @@ export class RowGate {
   }
 
   decisionsUnder(hashes: readonly number[]): PatientDecision[] {
-    return this.linkedWith(hashes)
-      .flatMap((hash) => this.#register.decisionsUnder(hash))
-      .filter(({ entry }) => this.entries.has(entry));
+    const found: PatientDecision[] = [];
+    for (const hash of this.linkedWith(hashes))
+      for (const decision of this.#register.decisionsUnder(hash))
+        if (this.entries.has(decision.entry)) found.push(decision);
+    return found;
   }
 
   /** Returns these hashes together with all others that denote the same patient. */
