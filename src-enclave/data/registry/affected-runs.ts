@@ -10,11 +10,11 @@ import type { UsePlace } from './datasets.ts';
 import { affectedUse, descendantsOf, type ReadableLog } from './descendants.ts';
 import { lostRuns } from './history/lost-runs.ts';
 import { historyUnknownSince } from './history/stored-history.ts';
-import type { HospitalData } from './hospital-data.ts';
+import type { Stores } from './stores.ts';
 import type { RowMark } from './row-marks.ts';
 import { catchUp, hasStatesAtServer, hasUnattestedServer, isRunActive } from './run-traces.ts';
 
-export type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records'> & { readonly log: ReadableLog };
+export type Registry = Pick<Stores, 'vault' | 'datasets' | 'records'> & { readonly log: ReadableLog };
 
 /** What a withdrawal has to do about runs. It names folders, so it stays in this process. */
 export type RunDuties = {

@@ -15,16 +15,13 @@ import { Records } from './records.ts';
 import type { MarkElsewhere } from './row-marks.ts';
 import { deleteDueSecrets } from './run-secrets.ts';
 import type { Vault } from '../../security/storage/vault.ts';
-import { openReconciledLog, type ReconciledLog } from './history/reconciled-log.ts';
+import { openReconciledLog } from './history/reconciled-log.ts';
 import { mayReadRows } from '../../security/confinement/row-guard.ts';
 import { isWithholdingDue, withholdValues } from './consent/withheld-values.ts';
+import type { Stores } from './stores.ts';
 
-export type HospitalData = {
-  readonly vault: Vault;
-  readonly datasets: DatasetRegistry;
-  readonly records: Records;
+export type HospitalData = Stores & {
   readonly imports: Imports;
-  readonly log: ReconciledLog;
   /** What the stored data took from the audit log when it was opened. */
   readonly recovered: Recovered;
   /** Closes the vault. It is safe to call twice. */

@@ -8,7 +8,7 @@ import type { ImportAnswer } from '../../common/schemas/datasets/import-steps.ts
 import type { ImportProgress } from '../../common/schemas/datasets/import-view.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import type { OpenDetector } from './with-detector.ts';
-import type { commitChange } from './consent/commit-change.ts';
+import type { Stores } from './stores.ts';
 
 export type ImportRecords = {
   /** Returns the dates that warnings refer to. A date is null if its record is missing. */
@@ -25,7 +25,7 @@ export type PermissionNow = Extract<ImportAnswer<'permission'>, { when: 'now' }>
 
 export type ImportsOptions = {
   readonly vault: Vault;
-  readonly registry: Parameters<typeof commitChange>[0];
+  readonly registry: Stores;
   readonly records: ImportRecords;
   /** Logs an event, by default as the act of a data steward. It is called before the result of the action is stored or shown. */
   readonly audit: (event: ImportAuditEvent, role?: AuditRole) => Promise<void>;

@@ -5,7 +5,7 @@ import { carryOutWithdrawal, type WithdrawalOptions } from '../carry-out-withdra
 import { nextCertificate } from '../certificates.ts';
 import type { Change } from '../history/changes.ts';
 import { recordChange } from '../history/record-change.ts';
-import type { HospitalData } from '../hospital-data.ts';
+import type { Stores } from '../stores.ts';
 import { noteWidths } from './known-patients.ts';
 import { planChange, type ChangeEffect, type ChangePlan } from './plan-change.ts';
 import type { RegisterItem } from './register-content.ts';
@@ -24,11 +24,7 @@ type CommitOptions = Pick<WithdrawalOptions, 'nowMs' | 'hospital'> & {
 export type Committed = ChangePlan & { readonly signed: SignedCertificate | null };
 
 /** @throws Failure disk-full if the change cannot be logged, and those of `planChange`. Nothing has changed in these cases. */
-export async function commitChange(
-  data: Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>,
-  request: RegisterRequest,
-  options: CommitOptions,
-): Promise<Committed> {
+export async function commitChange(data: Stores, request: RegisterRequest, options: CommitOptions): Promise<Committed> {
   return await data.log.use(async (log) => await commitLocked(request, { ...data, ...options, log }));
 }
 

@@ -11,7 +11,7 @@ import { shortHash } from '../../../security/storage/person-key.ts';
 import { effectOnRuns, runsThatRead } from '../affected-runs.ts';
 import { PeopleSearch } from '../find-people.ts';
 import { historyUnknownSince } from '../history/stored-history.ts';
-import type { HospitalData } from '../hospital-data.ts';
+import type { Stores } from '../stores.ts';
 import { SpellingHashes } from '../key-spellings.ts';
 import type { RowMark } from '../row-marks.ts';
 import { inferredNumberings } from './id-kinds.ts';
@@ -32,10 +32,7 @@ function recorded(decisions: readonly PatientDecision[]): RecordedDecision[] {
 }
 
 /** @throws Failure option-invalid for a blank ID, or disk-full if the lookup cannot be logged. */
-export async function lookUpPatient(
-  data: Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>,
-  id: string,
-): Promise<PatientLookup> {
+export async function lookUpPatient(data: Stores, id: string): Promise<PatientLookup> {
   const { vault, datasets } = data;
   const search = new PeopleSearch(vault, [id]);
   if (search.positions.length === 0) throw failureFor('option-invalid', 'noIds');

@@ -1,6 +1,6 @@
 // Finds the runs that only the audit log knows: those on a version that was lost in a restore, and those that an earlier release logged.
 
-import type { HospitalData } from '../hospital-data.ts';
+import type { Stores } from '../stores.ts';
 import { storedEntries } from './stored-history.ts';
 
 type LostRun = {
@@ -12,7 +12,7 @@ type LostRun = {
   readonly isStudy: boolean;
 };
 
-export function lostRuns({ vault, datasets }: Pick<HospitalData, 'vault' | 'datasets'>): readonly LostRun[] {
+export function lostRuns({ vault, datasets }: Pick<Stores, 'vault' | 'datasets'>): readonly LostRun[] {
   const lost = new Map<string, LostRun>();
   for (const { event } of storedEntries(vault, 'run.started')) {
     const { object, ids, hashes, study = '' } = event;
