@@ -26,7 +26,12 @@ import { savedSchema } from './app-records.ts';
 import { invoke } from './contract.ts';
 import { earlierValuesSchema } from '../schemas/datasets/earlier-values.ts';
 import { entriesSchema } from './form-review-calls.ts';
-import { additionSummarySchema } from '../schemas/datasets/additions.ts';
+import {
+  additionChoicesSchema,
+  additionSummarySchema,
+  datasetFileSchema,
+  fileRemovalSchema,
+} from '../schemas/datasets/additions.ts';
 
 const dataset = z.strictObject({ dataset: datasetIdSchema });
 const count = z.int().nonnegative();
@@ -58,6 +63,11 @@ export const labelCalls = {
   correct: invoke(dataset.extend(textCorrectionSchema.shape), z.void()),
   /** Stores the addition that `planAddition` last described. */
   add: invoke(dataset.extend({ replacesTexts: z.boolean() }), z.void()),
+  files: invoke(dataset, z.array(datasetFileSchema)),
+  /** Describes what removing the file with this number would do, and stores nothing. */
+  planFileRemoval: invoke(dataset.extend({ file: z.int().positive() }), fileRemovalSchema),
+  /** Returns the ID of the certificate, or null if no row has left. */
+  removeFile: invoke(dataset.extend({ file: z.int().positive() }), z.string().nullable()),
   /** Gives, corrects or confirms a row's labels. The row is then no longer listed as a likely mistake. */
   decide: invoke(dataset.extend(labelDecisionSchema.shape), z.void()),
   /** Starts checking a batch of training rows in the background, and returns the progress or the result. Call it again to poll. */
@@ -88,6 +98,9 @@ export const labelCalls = {
 export const enclaveLabelCalls = {
   ...labelCalls,
   /** Compares a file with the dataset, and stores nothing. */
-  planAddition: invoke(dataset.extend({ path: z.string().min(1).max(4096) }), additionSummarySchema),
+  planAddition: invoke(
+    dataset.extend({ path: z.string().min(1).max(4096), ...additionChoicesSchema.shape }),
+    additionSummarySchema,
+  ),
   export: invoke(labelExportSchema.extend({ folder: z.string().min(1).max(4096) }), savedSchema),
 } as const;

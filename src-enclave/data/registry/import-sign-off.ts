@@ -50,7 +50,7 @@ function unsignedCard(data: HospitalData, dataset: string, atMs: number): Datase
 /** Yields the stored rows in the form of staged rows. They have no findings, because the import has redacted those already. */
 async function* asStaged(
   rows: AsyncIterable<PooledRow>,
-): AsyncGenerator<StagedRow & Pick<DatasetRow, 'part' | 'sourceRow' | 'addedIn'>, void, undefined> {
+): AsyncGenerator<StagedRow & Pick<DatasetRow, 'part' | 'sourceRow' | 'addedIn' | 'file'>, void, undefined> {
   for await (const stored of rows) yield { ...stored, findings: [[], [], []] };
 }
 
@@ -133,6 +133,7 @@ async function signRedactedCopy(data: HospitalData, source: DatasetCard, review:
         ...decisions.masked(row, task),
         sourceRow: row.sourceRow,
         addedIn: row.addedIn,
+        file: row.file,
       });
     return { people: statistics.people ?? 0, lengths: statistics.lengths };
   });

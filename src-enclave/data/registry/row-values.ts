@@ -32,7 +32,7 @@ export function putRowValues(
 ): void {
   database.run(
     `insert or replace into ${table} select ?, ?, value ->> 0, value ->> 1, value ->> 2, value ->> 3 from json_each(?)
-     where value ->> 0 not in (select row from withheld_row where dataset = ? and version = ?)`,
+     where ${table === 'deleted_id'} or value ->> 0 not in (select row from withheld_row where dataset = ? and version = ?)`,
     [
       card.dataset,
       tableVersionOf(card),

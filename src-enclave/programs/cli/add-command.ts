@@ -10,11 +10,12 @@ import { planAddition } from '../../data/registry/additions/plan-addition.ts';
 import { predictTable } from '../../workflows/runs/table/predict-table.ts';
 import { rowPredictor } from '../../workflows/runs/table/row-predictor.ts';
 import { sayAddition } from '../../common/i18n/addition-messages.ts';
-import { storeAddition } from '../../data/registry/additions/store-addition.ts';
+import { commitAddition } from '../../data/registry/additions/store-addition.ts';
 import { modelUse } from '../../data/registry/table/model-in-use.ts';
 import { usualThreads } from '../../common/options/threads.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { withHospital } from './open-hospital.ts';
+import { describeWithdrawal } from './withdrawal-messages.ts';
 import { wordDetectors } from '../../workflows/runs/word-detectors.ts';
 
 /** Returns null if no model is in use. */
@@ -57,10 +58,11 @@ async function predictAdded(
   }
 }
 
-/** @throws Failure vault-locked, data-folder-in-use, and those of `planAddition` and `storeAddition`. */
+/** @throws Failure vault-locked, data-folder-in-use, and those of `planAddition` and `commitAddition`. */
 export async function runAddCommand(dataset: string, file: string, asked: Invocation): Promise<void> {
   const { given, context, say, print } = asked;
-  await context.confine?.({ named: [file, given] });
+  // A file can make stored rows leave. As in a withdrawal, the run folders that must then be cleared can be anywhere.
+  await context.confine?.({ named: [file, given], own: given['dryRun'] === true ? [] : ['/'] });
   const watch = watchInterrupts(context, () => context.stderr.write('Stopping. Run the same command to continue.\n'));
   const { signal } = watch;
   await withHospital(asked, {}, async (data) => {
@@ -68,6 +70,8 @@ export async function runAddCommand(dataset: string, file: string, asked: Invoca
       signal,
       openDetector: wordDetectors(context).open,
       emptyMeansNone: given['emptyMeansNone'] === true,
+      mergesPatients: given['mergePatients'] === true,
+      movesLetters: given['moveLetters'] === true,
     });
     const { summary } = plan;
     const [added, changed, unchanged] = [summary.added, summary.changed, summary.unchanged].map((rows) =>
@@ -79,15 +83,16 @@ export async function runAddCommand(dataset: string, file: string, asked: Invoca
     ]);
     if (given['dryRun'] === true)
       return print({ dataset, ...summary, version: null, model: null }, 'Nothing was stored.');
-    const { version } = await storeAddition(data, plan, context.nowMs(), given['replaceTexts'] === true);
+    const before = data.datasets.version(dataset, null).card.version;
+    const { card, signed } = await commitAddition(data, plan, context.nowMs(), given['replaceTexts'] === true);
+    const { version } = card;
     say(
-      summary.added + summary.changed === 0
-        ? 'There is nothing to store.'
-        : `Stored as version ${version} of ${dataset}.`,
+      version === before ? 'There are no new or changed rows to store.' : `Stored as version ${version} of ${dataset}.`,
     );
+    say(signed && describeWithdrawal(signed.certificate, null));
     const model = await predictAdded(data, dataset, asked, signal);
     print(
-      { dataset, ...summary, version, model },
+      { dataset, ...summary, version, model, certificate: signed },
       model === null ? null : `Model ${model} has predicted the rows without a value.`,
     );
   }).finally(() => watch.stop());

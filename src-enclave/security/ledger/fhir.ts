@@ -68,6 +68,7 @@ const meanings: Readonly<Record<AuditAction, readonly [Category, Crud]>> = {
   'agreement.recorded': ['activity', 'C'],
   'consent.recorded': ['activity', 'C'],
   'consent.withdrawn': ['activity', 'U'],
+  'file.removed': ['activity', 'D'],
   'decisions.recorded': ['activity', 'C'],
   'patient.searched': ['activity', 'R'],
   'records.withdrawn': ['activity', 'D'],

@@ -220,4 +220,19 @@ export const migrations: readonly Migration[] = [
   end;
 `,
   },
+  // The files of a dataset, and what FHIR exports have said about its letters (registry/additions).
+  {
+    version: 19,
+    sql: `
+  create table dataset_file (place integer primary key, dataset text not null, version integer not null, body text not null,
+    ranges text not null);
+  create table removed_file (dataset text not null, file text not null, reverted_at_ms real, primary key (dataset, file)) without rowid;
+  create table letter_state (dataset text not null, resource integer not null, kind text not null, file text not null,
+    recency real not null, primary key (dataset, resource, kind, file)) without rowid;
+  create trigger erase_files after update of state on dataset_version when new.state = 'removed' begin
+    delete from dataset_file where dataset = new.dataset;
+    delete from letter_state where dataset = new.dataset;
+  end;
+`,
+  },
 ];

@@ -164,6 +164,7 @@ export const activity: Texts<typeof english> = {
       'labels-exported': 'Labels exportiert',
       'dataset-removed': 'Datensatz entfernt',
       'data-reconciled': 'Gespeicherte Daten mit dem Protokoll abgeglichen',
+      'file-removed': 'Datei aus einem Datensatz entfernt',
       'decisions-recorded': 'Entscheidungen von Patienten erfasst',
       'patient-searched': 'Patient nachgeschlagen',
       'withdrawal-settled': 'Fehlender Widerruf geklärt',

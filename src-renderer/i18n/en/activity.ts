@@ -159,6 +159,7 @@ export const activity = defineTexts({
       'labels-exported': 'Labels exported',
       'dataset-removed': 'Dataset removed',
       'data-reconciled': 'Stored data reconciled with the log',
+      'file-removed': 'File removed from a dataset',
       'decisions-recorded': 'Patients’ decisions recorded',
       'patient-searched': 'Patient looked up',
       'withdrawal-settled': 'Missing withdrawal settled',

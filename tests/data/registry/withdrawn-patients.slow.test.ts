@@ -74,7 +74,9 @@ it('keeps a withdrawn patient out of added files', async () => {
   });
   await expect(site.add([letter(30, { patient: 'AB12' })])).rejects.toThrow('differs from a known one');
   for (const patient of ['AB900', '001', ''])
-    await expect(site.add([letter(30), letter(20, { patient })])).rejects.toThrow('Row 2 has the text of a withdrawn');
+    await expect(site.add([letter(30), letter(20, { patient, note_id: '0090' })])).rejects.toThrow(
+      'Row 2 has the text of a withdrawn',
+    );
   const renumbered = Array.from({ length: 21 }, (_, at) => letter(at, { note_id: `n${at}`, patient: `p${at}` }));
   await expect(site.add(renumbered)).rejects.toThrow('21 rows have the texts of stored letters');
   expect(await site.add([letter(30, { note: short.note }), letter(31, { patient: '' })])).toMatchObject({
@@ -98,8 +100,6 @@ it('follows the links between merged FHIR patients', async () => {
   await site.data.imports.sign(id);
   expect((await datasetView('second', site.data)).withdrawn).toBe(1);
   const addition = { dataset: 'second', path: jsonLinesFile([fhirLetter(33), link('p3', 'replaced-by', 'p33')]) };
-  await expect(site.labels.planAddition(addition)).rejects.toThrow('Withdraw the new patient ID too');
-  await site.withdraw('p33');
   expect(await site.labels.planAddition(addition)).toMatchObject({ added: 0, leftOut: { withdrawn: 1 } });
 });
 

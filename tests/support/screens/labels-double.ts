@@ -11,6 +11,17 @@ import {
 import { cohensKappa } from '../../../src-enclave/common/schemas/results/kappa.ts';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
 
+const addedFile = {
+  number: 2,
+  fileName: 'november.csv',
+  atMs: Date.UTC(2026, 10, 2),
+  version: 2,
+  added: 30,
+  changed: 1,
+  retracted: 0,
+  state: 'in-use',
+} as const;
+
 const [first, second] = ['M. Okafor', 'J. Lindqvist'];
 const text = {
   first:
@@ -97,6 +108,22 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
       notes: [],
     }),
     add: () => undefined,
+    files: () => [{ ...addedFile, number: 1, fileName: 'october.csv', version: 1, added: 120, changed: 0 }, addedFile],
+    planFileRemoval: () => ({
+      file: addedFile,
+      leaving: 30,
+      leavingValues: 2,
+      reverted: 1,
+      shared: 0,
+      returning: 0,
+      keptTexts: 0,
+      unrecordedFiles: [],
+      lacksManualRedaction: false,
+      runs: ['2026-11-03-0912-4c1d'],
+      runsStopped: [],
+      isHistoryUnknown: false,
+    }),
+    removeFile: () => 'WC-0002',
     decide: () => undefined,
     mistakes: () => ({
       state: 'done',

@@ -1,4 +1,4 @@
-// The German remarks on adding a file to a dataset.
+// The German messages on adding a file to a dataset and removing one.
 
 export const additions = {
   byText: 'Zeilen werden an ihrem Text erkannt.',
@@ -16,7 +16,40 @@ export const additions = {
   newColumns: 'Diese neuen Spalten werden nicht gelesen: {{columns}}.',
   manualRedaction:
     'In der ersten Datei wurden weitere Identifikatoren von Hand geschwärzt. In den neuen Texten werden sie nicht geschwärzt.',
+  retracted:
+    'Gespeicherte Briefe, die aus allen Versionen entfallen, weil der Export sie zurückzieht, löscht oder ersetzt: {{rows}}.',
+  uncheckedRetractions:
+    'Rücknahmen, die ohne FHIR-ID gespeicherte Briefe betreffen können: {{rows}}. Fügen Sie die Exporte mit diesen Briefen erneut hinzu, damit sie erkannt werden.',
+  otherPatients:
+    'Gespeicherte Briefe mit einer anderen Patienten-ID: {{rows}}, zuerst in Zeile {{row}}. Möglicherweise wurden Patienten zusammengeführt oder Briefe falsch zugeordnet.',
+  mergedPatients:
+    'Patienten, die zusammengeführt werden: {{patients}}. Ihre Entscheidungen gelten für beide IDs, und ihre Briefe kommen in denselben Teildatensatz.',
+  movedLetters: 'Falsch zugeordnete Briefe, die zu einem anderen Patienten wechseln: {{rows}}.',
+  runs: 'Diese Modelle wurden mit entfallenden Briefen trainiert und behalten das Gelernte: {{runs}}.',
+  removal: {
+    leaving: 'Zeilen, die aus dem Datensatz entfallen: {{rows}}.',
+    leavingValues:
+      'Davon Zeilen mit einem eingegebenen Wert: {{rows}}. Er kehrt zurück, wenn eine andere Datei denselben Brief enthält.',
+    reverted: 'Zeilen, die ihren früheren Text oder Wert zurückerhalten: {{rows}}. Eingegebene Werte bleiben.',
+    shared: 'Zeilen, die bleiben, weil auch eine andere Datei sie enthielt: {{rows}}.',
+    returning:
+      'Briefe, die wieder verwendet werden, weil nur diese Datei sie zurückgezogen oder verschoben hat: {{rows}}.',
+    keptTexts: 'Texte aus dieser Datei, die bleiben, weil jemand darin Textstellen markiert hat: {{rows}}.',
+    unrecordedFiles:
+      'Eine frühere Programmversion hat nicht erfasst, welche Briefe diese Dateien wiederholten: {{files}}. Fügen Sie sie danach erneut hinzu.',
+    manualRedaction:
+      'Weitere Identifikatoren wurden von Hand geschwärzt. Prüfen Sie, ob die früheren Texte sie enthalten.',
+    decisionsStay: 'Entscheidungen von Patienten und zusammengeführte Patienten-IDs aus dieser Datei bleiben gültig.',
+    runsStopped: 'Diese Läufe werden gestoppt: {{runs}}.',
+    runs: 'Diese Modelle wurden mit der Datei trainiert und behalten das Gelernte: {{runs}}.',
+    noRuns: 'Kein Modell wurde mit der Datei trainiert.',
+    unknownRuns:
+      'Ein Teil des Audit-Protokolls fehlt. Daher können unbekannte Modelle mit der Datei trainiert worden sein.',
+  },
   leftOut: {
+    retracted:
+      'Zeilen, die weggelassen werden, weil ein anderer Export sie zurückgezogen, gelöscht oder ersetzt hat: {{rows}}.',
+    older: 'Zeilen, die weggelassen werden, weil ein anderer Export eine neuere Fassung enthielt: {{rows}}.',
     withdrawn: 'Zeilen, die weggelassen werden, weil ihre Patienten widerrufen haben: {{rows}}.',
     repeated: 'Zeilen, die weggelassen werden, weil die Datei sie wiederholt: {{rows}}.',
     identifiers: 'Zeilen, die weggelassen werden, weil sie Identifikatoren enthalten: {{rows}}.',

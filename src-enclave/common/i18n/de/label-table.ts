@@ -2,6 +2,7 @@
 
 export const labelTable = {
   row: 'Zeile',
+  file: 'Datei',
   label: 'Label',
   set: 'Teildatensatz',
   train: 'Training',

@@ -66,8 +66,6 @@ export const registryFailures = {
     'Die Patienten-ID in Zeile {{row}} unterscheidet sich von einer bekannten nur durch führende Nullen oder ihr Format, wie nach dem Bearbeiten in einer Tabellenkalkulation. Exportieren Sie die Datei erneut mit den IDs als Text. Es wurde nichts geändert.',
   addWithdrawnLetter:
     'Zeile {{row}} enthält den Text eines Patienten, der widerrufen hat, mit einer anderen oder ohne Patienten-ID. Hat der Patient eine neue ID, erfassen Sie den Widerruf auch für diese. Entfernen Sie andernfalls die Zeile. Es wurde nichts geändert.',
-  addWithdrawnLink:
-    'Der Export verknüpft den Patienten in Zeile {{row}} mit einem Patienten, der widerrufen hat, wie nach dem Zusammenführen zweier Akten. Erfassen Sie den Widerruf auch für die neue Patienten-ID. Es wurde nichts geändert.',
   addRenumbered:
     '{{rows}} Zeilen enthalten gespeicherte Texte unter anderen Patienten-IDs. Sie würden doppelt gespeichert, und Widerrufe würden für sie nicht gelten. Exportieren Sie die Datei mit den früheren IDs. Es wurde nichts geändert.',
   addRefused:
@@ -80,6 +78,17 @@ export const registryFailures = {
     'Die Zeilen {{first}} und {{second}} haben dieselbe Datensatz-ID oder denselben Text, unterscheiden sich aber sonst. Entfernen oder korrigieren Sie eine davon. Es wurde nichts geändert.',
   addOtherPatient:
     'Die ID in Zeile {{row}} gehört im Datensatz zu einem anderen Patienten. Möglicherweise nummeriert jeder Export seine Zeilen neu. Verwenden Sie gleichbleibende IDs. Es wurde nichts geändert.',
+  addPatientEmpty:
+    'In Zeile {{row}} fehlt die Patienten-ID, obwohl der gespeicherte Brief eine hat. Ergänzen Sie die Patienten-ID. Es wurde nichts geändert.',
+  addMergeOrMove:
+    'Gespeicherte Briefe haben eine andere Patienten-ID, zuerst in Zeile {{row}}. Bestätigen Sie, ob die Patienten zusammengeführt oder die Briefe falsch zugeordnet wurden. Es wurde nichts geändert.',
+  addMisfiled:
+    'Gespeicherte Briefe haben eine andere Patienten-ID, zuerst in Zeile {{row}}. Eine Zusammenführung erklärt das nicht, weil die übrigen Briefe des Patienten nicht mitwechseln. Es wurde nichts geändert.',
+  fileUnknown: '{{title}} hat keine solche Datei. Wählen Sie eine aus der Liste der Dateien.',
+  fileAmbiguous: 'Mehrere Dateien von {{title}} haben diesen Namen. Geben Sie eine dieser Nummern an: {{numbers}}.',
+  fileAlreadyRemoved: 'Diese Datei wurde bereits aus {{title}} entfernt.',
+  fileIsLast:
+    'Dies ist die einzige Datei von {{title}}. Fügen Sie zuerst die richtige Datei hinzu oder löschen Sie den Datensatz.',
   addOtherTexts:
     'Die meisten bekannten IDs in dieser Datei haben einen anderen Text ({{rows}}). Möglicherweise nummeriert jeder Export seine Zeilen neu. Es wurde nichts geändert.',
   addSpansMoved:

@@ -1,4 +1,4 @@
-// The English remarks on adding a file to a dataset.
+// The English messages on adding a file to a dataset and removing one.
 
 export const additions = {
   byText: 'Rows are recognised by their text.',
@@ -15,7 +15,37 @@ export const additions = {
   newColumns: 'These new columns are not read: {{columns}}.',
   manualRedaction:
     'A steward redacted further identifiers by hand in the first file. They are not redacted in the new texts.',
+  retracted:
+    'Stored letters that leave every version, because the export retracts, deletes or replaces them: {{rows}}.',
+  uncheckedRetractions:
+    'Retractions that may concern letters that were stored without their FHIR IDs: {{rows}}. Add the exports that brought those letters again, so that they are recognised.',
+  otherPatients:
+    'Stored letters that come under another patient ID: {{rows}}, first in row {{row}}. The patients may have been merged, or the letters misfiled.',
+  mergedPatients:
+    'Patients who are merged: {{patients}}. Their decisions apply to both IDs, and their letters go into one set.',
+  movedLetters: 'Misfiled letters that move to another patient: {{rows}}.',
+  runs: 'These models have trained on letters that leave, and keep what they have learned: {{runs}}.',
+  removal: {
+    leaving: 'Rows that leave the dataset: {{rows}}.',
+    leavingValues:
+      'Of these, rows with a value that a person entered: {{rows}}. It returns if another file brings the same letter.',
+    reverted: 'Rows that get their earlier text or value back: {{rows}}. Values that people entered stay.',
+    shared: 'Rows that stay, because another file also brought them: {{rows}}.',
+    returning: 'Letters that are used again, because only this file retracted or moved them: {{rows}}.',
+    keptTexts: 'Texts from this file that stay, because a person has marked spans in them: {{rows}}.',
+    unrecordedFiles:
+      'An earlier release did not record which letters these files repeated: {{files}}. Add them again afterwards.',
+    manualRedaction:
+      'A steward redacted further identifiers by hand. Check that the earlier texts do not contain them.',
+    decisionsStay: 'Patients’ decisions and merged patient IDs that came with the file stay in force.',
+    runsStopped: 'These runs are stopped: {{runs}}.',
+    runs: 'These models have trained on the file, and keep what they have learned: {{runs}}.',
+    noRuns: 'No model has trained on the file.',
+    unknownRuns: 'Part of the audit log is missing, so unknown models may have trained on the file.',
+  },
   leftOut: {
+    retracted: 'Rows left out because another export retracted, deleted or replaced them: {{rows}}.',
+    older: 'Rows left out because another export had a newer version: {{rows}}.',
     withdrawn: 'Rows left out because their patients have withdrawn: {{rows}}.',
     repeated: 'Rows left out because the file repeats them: {{rows}}.',
     identifiers: 'Rows left out because they contain identifiers: {{rows}}.',

@@ -2,6 +2,7 @@
 
 export const labelTable = {
   row: 'row',
+  file: 'file',
   label: 'label',
   set: 'set',
   train: 'training',

@@ -61,8 +61,6 @@ export const registryFailures = {
     'The patient ID in row {{row}} differs from a known one only in its leading zeros or its format, as after editing in a spreadsheet. Export the file again with the IDs as text. Nothing was changed.',
   addWithdrawnLetter:
     'Row {{row}} has the text of a withdrawn patient’s letter, with another patient ID or none. If the patient has a new ID, withdraw that ID too. Otherwise remove the row. Nothing was changed.',
-  addWithdrawnLink:
-    'The export links the patient of row {{row}} to a patient who has withdrawn, as after merging two records. Withdraw the new patient ID too. Nothing was changed.',
   addRenumbered:
     '{{rows}} rows have the texts of stored letters under other patient IDs. They would be stored twice, and withdrawals would not apply to them. Export the file with the earlier IDs. Nothing was changed.',
   addRefused:
@@ -75,6 +73,16 @@ export const registryFailures = {
     'Rows {{first}} and {{second}} have the same record ID or text, but differ otherwise. Remove or correct one of them. Nothing was changed.',
   addOtherPatient:
     'The record ID in row {{row}} belongs to another patient in the dataset. Each export may number its rows again. Use IDs that stay the same. Nothing was changed.',
+  addPatientEmpty:
+    'Row {{row}} has an empty patient ID, although its stored letter has one. Fill in the patient ID. Nothing was changed.',
+  addMergeOrMove:
+    'Stored letters come under another patient ID, first in row {{row}}. Confirm whether the patients were merged or the letters misfiled. Nothing was changed. Pass --merge-patients if both IDs are one person, or --move-letters if they are two.',
+  addMisfiled:
+    'Stored letters come under another patient ID, first in row {{row}}. A merge does not explain this, because their patient’s other letters do not go with them. Nothing was changed. If they were misfiled, pass --move-letters.',
+  fileUnknown: '{{title}} has no such file. Choose one from its list of files.',
+  fileAmbiguous: 'Several files of {{title}} have this name. Give the number of one of them: {{numbers}}.',
+  fileAlreadyRemoved: 'This file has already been removed from {{title}}.',
+  fileIsLast: 'This is the only file of {{title}}. Add the right file first, or erase the dataset.',
   addOtherTexts:
     'Most of the known record IDs in this file come with another text ({{rows}}). Each export may number its rows again. Nothing was changed. If these are corrected texts, pass --replace-texts.',
   addSpansMoved:

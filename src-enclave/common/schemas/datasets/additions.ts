@@ -1,9 +1,22 @@
-// Schemas for adding the rows of another file to a dataset (docs/guides/adding-letters.md). They hold counts, column names and labels, but no text.
+// Schemas for adding a file to a dataset and removing one (docs/guides/adding-letters.md). They hold counts, column names and labels, but no text.
 
 import { z } from 'zod';
 import { dataNoteSchema } from './notes.ts';
 
 const count = z.int().nonnegative();
+
+/** The user's answers on how to read a file. */
+export const additionChoicesSchema = z
+  .object({
+    /** True to read empty cells as an import does, so that they can mean "none applies" and replace stored values. */
+    emptyMeansNone: z.boolean(),
+    /** Confirms that a patient whose letters all come under one other ID was merged into that patient. */
+    mergesPatients: z.boolean(),
+    /** Confirms that the remaining letters that come under another patient ID were misfiled. */
+    movesLetters: z.boolean(),
+  })
+  .partial();
+export type AdditionChoices = z.infer<typeof additionChoicesSchema>;
 
 /** What adding a file does. Each row of the file is new, changed, unchanged or left out. */
 export const additionSummarySchema = z.object({
@@ -25,7 +38,32 @@ export const additionSummarySchema = z.object({
   likeWithdrawn: count.optional(),
   /** The labels that the dataset does not have yet. */
   newLabels: z.array(z.string()).optional(),
+  /** The stored letters that the file retracts, deletes or replaces. */
+  retracted: count.optional(),
+  /** The retractions that cannot be applied, because an earlier release stored letters without their FHIR IDs. */
+  uncheckedRetractions: count.optional(),
+  /** The pairs of patient IDs that become one patient. */
+  mergedPatients: count.optional(),
+  /** Of the changed rows, the misfiled letters that move to another patient. */
+  movedLetters: count.optional(),
+  /** Present if stored letters come under other patient IDs, which the file does not link to the stored ones. */
+  otherPatients: z
+    .object({
+      /** The letters that a merge would explain, and those that it would not. */
+      mergeable: count,
+      misfiled: count,
+      firstRow: count,
+      /** True until the user has said what happened. */
+      isOpen: z.boolean(),
+    })
+    .optional(),
+  /** The runs that trained on rows that leave, or that build on such runs. */
+  runs: z.array(z.string()).optional(),
+  /** False if adding the file would record nothing. */
+  hasEffect: z.boolean().optional(),
   leftOut: z.object({
+    retracted: count.optional(),
+    older: count.optional(),
     withdrawn: count,
     repeated: count,
     identifiers: count,
@@ -44,3 +82,43 @@ export const additionSummarySchema = z.object({
   notes: z.array(dataNoteSchema),
 });
 export type AdditionSummary = z.infer<typeof additionSummarySchema>;
+
+/** A file of a dataset's current import. */
+export const datasetFileSchema = z.object({
+  /** The imported file has the number 1. */
+  number: z.int().positive(),
+  fileName: z.string(),
+  atMs: z.number(),
+  /** The first version that has the file's rows. */
+  version: z.int().positive(),
+  added: count,
+  changed: count,
+  retracted: count,
+  /** `partly-removed` means that its rows have left, but an interruption or a restore has kept its changes from being reverted. */
+  state: z.enum(['in-use', 'partly-removed', 'removed']),
+});
+export type DatasetFile = z.infer<typeof datasetFileSchema>;
+
+/** What removing a file does. */
+export const fileRemovalSchema = z.object({
+  file: datasetFileSchema,
+  /** The rows that no other file brought, and those of them in which a person entered a value. */
+  leaving: count,
+  leavingValues: count,
+  /** The rows that get their earlier text or value back. */
+  reverted: count,
+  /** The file's new rows that stay, because another file also brought them. */
+  shared: count,
+  /** The letters that only this file retracted, and that are used again. */
+  returning: count,
+  /** The texts that are not reverted, because a person has marked spans in them. */
+  keptTexts: count,
+  /** The later files whose unchanged rows an earlier release did not record. */
+  unrecordedFiles: z.array(z.string()),
+  lacksManualRedaction: z.boolean(),
+  /** The runs that trained on the file's rows or changes, or that build on such runs. */
+  runs: z.array(z.string()),
+  runsStopped: z.array(z.string()),
+  isHistoryUnknown: z.boolean(),
+});
+export type FileRemoval = z.infer<typeof fileRemovalSchema>;

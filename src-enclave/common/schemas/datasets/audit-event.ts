@@ -20,6 +20,7 @@ export const auditActions = [
   'label.corrected',
   'labels.exported',
   'dataset.removed',
+  'file.removed',
   'data.restored',
   'data.reconciled',
   'withdrawal.settled',

@@ -6,16 +6,28 @@ import { outcomeOf as formOutcome, statedIn, unfilled } from '../../../common/sc
 import { multiLabel, outcomeOf as labelsOutcome } from '../../../common/schemas/tasks/multi-label/index.ts';
 import type { IncomingRow } from './read-addition.ts';
 
-function mergedOutcome({ form }: DatasetCard, { row: { outcome }, unknown }: IncomingRow, stored: string): string {
+/** Returns `outcome` with the `unknown` labels or fields taken from `stored`. */
+export function mergedOutcome(
+  { form }: DatasetCard,
+  outcome: string,
+  unknown: readonly string[],
+  stored: string,
+): string {
   if (outcome === unfilled || unknown.length === 0) return outcome;
   if (form !== undefined) {
-    const values = [...statedIn(outcome), ...statedIn(stored).filter(([name]) => unknown.includes(name))];
+    const values = [
+      ...statedIn(outcome).filter(([name]) => !unknown.includes(name)),
+      ...statedIn(stored).filter(([name]) => unknown.includes(name)),
+    ];
     return formOutcome(form.fields.flatMap((field) => values.filter(([name]) => name === field.name)));
   }
   const { labelsIn } = multiLabel.target;
   const headings = new LabelSpelling(unknown);
-  const kept = labelsIn(stored).filter((label) => unknown.includes(headings.of(label)));
-  return labelsOutcome([...labelsIn(outcome), ...kept]);
+  const isUnknown = (label: string): boolean => unknown.includes(headings.of(label));
+  return labelsOutcome([
+    ...labelsIn(outcome).filter((label) => !isUnknown(label)),
+    ...labelsIn(stored).filter(isUnknown),
+  ]);
 }
 
 /** Returns the row with the stored values in its empty cells. A row without any value stays without one. */
@@ -24,7 +36,7 @@ export function withStoredValues(card: DatasetCard, incoming: IncomingRow, store
   const second = row.second === '' && { second: stored.second };
   return {
     ...incoming,
-    row: { ...row, ...second, outcome: mergedOutcome(card, incoming, stored.outcome) },
+    row: { ...row, ...second, outcome: mergedOutcome(card, row.outcome, incoming.unknown, stored.outcome) },
     original: { ...original, ...second },
   };
 }

@@ -3,6 +3,9 @@
 
 import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
 import type { HospitalData } from '../hospital-data.ts';
+import type { LetterVersions } from './letter-versions.ts';
+import type { MergedPatients } from './merged-patients.ts';
+import { deletedRecordIds, recordIdHash, withheldCells } from '../consent/withheld-values.ts';
 import type { IncomingRow } from './read-addition.ts';
 import type { PooledRow } from '../labelled-versions.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
@@ -11,7 +14,16 @@ import { patientColumnOf } from '../earlier/earlier-imports.ts';
 import { rowValues } from '../row-values.ts';
 import { sumOf } from '../../../common/base/sums.ts';
 import { identifierCheckVersion, versionWithoutOwnIdentifiers } from '../../identifiers/identifier-class.ts';
-import { type Texts, isRedactionOf, textKey } from '../same-letter.ts';
+import { type Texts, isDistinctive, isRedactionOf, isSimilar, textKey } from '../same-letter.ts';
+
+export type AdditionContext = {
+  readonly data: HospitalData;
+  readonly card: DatasetCard;
+  readonly patients: MergedPatients;
+  readonly versions: LetterVersions;
+  /** The positions of the letters that were removed before this file. */
+  readonly removed: ReadonlySet<number>;
+};
 
 /** Matches the placeholders for the values of identifier columns. */
 const ownPlaceholder = /\[(?:NAME|PLACE|PHONE|FAX|EMAIL|CODE|[A-Z]+ (?:ID|NUMBER))\]/;
@@ -58,14 +70,22 @@ function expectUnchangedIds(stored: ReadonlySet<string>, incoming: readonly Inco
 const recordKey = (id: string | undefined, place: string | undefined): string | undefined =>
   id === undefined ? undefined : `${id}\0${place ?? ''}`;
 
-/** Groups the rows by key. @throws Failure data-invalid if one key has different contents. */
-function withoutRepeats(rows: readonly IncomingRow[], keyOf: (row: IncomingRow) => string): Map<string, IncomingRow> {
+/** Groups the rows by key. @throws Failure data-invalid if one key has different contents in usable rows. */
+function withoutRepeats(
+  { data, card, patients }: AdditionContext,
+  rows: readonly IncomingRow[],
+  keyOf: (row: IncomingRow) => string,
+) {
+  const gate = data.datasets.consent.gateOf(card.dataset);
   const unique = new Map<string, IncomingRow>();
   for (const incoming of rows) {
     const { row } = incoming;
     const first = unique.get(keyOf(incoming))?.row;
-    if (first === undefined) unique.set(keyOf(incoming), incoming);
-    else if (textKey(first) !== textKey(row) || first.person !== row.person || first.outcome !== row.outcome)
+    if (first === undefined || !gate.permits(first)) unique.set(keyOf(incoming), incoming);
+    else if (
+      gate.permits(row) &&
+      (textKey(first) !== textKey(row) || !patients.areSame(first, row) || first.outcome !== row.outcome)
+    )
       throw failureFor('data-invalid', 'addRepeatedRecord', {
         first: String(first.sourceRow),
         second: String(row.sourceRow),
@@ -74,10 +94,51 @@ function withoutRepeats(rows: readonly IncomingRow[], keyOf: (row: IncomingRow) 
   return unique;
 }
 
+/** Returns the record keys of stored and incoming rows. The ID of a patient who had refused is recovered from the file by its hash. */
+function recordKeys({ data: { vault }, card, removed }: AdditionContext, incoming: readonly IncomingRow[]) {
+  const ids = rowValues(vault, 'row_id', card);
+  const places = rowValues(vault, 'row_place', card);
+  for (const { row, value } of withheldCells(vault, card, 'row_place')) places.set(Number(row), String(value));
+  const recordOf = (row: number) => recordKey(ids.get(row), places.get(row));
+  const inUse = [...ids].filter(([row]) => !removed.has(row));
+  expectUnchangedIds(new Set(inUse.map(([, id]) => id)), incoming, card.recordId ?? '');
+  const deleted = deletedRecordIds(vault, card);
+  const byHash = new Map(deleted.size === 0 ? [] : incoming.map(({ id = '' }) => [recordIdHash(vault, id), id]));
+  for (const [row, hash] of deleted) ids.set(row, byHash.get(hash) ?? hash);
+  // An ID that several letters share, such as a patient's, recognises a letter only together with its text.
+  const isById =
+    ids.size > 0 &&
+    card.recordId !== patientColumnOf(card) &&
+    new Set(inUse.map(([row]) => recordOf(row))).size === inUse.length;
+  return {
+    isById,
+    recordOf,
+    recordIn: ({ id, place }: IncomingRow) => recordKey(id, places.size > 0 ? place : undefined),
+  };
+}
+
+/** Decides whether two rows with the same record ID are one letter. @throws Failure data-invalid if the ID seems to be reused. */
+function isSameRecord(
+  { data, card, patients, versions }: AdditionContext,
+  stored: PooledRow,
+  { row, recency }: IncomingRow,
+): boolean {
+  if (patients.areSame(stored, row)) return true;
+  const isRevision = isSimilar(stored, row) || versions.standingOf(row, recency) !== 'current';
+  if (isRevision && row.person !== null) return true;
+  const gate = data.datasets.consent.gateOf(card.dataset);
+  if (!gate.permits(stored) || !gate.permits(row)) return false;
+  throw failureFor('data-invalid', row.person === null ? 'addPatientEmpty' : 'addOtherPatient', {
+    row: String(row.sourceRow),
+  });
+}
+
 export type Matched = {
   readonly isById: boolean;
-  /** The file's rows without repeats, each with the stored row that it stands for, if there is one. */
+  /** The file's rows without repeats, each with the stored row that it stands for, if there is one. That row may be unusable. */
   readonly rows: ReadonlyMap<IncomingRow, PooledRow | undefined>;
+  /** Without record IDs, the new rows that have the text of exactly one stored letter that the file lacks. */
+  readonly copies: ReadonlyMap<IncomingRow, PooledRow>;
 };
 
 /**
@@ -85,45 +146,60 @@ export type Matched = {
  * @throws Failure data-invalid, dataset-damaged.
  */
 export async function matchAddition(
-  data: HospitalData,
-  card: DatasetCard,
+  context: AdditionContext,
   incoming: readonly IncomingRow[],
   onStored: (row: PooledRow) => void,
 ): Promise<Matched> {
-  const [ids, places] = [rowValues(data.vault, 'row_id', card), rowValues(data.vault, 'row_place', card)];
-  expectUnchangedIds(new Set(ids.values()), incoming, card.recordId ?? '');
-  const recordOf = (row: number) => recordKey(ids.get(row), places.get(row));
-  // An ID that several letters share, such as a patient's, recognises a letter only together with its text.
-  const isById =
-    ids.size > 0 && card.recordId !== patientColumnOf(card) && new Set([...ids.keys()].map(recordOf)).size === ids.size;
-  const ownerOf = (record: string | undefined, { person }: Pick<DatasetRow, 'person'>): string =>
-    `${record ?? ''}\0${person}`;
+  const { data, card, patients, versions, removed } = context;
+  const { isById, recordOf, recordIn } = recordKeys(context, incoming);
   const keyOf = (record: string | undefined, row: Omit<DatasetRow, 'part'>): string =>
-    isById && record !== undefined ? record : `${ownerOf(record, row)}\0${textKey(row)}`;
-  const recordIn = ({ id, place }: IncomingRow) => recordKey(id, places.size > 0 ? place : undefined);
-  const unique = withoutRepeats(incoming, (one) => keyOf(recordIn(one), one.row));
+    isById && record !== undefined ? record : `${record ?? ''}\0${patients.keyOf(row)}\0${textKey(row)}`;
+  const unique = withoutRepeats(context, incoming, (one) => keyOf(recordIn(one), one.row));
   const rows = new Map<IncomingRow, PooledRow | undefined>([...unique.values()].map((one) => [one, undefined]));
   const isSame = sameTextTest(card);
-  const mayDiffer = incoming.some(isSame.mayDiffer);
-  const unmatched: PooledRow[] = [];
-  const byOwner = groupBy([...rows.keys()], (one) => ownerOf(recordIn(one), one.row));
-  const excluded = await data.datasets.excludedRows(card);
+  const byResource = new Map([...rows.keys()].map((one) => [one.row.resource, one]));
+  const byPatient = groupBy([...rows.keys()], ({ row }) => patients.keyOf(row));
+  const byText = groupBy(isById ? [] : [...rows.keys()], ({ row }) => textKey(row));
+  const counterpart = (stored: PooledRow): IncomingRow | undefined => {
+    const found = unique.get(keyOf(recordOf(stored.row), stored));
+    // A removed letter comes back, with what people entered, only if its text is the same.
+    if (removed.has(stored.row)) return found && isSame(stored, found) ? found : undefined;
+    if (found) return isSameRecord(context, stored, found) ? found : undefined;
+    const version = stored.resource === undefined ? undefined : byResource.get(stored.resource);
+    if (version === undefined || !patients.areSame(stored, version.row)) return undefined;
+    return isSimilar(stored, version.row) || versions.standingOf(version.row, version.recency) !== 'current'
+      ? version
+      : undefined;
+  };
+  const unmatched = new Set<PooledRow>();
   for await (const stored of data.datasets.allRows(card)) {
     onStored(stored);
-    if (excluded.has(stored.row)) continue;
-    const found = unique.get(keyOf(recordOf(stored.row), stored));
-    if (found && found.row.person !== stored.person)
-      throw failureFor('data-invalid', 'addOtherPatient', { row: String(found.row.sourceRow) });
-    if (found) rows.set(found, stored);
-    else if (mayDiffer && byOwner.has(ownerOf(recordOf(stored.row), stored))) unmatched.push(stored);
+    const found = counterpart(stored);
+    if (found && !(removed.has(stored.row) && rows.get(found))) rows.set(found, stored);
+    if (found || removed.has(stored.row) || (isById && recordOf(stored.row) !== undefined)) continue;
+    if (byPatient.has(patients.keyOf(stored)) || byText.has(textKey(stored))) unmatched.add(stored);
   }
-  const open = groupBy(
-    [...rows].flatMap(([one, stored]) => (stored ? [] : one)),
-    (one) => ownerOf(recordIn(one), one.row),
-  );
+  // These rows may have been redacted differently, or have lost their IDs in a withdrawal by an earlier release.
+  const open = [...rows].flatMap(([one, stored]) => (stored ? [] : one));
+  const mayDiffer = open.some(isSame.mayDiffer);
+  const candidateKey = (row: Omit<DatasetRow, 'part'>): string =>
+    `${patients.keyOf(row)}\0${mayDiffer ? '' : textKey(row)}`;
+  const candidates = groupBy(open, ({ row }) => candidateKey(row));
   for (const stored of unmatched) {
-    const found = open.get(ownerOf(recordOf(stored.row), stored))?.find((one) => isSame(stored, one));
-    if (found) rows.set(found, stored);
+    const found = candidates
+      .get(candidateKey(stored))
+      ?.find(
+        (one) => [undefined, recordIn(one)].includes(recordOf(stored.row)) && !rows.get(one) && isSame(stored, one),
+      );
+    if (found === undefined) continue;
+    rows.set(found, stored);
+    unmatched.delete(stored);
   }
-  return { isById, rows };
+  const copies = new Map<IncomingRow, PooledRow>();
+  for (const [text, [stored, ...twins]] of groupBy([...unmatched], textKey)) {
+    const [copy, ...others] = byText.get(text) ?? [];
+    if (stored && copy?.row.person && !rows.get(copy) && twins.length + others.length === 0 && isDistinctive(text))
+      copies.set(copy, stored);
+  }
+  return { isById, rows, copies };
 }

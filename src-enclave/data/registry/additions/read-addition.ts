@@ -18,11 +18,16 @@ import { hasFields, specOf } from '../../../common/schemas/tasks/index.ts';
 import { isIdentifierColumn } from '../../readers/own-identifiers.ts';
 import { openQuestions } from '../../../common/schemas/tasks/multi-label/label-values.ts';
 import { shortHash } from '../../../security/storage/person-key.ts';
-import { consentWatchFor, readSource } from '../../import/read-source.ts';
+import { consentWatchFor, readOptionsOf, readSource } from '../../import/read-source.ts';
 import { type StagedRow, readStaging } from '../../import/staging.ts';
 import { sourceFacts } from '../source-facts.ts';
 import { uncoveredLanguages } from '../../../common/schemas/datasets/import-steps.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
+import { Failure } from '../../../common/base/failure.ts';
+import type { AdditionChoices } from '../../../common/schemas/datasets/additions.ts';
+import type { FilePatient } from '../consent/register-request.ts';
+import { noRevisions, revisionObserver } from './export-revisions.ts';
+import { readRecords } from '../../readers/read-records.ts';
 import { withDetector } from '../with-detector.ts';
 
 /** A redacted row of the file. `original` is its text before redaction, which is never stored. */
@@ -32,16 +37,15 @@ export type IncomingRow = {
   /** How the file's identifier columns, which are redacted from its texts, compare with those of the imported file. */
   readonly identifierColumns: 'same' | 'more' | 'fewer';
   readonly id: string | undefined;
+  /** The recency of a FHIR resource's version. */
+  readonly recency: number | undefined;
   /** The row's REDCap event and instance, as JSON. */
   readonly place: string | undefined;
   /** The labels or form fields whose own cells are empty. */
   readonly unknown: readonly string[];
 };
 
-export type AdditionControls = WorkControls & {
-  /** True to read empty cells as an import does, so that they can mean "none applies" and replace stored values. */
-  readonly emptyMeansNone?: boolean;
-};
+export type AdditionControls = WorkControls & AdditionChoices;
 
 /** The file's rows are compared in memory. */
 const maxCharacters = 250_000_000;
@@ -85,9 +89,7 @@ async function patientIdCheck({ vault, datasets }: HospitalData, card: DatasetCa
     const { person, patientId = '', linkedIds = [] } = staged;
     if (person === null || !gate.permits(staged)) return;
     const row = String(staged.row + 1);
-    if (linkedIds.flatMap((id) => hashes.same(id)).some(isRefused))
-      throw failureFor('data-invalid', 'addWithdrawnLink', { row });
-    if (people.has(shortHash(person))) return;
+    if (people.has(shortHash(person)) || linkedIds.length > 0) return;
     if (
       [...hashes.same(patientId), ...hashes.padded(patientId)].some(
         (hash) => spellings.has(shortHash(hash)) || isRefused(hash),
@@ -120,6 +122,33 @@ function labelSpeller({ task, labels, title }: DatasetCard) {
   };
 }
 
+const isEmpty = (error: unknown): boolean => error instanceof Failure && error.code === 'data-empty';
+
+/** Returns the file's columns, or else the revisions of an export that has no letters. @throws Failure data-empty if it has neither. */
+async function inspectAddition(path: string, { source, fields }: ImportChoices, signal: AbortSignal | undefined) {
+  const revisions = noRevisions();
+  const facts = await sourceFacts(path, source, signal).catch((error: unknown) => {
+    if (!isEmpty(error)) throw error;
+  });
+  if (facts && facts.columns.length > 0) return { found: facts.columns, revisions };
+  try {
+    const controls = { signal, revisions: revisionObserver(revisions, fields.columns) };
+    // The first letter may come after the part of the file that was inspected.
+    for await (const record of readRecords(path, readOptionsOf(source), controls))
+      return { found: Array.from(record.fields.keys(), (name) => ({ name })), revisions: noRevisions() };
+  } catch (error) {
+    if (!isEmpty(error) || revisions.retractions.length + revisions.links.length === 0) throw error;
+  }
+  return { found: null, revisions };
+}
+
+const withoutLetters = {
+  rows: [],
+  reading: { rows: 0, rowErrors: 0, withoutText: 0, outsideWindow: 0, notes: [] },
+  columns: { absentColumns: [], newColumns: [] },
+  file: { patients: [] },
+};
+
 /** @throws Failure label-unknown, data-invalid, option-invalid, and those of reading a file. */
 export async function readAddition(
   data: HospitalData,
@@ -129,9 +158,10 @@ export async function readAddition(
 ) {
   const { vault } = data;
   const choices = choicesFor(vault, card);
-  const facts = await sourceFacts(path, choices.source, signal);
+  const { found, revisions } = await inspectAddition(path, choices, signal);
+  if (found === null) return { ...withoutLetters, revisions };
   const { fields, ...columns } = columnsIn(
-    facts.columns.map(({ name }) => name),
+    found.map(({ name }) => name),
     choices,
     card,
   );
@@ -151,6 +181,7 @@ export async function readAddition(
       stagingKey,
       signal,
       consent: consentWatchFor(fields),
+      revisions: revisionObserver(revisions, fields.columns),
       keepsUnlabelled: true,
       isEmptyUnknown: !emptyMeansNone,
     };
@@ -162,15 +193,17 @@ export async function readAddition(
     expectReadable(reading, card, fields);
     await expectNoRefusals(data, card, options.consent, { path: stagingPath, key: stagingKey });
     const decisions = new FindingDecisions({ decisions: byClass, findings: {} }, vault.subkey('findings'));
-    const identifierColumns = compareIdentifierColumns(facts.columns, card.columns);
+    const identifierColumns = compareIdentifierColumns(found, card.columns);
     const checkPatient = await patientIdCheck(data, card);
     const spell = labelSpeller(card);
     const rows: IncomingRow[] = [];
+    const patients = new Map<string, FilePatient>();
     let characters = 0;
     for await (const staged of readStaging(stagingPath, stagingKey)) {
       checkPatient(staged);
       if (decisions.isDropped(staged, singlyDecidedSchema.parse({}))) continue;
-      const { first, second, id, place, unknown = [] } = staged;
+      const { first, second, id, place, recency, person, stored, patientId = '', unknown = [] } = staged;
+      if (person !== null) patients.set(person, { person, stored, patientId });
       const redacted = decisions.masked(staged, card.task);
       const outcome = staged.outcome === unfilled ? unfilled : spell(redacted.outcome, staged.row);
       rows.push({
@@ -178,13 +211,17 @@ export async function readAddition(
         original: { first, second },
         identifierColumns,
         id,
+        recency,
         place: place && JSON.stringify(place),
         unknown,
       });
       characters += first.length + (second?.length ?? 0);
       if (characters > maxCharacters) throw failureFor('data-invalid', 'addTooLarge');
     }
-    return { rows, reading, columns };
+    async function* originals() {
+      for (const { row, original } of rows) yield { ...row, ...original };
+    }
+    return { rows, reading, columns, revisions, file: { patients: [...patients.values()], rows: originals } };
   } finally {
     await rm(stagingPath, { force: true });
   }

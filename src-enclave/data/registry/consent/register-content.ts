@@ -36,7 +36,16 @@ const linksSchema = z.object({ kind: z.literal('links'), scope: decisionScopeSch
 export type Links = z.infer<typeof linksSchema>;
 
 /** Each row is a position and the mark of its text, because another letter can take that position after a restore. */
-const removalSchema = z.object({ kind: z.literal('removal'), dataset: z.string(), layout: z.string(), rows: pairs });
+const removalSchema = z.object({
+  kind: z.literal('removal'),
+  dataset: z.string(),
+  layout: z.string(),
+  rows: pairs,
+  /** Orders the items of a dataset. The last one that applies to a row counts. */
+  order: z.int().optional(),
+  /** Present if the rows are used again from this version on. They stay out of the earlier versions. */
+  returnsIn: z.int().optional(),
+});
 export type Removal = z.infer<typeof removalSchema>;
 
 const numberingSchema = z.object({

@@ -47,6 +47,7 @@ export class RowGate {
         this.#links.set(other, [...(this.#links.get(other) ?? []), one]);
       }
     }
+    this.#removals.sort((one, other) => (one.order ?? 0) - (other.order ?? 0));
     const times = [...this.entries].map(({ recordedAtMs }) => recordedAtMs);
     this.fingerprint = sha256OfJson([times, [...this.#links.values()].flat().length, this.#removals.length]);
   }
@@ -65,8 +66,23 @@ export class RowGate {
 
   /** Returns the positions of the letters that were retracted, or removed with their file. */
   removedRows(card: DatasetCard, marks: readonly RowMark[]): Set<number> {
-    const removed = this.#removals.flatMap(({ layout, rows }) => (layout === layoutOf(card) ? rows : []));
-    return new Set(removed.flatMap(([row, text]) => (marks[row]?.text === text ? row : [])));
+    const removed = new Set<number>();
+    for (const { layout, rows, returnsIn } of this.#removals) {
+      const own = layout === layoutOf(card) ? rows.filter(([row, text]) => marks[row]?.text === text) : [];
+      if (returnsIn === undefined) for (const [row] of own) removed.add(row);
+      else if (card.labelled === undefined && card.version >= returnsIn) for (const [row] of own) removed.delete(row);
+      else if (card.labelled !== undefined && card.version > returnsIn + 1) {
+        // The labelled version that comes with the return still has the old rows. One that is saved later may have the same content.
+        const texts = new Set<number | undefined>(rows.map(([, text]) => text));
+        for (const row of removed) if (texts.has(marks[row]?.text)) removed.delete(row);
+      }
+    }
+    return removed;
+  }
+
+  /** The `order` of the dataset's next removal or return. */
+  get nextOrder(): number {
+    return (this.#removals.at(-1)?.order ?? 0) + 1;
   }
 
   permits(patient: Patient): boolean {

@@ -1,5 +1,6 @@
 // Takes the values of unusable rows out of a dataset's table. What people entered is kept apart, and returns if the patient consents again.
 // Predictions are deleted. So are record IDs, which may name the patient; only a keyed hash stays, by which a later file finds the row.
+// A removed letter keeps its ID while its patient permits use, because removing the file that retracted it brings it back.
 
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
@@ -7,6 +8,7 @@ import { groupBy } from '../../../common/base/group-by.ts';
 import { type TableOwner, tableVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 import type { DatasetRegistry } from '../datasets.ts';
+import { GivenLabels, storedLabelsSchema } from '../given-labels.ts';
 import { nullIfUnreadable } from '../row-marks.ts';
 import { putRowValues, rowValues } from '../row-values.ts';
 import { storedRevision } from './register-store.ts';
@@ -14,7 +16,7 @@ import { storedRevision } from './register-store.ts';
 type Database = Pick<Vault, 'database'>;
 
 const keptTables = ['given_label', 'second_label', 'reviewed_label', 'form_draft', 'row_history', 'row_place'] as const;
-const deletedTables = ['row_id', 'row_prediction', 'row_detail'] as const;
+const deletedTables = ['row_prediction', 'row_detail'] as const;
 
 const cellsSchema = z.record(z.string().regex(/^\w+$/), z.union([z.string(), z.number(), z.null()]));
 const withheldSchema = z.array(z.object({ table: z.enum(keptTables), cells: cellsSchema }));
@@ -36,7 +38,26 @@ export function deletedRecordIds(vault: Database, card: TableOwner): Map<number,
   return deleted;
 }
 
-function withhold(vault: Vault, card: TableOwner, rows: readonly number[]): void {
+/** Returns what one table had for the rows that are unusable now. */
+export function withheldCells(vault: Database, card: TableOwner, table: (typeof keptTables)[number]) {
+  const all = [...rowValues(vault, 'withheld_row', card).values()].flatMap((value) =>
+    withheldSchema.parse(JSON.parse(value)),
+  );
+  return all.flatMap((one) => (one.table === table ? [one.cells] : []));
+}
+
+/** Returns the rows, usable or not, whose value a person has entered or confirmed, with the positions of the labels that they chose. */
+export function enteredLabels(vault: Database, card: TableOwner): Map<number, readonly number[]> {
+  const store = new GivenLabels(vault, card);
+  const entered = store.reviewed();
+  for (const [row, { labels }] of store.all()) entered.set(row, labels);
+  for (const table of ['reviewed_label', 'given_label'] as const)
+    for (const { row, labels } of withheldCells(vault, card, table))
+      entered.set(Number(row), storedLabelsSchema.parse(labels));
+  return entered;
+}
+
+function deleteIds(vault: Vault, card: TableOwner, rows: readonly number[]): void {
   const { database } = vault;
   const where = rowsIn(card, rows);
   const ids = database.all(
@@ -50,6 +71,12 @@ function withhold(vault: Vault, card: TableOwner, rows: readonly number[]): void
     card,
     ids.map(({ row, value }) => [row, recordIdHash(vault, value), null, null]),
   );
+  database.run(`delete from row_id ${ofRows}`, where);
+}
+
+function withhold(vault: Vault, card: TableOwner, rows: readonly number[]): void {
+  const { database } = vault;
+  const where = rowsIn(card, rows);
   const entered = groupBy(
     keptTables.flatMap((table) =>
       database.all(`select * from ${table} ${ofRows}`, where, cellsSchema).map((cells) => ({ table, cells })),
@@ -105,10 +132,17 @@ export async function withholdValues({
       .flatMap(({ card, state }) => (state === 'removed' || card.labelled ? [] : card));
     for (const card of new Map(cards.map((one) => [tableVersionOf(one), one])).values()) {
       const excluded = await datasets.excludedRows(card).catch(nullIfUnreadable);
+      const marks = excluded?.size ? [...(await datasets.marks.of(card))] : [];
+      const gate = datasets.consent.gateOf(dataset);
       vault.database.transaction(() => {
         // A process that has changed the register in the meantime does this itself.
         if (excluded === null || storedRevision(vault) !== revision) return;
         releaseValues(vault, card, excluded);
+        deleteIds(
+          vault,
+          card,
+          [...excluded].filter((row) => marks[row] && !gate.permits(marks[row])),
+        );
         const withheld = rowValues(vault, 'withheld_row', card);
         withhold(
           vault,

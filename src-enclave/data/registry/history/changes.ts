@@ -17,6 +17,13 @@ import { shortHash } from '../../../security/storage/person-key.ts';
 import { type Entry, packHashes, registerItemSchema } from '../consent/register-content.ts';
 import { storedItems, storeItems } from '../consent/register-store.ts';
 import { recordSkippedRows, storedUse } from '../consent/run-rows.ts';
+import {
+  fileKeySchema,
+  letterStatesSchema,
+  lettersSnapshot,
+  markFileRemoved,
+  storeLetterStates,
+} from '../additions/letter-states.ts';
 
 const list = <Item extends z.ZodType>(item: Item) => z.array(item).readonly();
 
@@ -53,6 +60,8 @@ export const changeSchema = z
   .strictObject({
     register: list(registerItemSchema),
     excluded: list(exclusionSchema),
+    letters: list(letterStatesSchema),
+    removedFiles: list(fileKeySchema),
     erased: list(erasureSchema),
     withdrawnPermissions: list(z.object({ id: z.string(), atMs: z.number() })),
     uses: list(useSchema),
@@ -77,6 +86,8 @@ export function applyChange(vault: Vault, change: Change, entry: AuditEntry, sig
   const records = new Records(vault);
   storeItems(vault, change.register ?? change.excluded?.map(entryOfExclusion) ?? []);
   for (const erasure of change.erased ?? []) applyErasure(vault, datasets, erasure);
+  for (const states of change.letters ?? []) storeLetterStates(vault, states);
+  for (const file of change.removedFiles ?? []) markFileRemoved(vault, file);
   for (const { id, atMs } of change.withdrawnPermissions ?? [])
     if (records.find(id)?.kind === 'consent') records.withdrawConsent(id, atMs);
   for (const use of change.uses ?? []) applyUse(vault, datasets, use);
@@ -159,6 +170,7 @@ export function snapshotOf(vault: Vault) {
   const datasets = new DatasetRegistry(vault);
   return {
     register: storedItems(vault),
+    ...lettersSnapshot(vault),
     erased: datasets.names().flatMap((name) => {
       const removed = datasets.versionsOf(name).filter(({ state }) => state === 'removed');
       return removed.length === 0 ? [] : erasureOf(vault, name, removed);

@@ -19,6 +19,8 @@ import { type AdditionPlan, planAddition } from '../../../data/registry/addition
 import type { Detectors } from '../../../workflows/runs/word-detectors.ts';
 import { correctTextValue } from '../../../data/registry/table/correct-text-value.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { listFiles } from '../../../data/registry/additions/dataset-files.ts';
+import { planFileRemoval, removeFile } from '../../../data/registry/additions/remove-file.ts';
 import { storeAddition } from '../../../data/registry/additions/store-addition.ts';
 
 type LabelServiceOptions = ReviewOptions & {
@@ -105,10 +107,11 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
     page: (asked) => viewing(asked, (current) => current.page(asked.filter, asked.page)),
     text: (asked) => viewing(asked, (current) => current.text(asked.row)),
     correct: (asked) => viewing(asked, ({ table }) => correctTextValue(table, asked, options.nowMs())),
-    planAddition: ({ dataset, path }) =>
+    planAddition: ({ dataset, path, ...choices }) =>
       inTurn(async () => {
         addition = null;
         addition = await planAddition(vault.expectOpen(), dataset, path, options.nowMs(), {
+          ...choices,
           openDetector: detectors?.open,
         });
         return addition.summary;
@@ -120,6 +123,21 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
         await storeAddition(vault.expectOpen(), addition, options.nowMs(), replacesTexts);
         addition = null;
         onChanged();
+      }),
+    files: ({ dataset }) => listFiles(vault.expectOpen(), dataset),
+    planFileRemoval: ({ dataset, file }) =>
+      inTurn(async () => (await planFileRemoval(vault.expectOpen(), dataset, file, options.nowMs())).summary),
+    removeFile: ({ dataset, file }) =>
+      inTurn(async () => {
+        await endLabelling();
+        const data = vault.expectOpen();
+        const signed = await removeFile(
+          data,
+          await planFileRemoval(data, dataset, file, options.nowMs()),
+          options.nowMs(),
+        );
+        onChanged();
+        return signed?.certificate.id ?? null;
       }),
     decide: ({ dataset, ...decision }) =>
       inTurn(async () => {

@@ -11,6 +11,7 @@ import { needsReview, valueColumns } from '../../../common/schemas/datasets/data
 import { redcapIdNote } from '../../../common/schemas/datasets/redcap-keys.ts';
 import { hasPair, specOf } from '../../../common/schemas/tasks/index.ts';
 import { messagesOf } from '../../../common/i18n/sentence.ts';
+import { fileOfRow, filesOf } from '../../../data/registry/additions/dataset-files.ts';
 import { SecondLabels } from '../../../data/registry/second-labels.ts';
 import { type DatasetTable, type JoinedRow } from '../../../data/registry/table/dataset-table.ts';
 import { identifyingIdsNote } from '../../../data/registry/table/identifying-ids.ts';
@@ -37,6 +38,8 @@ function columnsOf(
   const [model, { names, annotators }, all] = [table.model(), table.summary(), valueColumns(card)];
   const named = (labels: readonly number[] = []): string => labelsValue(labels.map((label) => names[label] ?? ''));
   const compared = new Map(new SecondLabels(table.data.vault, card).compared().map((one) => [one.row, one]));
+  const files = filesOf(table.data, card);
+  const hasAddedRows = files.some(({ number, added, state }) => (number > 1 && added > 0) || state !== 'in-use');
   const nameOf = (at: number): string => all[at]?.name ?? (all[at]?.isText ? say.value : say.label);
   const finals = values.map((at): Column => [
     nameOf(at),
@@ -69,6 +72,7 @@ function columnsOf(
     ...when(includesText && hasPair(card.task), [say.secondText, ({ source }) => source.second ?? '']),
     // These come last, so that the other columns keep the positions that they had in release 0.3.0.
     ...detailColumns(table, { language, includesText }),
+    ...when(hasAddedRows, [say.file, ({ source }) => fileOfRow(files, source)?.fileName ?? '']),
   ];
 }
 

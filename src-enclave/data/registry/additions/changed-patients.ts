@@ -1,0 +1,39 @@
+// Interprets stored letters that a file brings under another patient ID. Either the two IDs were merged, or the letters were misfiled.
+// The file can rule out a merge but cannot prove one, so the user confirms either.
+
+import { groupBy } from '../../../common/base/group-by.ts';
+import type { AdditionChoices, AdditionSummary } from '../../../common/schemas/datasets/additions.ts';
+import type { PooledRow } from '../stored-rows.ts';
+import type { Merge, MergedPatients } from './merged-patients.ts';
+import type { IncomingRow } from './read-addition.ts';
+
+export type KnownLetter = { readonly incoming: IncomingRow; readonly stored: PooledRow };
+
+/** @param letters The letters whose patient differs. @param file All rows of the file. */
+export function changedPatients(
+  letters: readonly KnownLetter[],
+  file: readonly IncomingRow[],
+  patients: MergedPatients,
+  { mergesPatients = false, movesLetters = false }: AdditionChoices,
+): { merges: Merge[]; moved: KnownLetter[]; summary: AdditionSummary['otherPatients'] } {
+  const [first] = letters;
+  if (first === undefined) return { merges: [], moved: [], summary: undefined };
+  const inFile = new Set(file.map(({ row }) => patients.keyOf(row)));
+  // After a merge, the old ID no longer occurs, and all its letters have the same new one.
+  const mergeable = [...groupBy(letters, ({ stored }) => patients.keyOf(stored))].flatMap(([old, own]) => {
+    const targets = new Set(own.map(({ incoming }) => patients.keyOf(incoming.row)));
+    return !inFile.has(old) && targets.size === 1 ? own.filter(({ stored }) => stored.person !== null) : [];
+  });
+  const merged = new Set(mergesPatients ? mergeable : []);
+  const rest = letters.filter((one) => !merged.has(one));
+  return {
+    merges: [...merged].map(({ stored, incoming }) => [stored, incoming.row]),
+    moved: movesLetters ? rest : [],
+    summary: {
+      mergeable: mergeable.length,
+      misfiled: letters.length - mergeable.length,
+      firstRow: (rest[0] ?? first).incoming.row.sourceRow,
+      isOpen: rest.length > 0 && !movesLetters,
+    },
+  };
+}

@@ -1,0 +1,60 @@
+// Tells which patient IDs denote one person, by the register's links and those that a file is about to add.
+
+import { personHash } from '../../../security/storage/person-key.ts';
+import type { RowPatient } from '../consent/register-request.ts';
+import { type Patient, type RowGate, ownHashes } from '../consent/row-gate.ts';
+import type { HospitalData } from '../hospital-data.ts';
+
+export type Merge = readonly [string | RowPatient, string | RowPatient];
+
+export class MergedPatients {
+  readonly #gate: RowGate;
+  readonly #secret: Uint8Array;
+  readonly #links = new Map<number, readonly number[]>();
+  readonly #firstIds = new Map<number, RowPatient>();
+  /** The number of links that the register does not have yet. */
+  newLinks = 0;
+
+  constructor({ vault, datasets }: Pick<HospitalData, 'vault' | 'datasets'>, dataset: string) {
+    this.#gate = datasets.consent.gateOf(dataset);
+    this.#secret = vault.subkey('person-key');
+  }
+
+  link(merges: readonly Merge[]): this {
+    const patientOf = (id: Merge[0]): RowPatient =>
+      typeof id === 'string' ? { person: personHash(this.#secret, id) } : id;
+    for (const [one, other] of merges) {
+      if (this.areSame(patientOf(one), patientOf(other))) continue;
+      const hashes = [one, other].map(patientOf).flatMap(ownHashes);
+      for (const hash of hashes) this.#links.set(hash, [...(this.#links.get(hash) ?? []), ...hashes]);
+      this.newLinks++;
+    }
+    return this;
+  }
+
+  /** Returns a number that all IDs of a merged patient share, or null for a patient with only one ID. */
+  groupOf(patient: Patient): number | null {
+    const all = new Set(ownHashes(patient));
+    const own = all.size;
+    // The loop also visits the hashes that it adds.
+    for (const hash of all) for (const other of this.#gate.linkedWith(this.#links.get(hash) ?? [hash])) all.add(other);
+    return all.size === own ? null : Math.min(...all);
+  }
+
+  keyOf(patient: RowPatient): string {
+    return String(this.groupOf(patient) ?? patient.person);
+  }
+
+  areSame(one: RowPatient, other: RowPatient): boolean {
+    return one.person === other.person || this.keyOf(one) === this.keyOf(other);
+  }
+
+  /** Returns the row under the ID with which its patient was first passed to this method, so that training counts one person. */
+  underOneId<Row extends RowPatient>(row: Row): Row {
+    const group = this.groupOf(row);
+    if (group === null) return row;
+    const first = this.#firstIds.get(group) ?? { person: row.person, stored: row.stored };
+    this.#firstIds.set(group, first);
+    return { ...row, ...first };
+  }
+}
