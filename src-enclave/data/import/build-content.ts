@@ -168,8 +168,9 @@ export async function writeContent(
 ): Promise<WrittenContent & Readonly<Record<'recordIds' | 'places', readonly Buffer[]>>> {
   const { staged, arrangement, content, decisions, task, reading, signal } = options;
   // Exported labels and predictions refer to the rows of the user's file. If no row was left out, a row's position is its number.
-  const { withoutText, withoutLabel, outsideWindow, rowErrors, lengths } = reading;
-  const hasGaps = withoutText + withoutLabel + outsideWindow + rowErrors > 0 || arrangement.place.includes(leftOut);
+  const { withoutText, withoutLabel, outsideWindow, rowErrors, withoutConsent = 0, lengths } = reading;
+  const hasGaps =
+    withoutText + withoutLabel + outsideWindow + rowErrors + withoutConsent > 0 || arrangement.place.includes(leftOut);
   const writer = await ContentWriter.create(content, task);
   const ids = new PackedValues();
   const places = new PackedValues();

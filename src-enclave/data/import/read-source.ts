@@ -1,7 +1,7 @@
 // The import's single pass over a source. It maps the chosen columns, discards everything else, detects identifiers and stages the
 // remaining rows. It reports counts, summary statistics and the values of the label column, but no texts.
 
-import { createSecretKey } from 'node:crypto';
+import { createSecretKey, type KeyObject } from 'node:crypto';
 import { franc } from 'franc-min';
 import { readersVersion, type ColumnUse } from '../../common/schemas/datasets/dataset.ts';
 import type { ReadingFacts } from '../../common/schemas/datasets/import-facts.ts';
@@ -21,9 +21,14 @@ import { LabelSpelling, numberSpelling } from '../../common/schemas/datasets/lab
 import { responseColumn } from '../readers/chat-marks.ts';
 import { ownDetector } from '../identifiers/detectors/own-values.ts';
 import { identifiersToRedact, type OwnIdentifier } from '../readers/own-identifiers.ts';
-import { ConsentWatch } from '../readers/consent-watch.ts';
 import { readRecords } from '../readers/read-records.ts';
-import type { ReadOptions, ReadSummary, ReadControls, RevisionObserver } from '../readers/source-types.ts';
+import type {
+  ReadOptions,
+  ReadSummary,
+  ReadControls,
+  RevisionObserver,
+  SourceRecord,
+} from '../readers/source-types.ts';
 import type { Failure, Phrase } from '../../common/base/failure.ts';
 import { failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import {
@@ -59,7 +64,7 @@ type ReadSourceOptions = {
   /** The language model chosen as a second detector. Null to use the rules alone. */
   readonly secondDetector: SecondDetector | null;
   readonly plausibility?: PlausibilityCheck;
-  readonly consent?: ConsentWatch;
+  readonly skips?: ReadOptions['skips'];
   readonly personSecret: Uint8Array;
   /** True to keep the rows without a value, which are otherwise only counted. */
   readonly keepsUnlabelled?: boolean;
@@ -72,6 +77,8 @@ type ReadSourceOptions = {
   readonly onProgress?: ((bytesDone: number, bytesTotal: number, rows: number) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
 };
+
+export type RowFilters = Pick<ReadSourceOptions, 'skips' | 'amend'>;
 
 export type UncheckedRow = Omit<StagedRow, 'findings'> & { readonly own: readonly OwnIdentifier[] };
 
@@ -96,11 +103,13 @@ export function readOptionsOf(source: ImportAnswer<'source'>): ReadOptions {
   };
 }
 
-/** Creates the watch for the consent columns of a source that is read with these columns. */
-export function consentWatchFor({ columns, notConsent = [] }: ImportAnswer<'fields'>): ConsentWatch {
-  const namesOf = (...uses: readonly ColumnUse[]): string[] =>
-    Object.entries(columns).flatMap(([name, use]) => (uses.includes(use) ? name : []));
-  return new ConsentWatch(namesOf('person')[0] ?? null, [...namesOf('text', 'pair', 'answer'), ...notConsent]);
+/** Returns a record's patient ID with its keyed hash. `stored` is the hash of a second spelling, if there is one. */
+export function patientOf(secret: KeyObject, { fields, stored }: SourceRecord, column: string | null) {
+  const patientId = column === null ? '' : (fields.get(column)?.trim() ?? '');
+  const person = personHash(secret, patientId);
+  const secondSpelling = stored?.get(column ?? '') ?? normalisedKey(patientId);
+  const alias = person === null || secondSpelling === patientId ? null : personHash(secret, secondSpelling);
+  return { patientId, person, ...(alias !== null && { stored: alias }) };
 }
 
 /**
@@ -153,6 +162,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
   const reading = {
     ...readOptionsOf(options.source),
     columns: wanted,
+    skips: options.skips,
     listsIdentifiers: true,
     isVerbatim: hasOffsets(task.task),
     isEmptyUnknown: options.isEmptyUnknown,
@@ -163,7 +173,6 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     revisions: options.revisions,
     signal: options.signal,
     onProgress: options.onProgress,
-    consent: options.consent,
     onFinish: (given) => (summary = given),
   };
   const notes: DataNote[] = [];
@@ -188,7 +197,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
         : readRecords(options.path, reading, controls);
   async function* usableRows(): AsyncGenerator<UncheckedRow, void, void> {
     for await (const record of records) {
-      const { fields, row, stored, place } = record;
+      const { fields, row, place } = record;
       if (minimise.mostRows !== null && row >= minimise.mostRows) break;
       const field = (name: string | null): string | null => (name === null ? null : (fields.get(name) ?? ''));
       const text = field(columns.first) ?? '';
@@ -208,10 +217,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
       else if (years !== null && (year === null || year < years.from || year > years.to)) tally.outsideWindow++;
       else if (longestText !== null && first.length > longestText) tally.outsideWindow++;
       else {
-        const patientId = field(columns.person)?.trim() ?? '';
-        const person = personHash(personSecret, patientId);
-        const secondSpelling = stored?.get(columns.person ?? '') ?? normalisedKey(patientId);
-        const alias = secondSpelling === patientId ? null : personHash(personSecret, secondSpelling);
+        const { patientId, person, stored } = patientOf(personSecret, record, columns.person);
         const id = field(columns.id)?.trim() ?? '';
         if (id.length > maxRecordIdLength)
           throw unfitId(columns.id, phrase('idTooLong', { limit: maxRecordIdLength, row: String(row + 1) }));
@@ -226,7 +232,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
           unknown: record.unknown,
           person,
           ...(person !== null && { patientId, linkedIds: record.linkedIds }),
-          ...(person !== null && alias !== null && { stored: alias }),
+          ...(stored !== undefined && { stored }),
           year,
           group: field(columns.group)?.trim().slice(0, maxGroupLength) || null,
           own: identifiersToRedact(
@@ -271,7 +277,7 @@ async function readInto(lines: SealedLines, options: ReadSourceOptions): Promise
     await lines.add(JSON.stringify(staged));
   }
   return {
-    ...tally.facts(summary, [...notes, ...outcomes.notes, ...(options.consent?.notes ?? [])]),
+    ...tally.facts(summary, [...notes, ...outcomes.notes]),
     ...(idCheck && { recordIds: idCheck.result() }),
     ...(labelValues.length > 0 && { labelValues }),
     ...(form && { form: form.form }),

@@ -7,8 +7,9 @@ import { overlap, withoutQuotes } from '../../common/schemas/tasks/spans/span-ce
 import { findIdentifiers } from '../identifiers/find-identifiers.ts';
 import { defaultMaskPolicy, maskWithEdits } from '../identifiers/redact-text.ts';
 import { columnLabel } from '../readers/column-identifiers.ts';
+import { ConsentWatch } from '../readers/consent-watch.ts';
 import { readFirst } from '../readers/read-first.ts';
-import type { ReadOptions } from '../readers/source-types.ts';
+import type { ReadOptions, SourceRecord } from '../readers/source-types.ts';
 import { IdentifierCells, type OwnIdentifier } from '../readers/own-identifiers.ts';
 
 type SampleRow = { readonly first: string; readonly second: string | null; readonly outcome: string };
@@ -16,10 +17,21 @@ type SampleRow = { readonly first: string; readonly second: string | null; reado
 const maxRows = 3;
 const maxTextLength = 2000;
 
-async function firstRecords(path: string, options: ReadOptions) {
+/** The number of rows in which a preview looks for letters that may be shown. A folder of documents is slow to read. */
+const maxSearchedRows = 20;
+
+/** Hides the letters of patients who have refused. `watch` finds the refusals in the file, and `isExcluded` knows the earlier ones. */
+export type PreviewConsent = { readonly watch: ConsentWatch; readonly isExcluded: (record: SourceRecord) => boolean };
+
+async function firstRecords(path: string, options: ReadOptions, consent?: PreviewConsent) {
   const cells = new IdentifierCells();
-  const records = await readFirst(path, { ...options, listsIdentifiers: true }, maxRows);
-  return records.map((record) => ({ fields: record.fields, own: cells.of(record) }));
+  const { watch = new ConsentWatch(null, []), isExcluded } = consent ?? {};
+  const records = await readFirst(path, { ...options, listsIdentifiers: true }, maxSearchedRows, undefined, watch);
+  const shown = records.filter((record, row) => {
+    const patientId = watch.patientIdOf(record);
+    return !isExcluded?.(record) && ![...watch.sources.values()].some((source) => source.hasRefused(patientId, row));
+  });
+  return shown.slice(0, maxRows).map((record) => ({ fields: record.fields, own: cells.of(record) }));
 }
 
 /**
@@ -30,11 +42,12 @@ export async function sampleRows(
   path: string,
   options: ReadOptions,
   columns: Readonly<Record<string, ColumnUse>>,
+  consent?: PreviewConsent,
 ): Promise<readonly SampleRow[]> {
   const columnOf = (use: ColumnUse): string | undefined =>
     Object.entries(columns).find(([, value]) => value === use)?.[0];
   const [text, pair, answer] = [columnOf('text'), columnOf('pair'), columnOf('answer')];
-  return (await firstRecords(path, options)).map(({ fields, own }) => {
+  return (await firstRecords(path, options, consent)).map(({ fields, own }) => {
     const shown = (name: string | undefined): string => (name === undefined ? '' : masked(name, own, fields.get(name)));
     return { first: shown(text), second: pair === undefined ? null : shown(pair), outcome: shown(answer) };
   });
@@ -46,8 +59,8 @@ const maxCellLength = 120;
  * Returns the first rows with all columns, each cell redacted and shortened.
  * @throws Failure if the source cannot be read.
  */
-export async function firstRows(path: string, options: ReadOptions): Promise<FirstRows> {
-  const records = await firstRecords(path, options);
+export async function firstRows(path: string, options: ReadOptions, consent?: PreviewConsent): Promise<FirstRows> {
+  const records = await firstRecords(path, options, consent);
   const columns = [...new Set(records.flatMap(({ fields }) => [...fields.keys()]))];
   const shown = (name: string, own: readonly OwnIdentifier[], value?: string): string => {
     const text = masked(name, own, value).replaceAll(/\s+/g, ' ');

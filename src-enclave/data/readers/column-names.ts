@@ -51,6 +51,10 @@ export function findColumn(names: Iterable<string>, asked: string): string | und
   return alike.length === 1 ? alike[0] : undefined;
 }
 
+/** Returns a row's cell in the column that `findColumn` finds. */
+export const cellIn = (fields: ReadonlyMap<string, string>, asked: string): string | undefined =>
+  fields.get(asked) ?? fields.get(findColumn(fields.keys(), asked) ?? asked);
+
 const plain = (name: string): string =>
   name
     .normalize('NFKC')

@@ -1,6 +1,8 @@
 // Recognises the columns that record a patient's consent to research, and what their cells say. A heading counts only if it mentions
 // research or says nothing else, so that a clinical column such as `consent_to_surgery` or `alcohol_withdrawal` does not.
 
+import type { CellMeaning } from '../../common/schemas/datasets/consent-reading.ts';
+
 export type ConsentDecision = 'agreed' | 'refused' | 'unclear';
 
 export type ConsentReader = (cell: string) => ConsentDecision;
@@ -48,7 +50,9 @@ const no =
 const granted = /^(?:given|granted|obtained|signed|active|valid|permit|accepted|erteilt|vorhanden|liegt vor)/;
 const noObjection = /^(?:not withdrawn|not opted out|no objection|non opposition|kein widerspruch|nicht widerrufen)$/;
 const notGranted =
-  /^(?:deny|decline|rejected|inactive|expired|disagreed?|abgelaufen)|\b(?:not|nicht|pas|sin|sans)\b|^[不未]/;
+  /^(?:deny|decline|disagreed?)|\b(?:rejected|inactive|expired|abgelaufen|not|nicht|pas|sin|sans)\b|^[不未]/;
+const notAnswered =
+  /\b(?:pending|awaiting|unknown|unclear|missing|requested|partial|only|except|ausstehend|offen|unbekannt|fehlt|teilweise|nur|attente|pendiente)\b/;
 
 const wordsOf = (text: string): string =>
   text
@@ -99,4 +103,31 @@ export function consentReaderFor(heading: string): ConsentReader | null {
   const isAboutResearch = plainHeading.test(name) || (hasResearch.test(name) && !otherSubject.test(name));
   if (!hasConsent.test(name) || !isAboutResearch) return null;
   return isNegated ? readOptOut : readConsent;
+}
+
+/** True if the column records who agreed, so that an empty cell is no consent. */
+export const isOptInHeading = (heading: string): boolean => consentReaderFor(heading) === readConsent;
+
+export const statesRefusal = (cell: string): boolean => saysRefused(wordsOf(cell));
+
+/** True for the date of a consent, such as `consent_date` or `Einwilligungsdatum`, but not for its end or its withdrawal. */
+export function isConsentDateHeading(heading: string): boolean {
+  const name = joined(wordsOf(heading));
+  if (name.length > maxHeadingLength || !hasConsent.test(name) || hasRefusal.test(name)) return false;
+  return datedHeading.test(name) && !plainHeading.test(name) && !/valid|todate|dateto/.test(name);
+}
+
+/** Returns the function that proposes what a cell of this column means. A column with an unknown heading is read as a consent column. */
+export function meaningProposer(heading: string): (cell: string) => CellMeaning {
+  const read = consentReaderFor(heading) ?? (statesRefusal(heading) ? readOptOut : readConsent);
+  return (cell) => {
+    const words = wordsOf(cell);
+    if (/^(?:|n ?a|nan|nat|null)$/.test(words) && !/[^\w\s/.-]/.test(cell)) return 'none';
+    // A negative number is usually a code for a missing value.
+    const isOpen = notAnswered.test(words) || /^-\d/.test(cell);
+    const decision = read(cell);
+    if (decision === 'agreed' && read !== readConsent) return 'none';
+    if (decision === 'agreed' && !isOpen) return 'consented';
+    return decision === 'refused' ? 'refused' : 'undecided';
+  };
 }

@@ -1,104 +1,149 @@
-// Collects the patients' refusals while a source is read, including those in columns that are not imported. A refusal in one row applies
+// Collects the patients' decisions while a source is read, including those in columns that are not imported. A decision in one row applies
 // to all rows of that patient. The patient IDs stay in memory, and only counts are reported.
 
 import { type DataNote, noteOf } from '../../common/i18n/note-messages.ts';
-import { type Refusal, fhirRefusals } from '../../common/schemas/datasets/refusals.ts';
+import type { ConsentColumn } from '../../common/schemas/datasets/consent-reading.ts';
+import { type Refusal, fhirRefusals, refusalCode } from '../../common/schemas/datasets/refusals.ts';
 import { normalisedKey } from '../../security/storage/person-key.ts';
-import { findColumn } from './column-names.ts';
-import { type ConsentDecision, type ConsentReader, consentReaderFor } from './consent-columns.ts';
+import { cellIn, findColumn } from './column-names.ts';
+import { type CellOptions, ConsentCells } from './consent-cells.ts';
+import { consentReaderFor, isConsentDateHeading, isOptInHeading } from './consent-columns.ts';
+import { type FileDecision, type PatientDecision, prevailing } from './consent-decisions.ts';
+import { FhirConsents } from './fhir-consent.ts';
 import type { ConsentObserver, SourceRecord } from './source-types.ts';
 
-class ColumnDecisions {
-  /** The IDs of the patients who refused, by their normalised form. */
-  readonly patients = new Map<string, string>();
-  readonly rows = new Set<number>();
+/** What one column, or one of `fhirRefusals`, says. */
+export class SourceDecisions {
+  /** Each patient's prevailing decision, by the normalised ID. */
+  readonly patients = new Map<string, PatientDecision>();
+  /** The decisions that apply only to their own row, by its number. */
+  readonly rows = new Map<number, FileDecision>();
+  /** The rows and the patients with a refusal, even if a consent follows it. */
+  readonly refused = new Set<number | string>();
   unclearRows = 0;
-}
 
-export class ConsentWatch implements ConsentObserver {
-  readonly #patientColumn: string | null;
-  readonly #ignored: readonly string[];
-  readonly #readers = new Map<string, ConsentReader | null>();
-  readonly #columns = new Map<string, ColumnDecisions>();
-  /** The decisions of each REDCap record, which all its letters share. */
-  readonly #ofRecord = new WeakMap<object, ReadonlyMap<string, ConsentDecision>>();
-
-  /** @param ignored The columns that hold texts or labels, and those that a steward has declared to mean something else. */
-  constructor(patientColumn: string | null, ignored: readonly string[]) {
-    this.#patientColumn = patientColumn;
-    this.#ignored = ignored;
+  add(decision: FileDecision, patientId: string, row = -1): void {
+    const key = normalisedKey(patientId);
+    if (key === '') this.rows.set(row, prevailing(this.rows.get(row), decision));
+    else this.patients.set(key, prevailing(this.patients.get(key), { ...decision, patientId }));
+    if (decision.decision === 'refused') this.refused.add(key || row);
   }
 
-  addRecord({ fields, recordRows, refusedIn = [] }: SourceRecord, row: number): void {
-    const decisions = (recordRows && this.#ofRecord.get(recordRows)) ?? this.#decisionsIn(recordRows ?? [fields]);
-    if (recordRows) this.#ofRecord.set(recordRows, decisions);
-    const refused = refusedIn.filter((column) => !this.#isIgnored(column));
-    for (const [column, decision] of decisions)
-      if (decision === 'refused') refused.push(column);
-      else if (decision === 'unclear') this.#of(column).unclearRows++;
-    for (const column of refused) {
-      this.#of(column).rows.add(row);
-      // A security label applies only to its own document.
-      if (this.#patientColumn === null || column === fhirRefusals.restricted) continue;
-      this.addRefuser(column, fields.get(findColumn(fields.keys(), this.#patientColumn) ?? '') ?? '');
+  hasRefused(patientId: string, row: number): boolean {
+    return this.refused.has(row) || this.refused.has(normalisedKey(patientId));
+  }
+}
+
+type WatchOptions = Partial<CellOptions> & { readonly columns?: readonly ConsentColumn[] | undefined };
+
+const isAmong = (column: string, names: readonly string[]): boolean =>
+  names.some((name) => findColumn([column], name) !== undefined);
+
+export class ConsentWatch implements ConsentObserver {
+  /** The columns that were given, followed by those that were recognised by their headings. */
+  readonly columns: ConsentCells[];
+  readonly #patientColumn: string | null;
+  readonly #ignored: readonly string[];
+  readonly #options: CellOptions;
+  readonly #headings = new Set<string>();
+  readonly #sources = new Map<string, SourceDecisions>();
+  readonly #resources: FhirConsents;
+  #fhir: ReturnType<FhirConsents['result']> | null = null;
+  /** The decisions of each REDCap record, which all its letters share. */
+  readonly #ofRecord = new WeakMap<object, ReadonlyMap<ConsentCells, readonly FileDecision[]>>();
+
+  /** @param ignored The columns that hold texts or labels, and those that a steward has declared to mean something else. */
+  constructor(
+    patientColumn: string | null,
+    ignored: readonly string[],
+    { columns = [], ...options }: WatchOptions = {},
+  ) {
+    this.#patientColumn = patientColumn;
+    this.#ignored = ignored;
+    this.#options = { nowMs: Date.now(), ...options };
+    this.#resources = new FhirConsents(this.#options.nowMs);
+    this.columns = columns.map((column) => new ConsentCells(column, this.#options));
+  }
+
+  needs(column: string): boolean {
+    const named = this.columns.flatMap(({ given }) => [given.column, given.dateColumn ?? given.column]);
+    return isAmong(column, named) || consentReaderFor(column) !== null || isConsentDateHeading(column);
+  }
+
+  addResource(resource: object): void {
+    if (!this.#ignored.includes(fhirRefusals.consent)) this.#resources.add(resource);
+  }
+
+  addRecord(record: SourceRecord, row: number): void {
+    const { fields, recordRows, document } = record;
+    this.#recognise(fields);
+    if (document?.isRestricted && !this.#ignored.includes(fhirRefusals.restricted))
+      this.#of(fhirRefusals.restricted).add({ decision: 'refused', atMs: null }, '', row);
+    if (document && this.fhir.decisions.length > 0 && this.patientIdOf(record) !== document.patientId) {
+      // Another column, or none, was chosen as the patient ID.
+      const decision = this.#of(fhirRefusals.consent).patients.get(normalisedKey(document.patientId));
+      if (decision !== undefined) this.#of(fhirRefusals.consent).add(decision, this.patientIdOf(record), row);
+    }
+    if (this.columns.length === 0) return;
+    const found =
+      (recordRows && this.#ofRecord.get(recordRows)) ??
+      new Map(this.columns.map((cells) => [cells, cells.read(recordRows ?? [fields])]));
+    if (recordRows) this.#ofRecord.set(recordRows, found);
+    for (const [{ given, hasOptInHeading }, decisions] of found) {
+      const source = this.#of(given.column);
+      for (const decision of decisions) source.add(decision, this.patientIdOf(record), row);
+      if (decisions.every(({ decision }) => decision === 'undecided') && (decisions.length > 0 || hasOptInHeading))
+        source.unclearRows++;
     }
   }
 
-  addRefuser(column: string, patientId: string): void {
-    if (normalisedKey(patientId) !== '' && !this.#isIgnored(column))
-      this.#of(column).patients.set(normalisedKey(patientId), patientId);
+  patientIdOf({ fields }: SourceRecord): string {
+    return this.#patientColumn === null ? '' : (cellIn(fields, this.#patientColumn)?.trim() ?? '');
   }
 
-  /** Returns the IDs of the patients who have refused in this column. */
-  refusersIn(column: string): readonly string[] {
-    return [...this.#of(column).patients.values()];
+  /** The decisions in FHIR resources, all of which arrive before the first record. */
+  get fhir(): ReturnType<FhirConsents['result']> {
+    if (this.#fhir !== null) return this.#fhir;
+    this.#fhir = this.#resources.result();
+    for (const decision of this.#fhir.decisions) this.#of(fhirRefusals.consent).add(decision, decision.patientId);
+    return this.#fhir;
   }
 
-  /** Counts the refused rows among those that would be used. Every column with a refusal is listed, even if its count is 0. */
-  async refusalsAmong<Row extends { readonly row: number }>(
-    used: Iterable<Row> | AsyncIterable<Row>,
-    patientIdOf: (row: Row) => string | undefined,
-  ): Promise<Refusal[]> {
-    const found = [...this.#columns].flatMap(([column, { rows, patients }]) =>
-      rows.size + patients.size > 0 ? { column, rows: 0 } : [],
-    );
-    if (found.length === 0) return found;
-    for await (const one of used)
-      for (const refusal of found) {
-        const { rows, patients } = this.#of(refusal.column);
-        if (rows.has(one.row) || patients.has(normalisedKey(patientIdOf(one) ?? ''))) refusal.rows++;
-      }
-    return found;
+  /** The decisions by the name of their column, or by one of `fhirRefusals`. */
+  get sources(): ReadonlyMap<string, SourceDecisions> {
+    if (this.fhir.unattributed > 0) this.#of(fhirRefusals.consent);
+    return this.#sources;
   }
 
-  /** The notes on consent cells that say neither yes nor no. */
-  get notes(): readonly DataNote[] {
-    return [...this.#columns].flatMap(([column, { unclearRows: rows }]) =>
-      rows > 0 ? noteOf('consent-unclear', { column, rows }) : [],
-    );
+  /** Returns the warnings for a plain file, whose rows are used whatever their patients have decided. By default, all rows count. */
+  warningsFor(used?: readonly { readonly row: number; readonly person?: string | undefined }[]): readonly DataNote[] {
+    return [...this.sources].flatMap(([column, source]) => {
+      const rows = used ?? Array.from(source.rows.keys(), (row) => ({ row, person: '' }));
+      const refusal: Refusal = {
+        column,
+        rows: rows.filter(({ row, person = '' }) => source.hasRefused(person, row)).length,
+      };
+      return [
+        ...(refusal.rows > 0 ? [noteOf(refusalCode(refusal), refusal)] : []),
+        ...(source.unclearRows > 0 ? [noteOf('consent-unclear', { column, rows: source.unclearRows })] : []),
+      ];
+    });
   }
 
-  #decisionsIn(rows: readonly SourceRecord['fields'][]): ReadonlyMap<string, ConsentDecision> {
-    const decisions = new Map<string, ConsentDecision>();
-    for (const fields of rows)
-      for (const [column, cell] of fields) {
-        if (!this.#readers.has(column))
-          this.#readers.set(column, this.#isIgnored(column) ? null : consentReaderFor(column));
-        const decision = this.#readers.get(column)?.(cell);
-        if (decision === undefined) continue;
-        if (decision === 'refused' || (decisions.get(column) ?? 'unclear') === 'unclear')
-          decisions.set(column, decision);
-      }
-    return decisions;
+  #recognise(fields: SourceRecord['fields']): void {
+    for (const column of fields.keys()) {
+      if (this.#headings.has(column)) continue;
+      this.#headings.add(column);
+      const taken = [...this.#ignored, ...this.columns.map(({ given }) => given.column)];
+      if (consentReaderFor(column) === null || isAmong(column, taken)) continue;
+      const dateColumn = isOptInHeading(column) ? [...fields.keys()].find(isConsentDateHeading) : undefined;
+      this.columns.push(new ConsentCells({ column, ...(dateColumn !== undefined && { dateColumn }) }, this.#options));
+    }
   }
 
-  #isIgnored(column: string): boolean {
-    return this.#ignored.some((name) => findColumn([column], name) !== undefined);
-  }
-
-  #of(column: string): ColumnDecisions {
-    const known = this.#columns.get(column) ?? new ColumnDecisions();
-    this.#columns.set(column, known);
+  #of(column: string): SourceDecisions {
+    const known = this.#sources.get(column) ?? new SourceDecisions();
+    this.#sources.set(column, known);
     return known;
   }
 }

@@ -21,8 +21,7 @@ import {
 } from './fhir-resource.ts';
 import { ResourceVersions, deletedBy, isDeletion, isEnteredInError, versionOf } from './fhir-versions.ts';
 import { PatientIdentifiers } from './fhir-identifiers.ts';
-import { FhirConsents, isRestricted } from './fhir-consent.ts';
-import { fhirRefusals } from '../../common/schemas/datasets/refusals.ts';
+import { isRestricted } from './fhir-consent.ts';
 import { JoinIndex } from './join-index.ts';
 import { readJsonObjects, type JsonForm } from './json-objects.ts';
 import { isObject, member, textAt } from './json-value.ts';
@@ -41,7 +40,6 @@ type FhirIndex = {
   readonly patients: JoinIndex;
   readonly identifiers: PatientIdentifiers | null;
   readonly links: JoinIndex;
-  readonly consents: FhirConsents;
   readonly conditions: JoinIndex;
   readonly binaries: BinaryStore;
   readonly versions: ResourceVersions;
@@ -76,7 +74,6 @@ export async function* readFhir(source: FhirSource, context: ReadContext): Recor
   const documents = new DocumentReader();
   try {
     const index = await indexOf(source, binaries, context);
-    for (const patient of index.consents.refusers()) context.consent?.addRefuser(fhirRefusals.consent, patient);
     yield* readWords(source, index, { root: source.root, binaries, documents }, context);
   } finally {
     binaries.close();
@@ -124,17 +121,13 @@ async function* readWords(
       if (textAt(value, 'status') === 'superseded')
         log.note('superseded', 1, 'Some FHIR servers mark every older note as superseded.');
       found++;
-      const refusedIn = [
-        ...(index.consents.hasRefused(personOf(value)) ? [fhirRefusals.consent] : []),
-        ...(isRestricted(value) ? [fhirRefusals.restricted] : []),
-      ];
       const linkedIds = index.links.of(personOf(value));
       yield {
         ...(textAt(value, 'id') !== '' && { resource: versionOf(value) }),
         file: file.name,
         line,
         fields: fieldsOf(value, text, index, log),
-        ...(refusedIn.length > 0 && { refusedIn }),
+        document: { patientId: personOf(value), date: dateOf(value), isRestricted: isRestricted(value) },
         ...(linkedIds.length > 0 && { linkedIds }),
         ...(index.identifiers && { identifiers: index.identifiers.of(value) }),
       };
@@ -152,7 +145,6 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
     patients: new JoinIndex('Patient'),
     identifiers: context.options.listsIdentifiers === true ? new PatientIdentifiers() : null,
     links: new JoinIndex('Patient'),
-    consents: new FhirConsents(),
     conditions: new JoinIndex('Condition'),
     binaries,
     versions: new ResourceVersions(context.log, context.revisions),
@@ -167,6 +159,7 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
   for (const one of source.files)
     for await (const { value } of resourcesIn(one, quiet, isWanted)) {
       if (isUnseen) index.versions.seeParsed(value);
+      context.consent?.addResource(value);
       const id = textAt(value, 'id');
       switch (typeOf(value)) {
         case 'Patient':
@@ -178,9 +171,6 @@ async function indexOf(source: FhirSource, binaries: BinaryStore, context: ReadC
           index.identifiers?.add(id, value);
           if (id !== '' && !index.patients.has(id))
             index.patients.add(id, `${textAt(value, 'gender')}\n${textAt(value, 'birthDate')}`);
-          break;
-        case 'Consent':
-          index.consents.add(value);
           break;
         case 'Condition':
           if (personOf(value) !== '' && conceptOf(member(value, 'code')) !== '' && !isEnteredInError(value))

@@ -19,7 +19,6 @@ import { isOfRedcap } from './redcap-rows.ts';
 import { formatBytes, invalid } from './source-failure.ts';
 import { decimalText, takeLongDecimals } from './parquet-decimals.ts';
 import { flatColumns, readByPages } from './parquet-pages.ts';
-import { consentReaderFor } from './consent-columns.ts';
 import { checkUnchanged, readRange } from './source-file.ts';
 import type { SourceFile } from './source-file.ts';
 import { isIdentifierColumn } from './own-identifiers.ts';
@@ -99,9 +98,7 @@ export async function* readParquet(table: ParquetTable, context: ReadContext): R
   const paths = context.consent
     ? (metadata.row_groups[0]?.columns ?? []).map(({ meta_data }) => meta_data?.path_in_schema ?? [])
     : [];
-  const withConsent = new Set(
-    paths.filter((path) => consentReaderFor(path.join('.')) !== null).map(([column]) => column),
-  );
+  const withConsent = new Set(paths.filter((path) => context.consent?.needs(path.join('.'))).map(([column]) => column));
   const isWanted = (column: string): boolean =>
     wanted === undefined ||
     withConsent.has(column) ||

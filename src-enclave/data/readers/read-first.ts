@@ -4,7 +4,7 @@ import { identifySource } from './identify-source.ts';
 import { withoutRows } from './source-failure.ts';
 import { ReadProgress } from './read-progress.ts';
 import { RowLog } from './row-log.ts';
-import type { ReadOptions, SourceRecord } from './source-types.ts';
+import type { ConsentObserver, ReadOptions, SourceRecord } from './source-types.ts';
 
 const sampleBytes = 1_000_000;
 
@@ -17,13 +17,16 @@ export async function readFirst(
   options: ReadOptions,
   count: number,
   signal?: AbortSignal,
+  consent?: ConsentObserver,
 ): Promise<readonly SourceRecord[]> {
   const source = await identifySource(path, options);
   const log = new RowLog('skip', Number.POSITIVE_INFINITY);
   const progress = new ReadProgress({ signal }, () => log.rows);
   const records: SourceRecord[] = [];
-  for await (const record of source.read({ options, log, progress, sampleBytes }))
+  for await (const record of source.read({ options, log, progress, consent, sampleBytes })) {
+    consent?.addRecord(record, records.length);
     if (records.push(record) === count) break;
+  }
   if (records.length === 0) throw withoutRows(source.name, log.summary(true).notes);
   return records;
 }

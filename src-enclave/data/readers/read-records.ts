@@ -43,6 +43,7 @@ export async function* readRecords(
       const fields = wanted === null ? record.fields : pick(record.fields, wanted);
       const row = log.accept(fields);
       consent?.addRecord(record, row);
+      if (options.skips?.(record, row)) continue;
       yield { ...record, ...(cells && { identifiers: cells.of(record) }), fields, row };
     }
     log.finish();

@@ -44,6 +44,8 @@ export type ReadOptions = {
   readonly response?: string | undefined;
   /** If true, an empty cell of a label or a form field means that the value is unknown, and not that none applies. */
   readonly isEmptyUnknown?: boolean | undefined;
+  /** Returns true for a record that must not be yielded. It still has its row number. */
+  readonly skips?: ((record: SourceRecord, row: number) => boolean) | undefined;
   /** Whether an unreadable row stops the import, or is counted and skipped (the default). More than 1% of them stop it in either case. */
   readonly onRowError?: 'stop' | 'skip' | undefined;
 };
@@ -176,8 +178,10 @@ export type ReadSummary = {
 export type ConsentObserver = {
   /** Receives each record before its columns are selected. */
   addRecord(record: SourceRecord, row: number): void;
-  /** Receives a patient who has refused, and who may have no record in the source. */
-  addRefuser(column: string, patientId: string): void;
+  /** Receives the Consent and Patient resources of a FHIR export, among others, before the first record. */
+  addResource(resource: object): void;
+  /** True if a column must be read although it was not selected. */
+  needs(column: string): boolean;
 };
 
 /** One version of a FHIR resource. `reference` is such as `DocumentReference/n2`, and fhir-versions.ts defines `recency`. */
@@ -218,8 +222,8 @@ export type SourceRecord = {
   readonly place?: RedcapPlace;
   /** The cells of all rows of the same REDCap record. They must never be shown. */
   readonly recordRows?: readonly ReadonlyMap<string, string>[];
-  /** Those of `fhirRefusals` that apply to the record. */
-  readonly refusedIn?: readonly string[];
+  /** What decides whether a FHIR resource is covered by its patient's consent. It must never be shown. */
+  readonly document?: { readonly patientId: string; readonly date: string; readonly isRestricted: boolean };
   /** The other IDs of the record's patient, from FHIR's `Patient.link`. They must never be shown. */
   readonly linkedIds?: readonly string[];
   /** The names and numbers to redact from the record's texts, if `listsIdentifiers` is set. */

@@ -30,6 +30,7 @@ export function cardOfImport(
   const task = expectDefined(draft.answers.task, 'task');
   const importedBy = unsignedImporter(draft);
   const { permission, fields, split: splitAnswer } = draft.answers;
+  const { withoutConsent = 0 } = reading;
   const uses = fields?.columns ?? {};
   const given = expectDefined(splitAnswer, 'split').split;
   const { maskedAgain, valuesRemoved } = decisions;
@@ -54,7 +55,7 @@ export function cardOfImport(
       kind: source.kind,
       encoding: source.encoding,
       sizeBytes: source.sizeBytes,
-      rows: reading.rows + reading.withoutText + reading.withoutLabel + reading.outsideWindow,
+      rows: reading.rows + reading.withoutText + reading.withoutLabel + reading.outsideWindow + withoutConsent,
       rowErrors: reading.rowErrors,
       ...(reading.readers === undefined ? {} : { readers: reading.readers }),
     },
@@ -67,6 +68,7 @@ export function cardOfImport(
       identifiers: split.dropped,
       duplicates: split.repeated,
       outsideWindow: reading.outsideWindow,
+      ...(withoutConsent > 0 && { withoutConsent }),
     },
     split: {
       kind: given.kind,

@@ -6,6 +6,7 @@ import type { DatasetCard } from '../../common/schemas/datasets/dataset.ts';
 import type { RecordDates } from '../../common/schemas/datasets/import-facts.ts';
 import type { ImportAnswer } from '../../common/schemas/datasets/import-steps.ts';
 import type { ImportProgress } from '../../common/schemas/datasets/import-view.ts';
+import type { Certificate } from '../../common/schemas/datasets/records.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import type { OpenDetector } from './with-detector.ts';
 import type { Stores } from './stores.ts';
@@ -46,6 +47,8 @@ export type BeginControls = {
 };
 
 export type WorkControls = {
+  /** Receives the certificate that is issued if the file's decisions take stored rows out of use. */
+  readonly onCertificate?: ((certificate: Certificate) => void) | undefined;
   readonly openDetector?: OpenDetector | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: ((progress: ImportProgress) => void) | undefined;

@@ -18,6 +18,7 @@ import { importIdSchema } from '../../common/schemas/datasets/import-view.ts';
 import { runIdSchema } from '../../common/schemas/results/run-record.ts';
 import { readSealedFile, writeSealedFile } from '../../security/storage/sealed-file.ts';
 import type { Vault } from '../../security/storage/vault.ts';
+import { type PendingConsent, pendingConsentSchema } from './consent-sources/pending-schema.ts';
 
 const draftSchema = z.strictObject({
   schema: z.literal(1),
@@ -117,7 +118,23 @@ export class ImportDrafts {
     return drafts.toSorted((a, b) => a.createdAtMs - b.createdAtMs);
   }
 
+  /** Saves the decisions that were read with the staged rows. They are kept apart from the draft because they hold patient IDs. */
+  async writeConsent(id: string, pending: PendingConsent): Promise<void> {
+    await writeSealedFile(this.#consentPath(id), this.#key, Buffer.from(JSON.stringify(pending), 'utf8'));
+  }
+
+  /** Returns null if an earlier release staged the rows. */
+  async readConsent(id: string): Promise<PendingConsent | null> {
+    const bytes = await readSealedFile(this.#consentPath(id), this.#key);
+    return bytes === null ? null : pendingConsentSchema.parse(parseJsonBytes(bytes));
+  }
+
+  #consentPath(id: string): string {
+    return join(this.#folder, importIdSchema.parse(id), 'consent');
+  }
+
   async dropStaged(id: string): Promise<void> {
+    await rm(this.#consentPath(id), { force: true });
     await rm(this.stagingPath(id), { force: true });
   }
 

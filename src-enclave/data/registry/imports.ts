@@ -7,7 +7,7 @@ import { Failure, throwIfCancelled } from '../../common/base/failure.ts';
 import { failureFor } from '../../common/i18n/failure-messages.ts';
 import { defaultMasked } from '../identifiers/default-redaction.ts';
 import type { Arrangement } from '../import/arrange-rows.ts';
-import { consentWatchFor, readOptionsOf, readSource } from '../import/read-source.ts';
+import { readOptionsOf, readSource, type RowFilters } from '../import/read-source.ts';
 import { planContent, writeContent } from '../import/build-content.ts';
 import { firstRows, sampleRows } from '../import/sample-rows.ts';
 import { FindingDecisions } from '../import/finding-decisions.ts';
@@ -49,12 +49,23 @@ import { trainingSample, type TryTraining } from './training-sample.ts';
 import { withDetector } from './with-detector.ts';
 import { earlierSets } from './earlier/earlier-sets.ts';
 import { nullIfUnreadable } from './row-marks.ts';
-import { stagedRefusals } from './refusals.ts';
 import { keepChoices } from './additions/import-choices.ts';
 import { commitChange } from './consent/commit-change.ts';
-import { planChange } from './consent/plan-change.ts';
-import type { FilePatient, RegisterRequest } from './consent/register-request.ts';
+import { noteUnstored } from './consent/unstored-patients.ts';
+import { isStricterBasis, previewConsent, readWithConsent } from './consent-sources/import-consent.ts';
+import { isOutdated, pendingOfEarlierDraft, requestOf } from './consent-sources/pending-consent.ts';
+import { awaitsSteward } from '../../common/schemas/datasets/consent-reading.ts';
 import { withholdValues } from './consent/withheld-values.ts';
+
+/** The part of the reading time that finding the decisions usually takes. */
+const scanShare = 0.1;
+
+const unread = (draft: Draft): Draft => ({
+  ...draft,
+  stagedBy: null,
+  splitBy: null,
+  facts: { ...draft.facts, consent: undefined, reading: null, sample: null, singly: {}, split: null, training: null },
+});
 
 export class Imports {
   readonly #options: ImportsOptions;
@@ -128,15 +139,14 @@ export class Imports {
       facts = { ...facts, source: await sourceFacts(draft.path, importAnswerSchemas.source.parse(value), signal) };
     if (step === 'permission') facts = { ...facts, records: this.#recordDates(answers.permission) };
     const changed: Draft = { ...draft, answers, facts };
-    // Refusals are counted again, because the steward may have corrected the file, withdrawn the patients or chosen another dataset.
-    const mustRecount = facts.reading?.refusals !== undefined && (step === 'task' || step === 'fields');
-    if (changed.stagedBy !== null && (mustRecount || changed.stagedBy !== stagingHash(changed))) {
+    // Consent is read again if the steward may have corrected the file, or has chosen another dataset or a stricter legal basis.
+    const mustRecount =
+      (step === 'fields' && awaitsSteward(facts.consent)) ||
+      (facts.consent !== undefined && answers.task?.dataset !== draft.answers.task?.dataset) ||
+      (step === 'permission' && isStricterBasis(changed));
+    if (mustRecount || (changed.stagedBy ?? stagingHash(draft)) !== stagingHash(changed)) {
       await this.#drafts.dropStaged(id);
-      Object.assign(changed, {
-        stagedBy: null,
-        splitBy: null,
-        facts: { ...changed.facts, reading: null, sample: null, singly: {}, split: null, training: null },
-      });
+      Object.assign(changed, unread(changed));
     } else if (changed.splitBy !== null && changed.splitBy !== splitHash(changed))
       Object.assign(changed, { splitBy: null, facts: { ...changed.facts, split: null } });
     if (step === 'identifiers' && changed.stagedBy !== null)
@@ -191,42 +201,53 @@ export class Imports {
   }
 
   async #read(draft: Draft, { signal, onProgress, openDetector }: WorkControls): Promise<Draft> {
-    const { vault, nowMs, audit } = this.#options;
+    const { vault, registry, nowMs, audit } = this.#options;
     const startedAtMs = nowMs();
     await this.#drafts.dropStaged(draft.id);
     const { source, task, fields, minimise, identifiers } = draft.answers;
     const plausibility = plausibilityCheckOf(draft);
-    const consent = consentWatchFor(expectDefined(fields, 'fields'));
-    const counted = await withDetector(identifiers?.model ?? null, openDetector, async (secondDetector) =>
-      readSource({
-        path: draft.path,
-        source: expectDefined(source, 'source'),
-        task: expectDefined(task, 'task'),
-        fields: expectDefined(fields, 'fields'),
-        minimise: expectDefined(minimise, 'minimise'),
-        sitePatterns: identifiers?.sitePatterns ?? [],
-        secondDetector,
-        plausibility,
-        consent,
-        personSecret: vault.subkey('person-key'),
-        stagingPath: this.#drafts.stagingPath(draft.id),
-        stagingKey: this.#drafts.key,
-        onProgress: (done, total, rows) => onProgress?.({ what: 'reading', done, total, rows, startedAtMs }),
-        signal,
-      }),
-    );
+    // The source is read twice, first for the patients' decisions.
+    const progressFrom = (start: number, share: number) => (done: number, total: number, rows: number) =>
+      onProgress?.({ what: 'reading', done: Math.round(start * total + share * done), total, rows, startedAtMs });
+    const stage = async (filters: RowFilters) =>
+      await withDetector(identifiers?.model ?? null, openDetector, async (secondDetector) =>
+        readSource({
+          path: draft.path,
+          source: expectDefined(source, 'source'),
+          task: expectDefined(task, 'task'),
+          fields: expectDefined(fields, 'fields'),
+          minimise: expectDefined(minimise, 'minimise'),
+          sitePatterns: identifiers?.sitePatterns ?? [],
+          secondDetector,
+          plausibility,
+          ...filters,
+          personSecret: vault.subkey('person-key'),
+          stagingPath: this.#drafts.stagingPath(draft.id),
+          stagingKey: this.#drafts.key,
+          onProgress: progressFrom(scanShare, 1 - scanShare),
+          signal,
+        }),
+      );
+    const scanning = {
+      nowMs: startedAtMs,
+      signal,
+      onProgress: (done: number, total: number) => progressFrom(0, scanShare)(done, total, 0),
+    };
+    const { findings: consent, staged: result } = await readWithConsent(registry, draft, scanning, stage);
+    if (result === null) {
+      const waiting = { ...draft, facts: { ...draft.facts, consent } };
+      await this.#drafts.dropStaged(draft.id);
+      await this.#drafts.write(waiting);
+      return waiting;
+    }
+    await this.#drafts.writeConsent(draft.id, result.pending);
+    const counted = result.reading;
     const idNote = redcapIdNote({ ...fields, columns: draft.facts.source?.columns ?? [], form: counted.form });
     const stagedBy = stagingHash(draft);
-    const withdrawn = await planChange(this.#options.registry, await this.#request({ ...draft, stagedBy }), nowMs());
-    const refusals = await stagedRefusals(consent, this.#staged({ ...draft, stagedBy }), withdrawn);
-    const reading = {
-      ...counted,
-      ...(refusals.length > 0 && { refusals }),
-      notes: counted.notes.concat(await plausibility.notes(), idNote ?? [], withdrawn.notes),
-    };
+    const reading = { ...counted, notes: counted.notes.concat(await plausibility.notes(), idNote ?? []) };
     await audit({ kind: 'imported', id: draft.id, rows: reading.rows, rowErrors: reading.rowErrors }, roleOf(draft));
     const sample = { of: stagedBy.slice(0, 24), texts: reading.rows };
-    const facts = { ...draft.facts, reading, sample, split: null, training: null };
+    const facts = { ...draft.facts, consent, reading, sample, split: null, training: null };
     const staged = { ...draft, facts, stagedBy, splitBy: null };
     const read = { ...staged, facts: { ...facts, singly: await this.#singly(staged, signal) } };
     await this.#drafts.write(read);
@@ -254,15 +275,20 @@ export class Imports {
     return plan.arrangement;
   }
 
-  async #request(draft: Draft): Promise<RegisterRequest> {
-    const { dataset } = expectDefined(draft.answers.task, 'task');
-    const patients = new Map<string, FilePatient>();
-    for await (const { person, stored, patientId = '' } of this.#rows(draft))
-      if (person !== null) patients.set(person, { person, stored, patientId });
-    const merges: [string, string][] = [];
-    for await (const { patientId = '', linkedIds = [] } of this.#rows(draft))
-      for (const other of linkedIds) merges.push([patientId, other]);
-    return { dataset, merges, file: { patients: [...patients.values()], rows: () => this.#rows(draft) } };
+  /** Returns the decisions that were read with the staged rows, or null if the source must be read again. */
+  async #pendingConsent(draft: Draft) {
+    const staged = this.#staged(draft);
+    const pending = (await this.#drafts.readConsent(draft.id)) ?? (await pendingOfEarlierDraft(draft, staged));
+    return pending && { pending, request: requestOf(this.#options.registry, draft, pending, staged) };
+  }
+
+  /** Discards the staged rows if patients have refused or consented since they were read. */
+  async #dropIfOutdated(draft: Draft): Promise<void> {
+    if (draft.stagedBy === null) return;
+    const { registry, nowMs } = this.#options;
+    const found = await this.#pendingConsent(draft);
+    if (found === null || (await isOutdated(registry, draft, found.pending, found.request, nowMs())))
+      await this.#drafts.write(unread(draft));
   }
 
   #staged(draft: Draft): Staged {
@@ -335,6 +361,7 @@ export class Imports {
         draft.path,
         readOptionsOf(importAnswerSchemas.source.parse(draft.answers.source ?? {})),
         columns,
+        previewConsent(this.#options.registry, draft, columns),
       );
       await this.#options.audit({ kind: 'rows-shown', id, rows: rows.length });
       return { rows: [...rows] };
@@ -358,8 +385,14 @@ export class Imports {
 
   /** Returns the source's first rows under the current reading options, so that the encoding and columns can be checked first. */
   async firstRows(id: string): Promise<FirstRows> {
-    const { path, answers } = await this.#drafts.read(id);
-    const rows = await firstRows(path, readOptionsOf(importAnswerSchemas.source.parse(answers.source ?? {})));
+    const draft = await this.#drafts.read(id);
+    const { path, answers } = draft;
+    const { columns = {} } = answers.fields ?? viewOf(draft).suggestions.fields ?? {};
+    const rows = await firstRows(
+      path,
+      readOptionsOf(importAnswerSchemas.source.parse(answers.source ?? {})),
+      previewConsent(this.#options.registry, draft, columns),
+    );
     await this.#options.audit({ kind: 'rows-shown', id, rows: rows.rows.length });
     return rows;
   }
@@ -388,6 +421,7 @@ export class Imports {
       await this.#drafts.remove(id);
       return registered;
     }
+    await this.#dropIfOutdated(await this.#drafts.read(id));
     await this.work(id, controls);
     let draft = await this.#drafts.read(id);
     const open = importProblems(draft).find(({ isBlocking }) => isBlocking);
@@ -400,8 +434,7 @@ export class Imports {
     const task = expectDefined(draft.answers.task, 'task');
     expectLabelsKept(vault, this.#registry.find(task.dataset, null)?.card);
     const decisions = await this.#decisions(draft);
-    // More patients may have withdrawn since the file was read.
-    await commitChange(this.#options.registry, await this.#request(draft), { nowMs });
+    const { pending, request } = expectDefined(await this.#pendingConsent(draft), 'pending consent');
     const written = await writeContent({
       staged: this.#staged(draft),
       decisions,
@@ -419,6 +452,8 @@ export class Imports {
     const { permission } = draft.answers;
     try {
       if (permission?.when === 'now') records.check(card, permission);
+      const { signed } = await commitChange(this.#options.registry, request, { nowMs });
+      if (signed !== null) controls.onCertificate?.(signed.certificate);
       await audit({ kind: 'checked', card }, roleOf(draft));
       if (card.identifiers.verdict.kind === 'override') await audit({ kind: 'overridden', card });
       await audit({ kind: isSignedOff(card) ? 'signed' : 'registered-unsigned', card }, roleOf(draft));
@@ -429,7 +464,12 @@ export class Imports {
     await this.#drafts.write({ ...draft, signedAtMs: card.createdAtMs });
     vault.database.transaction(() => {
       this.#registry.register(card, 'ready', written.recordIds);
-      keepChoices(vault, card.dataset, draft.answers);
+      keepChoices(vault, card.dataset, draft.answers, pending.toKeep);
+      noteUnstored(
+        vault,
+        card,
+        pending.patients.filter(({ isUnstored }) => isUnstored),
+      );
       for (const batch of written.places) putRowValues(vault, 'row_place', card, batch);
       if (permission?.when === 'now') records.consent(card, permission);
     });

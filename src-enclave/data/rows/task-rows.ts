@@ -13,7 +13,6 @@ import { mapInParallel } from '../../common/base/parallel/in-parallel.ts';
 import { redactJob } from './redact-job.ts';
 import { responseColumn } from '../readers/chat-marks.ts';
 import { ConsentWatch } from '../readers/consent-watch.ts';
-import { refusalCode } from '../../common/schemas/datasets/refusals.ts';
 import { findColumn } from '../readers/column-names.ts';
 import { identifiersToRedact, type OwnIdentifier } from '../readers/own-identifiers.ts';
 import { readRecords } from '../readers/read-records.ts';
@@ -181,11 +180,7 @@ export async function readRows(
     );
   notes.push(...findings);
   const drawn = draw.rows;
-  const refusals = await consent.refusalsAmong(drawn, ({ person }) => person);
-  notes.push(
-    ...refusals.flatMap((refusal) => (refusal.rows > 0 ? noteOf(refusalCode(refusal), refusal) : [])),
-    ...consent.notes,
-  );
+  notes.push(...consent.warningsFor(drawn));
   if (drawn.length < draw.seen) notes.push(noteOf('rows-drawn', { drawn: drawn.length, rows: draw.seen }));
   const readAgain = (watching: Watching = {}) => masked(rawsOf(options, columns, watching, []), watching);
   const likelyPatients = patients?.found();

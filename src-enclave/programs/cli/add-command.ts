@@ -6,13 +6,20 @@ import type { HospitalData } from '../../data/registry/hospital-data.ts';
 import type { Invocation } from './invocation.ts';
 import { folderOfModel, scoringOf } from '../../workflows/runs/table/table-models.ts';
 import { formatCount } from '../../reports/format.ts';
-import { planAddition } from '../../data/registry/additions/plan-addition.ts';
+import { type AdditionPlan, planAddition } from '../../data/registry/additions/plan-addition.ts';
 import { predictTable } from '../../workflows/runs/table/predict-table.ts';
 import { rowPredictor } from '../../workflows/runs/table/row-predictor.ts';
 import { sayAddition } from '../../common/i18n/addition-messages.ts';
 import { commitAddition } from '../../data/registry/additions/store-addition.ts';
 import { modelUse } from '../../data/registry/table/model-in-use.ts';
 import { usualThreads } from '../../common/options/threads.ts';
+import { awaitsSteward, hasOpenDoubts } from '../../common/schemas/datasets/consent-reading.ts';
+import { expectConfirmedReading } from '../../data/registry/consent-sources/addition-consent.ts';
+import { failureFor } from '../../common/i18n/failure-messages.ts';
+import { keptConsent } from '../../data/registry/consent-sources/kept-consent.ts';
+import { withConsentFlags } from './consent-reading-flags.ts';
+import { askConsentReading, describeConsentReading } from './consent-reading-prompts.ts';
+import { terminalPrompter } from './prompter.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { withHospital } from './open-hospital.ts';
 import { describeWithdrawal } from './withdrawal-messages.ts';
@@ -58,6 +65,41 @@ async function predictAdded(
   }
 }
 
+/** Plans the addition, and shows how consent is read. A person at the terminal is asked where a script would have to stop. */
+async function confirmedPlan(
+  data: HospitalData,
+  dataset: string,
+  file: string,
+  asked: Invocation,
+  signal: AbortSignal,
+): Promise<AdditionPlan> {
+  const { given, context, say } = asked;
+  const prompter = given['dryRun'] === true ? null : terminalPrompter(asked);
+  // The values that are given for a column add to its confirmed ones.
+  const kept = given['consentColumn'] === undefined ? {} : { consent: keptConsent(data.vault, dataset).reading };
+  let answer = withConsentFlags(kept, given, dataset);
+  for (;;) {
+    const plan = await planAddition(data, dataset, file, context.nowMs(), {
+      ...answer,
+      signal,
+      openDetector: wordDetectors(context).open,
+      emptyMeansNone: given['emptyMeansNone'] === true,
+      mergesPatients: given['mergePatients'] === true,
+      movesLetters: given['moveLetters'] === true,
+    });
+    const { consent: findings, consentColumns: columns = [] } = plan.summary;
+    if (findings === undefined || (findings.state === 'proposed' && !hasOpenDoubts(findings))) return plan;
+    say(describeConsentReading(findings, dataset));
+    if (prompter === null || !awaitsSteward(findings)) {
+      expectConfirmedReading(findings);
+      return plan;
+    }
+    const changed = await askConsentReading({ dataset, answer, findings, columns }, prompter);
+    if (changed === null) throw failureFor('cancelled', 'consentDraft');
+    answer = changed;
+  }
+}
+
 /** @throws Failure vault-locked, data-folder-in-use, and those of `planAddition` and `commitAddition`. */
 export async function runAddCommand(dataset: string, file: string, asked: Invocation): Promise<void> {
   const { given, context, say, print } = asked;
@@ -66,13 +108,7 @@ export async function runAddCommand(dataset: string, file: string, asked: Invoca
   const watch = watchInterrupts(context, () => context.stderr.write('Stopping. Run the same command to continue.\n'));
   const { signal } = watch;
   await withHospital(asked, {}, async (data) => {
-    const plan = await planAddition(data, dataset, file, context.nowMs(), {
-      signal,
-      openDetector: wordDetectors(context).open,
-      emptyMeansNone: given['emptyMeansNone'] === true,
-      mergesPatients: given['mergePatients'] === true,
-      movesLetters: given['moveLetters'] === true,
-    });
+    const plan = await confirmedPlan(data, dataset, file, asked, signal);
     const { summary } = plan;
     const [added, changed, unchanged] = [summary.added, summary.changed, summary.unchanged].map((rows) =>
       formatCount(rows),

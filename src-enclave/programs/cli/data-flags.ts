@@ -17,6 +17,20 @@ export const privacyAccountFlags: readonly FlagGroup[] = [
   output,
 ];
 
+const consentSourceGroup: FlagGroup = [
+  'Patients’ consent:',
+  ['--accept-consent', 'confirm the proposed reading of consent, for this file and later ones'],
+  ['--consent-column <name>', 'read consent from this column'],
+  ['--consent-values <value=meaning,…>', 'what its values mean: consented, refused, undecided or none'],
+  ['--consent-date-column <name>', 'column with the date of each decision'],
+  ['--consent-date <date>', 'date of undated decisions, so that a consent can lift an older refusal'],
+  ['--not-consent <a,b>', 'columns that do not record consent to this use'],
+  ['--opt-out-list <file>', 'list of the IDs of patients who opted out'],
+  ['--keep-list <file>', 'list of the IDs of the only patients who may stay'],
+  ['--id-kind <name>', 'kind of patient ID: hospital, own, or a name that datasets share'],
+  ['--confirm-doubts', 'continue despite a warning, such as a list that removes most patients'],
+];
+
 export const addFlags: readonly FlagGroup[] = [
   [
     'Options:',
@@ -24,6 +38,7 @@ export const addFlags: readonly FlagGroup[] = [
     ['--empty-means-none', 'read empty label cells as an import does, even if that erases stored values'],
     ['--replace-texts', 'confirm that known record IDs may get other texts, even if most of them do'],
   ],
+  consentSourceGroup,
   storedGroup,
   output,
 ];
@@ -58,6 +73,7 @@ export const importFlags: readonly FlagGroup[] = [
     ['--list', 'list unfinished imports'],
     ['--cancel <id>', 'delete an unfinished import'],
   ],
+  consentSourceGroup,
   storedGroup,
   output,
 ];

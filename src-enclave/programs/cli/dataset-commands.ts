@@ -104,6 +104,9 @@ function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView
   return [
     `${card.title} (${card.dataset}, version ${card.version}, ${state})`,
     `Rows        train ${formatCount(train)}, validation ${formatCount(validation)}, test ${formatCount(test)}; ${formatBytes(card.contentBytes)}`,
+    ...(card.leftOut.withoutConsent
+      ? [`Not stored  ${formatCount(card.leftOut.withoutConsent)} rows of the imported file, for lack of consent`]
+      : []),
     `Task        ${card.task}${card.labels.length > 0 ? `: ${card.statistics.labels.map(({ label, rows }) => `${label} ${rows === null ? 'fewer than 10 or not reported' : formatCount(rows)}`).join(', ')}` : ''}`,
     ...describeLabelling(card),
     `Patients    ${card.statistics.people === null ? 'not reported' : formatCount(card.statistics.people)}; ${formatCount(withdrawn)} withdrawn`,

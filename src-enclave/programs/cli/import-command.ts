@@ -15,7 +15,7 @@ import {
 } from '../../common/schemas/datasets/import-steps.ts';
 import type { ImportView } from '../../common/schemas/datasets/import-view.ts';
 import { labellingSplit, typedLabels } from '../../common/schemas/datasets/labelling.ts';
-import { isRefusal } from '../../common/schemas/datasets/refusals.ts';
+import { isConsentProblem } from '../../common/schemas/datasets/refusals.ts';
 import { openDoubts } from '../../common/schemas/datasets/plausibility.ts';
 import type { TryTraining } from '../../data/registry/training-sample.ts';
 import type { Detectors } from '../../workflows/runs/word-detectors.ts';
@@ -25,6 +25,8 @@ import { printable, type Invocation, type GivenFlags } from './invocation.ts';
 import type { CliContext } from './cli-context.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { optionalText, readGivenOrInput } from './read-flags.ts';
+import { withConsentFlags } from './consent-reading-flags.ts';
+import { describeConsentReading } from './consent-reading-prompts.ts';
 import { withLabelValues } from './import-label-prompts.ts';
 import { answerOnTerminal } from './import-prompts.ts';
 import { describeLabels } from './import-reading.ts';
@@ -35,6 +37,7 @@ import { terminalPrompter, type Prompter } from './prompter.ts';
 import { createTransferPresenter } from './transfer-presenter.ts';
 import type { ImportSession } from './import-session.ts';
 import { restoreAfterImport } from '../../data/registry/earlier/restore-values.ts';
+import { describeWithdrawal } from './withdrawal-messages.ts';
 import { describeRestored } from './restore-command.ts';
 import { asksSameQuestion, modelUse } from '../../data/registry/table/model-in-use.ts';
 
@@ -59,8 +62,14 @@ export async function runImport(
   // The paths to read are not known yet if they are in the stored data (`--resume`) or may be typed at a prompt. In those cases every file
   // stays readable.
   const isOpen = resumed !== null || (answers === null && given['printAnswers'] !== true);
+  // A confirmed refusal can make stored rows leave. As in a withdrawal, the run folders that must then be cleared can be anywhere.
+  const mayWithdraw = isOpen || withConsentFlags(answers?.fields ?? {}, given, '').consent !== undefined;
   if (cancelled === null && !isListing)
-    await context.confine?.({ named: [source, given, answers], reads: isOpen ? ['/'] : [] });
+    await context.confine?.({
+      named: [source, given, answers],
+      reads: isOpen ? ['/'] : [],
+      own: mayWithdraw ? ['/'] : [],
+    });
   const data = await openHospital(asked, { mayCreate: true, prompter: asking });
   const presenter = createTransferPresenter(context, isJson);
   const watch = watchInterrupts(context, () => context.stderr.write('Stopping. Your answers so far are saved.\n'));
@@ -83,7 +92,9 @@ export async function runImport(
       resumed === null
         ? await data.imports.begin(resolve(source ?? ''), answers?.source ?? {}, { signal: watch.signal })
         : await data.imports.view(resumed);
-    const begun = { ...found, suggestions: withFlags(found.suggestions, given) };
+    // The flags about consent are applied later, when the dataset has its name.
+    const suggested = given['printAnswers'] === true ? withConsent(found.suggestions, given) : found.suggestions;
+    const begun = { ...found, suggestions: withFlags(suggested, given) };
     if (given['printAnswers'] === true) {
       if (resumed === null) await data.imports.cancel(begun.id);
       const hidden = hasHiddenRows(begun.facts) ? { source: { hiddenRows: 'leave-out', ...begun.answers.source } } : {};
@@ -96,6 +107,7 @@ export async function runImport(
     const session: ImportSession = {
       data,
       flagged: (asFound) => withFlags(asFound, given),
+      withConsent: (asFound) => withConsent(asFound, given),
       say: (lines) => {
         if (!isJson) for (const line of lines) presenter.note(line);
       },
@@ -116,9 +128,20 @@ export async function runImport(
     const ready =
       answers === null
         ? await onTerminal(begun, session, asking)
-        : await fromFile(begun, withFlags(answers, given), session, resumed === null);
+        : await fromFile(
+            begun,
+            withConsent(
+              { task: begun.answers.task, fields: begun.answers.fields, ...withFlags(answers, given) },
+              given,
+            ),
+            session,
+            resumed === null,
+          );
     if (ready === null) return openExit(await data.imports.view(begun.id), answers !== null, asked);
-    const card = await data.imports.sign(ready.id, session);
+    const card = await data.imports.sign(ready.id, {
+      ...session,
+      onCertificate: (certificate) => session.say(describeWithdrawal(certificate, null)),
+    });
     if (card.version > 1 && !asksSameQuestion(data, card, card.version - 1)) {
       const model = modelUse(data, card).modelOutOfUse ? ' Its model is no longer in use.' : '';
       context.stderr.write(
@@ -130,27 +153,42 @@ export async function runImport(
     const { version: newest } = data.datasets.version(card.dataset, null).card;
     const restored = describeRestored(card.dataset, newest, report);
     const earlierValues = report instanceof Failure ? { error: report.code } : { version: newest, ...report };
-    print({ card, consents: consents.map(({ id }) => id), ...(restored.length > 0 && { earlierValues }) }, [
-      `${card.signatures.length === 0 ? 'Not signed yet' : 'Signed'}. Dataset ${card.title}, version ${card.version}, is ${consents.length === 0 || card.toLabel ? 'registered' : 'ready'} under the name ${card.dataset} (${formatCount(rowsOf(card))} rows).`,
-      card.identifiers.summary,
-      ...restored,
-      ...(card.toLabel !== undefined
-        ? [`The ${restored.length > 0 ? 'new ' : ''}rows have no labels yet. Label them on the app’s Data page.`]
-        : consents.length === 0
-          ? [
-              'Only test runs can use this dataset until it has a permission. To add one, run: cloister consent add --from FILE',
-            ]
-          : consents.map(
-              ({ id, study }) =>
-                `Recorded permission ${id}. To train, run: cloister train --dataset ${card.dataset} --study ${study}`,
-            )),
-    ]);
+    print(
+      {
+        card,
+        consent: ready.facts.consent,
+        consents: consents.map(({ id }) => id),
+        ...(restored.length > 0 && { earlierValues }),
+      },
+      [
+        `${card.signatures.length === 0 ? 'Not signed yet' : 'Signed'}. Dataset ${card.title}, version ${card.version}, is ${consents.length === 0 || card.toLabel ? 'registered' : 'ready'} under the name ${card.dataset} (${formatCount(rowsOf(card))} rows).`,
+        card.identifiers.summary,
+        ...restored,
+        ...(card.toLabel !== undefined
+          ? [`The ${restored.length > 0 ? 'new ' : ''}rows have no labels yet. Label them on the app’s Data page.`]
+          : consents.length === 0
+            ? [
+                'Only test runs can use this dataset until it has a permission. To add one, run: cloister consent add --from FILE',
+              ]
+            : consents.map(
+                ({ id, study }) =>
+                  `Recorded permission ${id}. To train, run: cloister train --dataset ${card.dataset} --study ${study}`,
+              )),
+      ],
+    );
     return exitCodes.ok;
   } finally {
     watch.stop();
     presenter.close();
     data.close();
   }
+}
+
+function withConsent(answers: ImportAnswers, given: GivenFlags): ImportAnswers {
+  const { fields, task } = answers;
+  return fields === undefined
+    ? answers
+    : { ...answers, fields: { ...fields, ...withConsentFlags(fields, given, task?.dataset ?? '') } };
 }
 
 /** Applies `--confirm-reading`, `--labels`, `--label-values` and `--model-labelled` to the import's answers. */
@@ -172,6 +210,7 @@ function withFlags(written: ImportAnswers, given: GivenFlags): ImportAnswers {
     ...answers,
     fields: {
       columns,
+      ...(fields.consent && { consent: fields.consent }),
       ...(fields.notConsent && { notConsent: fields.notConsent }),
       ...(fields.recordId !== undefined && { recordId: fields.recordId }),
       toLabel: {
@@ -233,6 +272,10 @@ async function fromFile(
     if (isNew && !session.signal.aborted) await imports.cancel(view.id);
     throw error;
   }
+  const { consent } = view.facts;
+  // A reading that is only proposed is not applied, so its counts would mislead.
+  if (consent?.state !== 'proposed' || view.problems.some(isConsentProblem))
+    session.say(describeConsentReading(consent, view.answers.task?.dataset ?? ''));
   session.say(describeReading(view));
   session.say(describeLabels(view));
   session.say(describeSplit(view));
@@ -244,11 +287,11 @@ function openExit(view: ImportView, isByFile: boolean, { print, context, isJson 
   const doubts = openDoubts(view);
   const isRefused = problems.some(({ code }) => code === 'language-not-covered');
   // A scheduled job may keep only standard error, where a patient's refusal must not be missing.
-  for (const problem of isJson ? [] : problems.filter(isRefusal))
+  for (const problem of isJson ? [] : problems.filter(isConsentProblem))
     context.stderr.write(`error: ${printable(describeProblem(problem))}\n`);
-  print({ open: shown(view), problems, ...(doubts.length > 0 && { doubts }) }, [
+  print({ open: shown(view), problems, consent: view.facts.consent, ...(doubts.length > 0 && { doubts }) }, [
     ...problems
-      .filter((problem) => !isRefusal(problem))
+      .filter((problem) => !isConsentProblem(problem))
       .map((problem) => `${problem.isBlocking ? 'error' : 'note'} (${problem.step}): ${describeProblem(problem)}`),
     `The dataset is not registered yet. Resume with cloister import --resume ${view.id}${isByFile ? ' --answers FILE' : ''}, or delete the import with --cancel ${view.id}.`,
   ]);

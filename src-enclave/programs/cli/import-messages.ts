@@ -15,8 +15,10 @@ const hints: Partial<Record<ImportProblem['code'], string>> = {
   'label-values':
     'Pass --label-values "VALUE=MEANING,…", or set "labelValues" under "fields" in the answers file. The meanings are yes, no, skip (leave the row out) and label (the value is itself a label).',
   'consent-refused':
-    'To withdraw them, run cloister consent withdraw --keys FILE. If the column means something else, list it in "notConsent" under "fields" in the answers file.',
-  'rows-restricted': 'To use them, set "notConsent": ["securityLabel"] under "fields" in the answers file.',
+    'To confirm it, add --accept-consent. If the column means something else, add --not-consent COLUMN.',
+  'rows-restricted': 'To confirm it, add --accept-consent. To use these documents, add --not-consent securityLabel.',
+  'consent-unconfirmed': 'To confirm it, add --accept-consent.',
+  'consent-doubted': 'If the result is intended, add --confirm-doubts.',
   'answers-alike': 'To merge these labels, set "ignoreCase": true under "minimise" in the answers file.',
   'reading-unconfirmed': 'To confirm it in an import with --answers, add --confirm-reading.',
   'sample-unread':
@@ -74,9 +76,10 @@ export function describeFirstRows({ columns, rows }: FirstRows): readonly string
 export function describeReading({ facts }: ImportView): readonly string[] {
   const { reading } = facts;
   if (reading === null) return [];
+  const withoutConsent = reading.withoutConsent ? `${formatCount(reading.withoutConsent)} without consent, ` : '';
   const found = reading.identifiers.filter((entry) => entry.findings > 0);
   return [
-    `Read ${formatCount(reading.rows)} usable rows${reading.people === null ? '' : ` from ${formatCount(reading.people)} patients`}. Excluded: ${formatCount(reading.withoutText)} without text, ${formatCount(reading.withoutLabel)} without a label or response, ${formatCount(reading.outsideWindow)} outside the chosen limits, ${formatCount(reading.rowErrors)} unreadable.`,
+    `Read ${formatCount(reading.rows)} usable rows${reading.people === null ? '' : ` from ${formatCount(reading.people)} patients`}. Excluded: ${withoutConsent}${formatCount(reading.withoutText)} without text, ${formatCount(reading.withoutLabel)} without a label or response, ${formatCount(reading.outsideWindow)} outside the chosen limits, ${formatCount(reading.rowErrors)} unreadable.`,
     ...reading.firstRowErrors.slice(0, 20).map(({ file, line, message }) => `  ${file}, line ${line}: ${message}`),
     ...reading.notes.map(({ message }) => `note: ${message}`),
     `Detected ${formatCount(found.reduce((sum, entry) => sum + entry.findings, 0))} identifiers in ${formatCount(reading.textsWithFindings)} of ${formatCount(reading.rows)} texts. Detection can miss identifiers; see docs/explanations/identifiers.md for its recall by category.`,

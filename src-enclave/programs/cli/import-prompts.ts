@@ -12,7 +12,8 @@ import {
 } from '../../common/schemas/datasets/import-steps.ts';
 import type { ImportView } from '../../common/schemas/datasets/import-view.ts';
 import { labellingTestShare, typedLabels } from '../../common/schemas/datasets/labelling.ts';
-import { isRefusal } from '../../common/schemas/datasets/refusals.ts';
+import { awaitsSteward, consentCandidates } from '../../common/schemas/datasets/consent-reading.ts';
+import { askConsentReading, askConsentSource, describeConsentReading } from './consent-reading-prompts.ts';
 import { lawfulBases } from '../../common/schemas/datasets/records.ts';
 import { Failure } from '../../common/base/failure.ts';
 import { hasFields, hasLabelSets, hasPair, hasTarget, specOf, supports } from '../../common/schemas/tasks/index.ts';
@@ -26,7 +27,7 @@ import { taskSchema } from '../../common/schemas/results/run-events.ts';
 import type { ImportSession } from './import-session.ts';
 import { prompts } from '../../common/i18n/en/prompts.ts';
 
-/** Asks until every step has a valid answer. Returns null if patients have refused. @throws Failure cancelled. */
+/** Asks until every step has a valid answer. Returns null if the steward does not confirm how consent is read. @throws Failure cancelled. */
 export async function answerOnTerminal(
   begun: ImportView,
   session: ImportSession,
@@ -37,19 +38,12 @@ export async function answerOnTerminal(
     begun.facts.reading === null
       ? await checkSource(begun, session, prompter)
       : await askLabelValues(begun, session, prompter);
-  // The steward may have corrected the file or withdrawn the patients before resuming.
-  if (view.problems.some(isRefusal)) view = await withFields(view, view.answers.fields, session);
+  // The steward may have corrected the file, or given other flags, before resuming.
+  if (view.answers.fields !== undefined)
+    view = await withFields(view, session.withConsent(view.answers).fields, session);
+  view = await askConsent(view, session, prompter);
+  if (awaitsSteward(view.facts.consent)) return null;
   while (view.step !== null) {
-    const refusal = view.problems.find(isRefusal);
-    if (refusal !== undefined) {
-      const column = String(refusal.args['column']);
-      session.say([describeProblem(refusal)]);
-      if (!(await prompter.confirm(`Use these rows, because “${column}” does not restrict this use?`, false)))
-        return null;
-      const { fields } = view.answers;
-      view = await withFields(view, { ...fields, notConsent: [...(fields?.notConsent ?? []), column] }, session);
-      continue;
-    }
     const step = view.step;
     for (const problem of view.problems)
       if (problem.step === step && problem.code !== 'unanswered') session.say([describeProblem(problem)]);
@@ -67,7 +61,11 @@ export async function answerOnTerminal(
     const before = view;
     view = await imports.work(view.id, session);
     if (before.facts.reading === null) {
+      view = await askConsent(view, session, prompter);
+      if (awaitsSteward(view.facts.consent)) return null;
       view = await imports.work((await askHiddenRows(view, session, prompter)).id, session);
+      view = await askConsent(view, session, prompter);
+      if (awaitsSteward(view.facts.consent)) return null;
       view = await askLabelValues(view, session, prompter);
       session.say(describeReading(view));
       view = await askSpelling(view, session, prompter);
@@ -80,6 +78,28 @@ export async function answerOnTerminal(
   }
   for (const problem of view.problems) session.say([`note: ${describeProblem(problem)}`]);
   return view;
+}
+
+/** Asks until the reading of the patients' consent is confirmed, or the steward stops. */
+async function askConsent(view: ImportView, session: ImportSession, prompter: Prompter): Promise<ImportView> {
+  const { fields, task } = view.answers;
+  const { consent: findings, source } = view.facts;
+  if (!findings || !fields || !task || !awaitsSteward(findings)) return view;
+  session.say(describeConsentReading(findings, task.dataset));
+  const columns = consentCandidates(source?.columns ?? [], fields.columns);
+  const answer = await askConsentReading({ dataset: task.dataset, answer: fields, findings, columns }, prompter);
+  return answer === null
+    ? view
+    : await askConsent(await withFields(view, { ...fields, ...answer }, session), session, prompter);
+}
+
+/** Asks for the columns, and for a source of consent unless a flag names one. */
+async function askColumns(view: ImportView, session: ImportSession, prompter: Prompter): Promise<unknown> {
+  const chosen = await askFields({ ...view, suggestions: session.flagged(view.suggestions) }, prompter);
+  const { data: parsed } = importAnswerSchemas.fields.safeParse(chosen);
+  const { fields } = session.withConsent({ task: view.answers.task, fields: parsed });
+  if (fields === undefined || fields.consent !== undefined) return fields ?? chosen;
+  return { ...fields, ...(await askConsentSource(view.facts.source?.columns ?? [], fields.columns, prompter)) };
 }
 
 /** Offers to leave out a record ID that has turned out to contain identifiers. */
@@ -152,7 +172,7 @@ async function asked(
     case 'task':
       return await askTask(view, new Set(session.data.datasets.names()), prompter);
     case 'fields':
-      return await askFields({ ...view, suggestions: session.flagged(view.suggestions) }, prompter);
+      return await askColumns(view, session, prompter);
     case 'minimise':
       return await askMinimise(view, prompter);
     case 'identifiers':

@@ -10,6 +10,8 @@ export type ImportSession = {
   readonly data: HospitalData;
   /** Applies the command-line flags to a set of answers. */
   readonly flagged: (answers: ImportAnswers) => ImportAnswers;
+  /** Applies the flags about the patients' consent. */
+  readonly withConsent: (answers: ImportAnswers) => ImportAnswers;
   readonly say: (lines: readonly string[]) => void;
   readonly signal: AbortSignal;
   readonly onProgress: (progress: ImportProgress) => void;

@@ -1,6 +1,7 @@
 // Shows a dataset's card: how it was made, what was checked and who signed it. Label counts below ten are suppressed.
 
 import type { ReactElement } from 'react';
+import { consentReadingWords } from '../../../src-main/contract/consent-reading.ts';
 import { idColumns, splitUnitOf, type DatasetCard } from '../../../src-main/contract/index.ts';
 import { Card } from '../../components/card.tsx';
 import { KeyValues } from '../../components/key-values.tsx';
@@ -14,7 +15,7 @@ import { usedColumnsOf } from './dataset-facts.ts';
 type FactsProps = { readonly card: DatasetCard; readonly withdrawn: number };
 
 export function FactsCard({ card, withdrawn }: FactsProps): ReactElement {
-  const { t, say, format } = useTexts();
+  const { t, say, format, language } = useTexts();
   const { source, leftOut, identifiers, permittedUse } = card;
   const used = usedColumnsOf(card);
   const idSummary = useRecordIdSummary(idColumns(card.columns, card.recordId), card.identifiers.recordIds);
@@ -51,6 +52,10 @@ export function FactsCard({ card, withdrawn }: FactsProps): ReactElement {
               duplicates: format.count(leftOut.duplicates),
               outside: format.count(leftOut.outsideWindow),
             }),
+          },
+          leftOut.withoutConsent !== undefined && {
+            term: consentReadingWords[language].notStored,
+            value: consentReadingWords[language].rows({ count: leftOut.withoutConsent }),
           },
           withdrawn > 0 && {
             term: t('common.takenOut'),

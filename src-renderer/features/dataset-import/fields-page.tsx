@@ -1,9 +1,9 @@
 // The import wizard's page for assigning a role to each column. Columns without a role are left out of the import.
 
 import { useState, type ReactElement } from 'react';
+import { awaitsSteward, consentReadingWords, isConsentProblem } from '../../../src-main/contract/consent-reading.ts';
 import {
   idColumns,
-  isRefusal,
   canBeRecordId,
   type ColumnUse,
   type ImportAnswer,
@@ -20,13 +20,13 @@ import { Tag } from '../../components/tag.tsx';
 import { VerdictShape } from '../../components/verdict-shape.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { LabelSource } from './answer-source.tsx';
-import { columnCounts, problemsOf, usesFor, withUse } from './import-forms.ts';
+import { columnCounts, hasUnsavedChanges, problemsOf, usesFor, withUse } from './import-forms.ts';
 import { ImportFrame, MoreSettings } from './import-frame.tsx';
 import { LabelNamesCard, LabelValuesCard } from './label-values-card.tsx';
 import { PreviewDialog } from './preview-dialog.tsx';
 import { useProblemMessages } from './problem-messages.ts';
 import { RecordIdSelect } from './record-id-select.tsx';
-import { RefusalsCard } from './refusals-card.tsx';
+import { ConsentCard } from './consent-card.tsx';
 import { SchemaCard } from './schema-card.tsx';
 import type { PageProps } from './page-props.ts';
 
@@ -36,8 +36,8 @@ const fileColumn = 'file';
 type Columns = ImportAnswer<'fields'>['columns'];
 type Column = SourceFacts['columns'][number];
 
-export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, frame }: PageProps): ReactElement {
-  const { t, format } = useTexts();
+export function FieldsPage({ view, forms, change, save, next, isSaving, whileSaving, frame }: PageProps): ReactElement {
+  const { t, format, language } = useTexts();
   const words = useProblemMessages();
   const [isPreviewing, setPreviewing] = useState(false);
   const { columns, recordId } = forms.fields;
@@ -45,6 +45,7 @@ export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, f
   const { used, kept } = columnCounts(all.length, columns, idColumns(all, recordId));
   const problems = problemsOf('fields', view, forms).filter(({ isBlocking }) => isBlocking);
   const [first] = problems;
+  const isUnconfirmed = awaitsSteward(view.facts.consent) && !hasUnsavedChanges('fields', view, forms);
   /** True if the page offers to treat each file in a folder of letters as one person. Only the user can know whether that is so. */
   const isOneEach = view.facts.source?.kind === 'text-folder' && columns[fileColumn] === undefined;
   const setUse = (name: string, use: ColumnUse): void =>
@@ -55,6 +56,11 @@ export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, f
         ...(name === recordId && !canBeRecordId(use) && { recordId: undefined }),
       },
     });
+  // The card comes first if the page was opened because of it, and then keeps its place.
+  const [isConsentAsked] = useState(awaitsSteward(view.facts.consent));
+  const consentCard = (
+    <ConsentCard view={view} forms={forms} change={change} save={save} isSaving={isSaving} frame={frame} />
+  );
   return (
     <ImportFrame
       {...frame}
@@ -66,20 +72,22 @@ export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, f
           variant="primary"
           isPending={isSaving}
           onPress={() => void next()}
-          blockedReason={first && (isRefusal(first) ? t('withdrawal.refusals.blocked') : words(first))}
+          blockedReason={isUnconfirmed ? consentReadingWords[language].blocked : first && words(first)}
         >
           {t('importing.fields.next')}
         </Button>
       }
     >
       {problems
-        .filter((problem) => problem.step === 'minimise' && problem.code !== 'label-values' && !isRefusal(problem))
+        .filter(
+          (problem) => problem.step === 'minimise' && problem.code !== 'label-values' && !isConsentProblem(problem),
+        )
         .map((problem) => (
           <Note key={problem.code} tone="danger" isAlert>
             {words(problem)}
           </Note>
         ))}
-      <RefusalsCard view={view} forms={forms} change={change} next={next} />
+      {isConsentAsked && consentCard}
       <LabelValuesCard view={view} forms={forms} change={change} />
       <div className="row wrap between">
         <div className="row wrap">
@@ -122,6 +130,7 @@ export function FieldsPage({ view, forms, change, next, isSaving, whileSaving, f
           onUse={setUse}
         />
       </Card>
+      {!isConsentAsked && consentCard}
       <LabelNamesCard view={view} forms={forms} change={change} />
       <MoreSettings isShort={forms.isShort}>
         <Card label={t('labels.columns.id')}>

@@ -114,17 +114,20 @@ export function isWhole(page: ImportPage, forms: ImportForms): boolean {
   return stepsOfPage(page).every((step) => importAnswerSchemas[step].safeParse(givenOf(step, forms)).success);
 }
 
+export function hasUnsavedChanges(page: ImportPage, view: ImportView, forms: ImportForms): boolean {
+  const given = answersOf(page, forms);
+  return stepsOfPage(page).some((step) => JSON.stringify(given[step]) !== JSON.stringify(view.answers[step]));
+}
+
 /** Returns the problems of a page as it is currently filled in. Facts that its unsaved changes have made stale are ignored. */
 export function problemsOf(page: ImportPage, view: ImportView, forms: ImportForms): readonly ImportProblem[] {
   const given = answersOf(page, forms);
   const answers = { ...view.answers, ...given };
-  const isChanged = stepsOfPage(page).some(
-    (step) => JSON.stringify(given[step]) !== JSON.stringify(view.answers[step]),
-  );
+  const isChanged = hasUnsavedChanges(page, view, forms);
   const facts: ImportFacts =
     !isChanged || page === 'identifiers' || page === 'permission' || page === 'sign-off'
       ? view.facts
-      : { ...view.facts, reading: page === 'split' ? view.facts.reading : null, split: null };
+      : { ...view.facts, reading: page === 'split' ? view.facts.reading : null, split: null, consent: undefined };
   return importSteps
     .filter((step) => step.page === page && answers[step.id] !== undefined)
     .flatMap(({ rules }) => rules({ answers, facts }));
@@ -167,9 +170,10 @@ export function withLabelling(
   { fields, split, typed }: Pick<ImportForms, 'fields' | 'split' | 'typed'>,
   labels: string | null,
 ): Pick<ImportForms, 'fields' | 'split'> {
+  const { recordId, consent, notConsent } = fields;
   if (labels === null)
     return {
-      fields: { columns: fields.columns, recordId: fields.recordId },
+      fields: { columns: fields.columns, recordId, consent, notConsent },
       split: { ...split, split: importAnswerSchemas.split.parse({}).split },
     };
   const columns = Object.fromEntries(Object.entries(fields.columns).filter(([, use]) => use !== 'answer'));
@@ -179,7 +183,7 @@ export function withLabelling(
     labels: typedLabels(typed['labels'] ?? labels),
     proposes: true,
   };
-  return { fields: { columns, recordId: fields.recordId, toLabel }, split: { ...split, split: labellingSplit } };
+  return { fields: { columns, recordId, consent, notConsent, toLabel }, split: { ...split, split: labellingSplit } };
 }
 
 /** Counts the columns that are used for training, kept as metadata and dropped. */

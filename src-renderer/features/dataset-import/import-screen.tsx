@@ -3,7 +3,8 @@
 
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import type { ImportPage, ImportView } from '../../../src-main/contract/index.ts';
-import { importSteps, isRefusal, unsignedImporter } from '../../../src-main/contract/index.ts';
+import { awaitsSteward } from '../../../src-main/contract/consent-reading.ts';
+import { importSteps, unsignedImporter } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -65,9 +66,10 @@ export function ImportScreen({ id, page }: ImportScreenProps): ReactElement {
     );
   if (page === null && unsignedImporter(view) !== null) return <QuickStartProgress view={view} />;
   if (view.state === 'signed') return <SignedPage view={view} />;
-  // Coded label values and refusals are found only while the rows are read, and the page with the columns asks what they mean.
+  // Coded label values and the patients' decisions are found only while the rows are read, and the page with the columns asks what they mean.
   const hasQuestions =
-    page === 'identifiers' && view.problems.some((problem) => problem.code === 'label-values' || isRefusal(problem));
+    page === 'identifiers' &&
+    (awaitsSteward(view.facts.consent) || view.problems.some(({ code }) => code === 'label-values'));
   return <ImportPages key={id} view={view} page={hasQuestions ? 'fields' : (page ?? currentPage(view))} />;
 }
 

@@ -2,6 +2,7 @@
 // waits for the user only if the import is blocked, or if reading the whole file revealed something that the form did not show.
 
 import { useEffect, useRef, type ReactElement } from 'react';
+import { awaitsSteward, isConsentProblem } from '../../../src-main/contract/consent-reading.ts';
 import { importSteps, isDoubt, type ImportView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
@@ -13,6 +14,7 @@ import { formatPlace, go } from '../../app/places.ts';
 import { keepImport, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { Loading } from '../frame/loading.tsx';
+import { QuickConsentCard } from './consent-card.tsx';
 import { Discard } from './import-frame.tsx';
 import { useProblemMessages } from './problem-messages.ts';
 import { ImportReading } from './reading-check.tsx';
@@ -26,7 +28,8 @@ export function QuickStartProgress({ view }: { readonly view: ImportView }): Rea
   const { reading, source } = facts;
   const { identifiers } = view.answers;
   const blocking = view.problems.filter(({ isBlocking }) => isBlocking);
-  const isRead = state === 'ready-to-sign' && facts.split !== null && failure === null;
+  const isAsking = awaitsSteward(facts.consent);
+  const isRead = state === 'ready-to-sign' && facts.split !== null && failure === null && !isAsking;
   const hasNews =
     reading !== null &&
     (reading.rowErrors > 0 || reading.notes.some(({ code }) => !source?.notes.some((known) => known.code === code)));
@@ -44,10 +47,11 @@ export function QuickStartProgress({ view }: { readonly view: ImportView }): Rea
     <div className="page quick-start">
       <PageHeader title={t('trial.quick.preparing', { file: view.fileName })} help={t('importing.source.help')} />
       {blocking
-        .filter(({ code }) => code !== 'reading-unconfirmed')
+        .filter((problem) => problem.code !== 'reading-unconfirmed' && !isConsentProblem(problem))
         .map((problem) => (
           <Note key={problem.code} tone="danger" title={words(problem)} isAlert />
         ))}
+      {isAsking && <QuickConsentCard view={view} />}
       {identifiers !== undefined && state !== 'signed' && reading?.notes.some(isDoubt) === true ? (
         <ImportReading
           view={view}
@@ -60,7 +64,7 @@ export function QuickStartProgress({ view }: { readonly view: ImportView }): Rea
       {reading !== null && hasNews ? <ReadingNotes reading={reading} /> : null}
       {state === 'signed' ? (
         <Loading shapes={['lines']} />
-      ) : isRead || blocking.length > 0 ? null : (
+      ) : isRead || isAsking || blocking.length > 0 ? null : (
         <WorkLine view={view} label={t('importing.identifiers.reading')} />
       )}
       {state === 'working' || state === 'signed' ? null : (

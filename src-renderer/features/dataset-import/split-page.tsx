@@ -2,6 +2,7 @@
 // counts below ten are suppressed.
 
 import { useEffect, type ReactElement } from 'react';
+import { consentReadingWords } from '../../../src-main/contract/consent-reading.ts';
 import {
   hasFields,
   minCellSize,
@@ -196,7 +197,7 @@ function CostCard({ view }: { readonly view: ImportView }): ReactElement | null 
 }
 
 function ReadCard({ view }: { readonly view: ImportView }): ReactElement | null {
-  const { t, format } = useTexts();
+  const { t, format, language } = useTexts();
   const errorWords = useRowErrorMessages();
   const { reading, split } = view.facts;
   if (reading === null) return null;
@@ -226,6 +227,10 @@ function ReadCard({ view }: { readonly view: ImportView }): ReactElement | null 
               empty: format.count(reading.withoutText + reading.withoutLabel),
               outside: format.count(reading.outsideWindow),
             }),
+          },
+          reading.withoutConsent !== undefined && {
+            term: consentReadingWords[language].notStored,
+            value: consentReadingWords[language].rows({ count: reading.withoutConsent }),
           },
           reading.rowErrors > 0 && {
             term: t('importing.split.unread'),

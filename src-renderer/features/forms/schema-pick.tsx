@@ -15,7 +15,7 @@ type SchemaPickProps = {
   readonly onPick: (schema: SchemaFile) => void;
 };
 
-const base64Of = (bytes: ArrayBuffer): string =>
+export const base64Of = (bytes: ArrayBuffer): string =>
   btoa(Array.from(new Uint8Array(bytes), (byte) => String.fromCodePoint(byte)).join(''));
 
 const accepted = ['.json', '.csv', '.tsv', '.txt', '.xlsx', '.ods'];

@@ -1,8 +1,13 @@
-// Tests which columns and FHIR resources count as a patient's refusal.
+// Tests which columns record consent, and how their cells and dates are read.
 
 import { expect, it } from 'vitest';
-import { consentReaderFor } from '../../../src-enclave/data/readers/consent-columns.ts';
-import { FhirConsents } from '../../../src-enclave/data/readers/fhir-consent.ts';
+import {
+  consentReaderFor,
+  isConsentDateHeading,
+  meaningProposer,
+} from '../../../src-enclave/data/readers/consent-columns.ts';
+import { ConsentCells } from '../../../src-enclave/data/readers/consent-cells.ts';
+import { decidedAt } from '../../../src-enclave/data/readers/consent-decisions.ts';
 
 it.each([
   ['consent', 'yes', 'withdrawn'],
@@ -49,33 +54,42 @@ it.each([
   expect(consentReaderFor(heading)).toBeNull();
 });
 
-const policy = (type: string, last: number) => ({
-  type,
-  code: [{ coding: [{ code: `2.16.840.1.113883.3.1937.777.24.5.3.${last}` }] }],
+it.each([
+  ['consent', 'consent pending', 'undecided'],
+  ['consent', 'yes, only for cardiology', 'undecided'],
+  ['consent', '-1', 'undecided'],
+  ['consent', '?', 'undecided'],
+  ['consent', 'consent expired', 'refused'],
+  ['consent', 'N/A', 'none'],
+  ['opt_out', 'no', 'none'],
+  ['Widerspruch Tumorregister', 'ja', 'refused'],
+  ['zgoda', 'tak', 'consented'],
+])('proposes for %s that “%s” means %s', (heading, cell, meaning) => {
+  expect(meaningProposer(heading)(cell)).toBe(meaning);
 });
-const broad = (...provision: readonly object[]) => ({ provision: { type: 'deny', provision } });
-const deny = { provision: { type: 'deny' } };
-const permit = { provision: { type: 'permit' } };
 
-it.each<[string, readonly object[], boolean]>([
-  ['a denial', [deny], true],
-  ['a denial in R5', [{ decision: 'deny' }], true],
-  ['an exception for research in R5', [{ decision: 'deny', provision: [{ purpose: [{ code: 'HRESCH' }] }] }], false],
-  ['a refused treatment', [{ ...deny, scope: { coding: [{ code: 'treatment' }] } }], false],
-  ['a consent that has ended', [{ ...permit, status: 'inactive' }], true],
-  ['a broad consent to scientific use', [broad(policy('permit', 8), policy('deny', 22))], false],
-  ['a broad consent without scientific use', [broad(policy('permit', 6), policy('deny', 8))], true],
-  [
-    'a later consent',
-    [
-      { ...permit, dateTime: '2026-03-01' },
-      { ...deny, dateTime: '2026-02-01' },
-    ],
-    false,
-  ],
-  ['two decisions without dates', [deny, permit], true],
-])('reads %s in FHIR', (_, resources, hasRefused) => {
-  const consents = new FhirConsents();
-  for (const one of resources) consents.add({ status: 'active', patient: { reference: 'Patient/p1' }, ...one });
-  expect(consents.hasRefused('p1')).toBe(hasRefused);
+it('recognises the date of a consent, but not its end or its withdrawal', () => {
+  const headings = ['consent_date', 'Einwilligungsdatum', 'consent_valid_to_date', 'consent_withdrawn_on', 'date'];
+  expect(headings.filter(isConsentDateHeading)).toEqual(headings.slice(0, 2));
+});
+
+const nowMs = Date.parse('2026-12-01');
+
+it('dates a consent as early and a refusal as late as the cell allows', () => {
+  expect(decidedAt('03/04/2026', 'consented', nowMs)).toBe(new Date(2026, 2, 4).getTime());
+  expect(decidedAt('03/04/2026', 'refused', nowMs)).toBe(new Date(2026, 3, 4).getTime() - 1);
+  expect(decidedAt('20260403', 'refused', nowMs)).toBe(decidedAt('2026-04-03 00:00:00', 'refused', nowMs));
+  expect(['2099-01-01', 'soon'].map((date) => decidedAt(date, 'consented', nowMs))).toEqual([null, null]);
+});
+
+it('does not guess new values of a column whose meanings the steward has reversed', () => {
+  const cells = new ConsentCells({ column: 'blocked', values: { '1': 'refused' } }, { nowMs, acceptsProposal: true });
+  const decisions = cells.read(['1.0', 'yes', 'withdrawn'].map((cell) => new Map([['Blocked', cell]])));
+  expect(decisions.map(({ decision }) => decision)).toEqual(['refused', 'undecided', 'refused']);
+});
+
+it('only counts the values of a column that is no code', () => {
+  const cells = new ConsentCells({ column: 'case' }, { nowMs });
+  cells.read(Array.from({ length: 20 }, (_, at) => new Map([['case', `k${at}`]])));
+  expect(cells.found()).toEqual({ values: [], otherRows: 20 });
 });

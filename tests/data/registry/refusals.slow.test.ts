@@ -1,11 +1,13 @@
-// Tests that a file in which patients have refused stops an import or an addition, and that a plain file gives a warning.
+// Tests that a file in which patients have refused is imported and added only without them, and that a plain file gives a warning.
 
+import { rmSync } from 'node:fs';
 import { parquetWriteBuffer } from 'hyparquet-writer';
 import { expect, it } from 'vitest';
 import { isRefusal } from '../../../src-enclave/common/schemas/datasets/refusals.ts';
-import { datasetView } from '../../../src-enclave/data/registry/dataset-view.ts';
 import { readRows } from '../../../src-enclave/data/rows/task-rows.ts';
-import { fhirFields, fhirLetter, fhirLetters, jsonLinesFile } from '../../support/fhir-letters.ts';
+import { surveyRows } from '../../../src-enclave/workflows/runs/predict/new-rows.ts';
+import { jsonLinesFile } from '../../support/fhir-letters.ts';
+import { collect } from '../../support/collect.ts';
 import { formattedWorkbook } from '../../support/formatted-workbook.ts';
 import { growingDataset, letter, letterFile, letters } from '../../support/growing-dataset.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -45,28 +47,79 @@ it.each(
       return write(temporaryFolder(), 'a.parquet', Buffer.from(parquetWriteBuffer({ columnData })));
     },
   }),
-)('stops an import and an addition of %s, and warns on the plain file', async (_, file) => {
-  const site = await growingDataset();
-  const path = file();
-  const { id, step, problems } = await site.beginSecond(path);
-  expect([step, problems.filter(isRefusal)]).toMatchObject(['minimise', [refusal]]);
-  await expect(site.data.imports.sign(id)).rejects.toThrow('consent-refused');
-  await expect(site.labels.planAddition({ dataset: 'letters', path })).rejects.toThrow(/“consent”.*in the file: 3/);
-  const columns = { first: 'note', second: null, outcome: 'ward', person: 'patient' };
-  const { notes } = await readRows({ path, task: 'classification', seed: 1 }, columns, null, {});
-  expect(notes.filter(({ code }) => code.startsWith('consent'))).toMatchObject([refusal]);
-});
+)(
+  'leaves the refused letters of %s out once the reading is confirmed, and warns on the plain file',
+  async (_, file) => {
+    const site = await growingDataset();
+    const path = file();
+    const { id, step, problems, answers, facts } = await site.beginSecond(path);
+    expect([step, problems.filter(isRefusal)]).toMatchObject(['minimise', [{ code: refusal.code }]]);
+    expect(facts).toMatchObject({ reading: null, consent: { rows: { leftOut: 3 } } });
+    await expect(site.data.imports.sign(id)).rejects.toThrow('consent-refused');
+    await site.labels.planAddition({ dataset: 'letters', path });
+    await expect(site.labels.add({ dataset: 'letters', replacesTexts: false })).rejects.toThrow('--accept-consent');
+    await site.data.imports.answer(id, 'fields', { ...answers.fields, consent: { acceptsProposal: true } });
+    expect((await site.data.imports.sign(id)).leftOut.withoutConsent).toBe(3);
+    // The first dataset has the same letters, and so the same patients.
+    expect(await site.rows()).toHaveLength(file === redcapFile ? 27 : 28);
+    const columns = { first: 'note', second: null, outcome: 'ward', person: 'patient' };
+    const { notes } = await readRows({ path, task: 'classification', seed: 1 }, columns, null, {});
+    expect(notes.filter(({ code }) => code.startsWith('consent'))).toMatchObject([refusal]);
+  },
+);
 
-it('continues once the patients are withdrawn', async () => {
+it('needs no confirmation if the patients are already withdrawn', async () => {
   const site = await growingDataset({ rows: letters(0, 30, { consent: 'yes', consent_to_surgery: 'no' }) });
-  const { id, answers } = await site.beginSecond(letterFile(rows));
-  const withoutLetter = [letter(0, { note: '', consent: 'withdrawn' }), letter(30, { consent: 'yes' })];
-  await expect(site.add(withoutLetter)).rejects.toThrow('stay in use until you withdraw them: 1');
+  await expect(
+    site.add([letter(0, { note: '', consent: 'withdrawn' }), letter(30, { consent: 'yes' })]),
+  ).rejects.toThrow('“consent”');
   for (const patient of ['1', '002']) await site.withdraw(patient);
   expect(await site.add(rows)).toMatchObject({ added: 10, leftOut: { withdrawn: 3 } });
-  await site.data.imports.answer(id, 'fields', answers.fields);
-  await site.data.imports.sign(id);
-  expect((await datasetView('second', site.data)).withdrawn).toBe(2);
+  const { id } = await site.beginSecond(letterFile(rows));
+  expect((await site.data.imports.sign(id)).leftOut.withoutConsent).toBe(3);
+});
+
+it('neither shows nor counts a refused letter, nor stores one that is refused before signing', async () => {
+  const site = await growingDataset();
+  const { imports, datasets } = site.data;
+  const columns = { patient: 'person', note: 'text', ward: 'answer' } as const;
+  const path = letterFile(rows.with(0, letter(0, { consent: 'no', note: 'a private matter', ward: 'private' })));
+  const { id, facts } = await site.beginSecond(path, { fields: { columns, consent: { acceptsProposal: true } } });
+  const shown = [facts, await imports.firstRows(id), await imports.preview(id, columns), await imports.preview(id)];
+  expect(JSON.stringify(shown)).not.toContain('private');
+  await site.withdraw('003');
+  const card = await imports.sign(id);
+  expect(card).toMatchObject({
+    labels: ['north', 'south'],
+    leftOut: { withoutConsent: 4 },
+    statistics: { people: 37 },
+  });
+  const stored = await collect(datasets.allRows(card));
+  expect([stored.length, stored[0]?.sourceRow]).toEqual([37, 4]);
+});
+
+it('leaves out patients without a decision once individual consent is chosen, and signs without the source', async () => {
+  const site = await growingDataset();
+  const { imports } = site.data;
+  const path = letterFile([...letters(0, 3, { consent: '' }), ...letters(3, 30, { consent: 'yes' })]);
+  const { id, answers, facts } = await site.beginSecond(path);
+  expect(facts.reading?.rows).toBe(30);
+  await imports.answer(id, 'permission', { ...answers.permission, lawfulBasis: 'gdpr-consent' });
+  await expect(imports.sign(id)).rejects.toThrow('consent-refused');
+  await imports.answer(id, 'fields', { ...answers.fields, consent: { acceptsProposal: true, withoutDecision: 'use' } });
+  await imports.work(id);
+  rmSync(path);
+  expect((await imports.sign(id)).leftOut.withoutConsent).toBe(3);
+});
+
+it('warns about the refusals in a file that is predicted', async () => {
+  const source = {
+    path: letterFile(rows),
+    reading: { encoding: null, sheet: null },
+    columns: { text: 'note', pair: null, id: null, label: null },
+  };
+  const { notes } = await surveyRows(source, { task: 'classification', labels: ['north', 'south'] }, {});
+  expect(notes.filter(isRefusal)).toMatchObject([{ args: { column: 'consent', rows: 2 } }]);
 });
 
 it('accepts a label about consent, and a column that the steward has explained', async () => {
@@ -76,27 +129,10 @@ it('accepts a label about consent, and a column that the steward has explained',
   ]) {
     const site = await growingDataset({ rows, fields });
     const { notes } = await site.add([letter(41, { consent: 'no', Einwilligung: 'offen' })]);
-    expect(notes).toMatchObject([{ code: 'consent-unclear', args: { column: 'Einwilligung', rows: 1 } }]);
+    expect(notes).toMatchObject([
+      { code: 'consent-unconfirmed' },
+      { code: 'consent-unclear', args: { column: 'Einwilligung', rows: 1 } },
+    ]);
     expect(await site.rows()).toHaveLength(42);
   }
-});
-
-it('stops at a FHIR denial and at a restricted document', async () => {
-  const site = await growingDataset();
-  const denial = {
-    resourceType: 'Consent',
-    status: 'active',
-    patient: { reference: 'Patient/p3' },
-    provision: { type: 'deny' },
-  };
-  const restricted = fhirLetter(20, { securityLabel: [{ coding: [{ code: 'R' }] }] });
-  const begin = async (...more: readonly object[]) =>
-    await site.beginSecond(jsonLinesFile([...fhirLetters(20), ...more]), { fields: fhirFields });
-  expect((await begin(denial, restricted)).problems.filter(isRefusal)).toMatchObject([
-    { code: 'consent-refused', args: { rows: 1 } },
-    { code: 'rows-restricted', args: { rows: 1 } },
-  ]);
-  await site.data.imports.sign((await begin()).id);
-  const path = jsonLinesFile([fhirLetter(21), denial]);
-  await expect(site.labels.planAddition({ dataset: 'second', path })).rejects.toThrow('until you withdraw them: 1');
 });

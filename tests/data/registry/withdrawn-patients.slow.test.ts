@@ -1,7 +1,6 @@
 // Tests that a withdrawn patient does not return under another ID, in an added file or in another question.
 
 import { expect, it } from 'vitest';
-import { datasetView } from '../../../src-enclave/data/registry/dataset-view.ts';
 import { describeKeys } from '../../../src-enclave/programs/cli/withdrawal-messages.ts';
 import { personHash } from '../../../src-enclave/security/storage/person-key.ts';
 import { fhirFields, fhirLetter, fhirLetters, jsonLinesFile } from '../../support/fhir-letters.ts';
@@ -97,8 +96,7 @@ it('follows the links between merged FHIR patients', async () => {
   const { id } = await site.beginSecond(jsonLinesFile([...fhirLetters(20), link('p3', 'replaces', 'p99')]), {
     fields: fhirFields,
   });
-  await site.data.imports.sign(id);
-  expect((await datasetView('second', site.data)).withdrawn).toBe(1);
+  expect((await site.data.imports.sign(id)).leftOut.withoutConsent).toBe(1);
   const addition = { dataset: 'second', path: jsonLinesFile([fhirLetter(33), link('p3', 'replaced-by', 'p33')]) };
   expect(await site.labels.planAddition(addition)).toMatchObject({ added: 0, leftOut: { withdrawn: 1 } });
 });
@@ -111,8 +109,7 @@ it.each([
   await site.withdraw('004', 'letters');
   const { id, facts } = await site.beginSecond(letterFile(rows));
   expect(facts.reading?.notes).toMatchObject([{ code, args: { patients: 1, title: 'Letters' } }]);
-  await site.data.imports.sign(id);
-  expect((await datasetView('second', site.data)).withdrawn).toBe(withdrawn);
+  expect((await site.data.imports.sign(id)).leftOut.withoutConsent ?? 0).toBe(withdrawn);
   expect(describeKeys(await site.withdraw('005', 'letters')).join()).toContain(
     'stay in use in other datasets: second.',
   );

@@ -33,23 +33,28 @@ it('an import repeats a question whose answer must not be blank, so that a first
   expect(context.stdout.text).toContain('Read 30 usable rows');
 });
 
-it.each([false, true])(
-  'an import with refusals continues only if the steward overrules them (%s)',
-  async (overrules) => {
-    const folder = temporaryFolder();
-    const rows = shortRows(40).map((row, at) => `${row},${at < 6 ? 'no' : 'yes'}`);
-    const data = write(folder, 'data.csv', ['pid,chq,faq,entails,consent', ...rows].join('\n'));
-    const dataRoot = join(folder, 'home');
-    prepareStore(dataRoot);
-    const prompter: Prompter = {
-      select: async (message, choices, given) =>
-        message.includes('to predict') ? 'entails' : (given ?? choices[0]?.value ?? ''),
-      input: async (_, given) => given ?? 'A. Steward',
-      confirm: async (message) => overrules || !message.includes('“consent”'),
-      secret: async () => '',
-    };
-    const context = fakeContext({ dataRoot, environment: { CLOISTER_PASSPHRASE_FILE: writePassphrase(folder) } });
-    const exitCode = await runImport(data, createInvocation('import', {}, false, context), prompter, testRunInTest);
-    expect([exitCode, context.stderr.text.includes('Rows affected: 6.')]).toEqual(overrules ? [0, false] : [2, true]);
-  },
-);
+it.each([
+  { choices: ['stop'], exitCode: 2, said: 'Rows affected: 6.' },
+  { choices: ['confirm'], exitCode: 0, said: '(34 rows).' },
+  { choices: ['change', 'confirm'], exitCode: 0, said: '(40 rows).' },
+])('an import proposes a reading of consent, and the steward chooses $choices', async ({ choices, exitCode, said }) => {
+  const folder = temporaryFolder();
+  const rows = shortRows(40).map((row, at) => `${row},${at < 6 ? '2' : '1'}`);
+  const data = write(folder, 'data.csv', ['pid,chq,faq,entails,consent', ...rows].join('\n'));
+  const dataRoot = join(folder, 'home');
+  prepareStore(dataRoot);
+  const prompter: Prompter = {
+    async select(message, offered, given) {
+      if (message.includes('read correctly')) return choices.shift() ?? 'stop';
+      if (message === 'Meaning of “2”') return 'consented';
+      return message.includes('to predict') ? 'entails' : (given ?? offered[0]?.value ?? '');
+    },
+    input: async (_, given) => given ?? 'A. Steward',
+    confirm: async () => true,
+    secret: async () => '',
+  };
+  const context = fakeContext({ dataRoot, environment: { CLOISTER_PASSPHRASE_FILE: writePassphrase(folder) } });
+  expect(await runImport(data, createInvocation('import', {}, false, context), prompter, testRunInTest)).toBe(exitCode);
+  expect(context.stdout.text).toContain('2 → Refused (6 rows)');
+  expect(context.stdout.text + context.stderr.text).toContain(said);
+});

@@ -39,6 +39,7 @@ it('asks on the terminal until each value of columns coded 1/2 has a meaning', a
         say: () => {},
         onProgress: () => {},
         openDetector: unused,
+        withConsent: (answers) => answers,
         flagged: (answers) => answers,
       },
       { select, confirm: async () => await Promise.resolve(true), input: unused, secret: unused },

@@ -50,7 +50,7 @@ export const additions = {
     retracted:
       'Zeilen, die weggelassen werden, weil ein anderer Export sie zurückgezogen, gelöscht oder ersetzt hat: {{rows}}.',
     older: 'Zeilen, die weggelassen werden, weil ein anderer Export eine neuere Fassung enthielt: {{rows}}.',
-    withdrawn: 'Zeilen, die weggelassen werden, weil ihre Patienten widerrufen haben: {{rows}}.',
+    withdrawn: 'Zeilen, die weggelassen werden, weil die Einwilligung fehlt oder sie vertraulich sind: {{rows}}.',
     repeated: 'Zeilen, die weggelassen werden, weil die Datei sie wiederholt: {{rows}}.',
     identifiers: 'Zeilen, die weggelassen werden, weil sie Identifikatoren enthalten: {{rows}}.',
     unreadable: 'Zeilen, die weggelassen werden, weil sie nicht lesbar sind: {{rows}}.',

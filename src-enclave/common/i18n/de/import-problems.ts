@@ -57,9 +57,11 @@ export const importProblems = {
     'answer-sparse': 'Die Label- oder Antwortspalte ist in vielen Zeilen leer.',
     'one-answer': 'Alle Zeilen haben dasselbe Label, daher kann das Modell nichts lernen.',
     'consent-refused':
-      'Laut „{{column}}“ haben einige Patienten nicht eingewilligt. Betroffene Zeilen: {{rows}}. Erfassen Sie einen Widerruf für diese Patienten, oder entfernen Sie alle ihre Zeilen aus der Datei. Nur ein Widerruf erreicht auch bereits gespeicherte Texte.',
+      'Laut „{{column}}“ haben einige Patienten nicht eingewilligt. Betroffene Zeilen: {{rows}}. Bestätigen Sie die vorgeschlagene Zuordnung, um sie auszulassen.',
     'rows-restricted':
-      'Dokumente mit der Vertraulichkeitsstufe „restricted“ oder „very restricted“: {{rows}}. Entfernen Sie sie aus dem Export, sofern Ihre Erlaubnis sie nicht abdeckt.',
+      'Einige Dokumente haben die Vertraulichkeitsstufe „restricted“ oder „very restricted“. Bestätigen Sie die vorgeschlagene Zuordnung, um sie auszulassen, sofern Ihre Erlaubnis sie nicht abdeckt.',
+    'consent-unconfirmed': 'Die Zuordnung der Einwilligungen wurde noch nicht bestätigt.',
+    'consent-doubted': 'Zu den Einwilligungen liegt eine Warnung vor. Bis Sie sie bestätigen, wird nichts geändert.',
     'label-values': 'Geben Sie an, was diese Werte in den Label-Spalten bedeuten: {{values}}.',
     'label-names': 'Geben Sie {{positions}} verschiedene Namen ein, einen je Position der Vektoren, oder keinen.',
     'answer-lists': 'Diese Spalte enthält Listen von Labels. Wählen Sie die Aufgabe „Multi-Label-Klassifikation“.',

@@ -19,6 +19,7 @@ import { sourceKinds, encodings } from './sources.ts';
 import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
 import { combinations } from './combinations.ts';
+import { consentReading, consentReadingNotes } from './consent-reading.ts';
 import { contributors } from './contributors.ts';
 import { members } from './members.ts';
 import { consentShare } from './consent-share.ts';
@@ -47,6 +48,7 @@ export const de: Texts<Catalogue> = {
   calibration,
   cases,
   combinations,
+  consentReading,
   contributors,
   members,
   consentShare,
@@ -73,7 +75,7 @@ export const de: Texts<Catalogue> = {
   machineChecks,
   networkChecks,
   noise,
-  notes: { ...notes, ...formNotes, ...formTableNotes },
+  notes: { ...notes, ...consentReadingNotes, ...formNotes, ...formTableNotes },
   numbers,
   options,
   predicted,

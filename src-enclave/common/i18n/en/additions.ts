@@ -46,7 +46,7 @@ export const additions = {
   leftOut: {
     retracted: 'Rows left out because another export retracted, deleted or replaced them: {{rows}}.',
     older: 'Rows left out because another export had a newer version: {{rows}}.',
-    withdrawn: 'Rows left out because their patients have withdrawn: {{rows}}.',
+    withdrawn: 'Rows left out because they lack their patient’s consent or are restricted: {{rows}}.',
     repeated: 'Rows left out because the file repeats them: {{rows}}.',
     identifiers: 'Rows left out because they contain identifiers: {{rows}}.',
     unreadable: 'Rows left out because they cannot be read: {{rows}}.',

@@ -3,12 +3,14 @@
 import { backupFailures } from './backup-failures.ts';
 import { registryFailures } from './registry-failures.ts';
 import { rowFailures } from './row-failures.ts';
+import { consentReadingFailures } from './consent-reading-failures.ts';
 import { runFailures } from './run-failures.ts';
 import { sourceFailures } from './source-failures.ts';
 import { tfjsFailures } from './tfjs-failures.ts';
 
 export const failures = {
   ...sourceFailures,
+  ...consentReadingFailures,
   ...rowFailures,
   ...registryFailures,
   ...runFailures,

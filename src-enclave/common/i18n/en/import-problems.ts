@@ -56,9 +56,11 @@ export const importProblems = {
     'answer-sparse': 'The label or response column is empty in many rows.',
     'one-answer': 'Every row has the same label, so the model has nothing to learn.',
     'consent-refused':
-      'According to “{{column}}”, some patients have not consented. Rows affected: {{rows}}. Withdraw these patients, or remove all their rows from the file. Only a withdrawal also reaches letters that are already stored.',
+      'According to “{{column}}”, some patients have not consented. Rows affected: {{rows}}. Confirm the proposed reading to leave them out.',
     'rows-restricted':
-      'Documents with the security label “restricted” or “very restricted”: {{rows}}. Remove them from the export, unless your permission covers them.',
+      'Some documents have the security label “restricted” or “very restricted”. Confirm the proposed reading to leave them out, unless your permission covers them.',
+    'consent-unconfirmed': 'The reading of the patients’ consent has not been confirmed yet.',
+    'consent-doubted': 'There is a warning about the patients’ consent. Nothing changes until you confirm it.',
     'label-values': 'Say what these values in the label columns mean: {{values}}.',
     'label-names': 'Enter {{positions}} different names, one for each position of the vectors, or none.',
     'answer-lists': 'This column contains lists of labels. Choose the task “Multi-label classification”.',

@@ -18,6 +18,7 @@ import { sourceKinds, encodings } from './sources.ts';
 import { refusals } from './refusals.ts';
 import { machineChecks } from './machine-checks.ts';
 import { combinations } from './combinations.ts';
+import { consentReading, consentReadingNotes } from './consent-reading.ts';
 import { contributors } from './contributors.ts';
 import { members } from './members.ts';
 import { consentShare } from './consent-share.ts';
@@ -44,6 +45,7 @@ export const en = {
   calibration,
   cases,
   combinations,
+  consentReading,
   contributors,
   members,
   consentShare,
@@ -70,7 +72,7 @@ export const en = {
   machineChecks,
   networkChecks,
   noise,
-  notes: { ...notes, ...formNotes, ...formTableNotes },
+  notes: { ...notes, ...consentReadingNotes, ...formNotes, ...formTableNotes },
   numbers,
   options,
   predicted,

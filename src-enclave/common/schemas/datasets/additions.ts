@@ -1,6 +1,7 @@
 // Schemas for adding a file to a dataset and removing one (docs/guides/adding-letters.md). They hold counts, column names and labels, but no text.
 
 import { z } from 'zod';
+import { consentAnswerSchema, consentFindingsSchema } from './consent-reading.ts';
 import { dataNoteSchema } from './notes.ts';
 
 const count = z.int().nonnegative();
@@ -14,6 +15,7 @@ export const additionChoicesSchema = z
     mergesPatients: z.boolean(),
     /** Confirms that the remaining letters that come under another patient ID were misfiled. */
     movesLetters: z.boolean(),
+    ...consentAnswerSchema.shape,
   })
   .partial();
 export type AdditionChoices = z.infer<typeof additionChoicesSchema>;
@@ -79,6 +81,10 @@ export const additionSummarySchema = z.object({
   needsConfirmation: z.boolean(),
   /** True if a steward redacted further identifiers by hand in the first file, which is not repeated for the new rows. */
   lacksManualRedaction: z.boolean(),
+  /** Present if the dataset or the file has a source of consent. */
+  consent: consentFindingsSchema.optional(),
+  /** The file's columns from which consent could be read. */
+  consentColumns: z.array(z.string()).optional(),
   notes: z.array(dataNoteSchema),
 });
 export type AdditionSummary = z.infer<typeof additionSummarySchema>;

@@ -212,6 +212,8 @@ export const datasetCardSchema = z.strictObject({
     duplicates: count,
     /** The number of rows beyond the row limit, outside the range of years, or longer than allowed. */
     outsideWindow: count,
+    /** The number of rows that were not stored because they lack their patient's consent, or are restricted. */
+    withoutConsent: count.optional(),
   }),
   split: z.strictObject({
     kind: z.enum(['ratio', 'file']),

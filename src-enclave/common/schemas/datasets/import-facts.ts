@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { identifyingIdsSchema, singlyDecidedSchema } from './dataset.ts';
 import { valueQuestionSchema } from '../tasks/multi-label/value-schemas.ts';
+import { consentFindingsSchema } from './consent-reading.ts';
 import { dataNoteSchema } from './notes.ts';
 import { refusalSchema } from './refusals.ts';
 import { formSchema } from '../tasks/fields/form.ts';
@@ -60,6 +61,7 @@ const readingFactsSchema = z.object({
   withoutText: count,
   withoutLabel: count,
   outsideWindow: count,
+  withoutConsent: count.optional(),
   identifiers: z.array(z.object({ class: z.string(), letter: z.string(), findings: count, texts: count })),
   detectors: z.record(z.string(), count),
   textsWithFindings: count,
@@ -70,7 +72,7 @@ const readingFactsSchema = z.object({
   labels: z.array(z.object({ label: z.string(), rows: count })).nullable(),
   /** The values of coded label columns that need a meaning. While one of them has none, no row is usable. */
   labelValues: z.array(valueQuestionSchema).optional(),
-  /** The columns in which patients have refused. The rows of withdrawn patients are not counted. */
+  /** The columns with refusals, in a draft that an earlier release has read. */
   refusals: z.array(refusalSchema).optional(),
   form: formSchema.optional(),
   declaredForm: formSchema.optional(),
@@ -134,6 +136,8 @@ export type RecordDates = z.infer<typeof recordDatesSchema>;
 
 export const importFactsSchema = z.object({
   source: sourceFactsSchema.nullable(),
+  /** Present if the source or a list records the patients' consent. No row is read while it needs a confirmation. */
+  consent: consentFindingsSchema.optional(),
   reading: readingFactsSchema.nullable(),
   /** Describes the latest reading of the rows: `of` identifies it, and `texts` is the number of texts that can be sampled. */
   sample: z.object({ of: z.string(), texts: count }).nullable().default(null),

@@ -26,6 +26,8 @@ export const importProblemCodes = [
   'label-values',
   'consent-refused',
   'rows-restricted',
+  'consent-unconfirmed',
+  'consent-doubted',
   'label-names',
   'answers-alike',
   'too-few-people',

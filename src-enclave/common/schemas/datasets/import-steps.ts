@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { columnUseSchema, datasetIdSchema, identifierDecisionSchema, permittedUseSchema } from './dataset.ts';
+import { consentAnswerSchema, hasOpenDoubts } from './consent-reading.ts';
 import type { ImportFacts, RecordDates } from './import-facts.ts';
 import { importProblemCodes } from './import-problem-codes.ts';
 import { answerProblem, toLabelSchema } from './labelling.ts';
@@ -64,8 +65,7 @@ const fieldsAnswers = z.strictObject({
   schema: z.union([z.string().min(1), schemaFileSchema]).optional(),
   /** Present if no column has labels and people will label the rows in the app. */
   toLabel: toLabelSchema.optional(),
-  /** The columns that seem to record refusals, but that a steward has declared not to restrict this use. */
-  notConsent: z.array(line).max(100).optional(),
+  ...consentAnswerSchema.shape,
   /** True if a model produced the labels. */
   isModelLabelled: z.boolean().optional(),
 });
@@ -250,21 +250,33 @@ function fieldsRules({ answers, facts }: ImportState): readonly ImportProblem[] 
   return found;
 }
 
+function consentProblems({ consent }: ImportFacts): readonly ImportProblem[] {
+  const { found, block } = problems('minimise');
+  if (consent?.state === 'required') {
+    const [column] = consent.unconfirmed;
+    const rows = consent.rows.leftOut + consent.stored.rows;
+    if (column === undefined) block('consent-unconfirmed');
+    else block(refusalCode({ column, rows }), { column, rows });
+  }
+  if (consent !== undefined && hasOpenDoubts(consent)) block('consent-doubted');
+  return found;
+}
+
 function minimiseRules({ answers, facts }: ImportState): readonly ImportProblem[] {
   const { found, block, tell } = problems('minimise');
   const { years } = answers.minimise ?? { years: null };
   if (years !== null && years.from > years.to) block('years-order');
   if (years !== null && !Object.values(answers.fields?.columns ?? {}).includes('date')) block('no-date-column');
+  found.push(...consentProblems(facts));
   const { reading } = facts;
   if (reading === null) return found;
   const task = answers.task?.task ?? 'classification';
   const open = new Set(openQuestions(reading.labelValues, answers.fields?.labelValues).map(({ value }) => value));
   if (open.size > 0) block('label-values', { values: [...open].join(', ') });
   if (open.size > 0) return found;
-  for (const refusal of reading.refusals ?? []) if (refusal.rows > 0) block(refusalCode(refusal), refusal);
   const read = reading.rows + reading.withoutText + reading.withoutLabel;
   const { withoutText, withoutLabel } = reading;
-  if (reading.rows === 0 && reading.outsideWindow === 0 && withoutText > 0) {
+  if (reading.rows === 0 && reading.outsideWindow === 0 && !reading.withoutConsent && withoutText > 0) {
     block('no-whole-row', { withoutText, withoutAnswer: withoutLabel });
     return found;
   }

@@ -19,3 +19,7 @@ export const refusalCode = ({ column }: Refusal) =>
 
 export const isRefusal = ({ code }: { readonly code: string }): boolean =>
   code === 'consent-refused' || code === 'rows-restricted';
+
+/** True for the import problems that confirming a reading of consent resolves. */
+export const isConsentProblem = (problem: { readonly code: string }): boolean =>
+  isRefusal(problem) || problem.code === 'consent-unconfirmed' || problem.code === 'consent-doubted';

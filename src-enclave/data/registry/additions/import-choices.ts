@@ -7,11 +7,14 @@ import { type ImportAnswers, importAnswerSchemas } from '../../../common/schemas
 import type { Vault } from '../../../security/storage/vault.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { identifierClasses } from '../../identifiers/identifier-class.ts';
+import { type KeptConsent, keptConsentSchema } from '../consent-sources/kept-consent.ts';
 
 const { source, fields, minimise, identifiers } = importAnswerSchemas;
 const choicesSchema = z.object({
   source,
-  fields,
+  // A list, a date or a confirmed warning applies only to the file that it came with.
+  fields: fields.omit({ consent: true }).strip(),
+  consent: keptConsentSchema.optional(),
   minimise,
   identifiers: identifiers.pick({ sitePatterns: true, model: true, decisions: true }).strip(),
 });
@@ -19,10 +22,15 @@ export type ImportChoices = z.infer<typeof choicesSchema>;
 
 type Store = Pick<Vault, 'database'>;
 
-export function keepChoices({ database }: Store, dataset: string, answers: ImportAnswers): void {
+export function keepChoices(
+  { database }: Store,
+  dataset: string,
+  answers: ImportAnswers | ImportChoices,
+  consent?: KeptConsent,
+): void {
   database.run('insert or replace into import_choices values (?, ?)', [
     dataset,
-    JSON.stringify(choicesSchema.parse(answers)),
+    JSON.stringify(choicesSchema.parse({ ...answers, consent })),
   ]);
 }
 
@@ -47,14 +55,26 @@ function choicesOnCard(card: DatasetCard): ImportChoices {
   });
 }
 
-/** Returns the choices for a further file. Its format is detected again, because a monthly export may be saved in another way. */
-export function choicesFor({ database }: Store, card: DatasetCard): ImportChoices {
+function storedChoices({ database }: Store, card: DatasetCard): ImportChoices {
   const stored = database.one(
     'select body from import_choices where dataset = ?',
     [card.dataset],
     z.object({ body: z.string() }),
   );
-  const choices = stored === null ? choicesOnCard(card) : choicesSchema.parse(JSON.parse(stored.body));
+  return stored === null ? choicesOnCard(card) : choicesSchema.parse(JSON.parse(stored.body));
+}
+
+export type ConsentChoices = { readonly consent: KeptConsent; readonly notConsent: string[] };
+
+/** Replaces how the dataset's files are read for consent. */
+export function keepConsentChoices(store: Store, card: DatasetCard, { consent, notConsent }: ConsentChoices): void {
+  const choices = storedChoices(store, card);
+  keepChoices(store, card.dataset, { ...choices, fields: { ...choices.fields, notConsent } }, consent);
+}
+
+/** Returns the choices for a further file. Its format is detected again, because a monthly export may be saved in another way. */
+export function choicesFor(store: Store, card: DatasetCard): ImportChoices {
+  const choices = storedChoices(store, card);
   // Two stewards approve keeping identifiers only for the classes that the first file had.
   const approved = new Set(card.identifiers.classes.flatMap(({ class: name, findings }) => (findings > 0 ? name : [])));
   const decisionOf = (name: string) => {

@@ -2,7 +2,6 @@
 
 import { basename } from 'node:path';
 import type { AdditionSummary } from '../../../common/schemas/datasets/additions.ts';
-import { permitsUse } from '../../../common/schemas/datasets/patient-consent.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
 import { defaultMasked } from '../../identifiers/default-redaction.ts';
 import { sha256OfSource } from '../../readers/source-digest.ts';
@@ -12,6 +11,7 @@ import { changeMark, patientColumnOf } from '../earlier/earlier-imports.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';
 import { type Contribution, fileIdFor, filesOf } from './dataset-files.ts';
+import type { ConsentChoices } from './import-choices.ts';
 import { LetterVersions } from './letter-versions.ts';
 import { type AdditionContext, type Matched, matchAddition } from './match-addition.ts';
 import { MergedPatients } from './merged-patients.ts';
@@ -31,6 +31,7 @@ export type AdditionPlan = EditPlan & {
   readonly unnamed: ReadonlyMap<number, IncomingRow>;
   /** The patients whose letters are left out for want of consent. */
   readonly unstored: readonly RowPatient[];
+  readonly consentChoices: ConsentChoices;
 };
 
 /** Returns what the file says about the stored rows that it does not change. */
@@ -53,7 +54,7 @@ export async function planAddition(
 ): Promise<AdditionPlan> {
   const card = cardToReview(data, dataset, atMs);
   const mark = changeMark(data, dataset);
-  const { rows: read, reading, columns, revisions, file } = await readAddition(data, card, path, controls);
+  const { rows: read, reading, columns, revisions, consent } = await readAddition(data, card, path, controls, atMs);
   const fileName = basename(path);
   const fileId = fileIdFor(data, card, fileName, await sha256OfSource(path));
   const patients = new MergedPatients(data, dataset).link(revisions.links);
@@ -67,13 +68,18 @@ export async function planAddition(
     sets.keep(stored);
     if (!removed.has(stored.row)) strangers.addStored(stored);
   });
-  const { current, retracted, moved, merges, removals, ...sorted } = await sortAddition(context, matched, controls);
-  const request: RegisterRequest = { dataset, file, merges: [...revisions.links, ...merges], removals };
+  const { current, barred, retracted, moved, merges, removals, ...sorted } = await sortAddition(
+    context,
+    matched,
+    controls,
+    consent,
+  );
+  const request: RegisterRequest = { ...consent.request, merges: [...revisions.links, ...merges], removals };
   const { statusOf, effect } = await planChange(data, request, atMs);
 
   // A misfiled letter also moves to a patient who has refused, and is then not used.
   const usable = new Map(
-    [...current].filter(([{ row }, stored]) => permitsUse(statusOf(row)) || moved.has(stored?.row ?? -1)),
+    [...current].filter(([{ row }, stored]) => consent.permits(row, statusOf(row)) || moved.has(stored?.row ?? -1)),
   );
   const incoming = [...usable.keys()];
   const { edits, appended, returning, unnamed, contributions, added, counts } = placeRows(context, usable, moved, sets);
@@ -85,13 +91,17 @@ export async function planAddition(
     patients,
   );
   const hasEffect =
+    consent.hasEffect ||
     needsVersion({ ...edit, returning }) ||
     unnamed.size + effect.rows + effect.returning.rows > 0 ||
     !filesOf(data, card).some(({ id }) => id === fileId);
   const letters = hasEffect
-    ? versions.statesAfter(incoming.map(({ row: { resource }, recency }) => ({ resource, recency })))
+    ? versions.statesAfter(
+        [...incoming, ...barred.keys()].map(({ row: { resource }, recency }) => ({ resource, recency })),
+      )
     : [];
 
+  const barredRows = [...barred.values()].flat().length;
   const hasValues = columns.absentColumns.length === 0 && card.columns.some(({ use }) => use === 'answer');
   const summary: AdditionSummary = {
     ...columns,
@@ -103,7 +113,7 @@ export async function planAddition(
     likeWithdrawn: strangers.check(added),
     // The labels are redacted, because a shifted cell can hold anything.
     newLabels: card.form ? [] : edit.described.labels.slice(card.labels.length).map(defaultMasked),
-    retracted: [...retracted].filter((row) => !removed.has(row)).length,
+    retracted: [...retracted].filter((row) => !removed.has(row)).length - barredRows,
     uncheckedRetractions: sorted.unchecked,
     mergedPatients: patients.newLinks,
     movedLetters: moved.size,
@@ -112,7 +122,7 @@ export async function planAddition(
     hasEffect,
     leftOut: {
       ...sorted.leftOut,
-      withdrawn: current.size - usable.size,
+      withdrawn: current.size - usable.size + barred.size,
       repeated: read.length - matched.rows.size,
       identifiers: reading.rows - read.length,
       unreadable: reading.rowErrors,
@@ -122,7 +132,12 @@ export async function planAddition(
     lacksManualRedaction:
       added.length + counts.changedTexts > 0 &&
       (card.identifiers.sample?.maskedAgain ?? 0) + card.identifiers.singly.drop > 0,
-    notes: reading.notes,
+    consent: consent.findingsFor(
+      incoming.map(({ row }) => row),
+      barredRows,
+    ),
+    consentColumns: consent.columns,
+    notes: [...reading.notes, ...consent.notes],
   };
   return {
     ...edit,
@@ -135,6 +150,7 @@ export async function planAddition(
     fileId,
     contributions: new Map([...otherContributions(context, matched, retracted), ...contributions]),
     unnamed,
+    consentChoices: consent.toKeep,
     unstored: [...current].flatMap(([one, stored]) => (stored || usable.has(one) ? [] : one.row)),
   };
 }

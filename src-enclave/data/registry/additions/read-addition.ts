@@ -11,21 +11,21 @@ import { LabelSpelling } from '../../../common/schemas/datasets/label-spelling.t
 import type { ReadingFacts } from '../../../common/schemas/datasets/import-facts.ts';
 import type { WorkControls } from '../import-context.ts';
 import { SpellingHashes } from '../key-spellings.ts';
-import { expectNoRefusals } from '../refusals.ts';
+import { additionConsent, fieldsOfDecisions } from '../consent-sources/addition-consent.ts';
+import { noteOf } from '../../../common/i18n/note-messages.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { findColumn } from '../../readers/column-names.ts';
 import { hasFields, specOf } from '../../../common/schemas/tasks/index.ts';
 import { isIdentifierColumn } from '../../readers/own-identifiers.ts';
 import { openQuestions } from '../../../common/schemas/tasks/multi-label/label-values.ts';
 import { shortHash } from '../../../security/storage/person-key.ts';
-import { consentWatchFor, readOptionsOf, readSource } from '../../import/read-source.ts';
+import { readOptionsOf, readSource } from '../../import/read-source.ts';
 import { type StagedRow, readStaging } from '../../import/staging.ts';
 import { sourceFacts } from '../source-facts.ts';
 import { uncoveredLanguages } from '../../../common/schemas/datasets/import-steps.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
 import { Failure } from '../../../common/base/failure.ts';
 import type { AdditionChoices } from '../../../common/schemas/datasets/additions.ts';
-import type { FilePatient } from '../consent/register-request.ts';
 import { noRevisions, revisionObserver } from './export-revisions.ts';
 import { readRecords } from '../../readers/read-records.ts';
 import { withDetector } from '../with-detector.ts';
@@ -122,9 +122,9 @@ function labelSpeller({ task, labels, title }: DatasetCard) {
   };
 }
 
-const isEmpty = (error: unknown): boolean => error instanceof Failure && error.code === 'data-empty';
+const isEmpty = (error: unknown): error is Failure => error instanceof Failure && error.code === 'data-empty';
 
-/** Returns the file's columns, or else the revisions of an export that has no letters. @throws Failure data-empty if it has neither. */
+/** Returns the file's columns, or else the revisions of an export that has no letters. If it has neither, `empty` is the failure. */
 async function inspectAddition(path: string, { source, fields }: ImportChoices, signal: AbortSignal | undefined) {
   const revisions = noRevisions();
   const facts = await sourceFacts(path, source, signal).catch((error: unknown) => {
@@ -137,7 +137,8 @@ async function inspectAddition(path: string, { source, fields }: ImportChoices, 
     for await (const record of readRecords(path, readOptionsOf(source), controls))
       return { found: Array.from(record.fields.keys(), (name) => ({ name })), revisions: noRevisions() };
   } catch (error) {
-    if (!isEmpty(error) || revisions.retractions.length + revisions.links.length === 0) throw error;
+    if (!isEmpty(error)) throw error;
+    if (revisions.retractions.length + revisions.links.length === 0) return { found: null, revisions, empty: error };
   }
   return { found: null, revisions };
 }
@@ -146,7 +147,6 @@ const withoutLetters = {
   rows: [],
   reading: { rows: 0, rowErrors: 0, withoutText: 0, outsideWindow: 0, notes: [] },
   columns: { absentColumns: [], newColumns: [] },
-  file: { patients: [] },
 };
 
 /** @throws Failure label-unknown, data-invalid, option-invalid, and those of reading a file. */
@@ -154,17 +154,29 @@ export async function readAddition(
   data: HospitalData,
   card: DatasetCard,
   path: string,
-  { signal, openDetector, emptyMeansNone = false }: AdditionControls,
+  controls: AdditionControls,
+  nowMs = Date.now(),
 ) {
+  const { signal, openDetector, emptyMeansNone = false } = controls;
   const { vault } = data;
   const choices = choicesFor(vault, card);
-  const { found, revisions } = await inspectAddition(path, choices, signal);
-  if (found === null) return { ...withoutLetters, revisions };
-  const { fields, ...columns } = columnsIn(
-    found.map(({ name }) => name),
-    choices,
-    card,
-  );
+  const { found, revisions, empty } = await inspectAddition(path, choices, signal);
+  const names = found?.map(({ name }) => name) ?? [];
+  const consentIn = async (fields: ImportChoices['fields']) =>
+    await additionConsent(data, card, { path, source: choices.source, fields, columns: names, nowMs }, controls);
+  if (found === null) {
+    const consent = await consentIn(choices.fields);
+    if (empty && !consent.hasDecisions) throw empty;
+    return { ...withoutLetters, revisions, consent };
+  }
+  const ofDecisions = fieldsOfDecisions(names, choices.fields);
+  const decided = ofDecisions && (await consentIn(ofDecisions));
+  if (decided?.hasDecisions) {
+    const reading = { ...withoutLetters.reading, notes: [noteOf('only-decisions')] };
+    return { ...withoutLetters, reading, revisions, consent: decided };
+  }
+  const { fields, ...columns } = columnsIn(names, choices, card);
+  const consent = await consentIn(fields);
   // The key exists only in memory, so a file that a killed process leaves is unreadable.
   const [stagingPath, stagingKey] = [join(vault.draftsFolder, 'addition'), randomBytes(32)];
   await rm(stagingPath, { force: true });
@@ -180,7 +192,6 @@ export async function readAddition(
       stagingPath,
       stagingKey,
       signal,
-      consent: consentWatchFor(fields),
       revisions: revisionObserver(revisions, fields.columns),
       keepsUnlabelled: true,
       isEmptyUnknown: !emptyMeansNone,
@@ -191,21 +202,20 @@ export async function readAddition(
       async (secondDetector) => await readSource({ ...options, secondDetector }),
     );
     expectReadable(reading, card, fields);
-    await expectNoRefusals(data, card, options.consent, { path: stagingPath, key: stagingKey });
     const decisions = new FindingDecisions({ decisions: byClass, findings: {} }, vault.subkey('findings'));
     const identifierColumns = compareIdentifierColumns(found, card.columns);
     const checkPatient = await patientIdCheck(data, card);
     const spell = labelSpeller(card);
     const rows: IncomingRow[] = [];
-    const patients = new Map<string, FilePatient>();
     let characters = 0;
     for await (const staged of readStaging(stagingPath, stagingKey)) {
       checkPatient(staged);
       if (decisions.isDropped(staged, singlyDecidedSchema.parse({}))) continue;
-      const { first, second, id, place, recency, person, stored, patientId = '', unknown = [] } = staged;
-      if (person !== null) patients.set(person, { person, stored, patientId });
+      const { first, second, id, place, recency, person, unknown = [] } = staged;
+      // An unknown label in a row that is left out must not keep its patient's refusal from being recorded.
+      const isLeftOut = consent.leavesOut({ person, sourceRow: staged.row + 1 });
       const redacted = decisions.masked(staged, card.task);
-      const outcome = staged.outcome === unfilled ? unfilled : spell(redacted.outcome, staged.row);
+      const outcome = isLeftOut || staged.outcome === unfilled ? unfilled : spell(redacted.outcome, staged.row);
       rows.push({
         row: { ...redacted, outcome, sourceRow: staged.row + 1 },
         original: { first, second },
@@ -218,10 +228,7 @@ export async function readAddition(
       characters += first.length + (second?.length ?? 0);
       if (characters > maxCharacters) throw failureFor('data-invalid', 'addTooLarge');
     }
-    async function* originals() {
-      for (const { row, original } of rows) yield { ...row, ...original };
-    }
-    return { rows, reading, columns, revisions, file: { patients: [...patients.values()], rows: originals } };
+    return { rows, reading, columns, revisions, consent };
   } finally {
     await rm(stagingPath, { force: true });
   }

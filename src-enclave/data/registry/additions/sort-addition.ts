@@ -3,15 +3,23 @@
 import type { AdditionChoices } from '../../../common/schemas/datasets/additions.ts';
 import { type KnownLetter, changedPatients } from './changed-patients.ts';
 import type { AdditionContext, Matched } from './match-addition.ts';
+import type { AdditionConsent } from '../consent-sources/addition-consent.ts';
 import { removalsOf, retractionsIn } from './table-lineage.ts';
 
 /** Returns the rows of the file that are neither outdated nor retracted, and the stored rows that leave. It links the merged patients. */
-export async function sortAddition(context: AdditionContext, matched: Matched, choices: AdditionChoices) {
+export async function sortAddition(
+  context: AdditionContext,
+  matched: Matched,
+  choices: AdditionChoices,
+  consent: AdditionConsent,
+) {
   const { data, card, patients, versions, removed } = context;
   const { rows: named, unchecked } = await versions.retractedIn(card);
   const retracted = new Set(named);
   const current = new Map(matched.rows);
   const leftOut = { retracted: 0, older: 0 };
+  /** The rows that are themselves refused or restricted, with the stored rows that therefore leave. */
+  const barred = new Map<KnownLetter['incoming'], number[]>();
   const differing: KnownLetter[] = [];
   for (const [incoming, stored] of matched.rows) {
     const standing = versions.standingOf(incoming.row, incoming.recency);
@@ -20,6 +28,12 @@ export async function sortAddition(context: AdditionContext, matched: Matched, c
       leftOut[standing]++;
       current.delete(incoming);
       if (standing === 'retracted' && isStored) retracted.add(stored.row);
+      continue;
+    }
+    if (consent.isBarred(incoming.row)) {
+      current.delete(incoming);
+      barred.set(incoming, isStored ? [stored.row] : []);
+      if (isStored) retracted.add(stored.row);
       continue;
     }
     // The export's own current version outranks its retraction, for example of the letter's former patient.
@@ -38,5 +52,5 @@ export async function sortAddition(context: AdditionContext, matched: Matched, c
     ...(await removalsOf(data, card, leaving, 'dataset')),
     ...(await retractionsIn(data, card.dataset, versions, card)),
   ];
-  return { current, leftOut, retracted, unchecked, moved: movedRows, merges, removals, otherPatients };
+  return { current, barred, leftOut, retracted, unchecked, moved: movedRows, merges, removals, otherPatients };
 }

@@ -8,6 +8,8 @@ import { noteUnstored } from '../consent/unstored-patients.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { putRowValues } from '../row-values.ts';
 import { recordFile } from './dataset-files.ts';
+import { expectConfirmedReading } from '../consent-sources/addition-consent.ts';
+import { keepConsentChoices } from './import-choices.ts';
 import type { AdditionPlan } from './plan-addition.ts';
 import { expectUnchanged, storeEdit } from './store-edit.ts';
 
@@ -48,10 +50,12 @@ export async function commitAddition(data: HospitalData, plan: AdditionPlan, atM
   const { summary, fileId: id } = plan;
   const { fileName, added, changed, retracted = 0 } = summary;
   expectUnchanged(data, plan, atMs);
+  expectConfirmedReading(summary.consent);
   expectConfirmed(summary, replacesTexts);
   const onStored = (card: DatasetCard): void => {
     const file = { id, fileName, atMs, version: card.version, added, changed, retracted };
     storeIds(data, plan);
+    keepConsentChoices(data.vault, plan.card, plan.consentChoices);
     noteUnstored(data.vault, card, plan.unstored);
     if (summary.hasEffect) recordFile(data.vault, card.dataset, file, plan.contributions);
   };

@@ -13,6 +13,8 @@ import type { Imports } from '../../../data/registry/imports.ts';
 import type { TryTraining } from '../../../data/registry/training-sample.ts';
 import { sanitiseFailure } from '../../support/sanitise-errors.ts';
 import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { namesListPath } from '../../../common/schemas/datasets/consent-reading.ts';
 import { readSchema } from '../../../data/forms/read-schema.ts';
 import { columnsInSchema } from '../../../data/forms/select-form.ts';
 
@@ -70,6 +72,7 @@ export class ImportWork {
         'option-invalid',
         'The app cannot join a separate table of labels. Use cloister import on the command line.',
       );
+    if (namesListPath(answers.fields?.consent)) throw failureFor('option-invalid', 'consentListPath');
     const { schema, columns: uses = {} } = answers.fields ?? {};
     if (typeof schema === 'string')
       throw new Failure('option-invalid', 'The app does not read a schema from a path. Choose the file in the wizard.');

@@ -15,6 +15,7 @@ import type { DataVault } from './data-vault.ts';
 import { TableView } from './table-view.ts';
 import { LabelReview, type ReviewOptions } from './label-review.ts';
 import { earlierValues, restoreValues } from '../../../data/registry/earlier/restore-values.ts';
+import { namesListPath } from '../../../common/schemas/datasets/consent-reading.ts';
 import { type AdditionPlan, planAddition } from '../../../data/registry/additions/plan-addition.ts';
 import type { Detectors } from '../../../workflows/runs/word-detectors.ts';
 import { correctTextValue } from '../../../data/registry/table/correct-text-value.ts';
@@ -110,6 +111,7 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
     planAddition: ({ dataset, path, ...choices }) =>
       inTurn(async () => {
         addition = null;
+        if (namesListPath(choices.consent)) throw failureFor('option-invalid', 'consentListPath');
         addition = await planAddition(vault.expectOpen(), dataset, path, options.nowMs(), {
           ...choices,
           openDetector: detectors?.open,

@@ -21,6 +21,8 @@ import type { Case } from '../../../ml/tasks/task-kind.ts';
 import { multiLabel } from '../../../common/schemas/tasks/multi-label/index.ts';
 import { classInCell } from '../../../common/schemas/tasks/multi-label/label-lists.ts';
 import { readLabelSets } from '../../../data/rows/label-sets.ts';
+import { ConsentWatch } from '../../../data/readers/consent-watch.ts';
+import { isRefusal } from '../../../common/schemas/datasets/refusals.ts';
 import { patientCases } from './patient-cases.ts';
 
 export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
@@ -29,6 +31,8 @@ export type NewSource = Pick<PredictionRequest, 'reading' | 'columns'> & {
   /** True to record where each row comes from, for merging a patient's letters. */
   readonly hasOrigins?: boolean;
 };
+
+type RowModel = Pick<ModelFacts, 'task' | 'labels' | 'patientLevel'>;
 
 export const nameOf = ({ path }: NewSource): string => basename(path);
 
@@ -54,7 +58,7 @@ export const charactersOf = ({ text, pair }: Case): number => text.length + (pai
  */
 export function newRows(
   source: NewSource,
-  model: Pick<ModelFacts, 'task' | 'labels' | 'patientLevel'>,
+  model: RowModel,
   controls: ReadControls,
   notes: DataNote[] = [],
 ): AsyncIterable<NewRow> {
@@ -134,10 +138,10 @@ export function labelIn(cell: string, labels: readonly string[]): number | null 
 
 /** Decides whether a column holds true labels, which is the case if most of its non-empty cells name a label that the model knows. */
 export class LabelVotes {
-  readonly #model: ModelFacts;
+  readonly #model: RowModel;
   #lead = 0;
 
-  constructor(model: ModelFacts) {
+  constructor(model: RowModel) {
     this.#model = model;
   }
 
@@ -167,7 +171,7 @@ export type Survey = {
 };
 
 /** Reads the whole file once to count and hash its rows. @throws Failure data-empty, label-unknown, and as `newRows` does. */
-export async function surveyRows(source: NewSource, model: ModelFacts, controls: ReadControls): Promise<Survey> {
+export async function surveyRows(source: NewSource, model: RowModel, controls: ReadControls): Promise<Survey> {
   const hash = createHash('sha256');
   const votes = new LabelVotes(model);
   const check = new PlausibilityCheck(model.task);
@@ -177,7 +181,9 @@ export async function surveyRows(source: NewSource, model: ModelFacts, controls:
   let firstWithoutId: number | null = null;
   let joinedRows = 0;
   const origins = new Map<number, Origin>();
-  for await (const { origin, ...row } of newRows(source, model, { ...controls, onFinish }, notes)) {
+  const { text, pair, label } = source.columns;
+  const consent = new ConsentWatch(null, [text, pair ?? '', ...(label?.split(',') ?? [])]);
+  for await (const { origin, ...row } of newRows(source, model, { ...controls, onFinish, consent }, notes)) {
     if (origin && (origin.file !== undefined || origin.place.size > 0)) origins.set(row.row, origin);
     hash.update(JSON.stringify(row));
     votes.add(row.truth ?? '');
@@ -188,14 +194,13 @@ export async function surveyRows(source: NewSource, model: ModelFacts, controls:
     characters += charactersOf(row);
     hasText ||= row.text.trim() !== '';
   }
-  const { text, label } = source.columns;
   if (!hasText) throw failureFor('data-empty', 'textColumnEmpty', { column: text, name: nameOf(source) });
   if (label !== null && !votes.areKnown)
     throw failureFor('label-unknown', 'otherLabels', {
       column: label,
       labels: model.labels.slice(0, 10).join(', ') || phrase('adapterWithoutLabels'),
     });
-  notes.push(...(await check.notes()));
+  notes.push(...(await check.notes()), ...consent.warningsFor().filter(isRefusal));
   if (model.patientLevel) notes.push(noteOf('notes-joined', { rows: joinedRows, patients: rows }));
   return { rows, characters, sha256: hash.digest('hex'), notes, firstWithoutId, origins };
 }

@@ -1,0 +1,19 @@
+// The German error messages about reading the patients' consent from a file.
+
+export const consentReadingFailures = {
+  consentUnconfirmed:
+    'Laut „{{column}}“ sind einige Texte vertraulich, oder die Einwilligung des Patienten fehlt. Es wurde nichts geändert, daher werden gespeicherte Texte weiter verwendet, bis Sie die vorgeschlagene Zuordnung bestätigen.',
+  consentDraft:
+    'Die Zuordnung der Einwilligungen wurde nicht bestätigt, daher wurde nichts geändert. Bestätigen Sie sie zuerst.',
+  consentDoubted: '{{doubt}} Es wurde nichts geändert.',
+  consentListNeedsIds:
+    'Eine Patientenliste erfordert eine Spalte mit der Patienten-ID. Wählen Sie diese Spalte, oder entfernen Sie die Liste.',
+  consentListUnreadable: 'Die Liste {{name}} ist nicht lesbar. Prüfen Sie ihren Pfad und ihre Zugriffsrechte.',
+  consentListPath: 'Die App liest keine Liste über einen Pfad. Wählen Sie die Datei in der App.',
+  consentColumnMissing:
+    'Die Datei hat keine Spalte „{{column}}“, aus der die Einwilligung gelesen werden kann. Prüfen Sie den Namen.',
+  consentColumnInUse:
+    'Die Spalte „{{column}}“ enthält den Text oder die Patienten-ID und kann daher keine Einwilligung erfassen. Wählen Sie eine andere Spalte.',
+  consentDateAhead:
+    'Der Stand der Entscheidungen, {{date}}, liegt in der Zukunft. Geben Sie den Tag an, an dem die Datei exportiert wurde.',
+};

@@ -1,0 +1,102 @@
+// The German texts about reading the patients' consent from a file.
+
+export const consentReading = {
+  title: 'Einwilligung der Patienten',
+  help: 'Texte von Patienten, die abgelehnt haben, werden nicht gespeichert. Sie bestätigen die Zuordnung einmal, und sie gilt auch für später hinzugefügte Dateien.',
+  proposed: 'Vorgeschlagene Zuordnung der Einwilligungen:',
+  confirmed: 'Die Einwilligungen werden so gelesen:',
+  column: 'Spalte „{{column}}“',
+  datedColumn: 'Spalte „{{column}}“, mit dem Datum in „{{dateColumn}}“',
+  empty: '(leer)',
+  rows_one: '{{count}} Zeile',
+  rows_other: '{{count}} Zeilen',
+  meanings: {
+    consented: 'Eingewilligt',
+    refused: 'Abgelehnt',
+    undecided: 'Ungeklärt, ausgelassen',
+    none: 'Keine Entscheidung',
+  },
+  newValue: 'Der Wert „{{value}}“ in „{{column}}“ wurde nicht bestätigt und wird so gelesen: {{meaning}}.',
+  fhir: 'FHIR-Consent-Ressourcen lesen',
+  securityLabels: 'Dokumente mit der Vertraulichkeitsstufe „restricted“ oder „very restricted“ auslassen',
+  lists: { optOutList: 'Liste der Widersprüche', keepList: 'Liste der Patienten, die bleiben dürfen' },
+  leaveOutUnknown: 'Patienten ohne erfasste Entscheidung auslassen',
+  leaveOutHelp: 'Das ist erforderlich, wenn die Rechtsgrundlage die individuelle Einwilligung ist.',
+  idKind: 'Art der Patienten-ID',
+  idKindHelp: 'Eine Entscheidung gilt für alle Datensätze mit derselben Art von ID.',
+  idKinds: { hospital: 'Gilt im ganzen Krankenhaus', own: 'Gilt nur in diesem Projekt' },
+  withoutIds: 'Es ist keine Patienten-ID gewählt, daher gilt jede Entscheidung nur für ihre eigene Zeile.',
+  statuses: {
+    consented: '{{count}} eingewilligt',
+    'not-recorded': '{{count}} ohne Entscheidung verwendet',
+    refused: '{{count}} abgelehnt',
+    expired: '{{count}} mit abgelaufener Einwilligung',
+    unknown: '{{count}} unbekannt',
+  },
+  resources: 'FHIR-Consent-Ressourcen',
+  areRead: 'Die letzte Entscheidung jedes Patienten gilt',
+  restricted: 'Als vertraulich markierte Dokumente',
+  withoutDecision: 'Patienten ohne Entscheidung',
+  handling: { 'leave-out': 'Ausgelassen', use: 'Verwendet' },
+  meaningOf: 'Bedeutung von „{{value}}“',
+  patients: 'Patienten in dieser Datei',
+  leftOut: 'Ausgelassene Zeilen: {{leftOut}} von {{all}}.',
+  stored: 'Gespeicherte Zeilen, die nicht mehr verwendet werden: {{rows}}. Läufe, die sie gelesen haben: {{runs}}.',
+  remarks: {
+    conditions:
+      'Ausgelassene Patienten, deren Einwilligung vom Empfänger, vom Zweck oder von der Datenart abhängt: {{count}}.',
+    'not-started': 'Ausgelassene Patienten, deren Einwilligung noch nicht gilt: {{count}}.',
+    'no-research-policy':
+      'Ausgelassene Patienten, deren Broad Consent nichts zur wissenschaftlichen Nutzung sagt: {{count}}.',
+    void: 'Ausgelassene Patienten, deren Einwilligung gelöscht oder irrtümlich erfasst wurde: {{count}}.',
+    unreadable:
+      'Ausgelassene Patienten, bei deren Einwilligung der Status, der Zeitraum oder eine Erweiterung nicht auswertbar ist: {{count}}.',
+    'other-values':
+      'Zeilen mit anderen Werten, die für eine Liste zu verschieden sind und als ungeklärt gelten: {{count}}.',
+    'unclear-dates':
+      'Entscheidungen, die als undatiert gelten, weil ihr Datum unlesbar ist oder in der Zukunft liegt: {{count}}.',
+    restricted: 'Vertrauliche Dokumente: {{count}}.',
+    'outside-period':
+      'Ausgelassene Texte, die undatiert sind oder außerhalb des Zeitraums der Einwilligung liegen: {{count}}.',
+    'without-patient':
+      'Zeilen ohne Patienten-ID, für die nur eine Entscheidung in derselben Zeile gelten kann: {{count}}.',
+    'still-refused':
+      'Patienten, deren Ablehnung bestehen bleibt, weil ihre Einwilligung in dieser Datei undatiert oder älter ist: {{count}}.',
+    superseded: 'Patienten, auf deren Ablehnung in dieser Datei eine spätere Einwilligung folgt: {{count}}.',
+    returning: 'Gespeicherte Zeilen, die wieder verwendet werden: {{count}}.',
+  },
+  doubts: {
+    malformed:
+      'Zeilen der Liste, die nicht wie eine Patienten-ID aussehen: {{lines}}. Die erste ist Zeile {{firstLine}}.',
+    'matches-nobody':
+      'Die Liste nennt keinen bekannten Patienten. Prüfen Sie, ob sie dieselbe Art von Patienten-ID enthält.',
+    'removes-most': 'Damit würden {{patients}} der {{of}} Patienten von {{dataset}} ausgelassen.',
+    'removes-most-rows': 'Damit würden die meisten gespeicherten Zeilen nicht mehr verwendet: {{rows}}.',
+    'column-missing': 'Der Datei fehlt die Einwilligungsspalte „{{column}}“, daher zeigt sie nicht, wer abgelehnt hat.',
+    unattributed:
+      'Ablehnungen in FHIR-Consent-Ressourcen, die auf keinen Patienten des Exports verweisen und daher nicht angewendet werden: {{resources}}.',
+  },
+  confirm: 'Zuordnung bestätigen',
+  confirmDoubts: 'Trotz der Warnung bestätigen',
+  blocked: 'Bestätigen Sie, wie die Einwilligungen gelesen werden.',
+  recount: 'Zahlen anzeigen',
+  open: 'Quelle der Einwilligungen wählen…',
+  change: 'Zuordnung ändern…',
+  addColumn: 'Einwilligungsspalte hinzufügen',
+  choose: 'Spalte wählen',
+  ignore: 'Diese Spalte erfasst keine Einwilligung',
+  dateColumn: 'Spalte mit dem Datum der Entscheidung',
+  noDateColumn: 'Keine',
+  date: 'Stand der Entscheidungen in dieser Datei (optional)',
+  dateHelp: 'Eine Einwilligung hebt eine frühere Ablehnung nur auf, wenn sie ein späteres Datum hat.',
+  chooseList: '{{list}}…',
+  removeList: 'Entfernen: {{list}}',
+  listTooLarge: 'Die Liste ist größer als 2 MB. Verwenden Sie für diese Datei und ihre Liste die Kommandozeile.',
+  notStored: 'Mangels Einwilligung ausgelassen',
+};
+
+export const consentReadingNotes = {
+  'consent-unconfirmed':
+    '„{{column}}“ scheint die Einwilligung der Patienten zu erfassen. Ihre Entscheidungen werden nur gespeichert, wenn Sie diese Zuordnung bestätigen.',
+  'only-decisions': 'Die Datei enthält keine Texte, daher werden nur die Entscheidungen ihrer Patienten gelesen.',
+};

@@ -1,0 +1,17 @@
+// The English error messages about reading the patients' consent from a file.
+
+export const consentReadingFailures = {
+  consentUnconfirmed:
+    'According to “{{column}}”, some letters are restricted or lack the patient’s consent. Nothing was changed, so stored letters stay in use until you confirm the proposed reading. To confirm it, add --accept-consent. If it means something else, add --not-consent "{{column}}".',
+  consentDraft:
+    'The reading of the patients’ consent has not been confirmed, so nothing was changed. Confirm it first.',
+  consentDoubted: '{{doubt}} Nothing was changed. If this is intended, add --confirm-doubts.',
+  consentListNeedsIds: 'A list of patients needs a column with the patient ID. Choose that column, or remove the list.',
+  consentListUnreadable: 'The list {{name}} cannot be read. Check its path and its permissions.',
+  consentListPath: 'The app does not read a list from a path. Choose the file in the app.',
+  consentColumnMissing: 'The file has no column “{{column}}” from which to read consent. Check its name.',
+  consentColumnInUse:
+    'The column “{{column}}” holds the text or the patient ID, so it cannot record consent. Choose another column.',
+  consentDateAhead:
+    'The date of the file’s decisions, {{date}}, is in the future. Give the day on which the file was exported.',
+} as const;

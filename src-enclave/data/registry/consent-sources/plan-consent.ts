@@ -1,0 +1,223 @@
+// Works out what a file says about its patients' consent, for an import or an addition. It stores nothing. Only the reading that a steward
+// has confirmed is applied. Any other source is proposed, and must be confirmed if it would keep a letter out.
+
+import { basename } from 'node:path';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { type DataNote, noteOf } from '../../../common/i18n/note-messages.ts';
+import {
+  type ConsentFindings,
+  type ConsentReading,
+  listKinds,
+} from '../../../common/schemas/datasets/consent-reading.ts';
+import { dayOf } from '../../../common/schemas/datasets/days.ts';
+import { fhirRefusals } from '../../../common/schemas/datasets/refusals.ts';
+import { normalisedKey } from '../../../security/storage/person-key.ts';
+import { findColumn } from '../../readers/column-names.ts';
+import type { ConsentWatch } from '../../readers/consent-watch.ts';
+import type { Registry } from '../affected-runs.ts';
+import { type AppliedReading, type ScannedFile, applyReading, isValidConsent, sourcesOf } from './apply-reading.ts';
+import { countsOf, doubtsAbout } from './consent-findings.ts';
+import { readLists } from './consent-lists.ts';
+import { type KeptConsent, keptConsent } from './kept-consent.ts';
+import {
+  type ConsentFile,
+  type ConsentScan,
+  type ScanControls,
+  columnsFor,
+  rowsIn,
+  scanConsent,
+} from './scan-consent.ts';
+
+type ConsentQuestion = ConsentFile & {
+  readonly dataset: string;
+  /** The columns that inspecting the file has found. */
+  readonly columns: readonly string[];
+  /** Whether the legal basis is each patient's consent. Null if no permission is recorded yet. */
+  readonly isIndividual: boolean | null;
+  readonly nowMs: number;
+};
+
+export type ConsentPlan = {
+  readonly scan: ConsentScan;
+  readonly confirmed: AppliedReading;
+  /** What later files of the dataset are read with. */
+  readonly toKeep: KeptConsent;
+  /** Undefined if the file has no source of consent. */
+  readonly findings: ConsentFindings | undefined;
+  /** Returns the unconfirmed source that objects to using a row, if there is one. */
+  readonly objectorTo: (row: number, patientId: string) => string | undefined;
+  readonly notes: readonly DataNote[];
+};
+
+/** Returns the findings for a file in which an unconfirmed source objects to a row that would be stored. */
+export const withObjection = (findings: ConsentFindings, source: string): ConsentFindings => ({
+  ...findings,
+  state: 'required',
+  unconfirmed: [...new Set([source, ...findings.unconfirmed])],
+});
+
+function expectUsableChoice({ fields, columns, nowMs }: ConsentQuestion, kept: ConsentReading): void {
+  const { consent = {} } = fields;
+  const { date = '' } = consent;
+  if (date > dayOf(nowMs)) throw failureFor('option-invalid', 'consentDateAhead', { date });
+  if (columnsFor(fields, 'person').length === 0 && listKinds.some((kind) => consent[kind] !== undefined))
+    throw failureFor('option-invalid', 'consentListNeedsIds');
+  const namesIn = (reading: ConsentReading) =>
+    (reading.columns ?? []).flatMap(({ column, dateColumn = column }) => [column, dateColumn]);
+  for (const column of namesIn(consent)) {
+    if (findColumn(columnsFor(fields, 'text', 'pair', 'person'), column) !== undefined)
+      throw failureFor('option-invalid', 'consentColumnInUse', { column });
+    // A JSON file may have a key only after the part that was inspected, so a column whose values are known is not refused here.
+    const isKnown =
+      namesIn(kept).includes(column) || consent.columns?.some((one) => one.column === column && one.values);
+    if (!isKnown && findColumn(columns, column) === undefined)
+      throw failureFor('option-invalid', 'consentColumnMissing', { column });
+  }
+}
+
+/** A source that was confirmed for the dataset stays until a steward replaces it, or declares that it means something else. */
+function withKept(fields: ConsentFile['fields'], kept: ConsentReading): ConsentFile['fields'] {
+  const { consent = {}, notConsent = [] } = fields;
+  const { columns: given = [] } = consent;
+  const replaced = [...notConsent, ...given.map(({ column }) => column)];
+  const columns = [
+    ...(kept.columns ?? []).filter(({ column }) => findColumn(replaced, column) === undefined),
+    ...given,
+  ];
+  return { ...fields, consent: { ...kept, ...consent, columns } };
+}
+
+/** Returns the reading of these sources, with every value's meaning and the rule for patients without a decision. */
+function readingOf(names: readonly string[], watch: ConsentWatch, { fields, isIndividual }: ConsentQuestion) {
+  const cells = watch.columns.filter(({ given }) => names.includes(given.column));
+  const has = (name: string): boolean => names.includes(name) && !fields.notConsent?.includes(name);
+  const fhir = has(fhirRefusals.consent);
+  const isOptIn = fhir || cells.some((one) => one.isOptIn);
+  const columns = cells.map((one) => ({ ...one.given, values: one.meanings() }));
+  // A source in which nobody has consented is probably kept only for objections.
+  const hasConsents =
+    columns.some(({ values }) => Object.values(values).includes('consented')) ||
+    (fhir && watch.fhir.decisions.some(({ decision }) => decision === 'consented'));
+  const { withoutDecision = isIndividual === null && hasConsents ? 'leave-out' : 'use' } = fields.consent ?? {};
+  const reading: ConsentReading = {
+    ...(columns.length > 0 && { columns }),
+    ...(fhir && { fhir }),
+    ...(has(fhirRefusals.restricted) && { securityLabels: true }),
+    ...(isOptIn && { withoutDecision: isIndividual ? 'leave-out' : withoutDecision }),
+  };
+  return { reading, isOptIn };
+}
+
+/** An empty or unclear cell is no objection, unless the legal basis requires each patient's consent. */
+function objects({ scan, nowMs }: ScannedFile, name: string, row: number, patientId: string): boolean {
+  const source = scan.watch.sources.get(name);
+  if (name !== fhirRefusals.consent) return source?.hasRefused(patientId, row) === true;
+  const own = source?.rows.get(row) ?? source?.patients.get(normalisedKey(patientId));
+  return scan.outsidePeriod.has(row) || (own !== undefined && own.remark !== 'void' && !isValidConsent(own, nowMs));
+}
+
+async function scanFile(
+  { vault, datasets }: Registry,
+  question: ConsentQuestion,
+  kept: KeptConsent,
+  controls: ScanControls,
+) {
+  const { dataset, path, fields, nowMs } = question;
+  const { consent = {} } = fields;
+  const [patientColumn] = columnsFor(fields, 'person');
+  const periods = fields.notConsent?.includes(fhirRefusals.consent) ? {} : kept.periods;
+  const scan = await scanConsent(vault, question, periods, nowMs, controls);
+  const lists = await readLists(consent, dataset, [...scan.patients.keys()], nowMs);
+  const hasPatientIds = patientColumn !== undefined;
+  const request = {
+    dataset,
+    idKind: hasPatientIds ? consent.idKind : undefined,
+    statements: lists.flatMap(({ statements }) => statements),
+    merges: scan.merges,
+    file: {
+      patients: [...scan.patients.values()],
+      // REDCap's first column is its own record ID. Any other may be the hospital's.
+      hasProjectIds: scan.isOfRedcap && patientColumn === question.columns[0],
+      rows: () => rowsIn(vault, question, { signal: controls.signal }),
+    },
+  };
+  const hasStoredUnderConsent = question.isIndividual === true && datasets.find(dataset, null) !== null;
+  return {
+    scan,
+    lists,
+    request,
+    hasPatientIds,
+    hasStoredUnderConsent,
+    refusedLetters: kept.refusedLetters,
+    nowMs,
+    fileName: basename(path),
+    date: consent.date,
+  };
+}
+
+/** @throws Failure option-invalid, and those of reading the file or a list. */
+export async function planConsent(
+  registry: Registry,
+  asked: ConsentQuestion,
+  controls: ScanControls,
+): Promise<ConsentPlan> {
+  const kept = keptConsent(registry.vault, asked.dataset);
+  expectUsableChoice(asked, kept.reading);
+  const question = { ...asked, fields: withKept(asked.fields, kept.reading) };
+  const { consent: choice = {} } = question.fields;
+  const file = await scanFile(registry, question, kept, controls);
+  const { scan, lists } = file;
+  const whole = readingOf([...sourcesOf(choice), ...scan.watch.sources.keys()], scan.watch, question);
+  const unconfirmed = choice.acceptsProposal
+    ? []
+    : sourcesOf(whole.reading).filter((name) => !sourcesOf(choice).includes(name));
+  const proposal = await applyReading(registry, file, whole.reading);
+  const confirmed =
+    unconfirmed.length === 0
+      ? proposal
+      : await applyReading(registry, file, readingOf(sourcesOf(choice), scan.watch, question).reading);
+  const objectorTo = (row: number, patientId: string): string | undefined => {
+    if (unconfirmed.length === 0 || confirmed.leavesOut(row, patientId)) return undefined;
+    const isRefused = question.isIndividual
+      ? proposal.leavesOut(row, patientId)
+      : proposal.statuses.get(patientId) === 'refused';
+    return unconfirmed.find((name) => objects(file, name, row, patientId)) ?? (isRefused ? unconfirmed[0] : undefined);
+  };
+  const reachesStored =
+    proposal.plan.effect.rows > confirmed.plan.effect.rows &&
+    (question.isIndividual ||
+      proposal.decisions.some(
+        ({ source, patientId }) => unconfirmed.includes(source) && objects(file, source, -1, patientId),
+      ));
+  const isRequired = choice.isDraft || reachesStored;
+  const hasSource = sourcesOf(whole.reading).length + lists.length > 0;
+  const findings: ConsentFindings = {
+    ...countsOf(file, proposal),
+    state: isRequired ? 'required' : unconfirmed.length > 0 ? 'proposed' : 'confirmed',
+    unconfirmed,
+    isOptIn: whole.isOptIn,
+    lists: lists.map(({ kind, fileName }) => ({ kind, fileName })),
+    doubts: [...lists.flatMap(({ doubts }) => doubts), ...doubtsAbout(file, proposal)],
+    areDoubtsConfirmed: choice.confirmsDoubts === true,
+  };
+  return {
+    scan,
+    confirmed,
+    toKeep: {
+      reading: confirmed.reading,
+      periods: confirmed.reading.fhir ? scan.periods : {},
+      refusedLetters: confirmed.refusedLetters,
+    },
+    findings: hasSource || choice.isDraft || findings.doubts.length > 0 ? findings : undefined,
+    objectorTo,
+    notes: unconfirmed.flatMap((column) => notesOnUnconfirmed(column, scan)),
+  };
+}
+
+function notesOnUnconfirmed(column: string, { watch }: ConsentScan): readonly DataNote[] {
+  const rows = watch.sources.get(column)?.unclearRows ?? 0;
+  return [
+    noteOf('consent-unconfirmed', { column }, 'To confirm it, add --accept-consent.'),
+    ...(rows > 0 ? [noteOf('consent-unclear', { column, rows })] : []),
+  ];
+}

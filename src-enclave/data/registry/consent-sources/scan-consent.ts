@@ -1,0 +1,129 @@
+// Reads a whole source for its patients and their decisions before any letter is kept. The pass ignores the import's limits, because a
+// refusal may be in the last row, or in a row without a text.
+
+import { createSecretKey } from 'node:crypto';
+import { Failure } from '../../../common/base/failure.ts';
+import type { ColumnUse } from '../../../common/schemas/datasets/dataset.ts';
+import type { ImportAnswer } from '../../../common/schemas/datasets/import-steps.ts';
+import { personHash } from '../../../security/storage/person-key.ts';
+import type { Vault } from '../../../security/storage/vault.ts';
+import { defaultMasked } from '../../identifiers/default-redaction.ts';
+import { patientOf, readOptionsOf } from '../../import/read-source.ts';
+import { type TimeSpan, spanOf } from '../../readers/consent-decisions.ts';
+import { ConsentWatch } from '../../readers/consent-watch.ts';
+import { readRecords } from '../../readers/read-records.ts';
+import type { ReadControls } from '../../readers/source-types.ts';
+import { noRevisions, revisionObserver } from '../additions/export-revisions.ts';
+import type { FilePatient } from '../consent/register-request.ts';
+
+/** The periods from which a patient's letters may come, by the keyed hash of the FHIR Patient's ID. */
+export type DataPeriods = Readonly<Record<string, readonly TimeSpan[]>>;
+
+export type ConsentFile = {
+  readonly path: string;
+  readonly source: ImportAnswer<'source'>;
+  readonly fields: ImportAnswer<'fields'>;
+};
+
+export type ScanControls = Pick<ReadControls, 'signal' | 'onProgress'>;
+
+export type ConsentScan = {
+  readonly watch: ConsentWatch;
+  /** Every patient with a row, by the ID as it is written. */
+  readonly patients: ReadonlyMap<string, FilePatient>;
+  /** The patient ID of each row with a text, by the row's number. It may be empty. */
+  readonly letters: ReadonlyMap<number, string>;
+  /** The keyed hash of each letter that has a consent cell but no patient ID, by its row. */
+  readonly letterHashes: ReadonlyMap<number, string>;
+  readonly outsidePeriod: ReadonlySet<number>;
+  /** The earlier periods, updated with those of this file. */
+  readonly periods: DataPeriods;
+  readonly merges: readonly (readonly [string, string])[];
+  readonly isOfRedcap: boolean;
+};
+
+export const columnsFor = ({ columns }: ConsentFile['fields'], ...uses: readonly ColumnUse[]): string[] =>
+  uses.flatMap((use) => Object.keys(columns).filter((name) => columns[name] === use));
+
+export function watchFor(fields: ConsentFile['fields'], nowMs: number): ConsentWatch {
+  const { consent: { columns, acceptsProposal } = {}, notConsent = [] } = fields;
+  const ignored = [...columnsFor(fields, 'text', 'pair', 'answer', 'person'), ...notConsent];
+  const options = { columns, acceptsProposal, nowMs, redact: defaultMasked };
+  return new ConsentWatch(columnsFor(fields, 'person')[0] ?? null, ignored, options);
+}
+
+/** Yields the rows before redaction. A file with only decisions has none, which is no error here. */
+export async function* rowsIn(vault: Vault, { path, source, fields }: ConsentFile, controls: ReadControls) {
+  const secret = createSecretKey(vault.subkey('person-key'));
+  const [text = ''] = columnsFor(fields, 'text');
+  const [patientColumn = null] = columnsFor(fields, 'person');
+  // Some readers join rows depending on the selected columns, so these are the import's.
+  const columns = columnsFor(fields, 'text', 'pair', 'answer', 'person', 'date', 'group').concat(fields.recordId ?? []);
+  try {
+    for await (const record of readRecords(path, { ...readOptionsOf(source), columns }, controls))
+      yield { ...patientOf(secret, record, patientColumn), first: record.fields.get(text)?.trim() ?? '', record };
+  } catch (error) {
+    if (!(error instanceof Failure && error.code === 'data-empty')) throw error;
+  }
+}
+
+function isWithin(date: string, periods: readonly TimeSpan[]): boolean {
+  const span = spanOf(date);
+  return span !== null && periods.some(({ fromMs, toMs }) => fromMs <= span.toMs && span.fromMs <= toMs);
+}
+
+/** An incremental export repeats no Consent, so the periods of earlier files still apply. */
+function updatedPeriods(earlier: DataPeriods, watch: ConsentWatch, hashOf: (id: string) => string): DataPeriods {
+  const periods = new Map(Object.entries(earlier));
+  for (const { patientId, dataPeriods } of watch.fhir.decisions)
+    if (dataPeriods === null) periods.delete(hashOf(patientId));
+    else periods.set(hashOf(patientId), dataPeriods);
+  return Object.fromEntries(periods);
+}
+
+/** @throws The failures of `readRecords`. */
+export async function scanConsent(
+  vault: Vault,
+  file: ConsentFile,
+  earlier: DataPeriods,
+  nowMs: number,
+  controls: ScanControls,
+): Promise<ConsentScan> {
+  const watch = watchFor(file.fields, nowMs);
+  const secret = createSecretKey(vault.subkey('person-key'));
+  const hashOf = (id: string): string => personHash(secret, id) ?? '';
+  const patients = new Map<string, FilePatient>();
+  const letters = new Map<number, string>();
+  const letterHashes = new Map<number, string>();
+  const outsidePeriod = new Set<number>();
+  const found = noRevisions();
+  const revisions = revisionObserver(found, file.fields.columns);
+  let periods: DataPeriods | undefined;
+  let isOfRedcap = false;
+  for await (const { record, first, ...patient } of rowsIn(vault, file, { ...controls, consent: watch, revisions })) {
+    const { row, document, linkedIds = [] } = record;
+    if (patient.person !== null && !patients.has(patient.patientId)) {
+      // A cell may be a slice of a large chunk of the file, which it would keep in memory.
+      const copy = structuredClone(patient);
+      patients.set(copy.patientId, copy);
+    }
+    if (first !== '') letters.set(row, patients.get(patient.patientId)?.patientId ?? '');
+    if (first !== '' && patient.person === null && watch.columns.length > 0)
+      letterHashes.set(row, hashOf(`${record.fields.get(file.fields.recordId ?? '') ?? ''} ${first}`));
+    isOfRedcap ||= record.recordRows !== undefined;
+    if (document === undefined) continue;
+    const known = (periods ??= updatedPeriods(earlier, watch, hashOf));
+    const limits = [document.patientId, ...linkedIds].map((id) => known[hashOf(id)]).filter((one) => one !== undefined);
+    if (limits.length > 0 && !isWithin(document.date, limits.flat())) outsidePeriod.add(row);
+  }
+  return {
+    watch,
+    patients,
+    letters,
+    letterHashes,
+    outsidePeriod,
+    merges: found.links,
+    isOfRedcap,
+    periods: periods ?? updatedPeriods(earlier, watch, hashOf),
+  };
+}

@@ -1,0 +1,76 @@
+// The import wizard's question about the patients' consent. Confirming a reading continues the import.
+
+import { type ReactElement, useState } from 'react';
+import {
+  type ConsentAnswer,
+  consentCandidates,
+  consentReadingWords,
+} from '../../../src-main/contract/consent-reading.ts';
+import type { ImportView } from '../../../src-main/contract/index.ts';
+import { api } from '../../app/api.ts';
+import { attempt } from '../../app/attempt.ts';
+import { keepImport } from '../../app/use-app.ts';
+import { Card } from '../../components/card.tsx';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { ConsentReading } from './consent-reading.tsx';
+import { hasUnsavedChanges } from './import-forms.ts';
+import type { PageProps } from './page-props.ts';
+import { WorkLine } from './work-line.tsx';
+
+type CardProps = Pick<PageProps, 'view' | 'forms' | 'change' | 'save' | 'isSaving' | 'frame'>;
+
+export function ConsentCard({ view, forms, change, save, isSaving, frame }: CardProps): ReactElement {
+  const { t, language } = useTexts();
+  const words = consentReadingWords[language];
+  const { fields, task } = forms;
+  const submit = async (answer: ConsentAnswer): Promise<void> => {
+    const changed = { fields: { ...fields, ...answer } };
+    change(changed);
+    if ((await save(changed)) !== undefined) frame.onPage(answer.consent?.isDraft ? 'fields' : 'identifiers');
+  };
+  return (
+    <Card title={words.title} help={words.help}>
+      <div className="stack loose">
+        <ConsentReading
+          dataset={task.dataset}
+          columns={consentCandidates(view.facts.source?.columns ?? [], fields.columns)}
+          findings={view.facts.consent}
+          answer={fields}
+          isCounted={!hasUnsavedChanges('fields', view, forms)}
+          isBusy={isSaving || view.state === 'working'}
+          onChange={(answer) => change({ fields: { ...fields, ...answer } })}
+          onSubmit={(answer) => void submit(answer)}
+        />
+        {fields.consent?.isDraft && view.failure !== null && (
+          <WorkLine view={view} label={t('importing.identifiers.reading')} />
+        )}
+      </div>
+    </Card>
+  );
+}
+
+/** Asks the same in the quick start, which has no forms of its own. */
+export function QuickConsentCard({ view }: { readonly view: ImportView }): ReactElement | null {
+  const words = consentReadingWords[useTexts().language];
+  const [edited, setEdited] = useState<ConsentAnswer | null>(null);
+  const { fields, task } = view.answers;
+  if (fields === undefined || task === undefined) return null;
+  const submit = async (answer: ConsentAnswer): Promise<void> => {
+    keepImport(await api.imports.answer({ id: view.id, answers: { fields: { ...fields, ...answer } } }));
+    setEdited(null);
+  };
+  return (
+    <Card title={words.title} help={words.help}>
+      <ConsentReading
+        dataset={task.dataset}
+        columns={consentCandidates(view.facts.source?.columns ?? [], fields.columns)}
+        findings={view.facts.consent}
+        answer={edited ?? fields}
+        isCounted={edited === null}
+        isBusy={view.state === 'working'}
+        onChange={setEdited}
+        onSubmit={(answer) => void attempt(submit(answer))}
+      />
+    </Card>
+  );
+}

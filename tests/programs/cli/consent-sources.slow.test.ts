@@ -1,0 +1,249 @@
+// Tests how `import` and `dataset add` read consent. A file has 30 letters of 30 patients, of whom the first six must not be used.
+
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { consentCounts } from '../../../src-enclave/data/registry/consent/consent-counts.ts';
+import { runProgram } from '../../../src-enclave/programs/cli/program.ts';
+import { write } from '../../data/readers/reading.ts';
+import { collect } from '../../support/collect.ts';
+import { broadConsent, broadPolicy, fhirConsent } from '../../support/fhir-consents.ts';
+import { fhirFields, fhirLetter, jsonLinesFile } from '../../support/fhir-letters.ts';
+import { type Letter, letter, letterFile } from '../../support/growing-dataset.ts';
+import {
+  openStewardData,
+  pilotApproval,
+  pilotPermission,
+  pilotStudy,
+  questionAnswers,
+  writePassphrase,
+} from '../../support/steward.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { fakeContext } from './support/fake-context.ts';
+
+const range = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, at) => from + at);
+const all = range(0, 30);
+const permitted = range(6, 30);
+const csvFields = { columns: { patient: 'person', note: 'text', ward: 'answer' }, recordId: 'note_id' };
+const accept = '--accept-consent';
+
+const idOf = (at: number): string => String(4800 + at);
+const row = (at: number, cells: Letter = {}): Letter => letter(at, { patient: idOf(at), ...cells });
+const table = (cells: (at: number) => Letter = () => ({}), numbers = all) =>
+  letterFile(numbers.map((at) => row(at, cells(at))));
+const column = (name: string, first: string, others: string) => table((at) => ({ [name]: at < 6 ? first : others }));
+const list = (ids: readonly string[]): string => write(temporaryFolder(), 'list.txt', ids.join('\n'));
+const typeOf = (at: number): string => (at < 6 ? 'deny' : 'permit');
+const exported = (consent: (at: number) => object) =>
+  jsonLinesFile(all.flatMap((at) => [fhirLetter(at, { date: '2025-09-01T08:00:00Z' }), fhirConsent(at, consent(at))]));
+const restricted = { securityLabel: [{ coding: [{ code: 'R' }] }] };
+
+async function hospital(answers: object = {}) {
+  const folder = temporaryFolder();
+  const dataRoot = join(folder, 'home');
+  const environment = { CLOISTER_PASSPHRASE_FILE: writePassphrase(folder) };
+  const first = await openStewardData(dataRoot);
+  for (const record of [pilotStudy, pilotApproval]) first.records.add(record, Date.now());
+  first.close();
+  const given = {
+    ...questionAnswers({ permission: { ...pilotPermission, lawfulBasis: 'gdpr-consent' } }),
+    task: { task: 'classification', dataset: 'letters', title: 'Letters' },
+    fields: csvFields,
+    ...answers,
+  };
+  const answersPath = write(folder, 'answers.json', JSON.stringify(given));
+  /** Returns the output, or throws it if the command fails. */
+  async function run(...words: readonly string[]): Promise<string> {
+    const context = { ...fakeContext({ dataRoot, environment }), nowMs: Date.now };
+    const exitCode = await runProgram(words, context);
+    if (exitCode !== 0) throw new Error(context.stdout.text + context.stderr.text);
+    return context.stdout.text;
+  }
+  return {
+    run,
+    import: async (path: string, ...flags: readonly string[]) =>
+      await run('import', path, '--answers', answersPath, ...flags),
+    add: async (path: string, ...flags: readonly string[]) => await run('dataset', 'add', 'letters', path, ...flags),
+    /** Returns the numbers of the letters that are stored and of those in use, and the counts of patients. */
+    async state() {
+      const data = await openStewardData(dataRoot);
+      const { card } = data.datasets.version('letters', null);
+      const numberOf = ({ first: text }: { first: string }) =>
+        range(0, 40).findIndex((at) => letter(at)['note'] === text);
+      const stored = (await collect(data.datasets.allRows(card))).map(numberOf);
+      const inUse = (await collect(data.datasets.rows(card))).map(numberOf);
+      const counts = await consentCounts(data, card);
+      data.close();
+      return { stored, inUse, counts };
+    },
+  };
+}
+
+function redcap(): string {
+  const empty = {
+    patient: '',
+    redcap_repeat_instrument: '',
+    redcap_repeat_instance: '',
+    note_id: '',
+    note: '',
+    ward: '',
+    consent_yn: '',
+  };
+  return letterFile(
+    all.flatMap((at) => [
+      { ...empty, patient: idOf(at), consent_yn: at < 6 ? '0' : '1' },
+      { ...empty, ...row(at), redcap_repeat_instrument: 'letter', redcap_repeat_instance: '1' },
+    ]),
+  );
+}
+
+const fhir = { fields: fhirFields };
+const lateRefusals = () =>
+  letterFile([
+    ...all.map((at) => row(at, { consent: 'yes' })),
+    ...range(0, 6).map((at) => row(at, { note: '', consent: 'no' })),
+  ]);
+
+it.each<[string, () => string, object, object | null]>([
+  ['a column', () => column('consent', 'withdrawn', 'yes'), {}, { patients: 30, consented: 24, refused: 6 }],
+  ['empty cells', () => column('Einwilligung', '', 'ja'), {}, { consented: 24, unknown: 6 }],
+  ['dates of withdrawals', () => column('Widerrufsdatum', '03.02.2025', ''), {}, { notRecorded: 24, refused: 6 }],
+  ['rows beyond the limit', lateRefusals, { minimise: { mostRows: 30 } }, { refused: 6 }],
+  [
+    'a file without patient IDs',
+    () => column('consent', 'no', 'yes'),
+    { fields: { columns: { note: 'text', ward: 'answer' } } },
+    null,
+  ],
+  ['REDCap', redcap, {}, { refused: 6, idKind: 'letters-ids' }],
+  ['FHIR R4', () => exported((at) => ({ provision: { type: typeOf(at) } })), fhir, { refused: 6 }],
+  [
+    'periods in FHIR R5',
+    () => exported((at) => ({ decision: 'permit', period: { end: at < 6 ? '2020' : '2099' } })),
+    fhir,
+    { expired: 6 },
+  ],
+  [
+    'the German broad consent',
+    () => exported((at) => broadConsent(broadPolicy('permit', 6), broadPolicy(typeOf(at), 8))),
+    fhir,
+    { refused: 6 },
+  ],
+  [
+    'security labels',
+    () => jsonLinesFile(all.map((at) => fhirLetter(at, at < 6 ? restricted : {}))),
+    fhir,
+    { refused: 0 },
+  ],
+])('proposes a reading of %s, and applies it after one flag', async (_, file, answers, counts) => {
+  const site = await hospital(answers);
+  await expect(site.import(file())).rejects.toThrow(/left out: 6 of 30[^]*add --accept-consent/);
+  expect(await site.import(file(), accept)).toContain('6 without consent');
+  expect(await site.state()).toMatchObject({ stored: permitted, inUse: permitted, counts });
+});
+
+it('confirms a reading at an addition, and applies it to the next one unattended', async () => {
+  const site = await hospital();
+  await site.import(column('consent', 'yes', 'yes'));
+  const next = table((at) => ({ consent: at < 5 ? 'withdrawn' : at === 5 ? '' : 'yes' }));
+  await expect(site.add(next)).rejects.toThrow(/go out of use: 6[^]*add --accept-consent/);
+  expect((await site.state()).inUse).toEqual(all);
+  await site.add(next, accept);
+  expect((await site.state()).inUse).toEqual(permitted);
+  await site.add(letterFile([{ patient: idOf(6), consent: 'no' }]));
+  expect((await site.state()).inUse).toEqual(range(7, 30));
+});
+
+it('reads the user’s own values, names a new one, and stops if the column vanishes', async () => {
+  const site = await hospital();
+  const first = column('status', 'B, by post', 'A');
+  await expect(site.import(first, '--consent-column', 'staus')).rejects.toThrow('no column “staus”');
+  await site.import(first, '--consent-column', 'status', '--consent-values', 'A=consented,B, by post=refused');
+  const next = letterFile([row(30, { Status: 'a' }), row(31, { Status: 'C' }), row(32, { Status: '' })]);
+  expect(await site.add(next)).toContain('The value “c” in “status” has not been confirmed');
+  expect(await site.state()).toMatchObject({ stored: range(6, 31), counts: { refused: 6, unknown: 2 } });
+  await site.add(next, '--consent-column', 'status', '--consent-values', 'C=consented');
+  await expect(site.add(letterFile([row(33)]))).rejects.toThrow('lacks the consent column “status”');
+  await site.add(letterFile([row(33)]), '--confirm-doubts');
+  expect((await site.state()).stored).toEqual(range(6, 32));
+  // A new version of the dataset inherits the reading.
+  await site.import(table((at) => ({ status: at === 6 ? 'B, by post' : 'A' })));
+  expect((await site.state()).stored).toEqual(range(7, 30));
+});
+
+it('lifts a refusal only with a consent of a later date', async () => {
+  const site = await hospital();
+  await site.import(column('consent', 'no', 'yes'), accept, '--consent-date', '2025-03-01');
+  const agreed = letterFile([row(0, { consent: 'yes' })]);
+  for (const flags of [[], ['--consent-date', '2025-03-01']])
+    expect(await site.add(agreed, ...flags)).toContain('stay refused');
+  await site.add(agreed, '--consent-date', '2025-03-02');
+  const dated = letterFile([
+    row(1, { consent: 'yes', on: '02.04.2025' }),
+    row(2, { consent: 'yes', on: '02/04/2025' }),
+  ]);
+  await site.add(dated, '--consent-column', 'consent', '--consent-date-column', 'on');
+  expect((await site.state()).inUse).toEqual([...permitted, 0, 1]);
+});
+
+it('applies the period of a broad consent, a lone Consent and a new security label to later exports', async () => {
+  const site = await hospital(fhir);
+  const collection = broadPolicy('permit', 6, { start: '2025-10-01', end: '2025-12-31' });
+  await site.import(
+    exported((at) => broadConsent(collection, broadPolicy('permit', 8), broadPolicy(typeOf(at), 45))),
+    accept,
+  );
+  const ofFirst = (at: number, date: string) => fhirLetter(at, { date, subject: { reference: 'Patient/p0' } });
+  await site.add(jsonLinesFile([ofFirst(30, '2025-11-01'), ofFirst(31, '2026-02-01')]));
+  await site.add(jsonLinesFile([fhirConsent(6, broadConsent(broadPolicy('deny', 8)))]));
+  await site.add(jsonLinesFile([fhirLetter(7, { date: '2025-09-01', ...restricted })]), accept);
+  expect(await site.state()).toMatchObject({ stored: range(6, 31), inUse: range(8, 31) });
+});
+
+it('takes a stored row without a patient ID out of use when its own cell changes, even if the older file follows', async () => {
+  const site = await hospital({ fields: { columns: { note: 'text', ward: 'answer' } } });
+  await site.import(column('consent', 'yes', 'yes'), accept);
+  await expect(site.add(column('consent', 'no', 'no'))).rejects.toThrow('--confirm-doubts');
+  await site.add(column('consent', 'no', 'yes'));
+  await site.add(column('consent', 'yes', 'yes'));
+  expect((await site.state()).inUse).toEqual(permitted);
+});
+
+it('applies lists, unless they are doubtful', async () => {
+  const site = await hospital();
+  const staying = list(permitted.map((at) => `${idOf(at)},`));
+  await expect(site.import(table(), '--opt-out-list', staying)).rejects.toThrow('24 of the 30 patients');
+  await expect(site.import(table(), '--opt-out-list', list(['77']))).rejects.toThrow('names no known patient');
+  await expect(site.import(table(), '--opt-out-list', list([idOf(1), '4.8E+03']))).rejects.toThrow(
+    'The first is line 2',
+  );
+  await site.import(table(), '--keep-list', staying);
+  await site.add(letterFile([row(30)]), '--opt-out-list', list([`00${idOf(6)}`]));
+  expect(await site.state()).toMatchObject({ stored: permitted, inUse: range(7, 30) });
+});
+
+it('does not store the patients of a list that was entered before the import', async () => {
+  const site = await hospital();
+  await site.run('consent', 'withdraw', '--keys', list(range(0, 6).map((at) => `000${idOf(at)}`)), '--yes');
+  await site.import(table());
+  expect((await site.state()).stored).toEqual(permitted);
+});
+
+it.each([
+  { permission: { when: 'later' }, stored: permitted },
+  { permission: { ...pilotPermission, lawfulBasis: 'gdpr-research' }, stored: all },
+])(
+  'proposes a rule for patients without a decision if the permission is given $permission.when',
+  async ({ permission, stored }) => {
+    const site = await hospital({ permission });
+    await site.import(column('consent', '', 'yes'), accept);
+    expect((await site.state()).stored).toEqual(stored);
+  },
+);
+
+it('keeps the patients of a clinical column, and remembers a column that was dismissed', async () => {
+  const site = await hospital();
+  await site.import(column('consent_to_surgery', 'no', 'yes'));
+  await site.add(column('consent', 'no', 'yes'), '--not-consent', 'consent');
+  await site.add(letterFile([row(30, { consent: 'no' })]));
+  expect((await site.state()).inUse).toEqual(range(0, 31));
+});
