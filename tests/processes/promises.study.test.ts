@@ -8,7 +8,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { isConfirmed, type Certificate } from '../../src-enclave/common/schemas/datasets/records.ts';
 import { setPrivacyBudget, privacyAccount } from '../../src-enclave/data/registry/privacy-account.ts';
-import { verifyCertificate, withdraw, type WithdrawalRequest } from '../../src-enclave/data/registry/withdrawal.ts';
+import {
+  certificateOf,
+  verifyCertificate,
+  withdraw,
+  type WithdrawalRequest,
+} from '../../src-enclave/data/registry/withdrawal.ts';
 import { confirmedCertificates } from '../../src-enclave/data/registry/withdrawal-confirmation.ts';
 import { builtProgram } from '../support/built-programs.ts';
 import { readStudyFiles } from '../../src-enclave/federation/server/study-files.ts';
@@ -24,8 +29,11 @@ const ways = {
   study: ['steps', 'rounds', 'split', 'shielded', 'flower'],
 } as const;
 const options = ['windows', 'noise', 'masks', 'restart'] as const;
-/** `people` stop it; `people-on` are withdrawn from a study that goes on; `approval` ends; `erased` is the dataset. */
-const endings = ['none', 'people', 'people-on', 'approval', 'erased'] as const;
+/**
+ * With `people`, a withdrawal stops the run, and with `people-on` the study continues without them. With `file`, their refusals arrive in
+ * an added file. With `approval`, the ethics approval ends, and with `erased` the dataset is withdrawn.
+ */
+const endings = ['none', 'people', 'people-on', 'people file', 'people-on file', 'approval', 'erased'] as const;
 
 type Has = (word: string) => boolean;
 
@@ -35,7 +43,7 @@ const all = Object.entries(ways).flatMap(([command, own]) =>
       options.filter((_one, place) => (bits >> place) & 1),
     ).flatMap((chosen) =>
       endings.flatMap((ending) =>
-        ending === 'people-on' && command !== 'study' ? [] : [[command, way, ...chosen, ending].join(' ')],
+        ending.startsWith('people-on') && command !== 'study' ? [] : [[command, way, ...chosen, ending].join(' ')],
       ),
     ),
   ),
@@ -47,11 +55,12 @@ const covering: Readonly<Record<string, Outcome>> = {
   'train cut windows noise restart none': 'kept',
   'train alone masks none': 'refused',
   'simulate shielded people': 'kept',
-  'study split people-on': 'kept',
+  'study split people-on file': 'kept',
   'study split restart erased': 'kept',
   'study rounds noise people': 'kept',
   'study steps masks approval': 'kept',
-  'study flower people': 'kept',
+  'study steps people file': 'kept',
+  'study flower people file': 'kept',
 };
 
 const [epsilon, people] = [3, 50];
@@ -66,6 +75,12 @@ const when = (isSo: boolean, flags: string): string[] => (isSo ? words(flags) : 
 
 /** Ends permission as the combination says. Null: no certificate comes of it. */
 async function endPermission(here: HospitalAtWork, has: Has): Promise<Certificate | null> {
+  if (has('file')) {
+    const lines = keys.map((key) => `${key},left a later letter,north,withdrawn`);
+    writeFileSync(join(here.folder, 'later.csv'), ['patient,note,ward,consent', ...lines, ''].join('\n'));
+    await expectEnd(here.start(words('dataset add notes later.csv --accept-consent')), 'finished');
+    return await here.steward(({ vault }) => certificateOf(vault, 'WC-0001').certificate);
+  }
   return await here.steward(async (data) => {
     if (has('approval')) {
       // As when its last day has passed.

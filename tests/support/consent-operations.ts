@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { expect, vi } from 'vitest';
 import type { Random } from '../../src-enclave/common/base/random.ts';
+import { messagesOf } from '../../src-enclave/common/i18n/sentence.ts';
 import type { SignedCertificate } from '../../src-enclave/common/schemas/datasets/records.ts';
 import { planAddition } from '../../src-enclave/data/registry/additions/plan-addition.ts';
 import { planFileRemoval, removeFile } from '../../src-enclave/data/registry/additions/remove-file.ts';
@@ -230,7 +231,9 @@ export const operations = {
     const { file } = await exportTable(table, { format: 'csv', language: 'en', includesText: true }, temporaryFolder());
     const rows = parse<Record<string, string>>(readFileSync(file), { columns: true, bom: true });
     const usable = world.model.usable().filter((one) => one.dataset === dataset);
-    expect(rows.map(({ text = '' }) => letterIn(text))).toEqual(usable.map(({ letter }) => letter));
+    expect(rows.map((row) => letterIn(row[messagesOf('labelTable').en.text] ?? ''))).toEqual(
+      usable.map(({ letter }) => letter),
+    );
   },
   async backUp({ site, model, backups }) {
     backups.push({ ...model.snapshot(), path: await site.backUp() });
