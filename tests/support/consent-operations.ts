@@ -106,7 +106,7 @@ async function killDuring({ site, random }: World, work: () => Promise<unknown>)
     // Reservoir sampling leaves the image of one uniformly drawn write.
     if (random.integer(++writes) === 0) {
       rmSync(image, { recursive: true });
-      cpSync(site.home, image, { recursive: true, filter: (path) => !/lock|-shm$|\.sock/.test(basename(path)) });
+      cpSync(site.home, image, { recursive: true, filter: (path) => !/^\.in-use-|-shm$/.test(basename(path)) });
     }
     return run(...given);
   });

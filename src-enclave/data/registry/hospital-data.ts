@@ -44,7 +44,7 @@ export async function openHospitalData(
   let recovered: Recovered;
   try {
     recovered = await log.catchUp();
-    if (mayReadRows() && isWithholdingDue(vault)) await withholdValues({ vault, datasets });
+    if ((mayReadRows() || markElsewhere) && isWithholdingDue(vault)) await withholdValues({ vault, datasets });
     // Finish any erasure that a killed process left incomplete. A certificate may already state that it was done.
     if (vault.isAlone) await datasets.eraseRemoved();
     if (vault.isAlone) await deleteDueSecrets({ datasets, records }, nowMs());

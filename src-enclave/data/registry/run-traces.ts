@@ -94,3 +94,9 @@ export async function catchUp({ run, kind, folder }: UsePlace, datasets: Dataset
       datasets.recordRound(run, event.round, event.adapterHash);
   return events.every((event) => event.kind !== 'finished');
 }
+
+/** Returns the folders that a withdrawal may have to read and clear. A confined command that can withdraw rows needs access to them. */
+export function runFolders(datasets: DatasetRegistry): readonly string[] {
+  const places = datasets.names().flatMap((name) => datasets.placesOf(name));
+  return [...new Set(places.flatMap(({ folder }) => folder ?? []))].filter((folder) => existsSync(folder));
+}

@@ -24,6 +24,7 @@ import { watchInterrupts } from './interrupts.ts';
 import { withHospital } from './open-hospital.ts';
 import { describeWithdrawal } from './withdrawal-messages.ts';
 import { wordDetectors } from '../../workflows/runs/word-detectors.ts';
+import { runFolders } from '../../data/registry/run-traces.ts';
 
 /** Returns null if no model is in use. */
 async function predictAdded(
@@ -103,11 +104,10 @@ async function confirmedPlan(
 /** @throws Failure vault-locked, data-folder-in-use, and those of `planAddition` and `commitAddition`. */
 export async function runAddCommand(dataset: string, file: string, asked: Invocation): Promise<void> {
   const { given, context, say, print } = asked;
-  // A file can make stored rows leave. As in a withdrawal, the run folders that must then be cleared can be anywhere.
-  await context.confine?.({ named: [file, given], own: given['dryRun'] === true ? [] : ['/'] });
   const watch = watchInterrupts(context, () => context.stderr.write('Stopping. Run the same command to continue.\n'));
   const { signal } = watch;
   await withHospital(asked, {}, async (data) => {
+    await context.confine?.({ named: [file, given], own: runFolders(data.datasets) });
     const plan = await confirmedPlan(data, dataset, file, asked, signal);
     const { summary } = plan;
     const [added, changed, unchanged] = [summary.added, summary.changed, summary.unchanged].map((rows) =>

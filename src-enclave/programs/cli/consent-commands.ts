@@ -21,6 +21,7 @@ import { readIdList } from '../../data/readers/id-list.ts';
 import { lookUpPatient } from '../../data/registry/consent/look-up.ts';
 import { runDecision, runIdKind } from './decision-command.ts';
 import { describeLookup } from './decision-messages.ts';
+import { runFolders } from '../../data/registry/run-traces.ts';
 
 type PatientAction = 'withdraw' | 'grant' | 'opt-out' | 'keep' | 'show' | 'id-kind';
 type ConsentAction = PatientAction | 'check' | 'add' | 'list' | 'settle' | 'certificate' | 'verify';
@@ -103,8 +104,8 @@ async function showPatient(asked: Invocation): Promise<ExitCode> {
   const [id, ...others] = keys.filter((key) => key.trim() !== '');
   if (id === undefined || others.length > 0)
     throw new Failure('option-invalid', 'The file of --keys must hold exactly one patient ID.');
-  await asked.context.confine?.({ named: null, own: ['/'] });
   return await withHospital(asked, {}, async (data) => {
+    await asked.context.confine?.({ named: null, reads: runFolders(data.datasets) });
     const found = await lookUpPatient(data, id);
     asked.print(found, describeLookup(found));
     return exitCodes.ok;

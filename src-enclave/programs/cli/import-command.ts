@@ -40,6 +40,7 @@ import { restoreAfterImport } from '../../data/registry/earlier/restore-values.t
 import { describeWithdrawal } from './withdrawal-messages.ts';
 import { describeRestored } from './restore-command.ts';
 import { asksSameQuestion, modelUse } from '../../data/registry/table/model-in-use.ts';
+import { runFolders } from '../../data/registry/run-traces.ts';
 
 /** @throws Failure. */
 export async function runImport(
@@ -62,14 +63,6 @@ export async function runImport(
   // The paths to read are not known yet if they are in the stored data (`--resume`) or may be typed at a prompt. In those cases every file
   // stays readable.
   const isOpen = resumed !== null || (answers === null && given['printAnswers'] !== true);
-  // A confirmed refusal can make stored rows leave. As in a withdrawal, the run folders that must then be cleared can be anywhere.
-  const mayWithdraw = isOpen || withConsentFlags(answers?.fields ?? {}, given, '').consent !== undefined;
-  if (cancelled === null && !isListing)
-    await context.confine?.({
-      named: [source, given, answers],
-      reads: isOpen ? ['/'] : [],
-      own: mayWithdraw ? ['/'] : [],
-    });
   const data = await openHospital(asked, { mayCreate: true, prompter: asking });
   const presenter = createTransferPresenter(context, isJson);
   const watch = watchInterrupts(context, () => context.stderr.write('Stopping. Your answers so far are saved.\n'));
@@ -88,6 +81,11 @@ export async function runImport(
       print({ cancelled }, `Deleted the unfinished import ${cancelled}. No dataset was registered.`);
       return exitCodes.ok;
     }
+    await context.confine?.({
+      named: [source, given, answers],
+      reads: isOpen ? ['/'] : [],
+      own: runFolders(data.datasets),
+    });
     const found =
       resumed === null
         ? await data.imports.begin(resolve(source ?? ''), answers?.source ?? {}, { signal: watch.signal })

@@ -81,7 +81,7 @@ async function runSequence(seed: number, times: number): Promise<void> {
   }
 }
 
-const seeds = isSoak ? soakSample(Array.from({ length: 40 }, (_, at) => at + 1)) : [1, 2];
+const seeds = isSoak ? soakSample(Array.from({ length: 40 }, (_, at) => at + 1)) : [1];
 
 it.each(seeds)('agrees with the reference model in sequence %i', async (seed) => {
   await expect(runSequence(seed, isSoak ? 4 : 2)).resolves.toBeUndefined();
