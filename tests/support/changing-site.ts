@@ -23,9 +23,11 @@ export async function changingSite(first: string, fields: ImportAnswer<'fields'>
     description: '',
     licence: '',
   } as const;
-  const importAgain = async (path: string) => await importFile(site.data, path, questionAnswers({ task, fields }));
+  const answers = questionAnswers({ task, fields });
+  const importAgain = async (path: string) => await importFile(site.data, path, answers);
   await importAgain(first);
   return Object.assign(site, {
+    answers,
     importAgain,
     files: () => listFiles(site.data, dataset),
     async add(path: string, choices: AdditionChoices = {}) {

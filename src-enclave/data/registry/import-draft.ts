@@ -18,6 +18,7 @@ import { importIdSchema } from '../../common/schemas/datasets/import-view.ts';
 import { runIdSchema } from '../../common/schemas/results/run-record.ts';
 import { readSealedFile, writeSealedFile } from '../../security/storage/sealed-file.ts';
 import type { Vault } from '../../security/storage/vault.ts';
+import { exportRevisionsSchema } from './additions/export-revisions.ts';
 import { type PendingConsent, pendingConsentSchema } from './consent-sources/pending-schema.ts';
 
 const draftSchema = z.strictObject({
@@ -38,6 +39,8 @@ const draftSchema = z.strictObject({
    * removed.
    */
   signedAtMs: z.number().optional(),
+  /** What a staged FHIR export says about earlier letters, and the `statesMark` with which it was read. */
+  revisions: exportRevisionsSchema.extend({ mark: z.string() }).optional(),
   trial: runIdSchema.optional(),
 });
 export type Draft = z.infer<typeof draftSchema>;

@@ -50,7 +50,7 @@ import { withDetector } from './with-detector.ts';
 import { earlierSets } from './earlier/earlier-sets.ts';
 import { nullIfUnreadable } from './row-marks.ts';
 import { keepChoices } from './additions/import-choices.ts';
-import { commitChange } from './consent/commit-change.ts';
+import { commitImport, hasOutdatedRevisions, revisedReading } from './additions/import-revisions.ts';
 import { noteUnstored } from './consent/unstored-patients.ts';
 import { isStricterBasis, previewConsent, readWithConsent } from './consent-sources/import-consent.ts';
 import { isOutdated, pendingOfEarlierDraft, requestOf } from './consent-sources/pending-consent.ts';
@@ -209,6 +209,7 @@ export class Imports {
     // The source is read twice, first for the patients' decisions.
     const progressFrom = (start: number, share: number) => (done: number, total: number, rows: number) =>
       onProgress?.({ what: 'reading', done: Math.round(start * total + share * done), total, rows, startedAtMs });
+    const revised = revisedReading(registry, draft);
     const stage = async (filters: RowFilters) =>
       await withDetector(identifiers?.model ?? null, openDetector, async (secondDetector) =>
         readSource({
@@ -220,7 +221,7 @@ export class Imports {
           sitePatterns: identifiers?.sitePatterns ?? [],
           secondDetector,
           plausibility,
-          ...filters,
+          ...revised.optionsWith(filters),
           personSecret: vault.subkey('person-key'),
           stagingPath: this.#drafts.stagingPath(draft.id),
           stagingKey: this.#drafts.key,
@@ -244,11 +245,14 @@ export class Imports {
     const counted = result.reading;
     const idNote = redcapIdNote({ ...fields, columns: draft.facts.source?.columns ?? [], form: counted.form });
     const stagedBy = stagingHash(draft);
-    const reading = { ...counted, notes: counted.notes.concat(await plausibility.notes(), idNote ?? []) };
+    const reading = {
+      ...counted,
+      notes: counted.notes.concat(await plausibility.notes(), idNote ?? [], revised.notes),
+    };
     await audit({ kind: 'imported', id: draft.id, rows: reading.rows, rowErrors: reading.rowErrors }, roleOf(draft));
     const sample = { of: stagedBy.slice(0, 24), texts: reading.rows };
     const facts = { ...draft.facts, consent, reading, sample, split: null, training: null };
-    const staged = { ...draft, facts, stagedBy, splitBy: null };
+    const staged = { ...draft, facts, stagedBy, splitBy: null, revisions: revised.found };
     const read = { ...staged, facts: { ...facts, singly: await this.#singly(staged, signal) } };
     await this.#drafts.write(read);
     return read;
@@ -282,12 +286,16 @@ export class Imports {
     return pending && { pending, request: requestOf(this.#options.registry, draft, pending, staged) };
   }
 
-  /** Discards the staged rows if patients have refused or consented since they were read. */
+  /** Discards the staged rows if patients have refused or consented, or letters were revised, since they were read. */
   async #dropIfOutdated(draft: Draft): Promise<void> {
     if (draft.stagedBy === null) return;
     const { registry, nowMs } = this.#options;
     const found = await this.#pendingConsent(draft);
-    if (found === null || (await isOutdated(registry, draft, found.pending, found.request, nowMs())))
+    if (
+      found === null ||
+      hasOutdatedRevisions(registry, draft) ||
+      (await isOutdated(registry, draft, found.pending, found.request, nowMs()))
+    )
       await this.#drafts.write(unread(draft));
   }
 
@@ -452,7 +460,11 @@ export class Imports {
     const { permission } = draft.answers;
     try {
       if (permission?.when === 'now') records.check(card, permission);
-      const { signed } = await commitChange(this.#options.registry, request, { nowMs });
+      const signed = await commitImport(
+        this.#options.registry,
+        { draft, card, request, rows: this.#rows(draft) },
+        nowMs,
+      );
       if (signed !== null) controls.onCertificate?.(signed.certificate);
       await audit({ kind: 'checked', card }, roleOf(draft));
       if (card.identifiers.verdict.kind === 'override') await audit({ kind: 'overridden', card });

@@ -37,8 +37,21 @@ export const addFlags: readonly FlagGroup[] = [
     ['--dry-run', 'only show what is new, changed and unchanged'],
     ['--empty-means-none', 'read empty label cells as an import does, even if that erases stored values'],
     ['--replace-texts', 'confirm that known record IDs may get other texts, even if most of them do'],
+    ['--merge-patients', 'confirm that patients whose letters come under another ID were merged'],
+    ['--move-letters', 'confirm that letters that come under another patient ID were misfiled'],
   ],
   consentSourceGroup,
+  storedGroup,
+  output,
+];
+
+export const removeFileFlags: readonly FlagGroup[] = [
+  [
+    'Options:',
+    ['--dry-run', 'only show what would change, and which models have trained on the file'],
+    ['--out <file>', 'file to save the certificate to, if rows leave'],
+    ['--yes', 'do not ask for confirmation'],
+  ],
   storedGroup,
   output,
 ];

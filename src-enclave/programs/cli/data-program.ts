@@ -10,6 +10,7 @@ import {
   privacyAccountFlags,
   recordAddFlags,
   recordExportFlags,
+  removeFileFlags,
   retrainFlags,
   storedFlags,
   tableFlags,
@@ -60,6 +61,21 @@ const datasetCommands: readonly CommandText[] = [
     flags: addFlags,
     run: async (asked, name = '', file = '') =>
       await (await import('./add-command.ts')).runAddCommand(name, file, asked),
+  },
+  {
+    name: 'files',
+    arguments: aDataset,
+    summary: 'list the files that were imported and added',
+    flags: storedFlags,
+    run: async (asked, name = '') => await (await import('./file-commands.ts')).runFilesCommand(name, asked),
+  },
+  {
+    name: 'remove-file',
+    arguments: { ...aDataset, '<file>': 'name or number of the file, as in dataset files' },
+    summary: 'remove a file’s rows and revert its changes',
+    flags: removeFileFlags,
+    run: async (asked, name = '', file = '') =>
+      await (await import('./file-commands.ts')).runRemoveFileCommand(name, file, asked),
   },
   {
     name: 'restore',

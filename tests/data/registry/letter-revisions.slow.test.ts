@@ -1,6 +1,7 @@
 // Tests that retractions, corrections and patient merges in later files reach the stored letters.
 
 import { describe, expect, it } from 'vitest';
+import { importStepIds } from '../../../src-enclave/common/schemas/datasets/import-steps.ts';
 import { commitChange } from '../../../src-enclave/data/registry/consent/commit-change.ts';
 import { stewardRequest } from '../../../src-enclave/data/registry/consent/steward-request.ts';
 import { writeEditedContent } from '../../../src-enclave/data/registry/table/edited-content.ts';
@@ -59,6 +60,28 @@ describe('a retraction', () => {
     expect(await site.rows()).toHaveLength(20 + added);
     await site.putBack('vault', tape);
     expect(await site.add(jsonLinesFile(january))).toMatchObject({ added: 0, leftOut: { retracted: 1 } });
+    await site.importAgain(jsonLinesFile(january));
+    expect(await site.versionsWith(textOf(2))).toEqual([]);
+  });
+
+  it('reaches earlier imports from a new one, and an import that was read before it', async () => {
+    const site = await fhirSite();
+    const { imports } = site.data;
+    const { id } = await imports.begin(jsonLinesFile(january));
+    for (const step of importStepIds) await imports.answer(id, step, site.answers[step]);
+    await imports.work(id);
+    await site.importAgain(jsonLinesFile(january.with(2, inError)));
+    await imports.sign(id);
+    expect([await site.versionsWith(textOf(2)), await site.versionsWith(textOf(3))]).toEqual([[], [1, 2, 3]]);
+  });
+
+  it('stays after its file is removed if it is a patient’s decision', async () => {
+    const site = await fhirSite();
+    const security = [{ system: 'http://terminology.hl7.org/CodeSystem/v3-Confidentiality', code: 'R' }];
+    await site.add(jsonLinesFile([fhirLetter(2, { meta: { security } }), fhirLetter(30)]), {
+      consent: { acceptsProposal: true },
+    });
+    expect(await site.remove(2)).toMatchObject({ leaving: 1, returning: 0 });
     expect(await site.versionsWith(textOf(2))).toEqual([]);
   });
 
@@ -103,6 +126,7 @@ it.each([true, false])(
     expect(await site.add(jsonLinesFile([correction()]))).toMatchObject({ added: 0, changed: 1 });
     await site.restore(await site.backUp(), temporaryFolder());
     expect(await site.add(jsonLinesFile(january))).toMatchObject({ changed: 0, unchanged: 19, leftOut: { older: 1 } });
+    await site.importAgain(jsonLinesFile(january));
     expect((await site.rows())[2]).toMatchObject({ human: ['north'], source: { first: 'corrected finding' } });
   },
 );
@@ -129,6 +153,7 @@ describe('a letter under another patient ID', () => {
     expect(merged[test]?.source).toMatchObject({ part: 'train', person: merged[train]?.source.person });
     expect(card.rows.test).toBe(merged.filter(({ part }) => part === 'test').length);
     expect(await site.add(jsonLinesFile(january))).toMatchObject({ unchanged: 20 });
+    expect((await site.importAgain(jsonLinesFile(january))).statistics.people).toBe(19);
     await site.withdraw(`p${test}`);
     expect([await site.versionsWith(textOf(train)), await site.versionsWith(textOf(test))]).toEqual([[], []]);
   });

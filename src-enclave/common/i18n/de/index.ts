@@ -38,7 +38,7 @@ import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
 import { leakage } from './leakage.ts';
 import { units } from './units.ts';
-import { additions } from './additions.ts';
+import { additions, revisionNotes } from './additions.ts';
 
 type Texts<Part> = { readonly [Key in keyof Part]: Part[Key] extends string ? string : Texts<Part[Key]> };
 
@@ -75,7 +75,7 @@ export const de: Texts<Catalogue> = {
   machineChecks,
   networkChecks,
   noise,
-  notes: { ...notes, ...consentReadingNotes, ...formNotes, ...formTableNotes },
+  notes: { ...notes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
   numbers,
   options,
   predicted,

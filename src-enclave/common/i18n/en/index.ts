@@ -37,7 +37,7 @@ import { formNotes, forms } from './forms.ts';
 import { kept } from './kept.ts';
 import { leakage } from './leakage.ts';
 import { units } from './units.ts';
-import { additions } from './additions.ts';
+import { additions, revisionNotes } from './additions.ts';
 
 export const en = {
   adapters,
@@ -72,7 +72,7 @@ export const en = {
   machineChecks,
   networkChecks,
   noise,
-  notes: { ...notes, ...consentReadingNotes, ...formNotes, ...formTableNotes },
+  notes: { ...notes, ...consentReadingNotes, ...formNotes, ...formTableNotes, ...revisionNotes },
   numbers,
   options,
   predicted,

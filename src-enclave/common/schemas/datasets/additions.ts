@@ -34,6 +34,8 @@ export const additionSummarySchema = z.object({
   keptValues: count,
   /** The rows whose label cells are all empty. */
   withoutValue: count.optional(),
+  /** True if `emptyMeansNone` would give a meaning to empty label cells of the file. */
+  hasEmptyCells: z.boolean().optional(),
   /** The new rows whose patient ID is empty. */
   withoutPatient: count.optional(),
   /** The new rows that share a short text with a withdrawn patient. */
@@ -128,3 +130,7 @@ export const fileRemovalSchema = z.object({
   isHistoryUnknown: z.boolean(),
 });
 export type FileRemoval = z.infer<typeof fileRemovalSchema>;
+
+/** True if the user must say why patient IDs have changed. Without record IDs, the same text may also be another letter. */
+export const awaitsPatientAnswer = ({ otherPatients, matchedBy }: AdditionSummary): boolean =>
+  otherPatients?.isOpen === true && matchedBy !== null;

@@ -17,8 +17,11 @@ type FileRecord = z.infer<typeof recordSchema>;
 export type ListedFile = DatasetFile & FileRecord & { readonly place: number | null };
 
 const contributionSchema = z.object({
-  /** `value` includes the text. `mention` means that the file had the letter, but was older or lacked the patient's consent. */
-  gives: z.enum(['value', 'text', 'mention', 'retraction']),
+  /**
+   * `value` includes the text. `mention` means that the file had the letter, but was older or lacked the patient's consent. A `refusal` is
+   * a decision about this one letter, and outlasts its file.
+   */
+  gives: z.enum(['value', 'text', 'mention', 'retraction', 'refusal']),
   sourceRow: z.int().optional(),
   /** The labels or form fields whose cells were empty. */
   unknown: z.array(z.string()).readonly().optional(),

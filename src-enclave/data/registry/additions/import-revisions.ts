@@ -3,22 +3,25 @@
 
 import { type DataNote, noteOf } from '../../../common/i18n/note-messages.ts';
 import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
-import type { ImportAnswer } from '../../../common/schemas/datasets/import-steps.ts';
-import type { UncheckedRow } from '../../import/read-source.ts';
+import { expectDefined } from '../../../common/base/expect.ts';
+import { commitChange } from '../consent/commit-change.ts';
+import type { RegisterRequest } from '../consent/register-request.ts';
+import type { Draft } from '../import-draft.ts';
+import type { RowFilters, UncheckedRow } from '../../import/read-source.ts';
 import type { StagedRow } from '../../import/staging.ts';
 import { tableVersions } from '../earlier/earlier-imports.ts';
-import type { HospitalData } from '../hospital-data.ts';
+import type { Registry } from '../affected-runs.ts';
 import { nullIfUnreadable } from '../row-marks.ts';
 import { isRedactionOf } from '../same-letter.ts';
 import { unrecordedFileId } from './dataset-files.ts';
-import { type ExportRevisions, noRevisions, revisionObserver } from './export-revisions.ts';
-import { storeLetterStates } from './letter-states.ts';
+import { noRevisions, revisionObserver } from './export-revisions.ts';
+import { statesMark, storeLetterStates } from './letter-states.ts';
 import { LetterVersions } from './letter-versions.ts';
 import { MergedPatients } from './merged-patients.ts';
 import { retractionsIn } from './table-lineage.ts';
 import { RowStore } from '../../../security/storage/row-store.ts';
 
-type Store = Pick<HospitalData, 'vault' | 'datasets'>;
+type Store = Pick<Registry, 'vault' | 'datasets'>;
 
 const versionsPerBatch = 5000;
 
@@ -30,12 +33,10 @@ async function lettersByResource({ datasets }: Store, card: DatasetCard | undefi
 }
 
 /** Returns the options for `readSource`. `found` and `notes` are complete once the source has been read. */
-export function revisedReading(
-  store: Store,
-  { dataset, task }: ImportAnswer<'task'>,
-  { columns }: ImportAnswer<'fields'>,
-) {
-  const found = noRevisions();
+export function revisedReading(store: Store, { answers }: Draft) {
+  const { dataset, task } = expectDefined(answers.task, 'task');
+  const { columns } = expectDefined(answers.fields, 'fields');
+  const found = { ...noRevisions(), mark: statesMark(store.vault, dataset) };
   const notes: DataNote[] = [];
   const [card] = tableVersions(store, dataset);
   const isContent = (use: string | undefined): boolean => use === 'text' || use === 'pair' || use === 'answer';
@@ -49,7 +50,7 @@ export function revisedReading(
     let letters: Promise<ReadonlyMap<string | undefined, DatasetRow> | null> | undefined;
     for await (const read of rows) {
       patients ??= new MergedPatients(store, dataset).link(found.links);
-      const standing = versions.standingOf(read, read.recency);
+      const standing = found.mark === '' ? 'current' : versions.standingOf(read, read.recency);
       const row = patients.underOneId(read);
       if (standing === 'retracted') counts.retracted++;
       else if (standing === 'older') {
@@ -66,27 +67,20 @@ export function revisedReading(
     for (const [kind, count] of Object.entries(counts))
       if (count > 0) notes.push(noteOf(`letters-${kind}`, { rows: count }));
   }
-  return { options: { revisions: revisionObserver(found, columns), amend }, found, notes };
+  const optionsWith = (filters: RowFilters) => ({
+    ...filters,
+    revisions: revisionObserver(found, columns),
+    amend: (rows: AsyncIterable<UncheckedRow>) => amend(filters.amend?.(rows) ?? rows),
+  });
+  return { optionsWith, found, notes };
 }
 
-/** Returns an import's additions to its request to the register, and the change that is logged with it. */
-export async function revisionsOfImport(
-  store: Store,
-  dataset: string,
-  draftId: string,
-  found: ExportRevisions,
-  nowMs: number,
-) {
-  const versions = new LetterVersions(store, dataset, draftId).addRetractions(found, nowMs);
-  const letters = versions.statesAfter([]);
-  return {
-    request: { merges: found.links, removals: await retractionsIn(store, dataset, versions) },
-    more: letters.length > 0 ? { letters } : {},
-  };
-}
+/** True if the staged rows were read for another dataset, or before a further export reached this one. */
+export const hasOutdatedRevisions = ({ vault }: Store, { answers, revisions }: Draft): boolean =>
+  (revisions?.mark ?? '') !== statesMark(vault, answers.task?.dataset ?? '');
 
 /** Remembers the version of each imported resource. Every backup with the letters has this too, so it is not logged. */
-export async function keepVersions(store: Store, card: DatasetCard, rows: AsyncIterable<StagedRow>): Promise<void> {
+async function keepVersions(store: Store, card: DatasetCard, rows: AsyncIterable<StagedRow>): Promise<void> {
   if (card.source.kind !== 'fhir-ndjson') return;
   const versions = new LetterVersions(store, card.dataset, unrecordedFileId(card));
   const waiting: Pick<StagedRow, 'resource' | 'recency'>[] = [];
@@ -95,4 +89,29 @@ export async function keepVersions(store: Store, card: DatasetCard, rows: AsyncI
   };
   for await (const { resource, recency } of rows) if (waiting.push({ resource, recency }) === versionsPerBatch) flush();
   flush();
+}
+
+type SignedImport = {
+  readonly draft: Draft;
+  readonly card: DatasetCard;
+  readonly request: RegisterRequest;
+  readonly rows: AsyncIterable<StagedRow>;
+};
+
+/** Makes an import's request to the register, together with its retractions. Returns the certificate if stored rows have left. */
+export async function commitImport(
+  data: Parameters<typeof commitChange>[0],
+  { draft, card, request, rows }: SignedImport,
+  nowMs: () => number,
+) {
+  const versions = new LetterVersions(data, card.dataset, unrecordedFileId(card));
+  const letters = versions.addRetractions(draft.revisions ?? noRevisions(), nowMs()).statesAfter([]);
+  const removals = [...(request.removals ?? []), ...(await retractionsIn(data, card.dataset, versions))];
+  const { signed } = await commitChange(
+    data,
+    { ...request, removals },
+    { nowMs, more: letters.length > 0 ? { letters } : {} },
+  );
+  await keepVersions(data, card, rows);
+  return signed;
 }

@@ -29,6 +29,13 @@ export function statesOfResource({ database }: Store, dataset: string, resource:
   return database.all(sql, [dataset, resource, dataset], storedStateSchema);
 }
 
+/** Returns a value that changes with a dataset's states. It is empty if there are none. */
+export function statesMark({ database }: Store, dataset: string): string {
+  const sql = 'select count(*) as states from letter_state where dataset = ?';
+  const states = database.one(sql, [dataset], z.object({ states: z.int() }))?.states;
+  return states ? `${dataset} ${states} ${removedFiles({ database }, dataset).size}` : '';
+}
+
 /** @param revertedAtMs When the file's changes left the dataset's newest version. A restore can undo that part, so it is not logged. */
 export function markFileRemoved(
   { database }: Store,

@@ -5,21 +5,25 @@ import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/d
 import { personHash, shortHash } from '../../../security/storage/person-key.ts';
 import { isDated } from '../../readers/fhir-versions.ts';
 import { deletedRecordIds, recordIdHash } from '../consent/withheld-values.ts';
-import type { HospitalData } from '../hospital-data.ts';
+import type { Registry } from '../affected-runs.ts';
 import { rowValues } from '../row-values.ts';
 import type { ExportRevisions } from './export-revisions.ts';
 import { type LetterStates, statesOfResource } from './letter-states.ts';
 
-type Store = Pick<HospitalData, 'vault' | 'datasets'>;
+type Store = Pick<Registry, 'vault' | 'datasets'>;
 type Letter = Pick<DatasetRow, 'resource' | 'person'>;
 
 /** Earlier releases stored a resource's ID without its type, so only the retraction of a document is applied to such a row. */
 const documentReference = /^(?:DocumentReference|DiagnosticReport|Composition)\/(.+)$/;
 
+/** A letter is looked up several times, but a large import must not keep the states of all letters. */
+const maxCachedResources = 100_000;
+
 export class LetterVersions {
   readonly #store: Store;
   readonly #dataset: string;
   readonly #file: string;
+  readonly #cached = new Map<string, ReturnType<typeof statesOfResource>>();
   /** The recency of each of the present export's retractions, by the hash of its resource or patient. */
   readonly #retractions = new Map<number, number>();
   /** The resources of the retracted documents, by the hash of their record ID. */
@@ -109,7 +113,10 @@ export class LetterVersions {
   }
 
   #statesOf(hash: string | null | undefined, kind: LetterStates['kind']) {
-    const states = hash ? statesOfResource(this.#store.vault, this.#dataset, shortHash(hash)) : [];
+    if (!hash) return [];
+    const states = this.#cached.get(hash) ?? statesOfResource(this.#store.vault, this.#dataset, shortHash(hash));
+    if (this.#cached.size === maxCachedResources) this.#cached.clear();
+    this.#cached.set(hash, states);
     return states.filter((state) => state.kind === kind);
   }
 }

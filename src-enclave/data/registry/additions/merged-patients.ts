@@ -3,7 +3,7 @@
 import { personHash } from '../../../security/storage/person-key.ts';
 import type { RowPatient } from '../consent/register-request.ts';
 import { type Patient, type RowGate, ownHashes } from '../consent/row-gate.ts';
-import type { HospitalData } from '../hospital-data.ts';
+import type { Registry } from '../affected-runs.ts';
 
 export type Merge = readonly [string | RowPatient, string | RowPatient];
 
@@ -15,7 +15,7 @@ export class MergedPatients {
   /** The number of links that the register does not have yet. */
   newLinks = 0;
 
-  constructor({ vault, datasets }: Pick<HospitalData, 'vault' | 'datasets'>, dataset: string) {
+  constructor({ vault, datasets }: Pick<Registry, 'vault' | 'datasets'>, dataset: string) {
     this.#gate = datasets.consent.gateOf(dataset);
     this.#secret = vault.subkey('person-key');
   }

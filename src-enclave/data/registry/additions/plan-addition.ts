@@ -3,6 +3,7 @@
 import { basename } from 'node:path';
 import type { AdditionSummary } from '../../../common/schemas/datasets/additions.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
+import { hasFields, hasLabelSets, hasOffsets } from '../../../common/schemas/tasks/index.ts';
 import { defaultMasked } from '../../identifiers/default-redaction.ts';
 import { sha256OfSource } from '../../readers/source-digest.ts';
 import { planChange } from '../consent/plan-change.ts';
@@ -35,12 +36,18 @@ export type AdditionPlan = EditPlan & {
 };
 
 /** Returns what the file says about the stored rows that it does not change. */
-function otherContributions({ removed }: AdditionContext, { rows }: Matched, retracted: ReadonlySet<number>) {
+function otherContributions(
+  { removed }: AdditionContext,
+  { rows }: Matched,
+  retracted: ReadonlySet<number>,
+  barred: Iterable<IncomingRow>,
+) {
   const contributions = new Map<number, Contribution>();
   for (const [{ row }, stored] of rows)
     if (stored && !removed.has(stored.row))
       contributions.set(stored.row, { gives: 'mention', sourceRow: row.sourceRow });
   for (const row of retracted) contributions.set(row, { gives: 'retraction' });
+  for (const { row } of [...barred].flatMap((one) => rows.get(one) ?? [])) contributions.set(row, { gives: 'refusal' });
   return contributions;
 }
 
@@ -109,6 +116,10 @@ export async function planAddition(
     fileName,
     matchedBy: matched.isById ? (card.recordId ?? null) : null,
     withoutValue: hasValues ? incoming.filter(({ row }) => row.outcome === unfilled).length : 0,
+    hasEmptyCells:
+      hasValues &&
+      [hasLabelSets, hasFields, hasOffsets].some((has) => has(card.task)) &&
+      incoming.some(({ row, unknown }) => row.outcome === unfilled || unknown.length > 0),
     withoutPatient: patientColumnOf(card) ? added.filter(({ row }) => row.person === null).length : 0,
     likeWithdrawn: strangers.check(added),
     // The labels are redacted, because a shifted cell can hold anything.
@@ -148,7 +159,7 @@ export async function planAddition(
     returning,
     summary,
     fileId,
-    contributions: new Map([...otherContributions(context, matched, retracted), ...contributions]),
+    contributions: new Map([...otherContributions(context, matched, retracted, barred.keys()), ...contributions]),
     unnamed,
     consentChoices: consent.toKeep,
     unstored: [...current].flatMap(([one, stored]) => (stored || usable.has(one) ? [] : one.row)),

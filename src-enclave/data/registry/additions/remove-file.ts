@@ -162,7 +162,8 @@ export async function planFileRemoval(
   for (const own of files.filter(({ id }) => id === file.id))
     for (const row of (await replay.contributionsOf(own)).keys()) touched.add(row);
   const rows = [...(await replay.rowsIn(card.version, [...touched])).values()];
-  const kept = await replay.replay(others, touched);
+  const filesAfter = files.map((one) => (one.id === file.id ? { ...one, state: 'removed' as const } : one));
+  const kept = await replay.replay(filesAfter, touched);
   const removed = await removedRowsOf(data, card);
   // A file that a restore has lost may have retracted the letter too.
   const versions = new LetterVersions(data, dataset, file.id);

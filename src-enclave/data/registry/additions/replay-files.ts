@@ -66,16 +66,18 @@ export class FileReplay {
     return contributions;
   }
 
-  /** Returns those of the rows that these files keep. It goes back from the newest file, and reads only the versions that it needs. */
+  /** Returns those of the rows that the files in use keep. It goes back from the newest file, and reads only the versions that it needs. */
   async replay(files: readonly ListedFile[], rows: ReadonlySet<number>): Promise<Map<number, Replayed>> {
     const kept = new Map<number, Replayed>();
     const retracted = new Set<number>();
     for (const file of files.toReversed()) {
+      const isInUse = file.state === 'in-use';
+      if (!isInUse && file.place === null) continue;
       const contributions = await this.contributionsOf(file);
       const needed: number[] = [];
       for (const [row, { gives, sourceRow }] of contributions) {
-        if (gives === 'retraction') retracted.add(row);
-        if (!rows.has(row) || retracted.has(row)) continue;
+        if (gives === 'refusal' || (gives === 'retraction' && isInUse)) retracted.add(row);
+        if (!isInUse || !rows.has(row) || retracted.has(row)) continue;
         const state: Replayed = { outcome: unfilled, ...kept.get(row), origin: { file: file.number, sourceRow } };
         kept.set(row, state);
         if (gives === 'value' ? state.unknown?.length !== 0 : gives === 'text' && !state.latest) needed.push(row);

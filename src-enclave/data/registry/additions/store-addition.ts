@@ -1,7 +1,7 @@
 // Stores a planned addition: what it asks of the register, the dataset's next version, and the record of the file.
 
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
-import type { AdditionSummary } from '../../../common/schemas/datasets/additions.ts';
+import { type AdditionSummary, awaitsPatientAnswer } from '../../../common/schemas/datasets/additions.ts';
 import type { DatasetCard } from '../../../common/schemas/datasets/dataset.ts';
 import type { RowValue } from '../../import/build-content.ts';
 import { noteUnstored } from '../consent/unstored-patients.ts';
@@ -13,13 +13,10 @@ import { keepConsentChoices } from './import-choices.ts';
 import type { AdditionPlan } from './plan-addition.ts';
 import { expectUnchanged, storeEdit } from './store-edit.ts';
 
-function expectConfirmed(
-  { needsConfirmation, changedTexts, otherPatients, matchedBy, mergedPatients }: AdditionSummary,
-  replacesTexts: boolean,
-): void {
+function expectConfirmed(summary: AdditionSummary, replacesTexts: boolean): void {
+  const { needsConfirmation, changedTexts, otherPatients, mergedPatients } = summary;
   if (needsConfirmation && !replacesTexts) throw failureFor('data-invalid', 'addOtherTexts', { rows: changedTexts });
-  // Without record IDs, the same text under another patient may also be another letter.
-  if (!otherPatients?.isOpen || matchedBy === null) return;
+  if (otherPatients === undefined || !awaitsPatientAnswer(summary)) return;
   const isMisfiled = otherPatients.misfiled > 0 && (otherPatients.mergeable === 0 || mergedPatients !== 0);
   throw failureFor('data-invalid', isMisfiled ? 'addMisfiled' : 'addMergeOrMove', {
     row: String(otherPatients.firstRow),

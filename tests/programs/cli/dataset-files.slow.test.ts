@@ -1,0 +1,56 @@
+// Tests the commands that add, list and remove a dataset's files, and the export that names them.
+
+import { readFileSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { changingSite, csvFields } from '../../support/changing-site.ts';
+import { cliHere } from '../../support/cli-here.ts';
+import { type Letter, letter, letterFile, letters } from '../../support/growing-dataset.ts';
+import { writePassphrase } from '../../support/steward.ts';
+
+async function terminal(fields: Parameters<typeof changingSite>[1]) {
+  const site = await changingSite(letterFile(letters(0, 30)), fields);
+  const { home } = site;
+  const run = async (command: string, ...words: string[]): Promise<unknown> => {
+    const all = ['dataset', command, 'notes', ...words, '--passphrase-file', writePassphrase(home)];
+    const { lines } = await site.whileClosed(async () => await cliHere(all, home, home));
+    return JSON.parse(lines.at(-1) ?? '');
+  };
+  const add = async (name: string, rows: readonly Letter[], ...flags: string[]) => {
+    renameSync(letterFile(rows), join(home, name));
+    return await run('add', name, ...flags);
+  };
+  return { home, run, add };
+}
+
+it('names each row’s file in the export, also after the file that added the row was removed', async () => {
+  const { home, run, add } = await terminal({ columns: csvFields.columns });
+  const lastRows = async (): Promise<string[]> => {
+    await run('export', '--out', 'table.csv', '--overwrite');
+    const lines = readFileSync(join(home, 'table.csv'), 'utf8').trim().split(/\r?\n/);
+    return lines.slice(30).map((line) => line.replace(/,.*,/, ' '));
+  };
+  await add('wrong.csv', letters(30, 32));
+  await add('März.csv', [letter(31)]);
+  expect(await run('remove-file', 'wrong.csv')).toMatchObject({ code: 'option-invalid' });
+  expect(await run('remove-file', 'wrong.csv', '--dry-run')).toMatchObject({ leaving: 1, shared: 1, version: null });
+  expect(await lastRows()).toEqual(['30 letters.csv', '1 wrong.csv', '2 wrong.csv']);
+  expect(await run('remove-file', '2', '--yes')).toMatchObject({ certificate: { certificate: { rows: 1 } } });
+  expect(await lastRows()).toEqual(['30 letters.csv', '1 März.csv']);
+  expect(await run('files')).toMatchObject({ files: [{ added: 30 }, { state: 'removed' }, { fileName: 'März.csv' }] });
+});
+
+it('merges patients or moves letters only when a flag says which', async () => {
+  const { add } = await terminal(csvFields);
+  const merged = [letter(1, { patient: '009' })];
+  expect(JSON.stringify(await add('a.csv', merged))).toContain('--merge-patients');
+  expect(await add('a.csv', merged, '--move-letters', '--dry-run')).toMatchObject({
+    movedLetters: 1,
+    mergedPatients: 0,
+  });
+  expect(await add('a.csv', merged, '--merge-patients')).toMatchObject({
+    movedLetters: 0,
+    mergedPatients: 1,
+    version: 2,
+  });
+});
