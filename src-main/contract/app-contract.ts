@@ -60,6 +60,7 @@ import { updatesSchema } from './updates.ts';
 import { exportedAs } from '../../src-enclave/common/schemas/results/export-formats.ts';
 import { additionSummarySchema } from '../../src-enclave/common/schemas/datasets/additions.ts';
 import { datasetIdSchema } from '../../src-enclave/common/schemas/datasets/dataset.ts';
+import { loadedListSchema } from '../../src-enclave/common/schemas/datasets/data-view.ts';
 
 const count = z.int().nonnegative();
 const id = z.object({ id: runIdSchema });
@@ -286,6 +287,8 @@ export const appContract = {
   records: recordCalls,
   withdrawals: {
     ...withdrawalCalls,
+    /** Reads a file of patient IDs into the isolated process's memory, where it replaces the previous one. */
+    loadList: invoke(z.object({ ticket }), loadedListSchema),
     /**
      * Saves a withdrawal certificate in a folder that the user chooses (Electron) or in the app's exports folder (browser). Returns null if
      * the user cancels.

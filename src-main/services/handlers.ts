@@ -338,6 +338,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     records: enclave.records,
     withdrawals: {
       ...enclave.withdrawals,
+      loadList: ({ ticket }) => readOnce(ticket, (path) => enclave.withdrawals.loadList({ path })),
       save: ({ id }) => inSaveFolder((folder) => enclave.withdrawals.save({ id, folder })),
     },
     audit: {

@@ -35,6 +35,11 @@ async function describeStudy(page: Page): Promise<void> {
   for (const [name, text] of Object.entries(texts)) await page.getByRole('textbox', { name, exact: true }).fill(text);
 }
 
+async function lookUpPatient(page: Page): Promise<void> {
+  await page.getByRole('textbox', { name: 'Patient ID' }).fill('4071042');
+  await page.getByRole('button', { name: 'Look up patient' }).click();
+}
+
 export const guidePictures: readonly Picture[] = [
   picture('importing', 'import-fields'),
   picture('labelling', 'labelling'),
@@ -48,6 +53,6 @@ export const guidePictures: readonly Picture[] = [
   picture('study-approval', 'study-invited-signed', { height: 1500, part: (page) => page.getByRole('tabpanel') }),
   picture('training-hours', 'study-hours', { height: 1000, part: card('Training hours') }),
   picture('pooled-results', 'study-pooled', { prepare: openDetails }),
-  picture('withdrawal', 'withdraw'),
+  picture('withdrawal', 'withdraw', { height: 1260, prepare: lookUpPatient }),
   picture('members-code', 'unattested-compare'),
 ];

@@ -243,7 +243,7 @@ describe('a study in the app', () => {
     const [key = ''] = (await readFile(path, 'utf8')).split('\n')[1]?.split(',') ?? [];
     const request = { scope: 'person' as const, keys: [key], dataset: null };
     const { signed } = await api.withdrawals.withdraw({ request, hospital: 'Ash' });
-    expect(signed.certificate.fromNowOn).toMatchObject({ runsStopped: [], runsStopping: ['study-small-ash'] });
+    expect(signed?.certificate.fromNowOn).toMatchObject({ runsStopped: [], runsStopping: ['study-small-ash'] });
     await until(({ failure }) => failure?.code === 'people-withdrawn');
     expect((await api.withdrawals.list())[0]?.certificate.fromNowOn.runsStopped).toEqual(['study-small-ash']);
     await api.studies.goOnWithout({ id });

@@ -10,8 +10,10 @@ export const consentReadingWords = messagesOf('consentReading');
 export const doubtSentence = (doubt: ConsentFindings['doubts'][number]) =>
   sentence(`consentReading.doubts.${doubt.kind}`, doubt);
 
-export const sayReadingDoubts = ({ doubts }: ConsentFindings, language: ResultLanguage): readonly string[] =>
-  doubts.map((doubt) => renderMessage(doubtSentence(doubt), language));
+export const sayReadingDoubts = (
+  { doubts }: Pick<ConsentFindings, 'doubts'>,
+  language: ResultLanguage,
+): readonly string[] => doubts.map((doubt) => renderMessage(doubtSentence(doubt), language));
 
 /** Returns the dataset's two usual kinds of patient ID, and the present one if it is another. */
 export function idKindChoices(dataset: string, present: string, language: ResultLanguage) {

@@ -11,7 +11,7 @@ import {
   vaultStateSchema,
   withdrawalEffectSchema,
   withdrawalRequestSchema,
-  withdrawnSchema,
+  withdrawalResultSchema,
 } from '../schemas/datasets/data-view.ts';
 import { columnUseSchema, datasetIdSchema, datasetNameSchema } from '../schemas/datasets/dataset.ts';
 import { importFormsSchema } from '../schemas/datasets/import-forms.ts';
@@ -43,6 +43,7 @@ import {
 import { textLengthsSchema } from '../schemas/datasets/text-lengths.ts';
 import { signOffCalls } from './sign-off-calls.ts';
 import { sampleNames } from '../schemas/datasets/samples.ts';
+import { doubtSchema, patientLookupSchema } from '../schemas/datasets/patient-consent.ts';
 
 const anImport = z.object({ id: importIdSchema });
 const dataset = z.object({ dataset: datasetIdSchema });
@@ -168,10 +169,16 @@ export const withdrawalCalls = {
   settle: invoke(z.strictObject({ id: z.string().max(150) }), z.void()),
   /** Returns what a withdrawal would do, without changing anything. */
   consider: invoke(withdrawalRequestSchema, withdrawalEffectSchema),
-  /** Carries out the withdrawal. This cannot be undone. */
+  /** Returns one patient's decisions and the runs that used their letters. The audit log records the lookup without the ID. */
+  lookUp: invoke(z.strictObject({ id: z.string().max(300) }), patientLookupSchema),
+  /** Makes the change. It fails unless `confirmed` has every doubt that the change raises at that moment. */
   withdraw: invoke(
-    z.strictObject({ request: withdrawalRequestSchema, hospital: z.string().trim().min(1).max(300) }),
-    withdrawnSchema,
+    z.strictObject({
+      request: withdrawalRequestSchema,
+      hospital: z.string().trim().min(1).max(300),
+      confirmed: z.array(doubtSchema).optional(),
+    }),
+    withdrawalResultSchema,
   ),
 } as const;
 

@@ -77,6 +77,7 @@ import {
 import { epsilonSchema, privacySpendSchema } from '../schemas/dp/dp-plan.ts';
 import { exportedAs } from '../schemas/results/export-formats.ts';
 import { runCalls } from './run-calls.ts';
+import { loadedListSchema } from '../schemas/datasets/data-view.ts';
 
 const id = z.object({ id: runIdSchema });
 const study = z.object({ id: studyIdSchema });
@@ -216,6 +217,8 @@ export const enclaveContract = {
   records: recordCalls,
   withdrawals: {
     ...withdrawalCalls,
+    /** Reads a file of patient IDs into the isolated process's memory, where it replaces the previous one. */
+    loadList: invoke(z.object({ path }), loadedListSchema),
     /** Writes the signed certificate into `folder` under a new file name. */
     save: invoke(z.object({ id: certificateIdSchema, folder: path }), savedSchema),
   },

@@ -26,6 +26,7 @@ import { begunUse, recordedUses } from './history/changes.ts';
 import { lostRuns } from './history/lost-runs.ts';
 import { recordChange, recordState } from './history/record-change.ts';
 import { isSubset, skippedRows } from './consent/run-rows.ts';
+import { consentAtStart } from './consent/run-consent.ts';
 
 export type AccessRequest = {
   /** The dataset's name, optionally with a version: `letters` or `letters@2`. */
@@ -256,7 +257,13 @@ async function openDataset(
       const event = audit(isResumed ? 'run.resumed' : 'run.started', 'done', name, model);
       if (isLearnedFrom) {
         const use = { run: name, dataset, version, kind, study, startedAtMs: nowMs(), rowsUsed, folder, again };
-        const change = begunUse({ ...use, content: card.contentSha256, skipped: [...(atStart ?? skipped)] });
+        const consent = await consentAtStart(data, name, card);
+        const change = begunUse({
+          ...use,
+          ...(consent && { consent }),
+          content: card.contentSha256,
+          skipped: [...(atStart ?? skipped)],
+        });
         await log.use(async (chain) => await recordChange({ vault, log: chain }, event, change));
       } else await log.append(event);
       run = name;

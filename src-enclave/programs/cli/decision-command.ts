@@ -17,6 +17,7 @@ import { optionalText, readGivenOrInput, requiredText } from './read-flags.ts';
 import { expectConfirmed, finishWithdrawal, keysIn, withConfirmation } from './withdraw-command.ts';
 import { describeKeys } from './withdrawal-messages.ts';
 import type { Prompter } from './prompter.ts';
+import { bestList, isWholeList } from '../../data/registry/consent/steward-lists.ts';
 
 type Action = StewardDecision['action'];
 
@@ -35,7 +36,7 @@ export async function runDecision(action: Action, asked: Invocation): Promise<Ex
   const requestOf = ({ keys }: IdList) =>
     stewardRequest({ action, keys, dataset, idKind, date, fileName }, context.nowMs());
   return await withConfirmation(asked, async (data, prompter) => {
-    const list = await bestOf(lists, async (one) => (await planChange(data, requestOf(one), context.nowMs())).effect);
+    const list = await bestList(lists, async (one) => (await planChange(data, requestOf(one), context.nowMs())).effect);
     return await applyRequest(asked, { data, prompter, action, list, request: requestOf(list) });
   });
 }
@@ -49,23 +50,6 @@ export async function runIdKind(idKind: string, asked: Invocation): Promise<Exit
     asked,
     async (data, prompter) => await applyRequest(asked, { data, prompter, request }),
   );
-}
-
-/** Such a list is about a whole population, so it is normal that many of its IDs match nobody. */
-const isWholeList = (action: Action | undefined): boolean => action === 'opt-out' || action === 'keep';
-
-/** Returns the decoding with the fewest unmatched IDs. */
-async function bestOf(
-  lists: readonly [IdList, ...IdList[]],
-  effectOf: (list: IdList) => Promise<ChangeEffect>,
-): Promise<IdList> {
-  let best = { list: lists[0], unmatched: Infinity };
-  for (const list of lists.length === 1 ? [] : lists) {
-    const { length } = (await effectOf(list)).unmatched;
-    if (length < best.unmatched) best = { list, unmatched: length };
-    if (length === 0) break;
-  }
-  return best.list;
 }
 
 type Application = {

@@ -41,6 +41,7 @@ import { countLines, keptLines } from '../../reports/describe-counts.ts';
 import { localDate, localTime, withLocalTimes } from '../../reports/local-time.ts';
 import { grantJson } from '../../security/storage/key-grant.ts';
 import { isSealedStudy } from '../hospital/folder-identity.ts';
+import { sayConsent } from '../../common/i18n/consent-share-messages.ts';
 
 /** @throws Failure not-approved unless the user agrees to exactly these terms. */
 async function approve(checked: CheckedInvitation, folder: string, asked: Invocation): Promise<void> {
@@ -172,6 +173,9 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
   const isComparing = given['alone'] === true;
   if (!isComparing) expectServerAllowed(terms);
   const resumed = given['resume'] === true ? await resumedAgreement(joined, given) : null;
+  const chosen = optionalText(given, 'dataset');
+  if (chosen !== null) asked.say(await (await import('./join-records.ts')).describeConsent(await store(), chosen));
+  else if (given['data'] !== undefined) asked.say(`${sayConsent(undefined, 'en')}.`);
   if (resumed === null || given['approve'] !== undefined) await approve(checked, link.folder, asked);
   // A service also starts after the study has ended, when its server may be gone.
   const ended =

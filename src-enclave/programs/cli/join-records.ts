@@ -16,6 +16,9 @@ import type { HospitalData } from '../../data/registry/hospital-data.ts';
 import { permissionFor, requirePermission } from '../../data/registry/permission.ts';
 import type { Invocation } from './invocation.ts';
 import { optionalText } from './read-flags.ts';
+import { sayConsent } from '../../common/i18n/consent-share-messages.ts';
+import { consentShareOf } from '../../common/schemas/datasets/consent-share.ts';
+import { consentCounts } from '../../data/registry/consent/consent-counts.ts';
 
 const kinds = ['study', 'approval', 'agreement', 'consent'] as const;
 
@@ -57,4 +60,9 @@ export async function studyToJoin(
   const basis = approval ? `under ethics approval ${approval.number}` : 'for public data';
   say(`Signed a permission for these terms ${basis} of the project ${study.title}.`);
   return id;
+}
+
+/** Says how many of a dataset's patients have consented. It reads no text, so it may precede the approval of the terms. */
+export async function describeConsent(data: HospitalData, dataset: string): Promise<string> {
+  return `${sayConsent(consentShareOf(await consentCounts(data, findDataset(data, dataset))), 'en')} in ${dataset}.`;
 }

@@ -235,4 +235,6 @@ export const migrations: readonly Migration[] = [
   end;
 `,
   },
+  // The consent with which a run began (registry/consent/run-consent.ts).
+  { version: 20, sql: 'alter table dataset_use add column consent text;' },
 ];

@@ -2,6 +2,7 @@
 
 import { useState, type ReactElement } from 'react';
 import { type DatasetEntry, supports } from '../../../src-main/contract/index.ts';
+import { consentShareOf, sayConsent } from '../../../src-main/contract/patient-consent.ts';
 import { Button } from '../../components/button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { MenuButton } from '../../components/menu-button.tsx';
@@ -32,6 +33,7 @@ import { SecondLabelling } from '../labels/second-labelling.tsx';
 import { Tabs } from '../../components/tabs.tsx';
 import { Unread } from '../frame/unread.tsx';
 import { isLabelledInApp, useReview } from '../labels/review.ts';
+import { Link } from '../../components/link.tsx';
 
 export function DatasetScreen({ name, tab }: { readonly name: string; readonly tab: DatasetTab }): ReactElement {
   const { t } = useTexts();
@@ -67,7 +69,7 @@ function tabsOf({ card, state }: DatasetEntry): readonly Exclude<DatasetTab, 're
 }
 
 function Question({ entry, tab }: { readonly entry: DatasetEntry; readonly tab: DatasetTab }): ReactElement {
-  const { t, format } = useTexts();
+  const { t, format, language } = useTexts();
   const { card, state } = entry;
   const isReady = state === 'ready';
   const offered = tabsOf(entry);
@@ -116,7 +118,19 @@ function Question({ entry, tab }: { readonly entry: DatasetEntry; readonly tab: 
       <PageHeader
         title={card.title}
         breadcrumb={[{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }]}
-        help={t('data.list.version', { version: format.count(card.version) })}
+        help={
+          <>
+            <span>{t('data.list.version', { version: format.count(card.version) })}</span>
+            {isReady && (
+              <>
+                {' · '}
+                <Link href={formatPlace({ kind: 'withdraw', dataset: card.dataset })}>
+                  {sayConsent(consentShareOf(entry.consent), language)}
+                </Link>
+              </>
+            )}
+          </>
+        }
         tag={
           isReady ? (
             card.isModelLabelled && <Tag>{t('labelling.card.model')}</Tag>

@@ -30,6 +30,7 @@ import { useProblemMessages } from './problem-messages.ts';
 import { useRecordIdSummary } from './record-id-summary.ts';
 import { WorkLine } from './work-line.tsx';
 import type { PageProps } from './page-props.ts';
+import { consentShareOfFile, sayConsent } from '../../../src-main/contract/patient-consent.ts';
 
 export function SignOffPage(props: PageProps): ReactElement {
   const { view, forms, change, save, frame } = props;
@@ -136,7 +137,7 @@ type SummaryProps = PageProps & { readonly isJoining?: boolean };
 /** Shows what is being signed. A short import has no page for the split, so its warnings appear here. */
 export function ImportSummary(props: SummaryProps): ReactElement {
   const { view, forms } = props;
-  const { t } = useTexts();
+  const { t, language } = useTexts();
   const words = useProblemMessages();
   const earlier = earlierProblem(view);
   const warnings = view.problems.filter(({ step, isBlocking }) => forms.isShort && step === 'split' && !isBlocking);
@@ -147,7 +148,7 @@ export function ImportSummary(props: SummaryProps): ReactElement {
       )}
       {earlier && <Note tone="danger">{words(earlier)}</Note>}
       {warnings.length > 0 && <Note tone="caution">{warnings.map((warning) => words(warning)).join(' ')}</Note>}
-      <Card title={t('importing.signOff.record')}>
+      <Card title={t('importing.signOff.record')} help={sayConsent(consentShareOfFile(view.facts.consent), language)}>
         <KeyValues items={useRecord(props)} />
       </Card>
     </>

@@ -30,6 +30,7 @@ export type Lane = {
   readonly activity: string;
   readonly isOpen: boolean;
   readonly consent?: keyof typeof consentShapes;
+  readonly patientConsent?: string | undefined;
   readonly attestation?: keyof typeof shapes;
   readonly traffic?: { readonly bytesUp: number; readonly bytesDown: number | null };
   readonly pad?: HospitalLink['pad'];
@@ -38,17 +39,19 @@ export type Lane = {
 type LivePanelProps = {
   readonly lanes: readonly Lane[];
   readonly server: ServerMessages;
+  /** The consent in a simulation's data, which all its hospitals share. */
+  readonly patientConsent?: string | undefined;
   readonly end?: ReactNode;
   readonly foot: string;
   /** The learning curve. */
   readonly children?: ReactNode;
 };
 
-export function LivePanel({ lanes, server, end, foot, children }: LivePanelProps): ReactElement {
+export function LivePanel({ lanes, server, patientConsent, end, foot, children }: LivePanelProps): ReactElement {
   const { t } = useTexts();
   return (
     <div className="live-panel">
-      <Card title={t('live.title')} end={end} foot={foot}>
+      <Card title={t('live.title')} help={patientConsent} end={end} foot={foot}>
         <div className="federation">
           <ul tabIndex={0} aria-label={t('live.connections')}>
             {lanes.map((lane) => (
@@ -68,7 +71,16 @@ export function LivePanel({ lanes, server, end, foot, children }: LivePanelProps
   );
 }
 
-function HospitalLane({ name, activity, isOpen, consent, attestation, traffic, pad }: Lane): ReactElement {
+function HospitalLane({
+  name,
+  activity,
+  isOpen,
+  consent,
+  patientConsent,
+  attestation,
+  traffic,
+  pad,
+}: Lane): ReactElement {
   const { t, format } = useTexts();
   return (
     <li className={classNames(isOpen && 'open', attestation === 'refused' && 'refused')}>
@@ -83,6 +95,7 @@ function HospitalLane({ name, activity, isOpen, consent, attestation, traffic, p
             {t(`live.consent.${consent}`)}
           </span>
         )}
+        {patientConsent && <p>{patientConsent}</p>}
         {pad && (
           <Meter
             label={t('live.pad')}

@@ -13,7 +13,8 @@ export function ModelInUse({ entry }: { readonly entry: DatasetEntry }): ReactEl
   const { t, format } = useTexts();
   const prediction = usePrediction();
   const [newest] = useUsableModels(entry);
-  const { card, modelInUse: model, modelOutOfUse } = entry;
+  const { card, modelInUse: model, modelOutOfUse, withdrawnFromModel = [] } = entry;
+  const usedWithdrawn = withdrawnFromModel.length > 0;
   const unfinished = prediction?.dataset === card.dataset && prediction.state !== 'done' ? prediction : null;
   const offer = newest && !isSameModel(newest, model) ? <SwitchModel entry={entry} model={newest} /> : undefined;
   const number = numberInUse(entry);
@@ -27,12 +28,13 @@ export function ModelInUse({ entry }: { readonly entry: DatasetEntry }): ReactEl
     t('labels.model.tested', { right: format.count(model.right), rows: format.count(model.tested) }),
     t(model.hasReliable ? 'labels.model.reliable' : 'labels.model.unreliable'),
     ...(model.isTestRun ? [t('labels.model.testRun')] : []),
+    ...(usedWithdrawn ? [t('decisions.modelUsedWithdrawn', { certificate: withdrawnFromModel.at(-1) ?? '' })] : []),
   ];
   return (
     <>
       {unfinished && <PredictionStatus prediction={unfinished} blockedReason={undefined} />}
       {unfinished?.state !== 'working' && (model ?? modelOutOfUse ?? offer) && (
-        <Note tone={model?.hasReliable === false ? 'caution' : 'info'} title={title} action={offer}>
+        <Note tone={usedWithdrawn || model?.hasReliable === false ? 'caution' : 'info'} title={title} action={offer}>
           {modelOutOfUse ? t('labels.model.otherQuestion') : sentences?.join(' ')}
         </Note>
       )}

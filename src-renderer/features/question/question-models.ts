@@ -23,6 +23,12 @@ export function questionOf(registered: readonly DatasetEntry[] | null, tried: Tr
   );
 }
 
+/** Returns what a question knows about a run or a study that trains on it. */
+export const useQuestionModel = (tried: TriedModel | null) =>
+  useApp((state) => state.registered)
+    ?.flatMap(({ models = [] }) => models)
+    .find((model) => tried !== null && isSameModel(model, tried));
+
 /** Returns the models that can predict the question's table, newest first. */
 export function useUsableModels(entry: DatasetEntry | undefined): readonly DatasetModel[] {
   const runs = useApp((state) => state.runs) ?? [];

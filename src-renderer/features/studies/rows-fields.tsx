@@ -1,4 +1,4 @@
-// The fields for choosing the rows that a study uses: a registered dataset whose consent and purpose match, with a reason for each one
+// The fields for choosing the rows that a study uses: a registered dataset whose permission and purpose match, with a reason for each one
 // that does not. A simulated study can also use the sample or a file.
 
 import type { ReactElement } from 'react';
@@ -12,6 +12,7 @@ import {
   type Permission,
   type StudyView,
 } from '../../../src-main/contract/index.ts';
+import { consentShareOf, sayConsent } from '../../../src-main/contract/patient-consent.ts';
 import { Button } from '../../components/button.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Note } from '../../components/note.tsx';
@@ -60,7 +61,7 @@ export type Rows = {
   readonly setColumns: (columns: ColumnChoice) => void;
   readonly offered: readonly Offered[];
   readonly chosen: Offered | undefined;
-  /** The form for signing a consent. Null unless the chosen dataset lacks a valid consent for these terms. */
+  /** The form for signing a permission. Null unless the chosen dataset lacks a valid permission for these terms. */
   readonly signing: SigningProps | null;
 };
 
@@ -149,7 +150,7 @@ export function useRows(study: StudyView): Rows {
   };
 }
 
-/** Saves the labels given so far as a dataset version, if they have changed, and selects it. The consent also covers that version. */
+/** Saves the labels given so far as a dataset version, if they have changed, and selects it. The permission also covers that version. */
 async function withNewestLabels({ card: { dataset } }: DatasetEntry, data: Agreed['data']): Promise<Agreed['data']> {
   if (data === null || !('dataset' in data)) return data;
   const { version } = await api.labelling.keep({ dataset });
@@ -176,7 +177,7 @@ function useFitsSample({ terms: { recipe } }: StudyView): boolean {
 type FieldsProps = { readonly study: StudyView; readonly rows: Rows };
 
 export function RowsFields({ study, rows }: FieldsProps): ReactElement {
-  const { t } = useTexts();
+  const { t, language } = useTexts();
   const { isSimulated } = study.terms;
   const { source, table, columns, offered, chosen } = rows;
   const { publicSource } = useDraft(study.id);
@@ -203,6 +204,7 @@ export function RowsFields({ study, rows }: FieldsProps): ReactElement {
           options={isSimulated ? [...options, ...trials] : options}
         />
       ) : null}
+      {(chosen !== undefined || source === 'file') && <p>{sayConsent(consentShareOf(chosen?.consent), language)}</p>}
       {isSimulated && chosen !== undefined && (
         <Checkbox
           isSelected={publicSource === source}

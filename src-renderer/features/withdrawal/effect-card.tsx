@@ -1,59 +1,80 @@
-// Previews a withdrawal before it is carried out: what it will remove and what it cannot undo.
+// Previews a decision before it is recorded: which rows leave or return, what it cannot undo, and any doubts that must be confirmed.
 
-import type { ReactElement } from 'react';
-import type { WithdrawalEffect } from '../../../src-main/contract/index.ts';
+import { useState, type ReactElement } from 'react';
+import type { WithdrawalEffect, WithdrawalRequest } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
+import { Checkbox } from '../../components/checkbox.tsx';
 import { FactList } from '../../components/fact-list.tsx';
-import { useRunMessages } from '../../app/run-messages.ts';
-import { useApp } from '../../app/use-app.ts';
+import { Note } from '../../components/note.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { KeysNotes } from './keys-notes.tsx';
+import { useNames } from './use-names.ts';
+import { sayReadingDoubts } from '../../../src-main/contract/consent-reading.ts';
 
 type EffectCardProps = {
+  readonly request: WithdrawalRequest;
   readonly effect: WithdrawalEffect;
   readonly isPending: boolean;
   readonly onReplaceKey: (key: string, by: string) => void;
   readonly onWithdraw: () => void;
 };
 
-export function EffectCard({ effect, isPending, onReplaceKey, onWithdraw }: EffectCardProps): ReactElement {
-  const { t, format } = useTexts();
-  const { people, rows, unmatched, runsStopped } = effect;
-  const isNobody = people === 0 && unmatched.length > 0;
-  const allRows = t('withdrawal.rows', { count: rows, rows: format.count(rows) });
+export function EffectCard({ request, effect, isPending, onReplaceKey, onWithdraw }: EffectCardProps): ReactElement {
+  const { t, format, language } = useTexts();
+  const names = useNames();
+  const [isConfirmed, setConfirmed] = useState(false);
+  const { people, rows, unmatched, notUndone, doubts = [], returning, stillRefused = 0 } = effect;
+  const titled = doubts.map((one) => ('dataset' in one ? { ...one, dataset: names.dataset(one.dataset) } : one));
+  const isWithdrawal = people === null || rows > 0 || notUndone.length > 0;
+  const isUnknownRefuser = request.scope === 'person' && request.action !== 'consent' && unmatched.length > 0;
+  const otherLabel = isUnknownRefuser ? t('withdrawal.nobody.keep') : t('decisions.record');
   return (
     <Card title={t('common.whatHappens')}>
       <div className="stack loose">
+        {request.scope === 'id-kind' && (
+          <p>
+            {t('decisions.newIdKind', { title: names.dataset(request.dataset), idKind: names.idKind(request.idKind) })}
+          </p>
+        )}
         <KeysNotes found={effect} onReplaceKey={onReplaceKey} />
-        {isNobody ? null : (
-          <FactList
-            isStacked
-            facts={[
-              {
-                kind: 'proved',
-                title: t('withdrawal.now'),
-                text: [
-                  people === null
-                    ? t('withdrawal.nowWhole', { rows: allRows })
-                    : t('withdrawal.nowPeople', {
-                        count: people,
-                        people: format.count(people),
-                        rows: allRows,
-                      }),
-                  ...(runsStopped.length > 0
-                    ? [t('withdrawal.stops', { count: runsStopped.length, runs: format.count(runsStopped.length) })]
-                    : []),
-                ].join(' '),
-              },
-              { kind: 'unproved', title: t('withdrawal.stays'), text: <Stays effect={effect} /> },
-              { kind: 'notChecked', title: t('withdrawal.law'), text: t('withdrawal.lawText') },
-            ]}
-          />
+        {isWithdrawal && <Leaving effect={effect} />}
+        {returning?.rows ? (
+          <p>
+            {t('decisions.returning', {
+              count: returning.people,
+              people: format.count(returning.people),
+              rows: t('withdrawal.rows', { count: returning.rows, rows: format.count(returning.rows) }),
+            })}
+          </p>
+        ) : (
+          !isWithdrawal && <p>{t('decisions.noRows')}</p>
+        )}
+        {stillRefused > 0 && (
+          <Note tone="caution">
+            {t('decisions.stillRefused', { count: stillRefused, people: format.count(stillRefused) })}
+          </Note>
+        )}
+        {doubts.length > 0 && (
+          <>
+            <Note tone="caution" isAlert>
+              {sayReadingDoubts({ doubts: titled }, language).join(' ')}
+            </Note>
+            <Checkbox isSelected={isConfirmed} onChange={setConfirmed}>
+              {t('decisions.confirm')}
+            </Checkbox>
+          </>
         )}
         <div>
-          <Button variant={isNobody ? 'secondary' : 'danger'} isPending={isPending} onPress={onWithdraw}>
-            {t(isNobody ? 'withdrawal.nobody.keep' : 'withdrawal.withdraw')}
+          <Button
+            variant={isWithdrawal ? 'danger' : 'secondary'}
+            isPending={isPending}
+            blockedReason={
+              doubts.length > 0 && !isConfirmed ? t('importing.signOff.blockedStatements', { count: 1 }) : undefined
+            }
+            onPress={onWithdraw}
+          >
+            {isWithdrawal ? t('withdrawal.withdraw') : otherLabel}
           </Button>
         </div>
       </div>
@@ -61,19 +82,41 @@ export function EffectCard({ effect, isPending, onReplaceKey, onWithdraw }: Effe
   );
 }
 
+function Leaving({ effect }: Pick<EffectCardProps, 'effect'>): ReactElement {
+  const { t, format } = useTexts();
+  const { people, rows, runsStopped } = effect;
+  const allRows = t('withdrawal.rows', { count: rows, rows: format.count(rows) });
+  return (
+    <FactList
+      isStacked
+      facts={[
+        {
+          kind: 'proved',
+          title: t('withdrawal.now'),
+          text: [
+            people === null
+              ? t('withdrawal.nowWhole', { rows: allRows })
+              : t('withdrawal.nowPeople', {
+                  count: people,
+                  people: format.count(people),
+                  rows: allRows,
+                }),
+            ...(runsStopped.length > 0
+              ? [t('withdrawal.stops', { count: runsStopped.length, runs: format.count(runsStopped.length) })]
+              : []),
+          ].join(' '),
+        },
+        { kind: 'unproved', title: t('withdrawal.stays'), text: <Stays effect={effect} /> },
+        { kind: 'notChecked', title: t('withdrawal.law'), text: t('withdrawal.lawText') },
+      ]}
+    />
+  );
+}
+
 function Stays({ effect }: Pick<EffectCardProps, 'effect'>): ReactElement {
   const { notUndone, historyUnknownSinceMs } = effect;
   const { t, format } = useTexts();
-  const words = useRunMessages();
-  const runs = useApp((state) => state.runs) ?? [];
-  const studies = useApp((state) => state.studies) ?? [];
-  const nameOf = (run: string): string => {
-    const known = runs.find(({ id }) => id === run);
-    if (known !== undefined) return words.name(known);
-    return (
-      studies.find(({ terms, hospital }) => run.split('.')[0] === `study-${terms.id}-${hospital}`)?.terms.title ?? run
-    );
-  };
+  const nameOf = useNames().run;
   const used = notUndone.flatMap(({ run, firstRound, lastRound, isOnlyLogged }) =>
     isOnlyLogged || firstRound === null || lastRound === null ? [] : [{ run, firstRound, lastRound }],
   );

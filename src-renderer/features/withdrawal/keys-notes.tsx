@@ -7,6 +7,7 @@ import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { useNames } from './use-names.ts';
 
 const maxListed = 20;
 
@@ -19,14 +20,14 @@ type KeysNotesProps = {
 export function KeysNotes({ found, onReplaceKey }: KeysNotesProps): ReactElement {
   const { t, format } = useTexts();
   const registered = useApp((state) => state.registered) ?? [];
-  const { unmatched, foundAs, withoutKeys, foundIn = [], stillIn = [] } = found;
+  const { unmatched, foundAs, withoutKeys, foundIn = [], stillIn = [], unmatchedInFile = 0 } = found;
   const some = (words: readonly string[]): string => {
     const more = words.length - maxListed;
     const rest = more > 0 ? [t('withdrawal.more', { keys: format.count(more) })] : [];
     return format.list([...words.slice(0, maxListed), ...rest]);
   };
   const slips = unmatched.filter(({ near }) => near.length > 0).slice(0, maxListed);
-  const titleOf = (name: string): string => registered.find(({ card }) => card.dataset === name)?.card.title ?? name;
+  const titleOf = useNames().dataset;
   return (
     <>
       {unmatched.length === 0 ? null : (
@@ -49,6 +50,9 @@ export function KeysNotes({ found, onReplaceKey }: KeysNotesProps): ReactElement
             </span>
           ))}
         </Note>
+      )}
+      {unmatchedInFile > 0 && (
+        <Note tone="info">{t('decisions.unmatchedInFile', { ids: format.count(unmatchedInFile) })}</Note>
       )}
       {withoutKeys.length === 0 ? null : (
         <Note tone="caution" title={t('withdrawal.notSearched', { datasets: some(withoutKeys.map(titleOf)) })}>

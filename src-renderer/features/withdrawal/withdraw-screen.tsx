@@ -1,46 +1,43 @@
-// The page for withdrawing people, a dataset or the whole hospital. It needs one confirmation, so that withdrawing is as easy as agreeing,
-// and first shows what will and will not change. In the renderer, person keys are held only in this page's state.
+// The page for patients' consent, and for withdrawing a dataset or the whole hospital. It needs one confirmation, so that withdrawing is as
+// easy as agreeing, and first shows what will and will not change. In the renderer, patient IDs are held only in this page's state.
 
-import { useState, type ReactElement } from 'react';
-import type { Withdrawn, WithdrawalEffect, WithdrawalRequest } from '../../../src-main/contract/index.ts';
+import { useRef, useState, type ReactElement } from 'react';
+import type {
+  FailureRecord,
+  WithdrawalEffect,
+  WithdrawalRequest,
+  WithdrawalResult,
+} from '../../../src-main/contract/index.ts';
+import type { PatientLookup } from '../../../src-main/contract/patient-consent.ts';
 import { BroughtIntoView } from '../../components/brought-into-view.tsx';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
 import { Note } from '../../components/note.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
-import { RadioGroup } from '../../components/radio-group.tsx';
-import { Select } from '../../components/select.tsx';
-import { TextArea } from '../../components/text-area.tsx';
-import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
-import { attempt } from '../../app/attempt.ts';
+import { failureOf } from '../../app/failures.ts';
 import { formatPlace } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { VaultUnlock } from '../data/vault-forms.tsx';
+import { SourceRefused } from '../dataset-import/source-choosing.tsx';
 import { CertificatesCard, saveCertificate } from './certificates-card.tsx';
+import { DatasetsCard } from './datasets-card.tsx';
+import { DecisionFields } from './decision-fields.tsx';
+import { emptyForm, requestOf, type DecisionForm } from './decision-form.ts';
 import { EffectCard } from './effect-card.tsx';
 import { KeysNotes } from './keys-notes.tsx';
+import { LookupCard } from './lookup-card.tsx';
 import { MissingNotes } from './missing-notes.tsx';
 
-const scopes = ['person', 'list', 'dataset', 'hospital'] as const;
-type Scope = (typeof scopes)[number];
-const all = 'all-datasets';
+type Preview = { readonly kind: 'preview'; readonly request: WithdrawalRequest; readonly effect: WithdrawalEffect };
 
-/** Builds the withdrawal request, or returns null if the form is incomplete. */
-function requestOf(scope: Scope, dataset: string, text: string): WithdrawalRequest | null {
-  // Blank lines are kept, so that a key's position on the certificate equals its line number.
-  const keys = text.trim() === '' ? [] : text.trimEnd().split(/\r?\n/);
-  switch (scope) {
-    case 'person':
-    case 'list':
-      return keys.length === 0 ? null : { scope, keys, dataset: dataset === all ? null : dataset };
-    case 'dataset':
-      return dataset === all ? null : { scope, dataset };
-    case 'hospital':
-      return { scope };
-  }
-}
+/** What is shown below the form. */
+type Outcome =
+  | Preview
+  | { readonly kind: 'lookup'; readonly lookup: PatientLookup }
+  | { readonly kind: 'done'; readonly result: WithdrawalResult }
+  | { readonly kind: 'failed'; readonly failure: FailureRecord };
 
 export function WithdrawScreen({ dataset: chosen }: { readonly dataset: string | null }): ReactElement {
   const { t } = useTexts();
@@ -56,139 +53,104 @@ export function WithdrawScreen({ dataset: chosen }: { readonly dataset: string |
 
 function WithdrawForm({ chosen }: { readonly chosen: string | null }): ReactElement {
   const { t } = useTexts();
-  const registered = (useApp((state) => state.registered) ?? []).filter(({ state }) => state !== 'removed');
   const hospital = useApp(
     ({ governanceRecords }) =>
       governanceRecords?.findLast((record) => record.kind === 'consent')?.hospital ?? t('withdrawal.thisHospital'),
   );
-  const [scope, setScope] = useState<Scope>('person');
-  const [selected, setDataset] = useState<string | null>(null);
-  // A patient may be in several questions, so the page that the user came from preselects only a dataset to erase.
-  const dataset = selected ?? (scope === 'dataset' ? chosen : null) ?? all;
-  const [keys, setKeys] = useState('');
-  const [effect, setEffect] = useState<WithdrawalEffect | null>(null);
-  const [done, setDone] = useState<Withdrawn | null>(null);
-  const [isPending, setPending] = useState(false);
-  const request = requestOf(scope, dataset, keys);
-  /** Wraps a setter so that any change discards the previous preview and result. */
-  const changing =
-    <T,>(set: (value: T) => void) =>
-    (value: T): void => {
-      set(value);
-      setEffect(null);
-      setDone(null);
-    };
-  const during = async <T,>(work: Promise<T>): Promise<T | undefined> => {
-    setPending(true);
-    const result = await attempt(work);
-    setPending(false);
-    return result;
+  const [form, setForm] = useState(emptyForm);
+  const [outcome, setOutcome] = useState<Outcome | null>(null);
+  const [awaited, setAwaited] = useState<Outcome['kind'] | null>(null);
+  /** Counts edits and questions, so that a late answer is never shown beside another patient's ID. */
+  const turn = useRef(0);
+  const change = (changed: Partial<DecisionForm>): void => {
+    turn.current++;
+    setForm((before) => ({ ...before, ...changed }));
+    setOutcome(null);
   };
-  const consider = async (asked = request): Promise<void> => {
-    if (asked !== null) setEffect((await during(api.withdrawals.consider(asked))) ?? null);
+  const show = async (kind: Outcome['kind'], work: () => Promise<Outcome>): Promise<void> => {
+    const own = ++turn.current;
+    if (kind !== 'done') setOutcome(null);
+    setAwaited(kind);
+    const next = await work().catch((error: unknown): Outcome => ({ kind: 'failed', failure: failureOf(error) }));
+    setAwaited(null);
+    if (kind === 'done' || own === turn.current) setOutcome(next);
   };
-  const replaceKey = async (key: string, by: string): Promise<void> => {
-    const corrected = keys
+  const lookUp = (): void =>
+    void show('lookup', async () => ({ kind: 'lookup', lookup: await api.withdrawals.lookUp({ id: form.keys }) }));
+  const consider = (request: WithdrawalRequest | null): void => {
+    if (request !== null)
+      void show('preview', async () => ({ kind: 'preview', request, effect: await api.withdrawals.consider(request) }));
+  };
+  const replaceKey = (key: string, by: string): void => {
+    const keys = form.keys
       .split(/\r?\n/)
       .map((line) => (line.trim() === key ? by : line))
       .join('\n');
-    setKeys(corrected);
-    await consider(requestOf(scope, dataset, corrected));
+    change({ keys });
+    consider(requestOf({ ...form, keys }, chosen));
   };
-  const withdraw = async (): Promise<void> => {
-    if (request === null) return;
-    const withdrawn = await during(api.withdrawals.withdraw({ request, hospital }));
-    if (withdrawn === undefined) return;
-    setDone(withdrawn);
-    setEffect(null);
-    setKeys('');
-  };
+  const record = ({ request, effect }: Preview): void =>
+    void show('done', async () => {
+      const result = await api.withdrawals.withdraw({ request, hospital, confirmed: effect.doubts ?? [] });
+      // The next patient must not inherit this one's decision, date or dataset.
+      setForm({ ...emptyForm, scope: form.scope });
+      return { kind: 'done', result };
+    });
+  const blockedReason = requestOf(form, chosen) === null ? t('governance.incomplete') : undefined;
   return (
     <>
-      <MissingNotes key={done?.signed.certificate.id} />
-      {done === null ? null : (
-        <BroughtIntoView>
-          <Done withdrawn={done} />
-        </BroughtIntoView>
-      )}
+      <MissingNotes key={outcome?.kind === 'done' ? outcome.result.signed?.certificate.id : undefined} />
       <Card title={t('withdrawal.who')}>
         <div className="stack loose">
-          <RadioGroup
-            label={t('withdrawal.who')}
-            isLabelHidden
-            layout="list"
-            value={scope}
-            onChange={changing(setScope)}
-            options={scopes.map((id) => ({
-              id,
-              title: t(`withdrawal.scopes.${id}`),
-              help: t(`withdrawal.scopesHelp.${id}`),
-            }))}
-          />
-          {scope === 'hospital' ? null : (
-            <Select
-              label={t('withdrawal.from')}
-              value={scope === 'dataset' && dataset === all ? null : dataset}
-              onChange={changing(setDataset)}
-              options={[
-                ...(scope === 'dataset' ? [] : [{ id: all, label: t('withdrawal.all') }]),
-                ...registered.map(({ card }) => ({ id: card.dataset, label: card.title })),
-              ]}
-            />
-          )}
-          {scope === 'person' ? (
-            <TextField
-              label={t('withdrawal.key')}
-              help={t('withdrawal.keyHelp')}
-              value={keys}
-              onChange={changing(setKeys)}
-              maxLength={300}
-            />
-          ) : null}
-          {scope === 'list' ? (
-            <TextArea
-              label={t('withdrawal.keys')}
-              help={t('withdrawal.keysHelp')}
-              rows={8}
-              value={keys}
-              onChange={changing(setKeys)}
-            />
-          ) : null}
-          <div>
+          <DecisionFields form={form} cameFrom={chosen} onChange={change} />
+          <div className="row wrap">
             <Button
-              isPending={isPending && effect === null}
-              onPress={() => void consider()}
-              blockedReason={request === null ? t('governance.incomplete') : undefined}
+              isPending={awaited === 'preview'}
+              onPress={() => consider(requestOf(form, chosen))}
+              blockedReason={blockedReason}
             >
               {t('withdrawal.consider')}
             </Button>
+            {form.scope === 'person' && (
+              <Button isPending={awaited === 'lookup'} onPress={lookUp} blockedReason={blockedReason}>
+                {t('decisions.lookup.open')}
+              </Button>
+            )}
           </div>
         </div>
       </Card>
-      {effect === null ? null : (
-        <BroughtIntoView>
-          <EffectCard
-            effect={effect}
-            isPending={isPending}
-            onReplaceKey={(key, by) => void replaceKey(key, by)}
-            onWithdraw={() => void withdraw()}
-          />
+      {outcome && (
+        <BroughtIntoView key={outcome.kind}>
+          {outcome.kind === 'failed' && <SourceRefused failure={outcome.failure} />}
+          {outcome.kind === 'lookup' && <LookupCard lookup={outcome.lookup} />}
+          {outcome.kind === 'done' && <Done result={outcome.result} />}
+          {outcome.kind === 'preview' && (
+            <EffectCard
+              request={outcome.request}
+              effect={outcome.effect}
+              isPending={awaited === 'done'}
+              onReplaceKey={replaceKey}
+              onWithdraw={() => record(outcome)}
+            />
+          )}
         </BroughtIntoView>
       )}
+      <DatasetsCard onRequest={consider} />
       <CertificatesCard />
     </>
   );
 }
 
-/** Shows the outcome of a withdrawal. It says "Done" only if every key matched a person and every dataset could be searched. */
-function Done({ withdrawn }: { readonly withdrawn: Withdrawn }): ReactElement {
+/** Shows the outcome of a withdrawal. It says "Done" only if every typed key matched a person and every dataset could be searched. */
+function Done({ result }: { readonly result: WithdrawalResult }): ReactElement {
   const { t, format } = useTexts();
-  const { id, atMs, rows, people, unmatched, notSearched } = withdrawn.signed.certificate;
-  const isWhole = unmatched === undefined && notSearched === undefined;
+  if (result.signed === null) return <Note tone="proved" title={t('decisions.recorded')} isAlert />;
+  const { id, atMs, rows, people, unmatched, notSearched } = result.signed.certificate;
+  const isWhole = result.unmatched.length === 0 && notSearched === undefined;
   const outcome = people === 0 ? 'nobodyOut' : isWhole ? 'done' : 'doneInPart';
   return (
     <div className="stack">
-      <KeysNotes found={withdrawn} />
+      <KeysNotes found={result} />
       <Note
         tone={outcome === 'done' ? 'proved' : 'neutral'}
         title={t(`withdrawal.${outcome}`, { time: format.time(atMs) })}

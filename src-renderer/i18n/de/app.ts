@@ -29,7 +29,7 @@ export const app: Texts<typeof english> = {
     'new-simulation': 'Neuer Lauf',
     trial: 'Eigene Datei',
     'import-trial': 'Neuer Datensatz',
-    withdraw: 'Widerrufen',
+    withdraw: 'Einwilligung und Widerruf',
     import: 'Neuer Datensatz',
     dataset: 'Datensatz',
     labelling: 'Labels vergeben',

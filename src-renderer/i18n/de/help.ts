@@ -93,9 +93,9 @@ export const help: Texts<typeof english> = {
       gate: '„Trennen“ im Menü „Vertrauen“ schließt sofort alle Verbindungen von Studien.',
     },
     withdraw: {
-      title: 'Patientendaten widerrufen',
-      how: 'Mit „Patientendaten oder Datensätze widerrufen …“ widerrufen Sie die Daten einer Person, einer Liste von Personen, eines Datensatzes oder des ganzen Krankenhauses. Vor dem Bestätigen sehen Sie die Auswirkungen.',
-      when: 'Widerrufene Zeilen werden nie wieder verwendet. Eine Simulation auf diesem Computer stoppt vor ihrer nächsten Runde. In einer Studie pausiert dieses Krankenhaus oder macht ab der nächsten Runde ohne diese Zeilen weiter, wie in Ihrem Eintrag zum Projekt festgelegt.',
+      title: 'Einwilligung und Widerruf',
+      how: 'Die Einwilligung gibt der Patient, die Erlaubnis das Krankenhaus. Unter „Einwilligung und Widerruf …“ schlagen Sie Patienten nach, tragen Ablehnungen oder Einwilligungen ein, wenden Listen an oder löschen Datensätze. Vor dem Bestätigen sehen Sie die Auswirkungen.',
+      when: 'Widerrufene Zeilen werden nur nach einer späteren Einwilligung wieder verwendet. Eine Simulation auf diesem Computer stoppt vor ihrer nächsten Runde. In einer Studie pausiert dieses Krankenhaus oder macht ab der nächsten Runde ohne diese Zeilen weiter, wie in Ihrem Eintrag zum Projekt festgelegt.',
       certificate:
         'Eine signierte Bescheinigung nennt die Runden, in denen die Zeilen verwendet wurden. Ein Widerruf entfernt nicht, was ein Modell bereits gelernt hat.',
     },

@@ -349,8 +349,7 @@ export const importing: Texts<typeof english> = {
     statements: 'Erklärungen',
     noOther: catalogues.de.prompts.noOther,
     mayRegister: 'Ich bin befugt, diesen Datensatz zu registrieren.',
-    mayWithdraw:
-      'Ich bin befugt, diese Erlaubnis zu erteilen, und kann sie jederzeit unter Studien › Widerrufen zurücknehmen.',
+    mayWithdraw: 'Ich bin befugt, diese Erlaubnis zu erteilen, und kann sie jederzeit unter „Studien“ zurücknehmen.',
     secondHelp: 'Identifikatoren werden behalten, daher muss eine zweite datenverantwortliche Person unterschreiben.',
     sign: 'Unterschreiben und registrieren',
     signing: 'Der Datensatz wird gespeichert',

@@ -35,6 +35,7 @@ import { trial } from './test-run.ts';
 import { trust } from './trust.ts';
 import { unattended } from './unattended.ts';
 import { waiting } from './waiting.ts';
+import { decisions } from './patient-decisions.ts';
 import { withdrawal } from './withdrawal.ts';
 import { catalogues } from '../../../src-main/contract/index.ts';
 
@@ -76,5 +77,6 @@ export const de = {
   trust,
   unattended,
   waiting,
+  decisions,
   withdrawal,
 };

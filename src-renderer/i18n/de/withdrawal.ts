@@ -4,28 +4,28 @@ import type { withdrawal as english } from '../en/withdrawal.ts';
 import type { Texts } from '../texts.ts';
 
 export const withdrawal: Texts<typeof english> = {
-  title: 'Widerrufen',
-  open: 'Patientendaten oder Datensätze widerrufen …',
+  title: 'Einwilligung und Widerruf',
+  open: 'Einwilligung und Widerruf …',
   some: 'Daten widerrufen und in der Studie bleiben',
   someText: 'Die widerrufenen Zeilen werden von jedem weiteren Training ausgeschlossen.',
-  help: 'Sie sehen die Auswirkung, bevor Sie bestätigen, und erhalten eine signierte Bescheinigung.',
+  help: 'Sie sehen die Auswirkung, bevor Sie bestätigen. Für einen Widerruf erhalten Sie eine signierte Bescheinigung.',
   thisHospital: 'Dieses Krankenhaus',
-  who: 'Wofür gilt der Widerruf?',
+  who: 'Um wen oder was geht es?',
   scopes: {
-    letters: 'Einzelne Briefe',
+    letters: 'Zurückgezogene oder entfernte Briefe',
     person: 'Ein Patient',
     list: 'Eine Liste von Patienten',
     dataset: 'Ein Datensatz',
     hospital: 'Das ganze Krankenhaus',
   },
   scopesHelp: {
-    person: 'anhand der Patienten-ID',
-    list: 'eine ID je Zeile',
+    person: 'Entscheidung nachschlagen oder eintragen',
+    list: 'aus einer Datei oder eingegeben',
     dataset: 'seine Zeilen werden gelöscht',
     hospital: 'alle Datensätze werden gelöscht',
   },
-  from: 'Aus',
-  all: 'Allen aktuellen und künftigen Datensätzen',
+  from: 'Gilt für',
+  all: 'Alle aktuellen und künftigen Datensätze',
   key: 'Patienten-ID',
   keyHelp:
     'Geben Sie die ID wie in Ihrem Export ein, bei einem Ordner mit Briefen den Pfad der Datei, etwa „Station 3/Brief 12.docx“. Die ID wird nur als Hash mit geheimem Schlüssel gespeichert.',
@@ -62,16 +62,9 @@ export const withdrawal: Texts<typeof english> = {
   notSearched: 'Nicht durchsucht: {{datasets}}.',
   notSearchedText:
     'Der Import hatte keine Spalte mit Patienten-ID. Falls die Patienten in einem solchen Datensatz vorkommen, widerrufen Sie ihn und importieren Sie ihn ohne diese Patienten neu.',
-  refusals: {
-    title: 'Einwilligung der Patienten',
-    blocked: 'Klären Sie zuerst die Einwilligungen.',
-    again: 'Erneut prüfen',
-    ignore: 'Ich bestätige, dass „{{column}}“ diese Nutzung der Daten nicht einschränkt.',
-    ignoreHelp: 'Diese Zeilen werden verwendet, ebenso solche Zeilen in später hinzugefügten Dateien.',
-  },
   foundIn: 'Gefunden in: {{datasets}}.',
   foundInText:
-    'Wenn Ihre Datensätze ihre Patienten unabhängig voneinander nummerieren, bezeichnet dieselbe ID verschiedene Personen. Wählen Sie dann unter „Aus“ einen Datensatz.',
+    'Wenn Ihre Datensätze ihre Patienten unabhängig voneinander nummerieren, bezeichnet dieselbe ID verschiedene Personen. Wählen Sie dann unter „Gilt für“ einen Datensatz.',
   stillIn: 'Zeilen mit diesen IDs werden weiter verwendet in: {{datasets}}.',
   stillInText: 'Wenn es dieselben Patienten sind, wenden Sie den Widerruf auf alle Datensätze an.',
   foundAs: 'In anderer Schreibweise gespeichert:',

@@ -28,7 +28,7 @@ export const app = defineTexts({
     'new-simulation': 'New run',
     trial: 'Your own file',
     'import-trial': 'New dataset',
-    withdraw: 'Withdraw',
+    withdraw: 'Consent and withdrawal',
     import: 'New dataset',
     dataset: 'Dataset',
     labelling: 'Labelling',

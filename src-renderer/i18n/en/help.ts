@@ -92,9 +92,9 @@ export const help = defineTexts({
       gate: '“Disconnect” in the Trust menu closes all study connections immediately.',
     },
     withdraw: {
-      title: 'Withdrawing patients or data',
-      how: '“Withdraw patients or data…” withdraws one patient, a list of patients, a dataset or the whole hospital. You can review the effect before you confirm.',
-      when: 'Withdrawn rows are never used again. A simulation on this computer stops before its next round. In a study, this hospital either pauses or continues without those rows from the next round, as set in your record of the project.',
+      title: 'Consent and withdrawal',
+      how: 'Consent is the patient’s decision, and permission is the hospital’s. Under “Consent and withdrawal…”, you look up a patient, record a refusal or a consent, apply a list, or erase datasets. You can review the effect before you confirm.',
+      when: 'Withdrawn rows are not used again unless the patient later consents. A simulation on this computer stops before its next round. In a study, this hospital either pauses or continues without those rows from the next round, as set in your record of the project.',
       certificate:
         'A signed certificate lists the rounds that used the rows. A withdrawal does not remove what a model has already learned.',
     },

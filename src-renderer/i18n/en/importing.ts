@@ -335,7 +335,7 @@ export const importing = defineTexts({
     statements: 'Declarations',
     noOther: catalogues.en.prompts.noOther,
     mayRegister: 'I am authorised to register this dataset.',
-    mayWithdraw: 'I am authorised to give this permission and can withdraw it at any time under Studies › Withdraw.',
+    mayWithdraw: 'I am authorised to give this permission and can withdraw it at any time under Studies.',
     secondHelp: 'Identifiers are kept, so a second data steward must sign.',
     sign: 'Sign and register',
     signing: 'Saving the dataset',

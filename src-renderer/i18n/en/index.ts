@@ -36,6 +36,7 @@ import { trial } from './test-run.ts';
 import { trust } from './trust.ts';
 import { unattended } from './unattended.ts';
 import { waiting } from './waiting.ts';
+import { decisions } from './patient-decisions.ts';
 import { withdrawal } from './withdrawal.ts';
 import { catalogues } from '../../../src-main/contract/index.ts';
 
@@ -77,5 +78,6 @@ export const en = {
   trust,
   unattended,
   waiting,
+  decisions,
   withdrawal,
 };

@@ -7,7 +7,7 @@ export const live = defineTexts({
   connections: 'Connections',
   rows: '{{rows}} rows',
   activity: { training: 'step {{step}}/{{steps}}', sending: 'sending', checking: 'evaluating', sent: 'done' },
-  // A hospital's consent to the study's terms.
+  // A hospital's permission for the study's terms.
   consent: {
     pending: 'Permission pending',
     approved: 'Permission given',

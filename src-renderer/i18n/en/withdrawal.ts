@@ -3,27 +3,27 @@
 import { defineTexts } from '../texts.ts';
 
 export const withdrawal = defineTexts({
-  title: 'Withdraw',
-  open: 'Withdraw patients or data…',
+  title: 'Consent and withdrawal',
+  open: 'Consent and withdrawal…',
   some: 'Withdraw patients or data, and stay in the study',
   someText: 'The withdrawn rows are excluded from all future training.',
-  help: 'You can preview the effect before you confirm, and you receive a signed certificate.',
+  help: 'You see each change’s effect before you confirm it. A withdrawal gets a signed certificate.',
   thisHospital: 'This hospital',
-  who: 'What do you want to withdraw?',
+  who: 'Who or what is this about?',
   scopes: {
-    letters: 'Single letters',
+    letters: 'Retracted or removed letters',
     person: 'One patient',
     list: 'A list of patients',
     dataset: 'A dataset',
     hospital: 'The whole hospital',
   },
   scopesHelp: {
-    person: 'by patient ID',
-    list: 'one ID per line',
+    person: 'look up or record a decision',
+    list: 'from a file, or typed',
     dataset: 'its rows are erased',
     hospital: 'all datasets are erased',
   },
-  from: 'From',
+  from: 'Applies to',
   all: 'All current and future datasets',
   key: 'Patient ID',
   keyHelp:
@@ -57,16 +57,9 @@ export const withdrawal = defineTexts({
   notSearched: 'Not searched: {{datasets}}.',
   notSearchedText:
     'The import had no patient ID column. If the patients are in such a dataset, withdraw the dataset and import it again without them.',
-  refusals: {
-    title: 'Patient consent',
-    blocked: 'Resolve the patients’ consent first.',
-    again: 'Check again',
-    ignore: 'I confirm that “{{column}}” does not restrict this use of the data.',
-    ignoreHelp: 'These rows will be used, and so will such rows in files that you add later.',
-  },
   foundIn: 'Found in: {{datasets}}.',
   foundInText:
-    'If your datasets number their patients independently, the same ID means different people. In that case, choose one dataset under “From”.',
+    'If your datasets number their patients independently, the same ID means different people. In that case, choose one dataset under “Applies to”.',
   stillIn: 'Rows with these IDs stay in use in: {{datasets}}.',
   stillInText: 'If they are the same patients, withdraw them from all datasets.',
   foundAs: 'Stored with a different spelling:',

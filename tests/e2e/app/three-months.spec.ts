@@ -135,6 +135,7 @@ test('a question keeps its values and its test rows over three months', { tag: '
       request: { scope: 'person', keys: [patientKey(2)], dataset: null },
       hospital: 'Ash',
     });
+    await expect(page.getByText('Its training used letters that were later withdrawn')).toBeVisible();
 
     // In the third month, the export has all letters again, including those of the patient who withdrew.
     await addLetters(app, await exportOf(app, 0, 200, false), /New\D*50.*patients have withdrawn: 3/);
@@ -153,6 +154,7 @@ test('a question keeps its values and its test rows over three months', { tag: '
     const comparison = await openDialog(page).innerText();
     await press(page, 'Use model 2');
     await expect(page.getByText('Model 2 is in use.')).toBeVisible();
+    await expect(page.getByText('later withdrawn')).toBeHidden();
 
     const last = new Map((await exportedTable(app)).map((line) => [line['note_id'], line]));
     expect([last.size, last.has('N-2'), last.has('N-102')]).toEqual([197, false, false]);

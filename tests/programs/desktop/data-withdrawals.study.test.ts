@@ -73,9 +73,9 @@ it('counts a withdrawal before it is done, certifies it, and finds a log that wa
   data.datasets.recordUse('letters', { ...use, run: 'deleted', folder: join(folder, 'nowhere') });
   const lock = await takeFolder(atWork, 'taken');
   const { signed } = await withdrawals.withdraw({ request: asked, hospital: 'Northern General' });
-  expect(signed.certificate).toMatchObject({ id: 'WC-0001', people: 1, rows: 2 });
+  expect(signed?.certificate).toMatchObject({ id: 'WC-0001', people: 1, rows: 2 });
   // Only one had a program at it; none of them goes on.
-  expect(signed.certificate.fromNowOn).toMatchObject({ runsStopped: [], runsStopping: ['at-work'] });
+  expect(signed?.certificate.fromNowOn).toMatchObject({ runsStopped: [], runsStopping: ['at-work'] });
   expect(await withdrawals.list()).toEqual([signed]);
   lock.release();
   const [confirmed] = await withdrawals.list();
@@ -159,7 +159,7 @@ it('takes one patient of a folder of Word letters out of every load', async () =
     request: { ...request, keys: [...request.keys] },
     hospital: 'Northern General',
   });
-  expect(signed.certificate).toMatchObject({ people: 1, rows: 1 });
+  expect(signed?.certificate).toMatchObject({ people: 1, rows: 1 });
   const after = await load();
   expect(after).toHaveLength(39);
   expect(after.join('\n')).not.toContain(weight);

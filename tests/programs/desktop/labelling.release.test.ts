@@ -160,7 +160,7 @@ it('forgets the labels of who is taken out, shows their letters no more, and era
   const keys = Array.from({ length: 10 }, (_, patient) => patientKey(patient));
   const request = { scope: 'list', keys, dataset: null } as const;
   const { signed } = await service.handlers.withdrawals.withdraw({ request, hospital: 'North' });
-  expect(signed.certificate).toMatchObject({ people: 10, rows: 20 });
+  expect(signed?.certificate).toMatchObject({ people: 10, rows: 20 });
   const rowsLabelled = () => [...new GivenLabels(data.vault, card).all().keys()].toSorted((a, b) => a - b);
   expect(rowsLabelled().length).toBeLessThan(12);
   await labelling.answer({ dataset, row: 3, state: 'given', labels: [0], by });

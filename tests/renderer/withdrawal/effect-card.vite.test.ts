@@ -17,7 +17,13 @@ afterAll(() => {
 function cardWith(change: Partial<WithdrawalEffect['notUndone'][number]>): string {
   const notUndone = [{ run: 'wards', study: 'pilot', firstRound: 1, lastRound: 2, models: [], ...change }];
   const effect = { people: 1, rows: 3, unmatched: [], foundAs: [], withoutKeys: [], runsStopped: [], notUndone };
-  const card = createElement(EffectCard, { effect, isPending: false, onReplaceKey() {}, onWithdraw() {} });
+  const card = createElement(EffectCard, {
+    request: { scope: 'person', keys: ['1042'], dataset: null },
+    effect,
+    isPending: false,
+    onReplaceKey() {},
+    onWithdraw() {},
+  });
   return renderToString(createElement(LocaleProvider, null, card));
 }
 

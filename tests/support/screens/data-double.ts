@@ -26,6 +26,7 @@ import { checkedReadingOf, tuningDouble } from './test-run-sample.ts';
 import { labellingView } from './labelling-sample.ts';
 import { labelsDouble } from './labels-double.ts';
 import { testRunView } from './test-run-sample.ts';
+import { withdrawnPatient } from './consent-samples.ts';
 
 /** What is stored; calls that change something change this. */
 export type DataState = {
@@ -131,6 +132,8 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
       settle: ({ id }) => {
         data.missing = (data.missing ?? []).filter((one) => one.id !== id);
       },
+      lookUp: () => withdrawnPatient,
+      loadList: () => ({ list: 'list' }),
       consider: () => data.effect,
       withdraw: () => ({ signed: found(data.certificates, () => true), ...data.effect }),
       save: ({ id }) => ({ folderName: 'exports', fileName: `certificate-${id}.json`, checkedAccuracy: null }),

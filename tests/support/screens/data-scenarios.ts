@@ -22,6 +22,7 @@ import { labellingView } from './labelling-sample.ts';
 import { quickStartScenarios } from './quick-start-scenarios.ts';
 import { trainingScenarios } from './training-scenarios.ts';
 import { studyView } from './study-views.ts';
+import { patientCounts } from './consent-samples.ts';
 
 const atPage = (page: string): string => `#/import/import-0123456789ab/${page}`;
 const signed: ImportAnswers = {
@@ -315,7 +316,8 @@ export const dataScenarios: readonly Scenario[] = [
   {
     name: 'withdraw',
     place: '#/withdraw/discharge-letters-2021-24',
-    state: () => withData({ registered: [datasetEntry()], certificates: [certificate()] }),
+    state: () =>
+      withData({ registered: [{ ...datasetEntry(), consent: patientCounts }], certificates: [certificate()] }),
   },
   {
     name: 'withdraw-missing',

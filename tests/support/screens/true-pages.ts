@@ -93,6 +93,7 @@ export function sentencesOfDataset(
   return [
     title,
     `version ${version}`,
+    `version ${version} · Consent: not recorded for each patient`,
     `${title} version ${version}`,
     count(sumOf(Object.values(rowsLeft))),
     ...Object.values(rowsLeft).map(count),

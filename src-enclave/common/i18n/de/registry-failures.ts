@@ -34,6 +34,10 @@ export const registryFailures = {
     'Das Datum einer Entscheidung muss wie 2026-12-31 geschrieben sein und darf nicht in der Zukunft liegen.',
   listNotText:
     'Diese Liste ist keine Textdatei. Speichern Sie sie als CSV oder als Text mit einer Patienten-ID je Zeile.',
+  idListTooLarge: 'Diese Liste ist größer als {{megabytes}} MB. Speichern Sie nur die Spalte mit den Patienten-IDs.',
+  idListGone: 'Die Liste ist nicht mehr geladen. Wählen Sie die Datei erneut.',
+  changeUnconfirmed:
+    'Es wurde nichts geändert, weil Sie eine Warnung zu dieser Änderung nicht bestätigt haben. Zeigen Sie die Auswirkung erneut an.',
   listColumn: 'Die Liste ist keine Tabelle mit der Spalte {{column}} in der ersten Zeile.',
   noIds: 'Es wurden keine Patientenkennungen angegeben. Geben Sie eine Kennung je Zeile ein.',
   labelsUnsaved:

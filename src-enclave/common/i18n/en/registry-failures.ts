@@ -31,6 +31,10 @@ export const registryFailures = {
     'A list of the patients who may stay belongs to one dataset. Choose that dataset. Pass it with --dataset.',
   decisionDate: 'The date of a decision must be written as in 2026-12-31, and must not be in the future.',
   listNotText: 'This list is not a text file. Save it as CSV, or as text with one patient ID on each line.',
+  idListTooLarge: 'This list is larger than {{megabytes}} MB. Save only its column of patient IDs.',
+  idListGone: 'The list is no longer loaded. Choose its file again.',
+  changeUnconfirmed:
+    'Nothing was changed, because this change raises a doubt that you have not confirmed. Preview its effect again.',
   listColumn: 'The list is not a table with the column {{column}} in its first line.',
   noIds: 'No patient IDs were given. Enter one ID per line.',
   labelsUnsaved:

@@ -2,6 +2,8 @@
 
 import { z } from 'zod';
 import type { ConsentCounts } from './patient-consent.ts';
+import type { ConsentFindings } from './consent-reading.ts';
+import { sumOf } from '../../base/sums.ts';
 
 const count = z.int().nonnegative();
 
@@ -17,6 +19,17 @@ export const consentShareOf = (counts: ConsentCounts | null | undefined): Consen
   counts
     ? { isRecorded: counts.isRecorded, usable: counts.consented + counts.notRecorded, patients: counts.patients }
     : undefined;
+
+/** Returns the share in a file that is being imported, or undefined unless a confirmed source gives its patients' decisions. */
+export function consentShareOfFile(findings: ConsentFindings | undefined): ConsentShare | undefined {
+  if (findings?.state !== 'confirmed' || findings.idKind === null) return undefined;
+  const { reading, lists, patients } = findings;
+  return {
+    isRecorded: Boolean(reading.fhir) || [...(reading.columns ?? []), ...lists].length > 0,
+    usable: patients.consented + patients['not-recorded'],
+    patients: sumOf(Object.values(patients)),
+  };
+}
 
 /** The consent with which a run began to train. These counts are exact, so they are kept only in the encrypted data. */
 export const runConsentSchema = consentShareSchema.extend({

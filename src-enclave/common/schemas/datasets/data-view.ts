@@ -8,6 +8,8 @@ import { readAuditEventSchema } from './audit-event.ts';
 import { toLabelSchema } from './labelling.ts';
 import { certificateSchema, permissionSchema, recordIdSchema, signedCertificateSchema } from './records.ts';
 import { datasetModelSchema, tableModelSchema } from './dataset-table.ts';
+import { doubtSchema, idKindSchema } from './patient-consent.ts';
+import { consentShareSchema } from './consent-share.ts';
 
 const count = z.int().nonnegative();
 
@@ -34,8 +36,20 @@ export const datasetEntrySchema = datasetViewSchema.extend({
     }),
   ),
   /** The app's models that were trained on the dataset, newest first. */
-  models: z.array(datasetModelSchema).optional(),
+  models: z
+    .array(
+      datasetModelSchema.extend({
+        run: z.string().optional(),
+        /** The consent with which the training began. */
+        consent: consentShareSchema.optional(),
+        /** For a study, which can outlast withdrawals, today's consent in the version that it uses. */
+        consentNow: consentShareSchema.optional(),
+      }),
+    )
+    .optional(),
   modelInUse: tableModelSchema.optional(),
+  /** The certificates of the withdrawn letters that the model in use was trained with. */
+  withdrawnFromModel: z.array(z.string()).optional(),
   /** The model that was in use until a version with another task or label column was imported. */
   modelOutOfUse: tableModelSchema.optional(),
   /** The labelling settings from the import, if the dataset is labelled in the app. A labelled version's card does not have them. */
@@ -52,6 +66,8 @@ export type DatasetEntry = z.infer<typeof datasetEntrySchema>;
 const keysFoundSchema = z.object({
   /** The keys that match nobody, each with its 1-based position in the list and the existing keys that are one typo away. */
   unmatched: z.array(z.object({ key: z.string(), place: count, near: z.array(z.string()) })),
+  /** The number of a file's IDs that match nobody. A file's IDs are never listed, because they stay in the isolated process. */
+  unmatchedInFile: count.optional(),
   /** The keys that a dataset stores in a different spelling. */
   foundAs: z.array(z.object({ key: z.string(), as: z.string() })),
   /** The datasets without a person column, in which no key can match. */
@@ -67,15 +83,38 @@ export type KeysFound = z.infer<typeof keysFoundSchema>;
 export const withdrawnSchema = keysFoundSchema.extend({ signed: signedCertificateSchema });
 export type Withdrawn = z.infer<typeof withdrawnSchema>;
 
+/** A change by which no rows leave, such as a consent, has no certificate. */
+export const withdrawalResultSchema = keysFoundSchema.extend({ signed: signedCertificateSchema.nullable() });
+export type WithdrawalResult = z.infer<typeof withdrawalResultSchema>;
+
+/** Names the list of patient IDs that the isolated process has read from a file. */
+export const loadedListSchema = z.object({ list: z.string().max(100) });
+
+/** These members are those of `StewardDecision`. The default action is a refusal. */
+const decision = {
+  action: z.enum(['refuse', 'opt-out', 'consent', 'keep']).optional(),
+  dataset: datasetIdSchema.nullable(),
+  idKind: idKindSchema.optional(),
+  date: z.string().max(20).optional(),
+};
+
 const keys = z.array(z.string().max(300)).min(1).max(5000);
 
 /**
- * Specifies the people or data to withdraw. `keys` are patient keys as the hospital writes them. A null `dataset` withdraws the people from
- * all datasets, including future ones.
+ * Specifies patients' decisions, a dataset's kind of patient ID, or the data to erase. `keys` are patient IDs as the hospital writes them.
+ * A null `dataset` means all datasets, including future ones.
  */
 export const withdrawalRequestSchema = z.discriminatedUnion('scope', [
-  z.strictObject({ scope: z.literal('person'), keys, dataset: datasetIdSchema.nullable() }),
-  z.strictObject({ scope: z.literal('list'), keys, dataset: datasetIdSchema.nullable() }),
+  z.strictObject({ scope: z.literal('person'), keys, ...decision }),
+  z.strictObject({ scope: z.literal('list'), keys, ...decision }),
+  z.strictObject({
+    scope: z.literal('file'),
+    ...loadedListSchema.shape,
+    fileName: z.string().max(300),
+    column: z.string().max(300).optional(),
+    ...decision,
+  }),
+  z.strictObject({ scope: z.literal('id-kind'), dataset: datasetIdSchema, idKind: idKindSchema }),
   z.strictObject({ scope: z.literal('dataset'), dataset: datasetIdSchema }),
   z.strictObject({ scope: z.literal('hospital') }),
 ]);
@@ -90,6 +129,10 @@ export const withdrawalEffectSchema = keysFoundSchema.extend({
   runsStopped: z.array(z.string()),
   historyUnknownSinceMs: certificateSchema.shape.historyUnknownSinceMs,
   notUndone: certificateSchema.shape.notUndone,
+  // An erasure has none of the following, which `ChangeEffect` describes.
+  doubts: z.array(doubtSchema).optional(),
+  returning: z.object({ people: count, rows: count }).optional(),
+  stillRefused: count.optional(),
 });
 export type WithdrawalEffect = z.infer<typeof withdrawalEffectSchema>;
 

@@ -48,7 +48,7 @@ export function toIso27560({ consent, study, approval, card }: ConsentContext): 
           services: ['Cloister'],
           jurisdiction: study.uses.country,
           recipient_third_parties: [{ name: study.sponsor, receives: 'adapters and counts, but no patient records' }],
-          withdrawal_method: 'cloister consent withdraw, or Studies › Withdraw',
+          withdrawal_method: 'cloister consent withdraw, or Studies › Consent and withdrawal',
           privacy_rights: ['withdrawal at any time'],
           codes_of_conduct: [],
           impact_assessment: null,

@@ -24,6 +24,8 @@ import {
   markFileRemoved,
   storeLetterStates,
 } from '../additions/letter-states.ts';
+import { consentOfRun, keepRunConsent } from '../consent/run-consent.ts';
+import { runConsentSchema } from '../../../common/schemas/datasets/consent-share.ts';
 
 const list = <Item extends z.ZodType>(item: Item) => z.array(item).readonly();
 
@@ -51,6 +53,7 @@ const useSchema = datasetUseSchema.extend({
   dataset: z.string(),
   content: z.string(),
   again: retrainingSchema.nullable(),
+  consent: runConsentSchema.optional(),
   /** The positions of the rows that the run never read. */
   skipped: list(z.int()).nullish(),
 });
@@ -127,6 +130,7 @@ function applyUse(vault: Vault, datasets: DatasetRegistry, use: Use): void {
   // A finished run keeps its stored folder, which a restore may have moved.
   if (endedAtMs === null || datasets.placeOf(run)?.hasEnded !== true) datasets.recordUse(dataset, use);
   if (use.skipped) recordSkippedRows(vault, run, use, use.skipped);
+  if (use.consent) keepRunConsent(vault, use, use.consent);
   for (const round of [use.firstRound, use.lastRound]) if (round !== null) datasets.recordRoundBegun(run, round);
   for (const { round, sha256 } of use.models) datasets.recordRound(run, round, sha256);
   if (endedAtMs !== null) datasets.endUse(run, endedAtMs);
@@ -156,11 +160,20 @@ export function recordedUses(vault: Vault, dataset: string, run?: string): reado
     .filter((use) => run === undefined || use.run === run)
     .flatMap((use) => {
       const state = vault.database.one(sql, [use.run, dataset, use.version], useStateSchema);
+      const consent = consentOfRun(vault, { ...use, dataset });
       const content = datasets.version(dataset, use.version).card.contentSha256;
       const skipped = storedUse(vault, use.run, { dataset, version: use.version })?.skipped;
       return state === null
         ? []
-        : { ...use, ...state, dataset, content, skipped, again: datasets.retrainedBy(use.run) };
+        : {
+            ...use,
+            ...state,
+            ...(consent && { consent }),
+            dataset,
+            content,
+            skipped,
+            again: datasets.retrainedBy(use.run),
+          };
     });
 }
 

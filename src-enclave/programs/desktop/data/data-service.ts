@@ -48,8 +48,7 @@ import { signOffHandlers } from './sign-off.ts';
 import { withdrawalHandlers } from './withdrawals.ts';
 import { restoreAfterImport } from '../../../data/registry/earlier/restore-values.ts';
 import type { FolderKey } from '../../../common/base/sealed-bytes.ts';
-import { modelsOfDataset } from '../../../workflows/runs/table/table-models.ts';
-import { modelUse } from '../../../data/registry/table/model-in-use.ts';
+import { describeModels } from './dataset-models.ts';
 
 type DataServiceOptions = {
   readonly dataRoot: string;
@@ -307,8 +306,7 @@ async function entryOf(data: HospitalData, dataRoot: string, dataset: string, at
   const consents = records.consentsOf(dataset).filter((consent) => coversVersion(consent, view.card));
   return {
     ...view,
-    models: modelsOfDataset(data, dataRoot, dataset),
-    ...modelUse(data, view.card),
+    ...(await describeModels(data, dataRoot, view.card)),
     toLabel: await currentToLabel(
       data.vault,
       datasets.find(dataset, view.card.labelled?.of ?? view.card.version)?.card,

@@ -1,4 +1,4 @@
-// Handles the app's calls on withdrawals: previewing the effect of one, carrying it out, and listing and saving certificates.
+// Handles the app's calls on patients' consent and on erasures: lookups, previews, changes and their certificates.
 
 import { writeFile } from 'node:fs/promises';
 import type { Handlers } from '../../../common/ipc/contract.ts';
@@ -9,6 +9,9 @@ import { effectOf } from '../../../data/registry/withdrawal-effect.ts';
 import { underFreeName } from '../../../workflows/host/save-place.ts';
 import type { DataVault } from './data-vault.ts';
 import { settleWithdrawal } from '../../../data/registry/history/missing-withdrawals.ts';
+import { PatientDecisions } from './patient-decisions.ts';
+import { lookUpPatient } from '../../../data/registry/consent/look-up.ts';
+import type { WithdrawalRequest } from '../../../common/schemas/datasets/data-view.ts';
 
 type WithdrawalsOptions = {
   readonly vault: DataVault;
@@ -16,8 +19,11 @@ type WithdrawalsOptions = {
   readonly onChanged: () => void;
 };
 
+const isErasure = (request: WithdrawalRequest) => request.scope === 'dataset' || request.scope === 'hospital';
+
 export function withdrawalHandlers(options: WithdrawalsOptions): Handlers<EnclaveContract>['withdrawals'] {
   const { vault, nowMs, onChanged } = options;
+  const decisions = new PatientDecisions(vault, nowMs);
   return {
     list: async () => (vault.data === null ? [] : [...(await confirmedCertificates(vault.data))]),
     missing: () => [...(vault.data?.records.missingWithdrawals() ?? [])],
@@ -25,12 +31,15 @@ export function withdrawalHandlers(options: WithdrawalsOptions): Handlers<Enclav
       await settleWithdrawal(vault.expectOpen(), id);
       onChanged();
     },
-    consider: async (request) => await effectOf(request, vault.expectOpen(), nowMs()),
-    withdraw: async ({ request, hospital }) => {
-      const { vault: stored, datasets, records, log } = vault.expectOpen();
-      const done = await log.use(
-        async (chain) => await withdraw(request, { vault: stored, datasets, records, log: chain, hospital, nowMs }),
-      );
+    lookUp: async ({ id }) => await lookUpPatient(vault.expectOpen(), id),
+    loadList: async ({ path }) => ({ list: await decisions.loadList(path) }),
+    consider: async (request) =>
+      await (isErasure(request) ? effectOf(request, vault.expectOpen(), nowMs()) : decisions.consider(request)),
+    withdraw: async ({ request, hospital, confirmed = [] }) => {
+      const data = vault.expectOpen();
+      const done = isErasure(request)
+        ? await data.log.use(async (log) => await withdraw(request, { ...data, log, hospital, nowMs }))
+        : await decisions.record(request, hospital, confirmed);
       onChanged();
       return done;
     },

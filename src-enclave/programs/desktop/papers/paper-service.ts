@@ -39,6 +39,8 @@ import type { StudyService } from '../studies/study-service.ts';
 import { approvalsOf } from './approvals.ts';
 import { readTexts, writeTexts } from './stored-texts.ts';
 import { withCheckedSplit } from '../../../data/registry/checked-split.ts';
+import { consentOfRun } from '../../../data/registry/consent/run-consent.ts';
+import { modelIdOf } from '../../../data/registry/table/model-in-use.ts';
 
 type Calls = Handlers<EnclaveContract>['papers'];
 type Request = Parameters<Calls['get']>[0];
@@ -54,7 +56,7 @@ type PaperServiceOptions = {
 const notFinished = (): Failure => failureFor('run-nothing-to-export', 'studyNotEnded');
 
 /** @param name A dataset version such as `letters@2`. @throws Failure vault-locked. */
-async function datasetOf(vault: DataVault, name: string | undefined): Promise<PaperDataset | null> {
+async function datasetOf(vault: DataVault, name: string | undefined, { id }: Local): Promise<PaperDataset | null> {
   if (name === undefined) return null;
   const { datasets, vault: open } = vault.expectOpen();
   const [dataset = '', version] = name.split('@');
@@ -63,7 +65,9 @@ async function datasetOf(vault: DataVault, name: string | undefined): Promise<Pa
   const imported = datasets.find(dataset, importedVersionOf(card))?.card ?? card;
   const measured = datasetAgreement(open, card);
   const agreement = measured?.kappa ? { kappa: measured.kappa.value, rows: measured.n } : null;
+  const use = datasets.usesOf(dataset).findLast(({ run }) => modelIdOf({ datasets }, run) === id);
   return {
+    consent: use && consentOfRun(open, { run: use.run, dataset, version: card.version }),
     card: await withCheckedSplit(card, datasets),
     imported,
     toLabel: (await currentToLabel(open, imported)) ?? null,
@@ -86,13 +90,13 @@ export function paperHandlers({ dataRoot, runs, studies, hospital: { vault } }: 
   const factsOf = async (subject: Local): Promise<PaperFacts> => {
     if (subject.of === 'run') {
       const record = await runs.record(subject.id);
-      return factsOfRun(record, await datasetOf(vault, record.plan?.data.fields['dataset']));
+      return factsOfRun(record, await datasetOf(vault, record.plan?.data.fields['dataset'], subject));
     }
     const study = await studies.record(subject.id);
     const events = await eventsOfFolder(folderOf(subject));
     const progress = progressOf(events);
     if (progress.phase !== 'finished') throw notFinished();
-    const dataset = await datasetOf(vault, study.agreement?.registered?.dataset);
+    const dataset = await datasetOf(vault, study.agreement?.registered?.dataset, subject);
     const heard = events.map(({ event }) => event);
     return factsOfHospital(study, progress, dataset, rowsUsed(study.terms, heard, study.hidingEpsilon !== null).passes);
   };

@@ -1,0 +1,87 @@
+// The English texts for looking up and recording patients' decisions.
+
+import { defineTexts } from '../texts.ts';
+
+export const decisions = defineTexts({
+  decision: 'Decision',
+  toRecord: 'Decision to record',
+  actions: {
+    refuse: 'Refusal or withdrawal',
+    consent: 'Consent',
+    'opt-out': 'Complete opt-out list',
+    keep: 'List of those who may stay',
+  },
+  actionsHelp: {
+    refuse: 'The letters will no longer be used.',
+    consent: 'It replaces an earlier refusal.',
+    'opt-out': 'Listed patients are excluded, and the others count as checked.',
+    keep: 'The dataset’s other patients are excluded from every dataset with this kind of ID.',
+  },
+  date: 'Date of decision',
+  dateHelp: 'If you leave it empty, the decision counts from now.',
+  keepDateHelp: 'Only a dated list brings back patients whom an earlier list omitted.',
+  fileHelp: 'A text or CSV file can hold a million IDs.',
+  typeInstead: 'Type IDs instead',
+  column: 'Column with the IDs',
+  columnHelp: 'Enter its heading, unless the file has only one ID on each line.',
+  datasets: 'Consent by dataset',
+  dataset: 'Dataset',
+  patients: 'Patients',
+  statuses: {
+    consented: 'Consented',
+    'not-recorded': 'No decision recorded',
+    refused: 'Refused',
+    expired: 'Expired',
+    unknown: 'Unknown, so excluded',
+    awaitingLetters: 'Consented later, so add their letters again',
+  },
+  sources: {
+    withdrawal: 'Withdrawal',
+    steward: 'Entered by hand',
+    column: 'Column',
+    fhir: 'FHIR export',
+    'opt-out-list': 'Opt-out list',
+    'keep-list': 'List of those who may stay',
+  },
+  idKind: 'Kind of patient ID',
+  idKindOf: 'Kind of ID in {{title}}',
+  idKindHelp:
+    'In datasets with the same kind of ID, the same ID means the same patient, so they share their patients’ decisions.',
+  idKinds: {
+    hospital: 'Hospital-wide IDs',
+    own: 'IDs of “{{title}}”',
+    none: 'No patient IDs',
+  },
+  allOfKind: '{{idKind}} (all such datasets)',
+  newIdKind: 'The kind of patient ID of “{{title}}” becomes: {{idKind}}.',
+  unmatchedInFile:
+    'IDs in the file that match no stored patient: {{ids}}. The list also applies to letters that arrive later.',
+  returning_one: 'Runs may again use {{rows}} from {{people}} patient.',
+  returning_other: 'Runs may again use {{rows}} from {{people}} patients.',
+  noRows: 'No stored rows leave or return.',
+  stillRefused_one: '{{people}} patient stays excluded, because only a later consent of their own replaces a refusal.',
+  stillRefused_other:
+    '{{people}} patients stay excluded, because only a later consent of their own replaces a refusal.',
+  confirm: 'I have checked this, and it is correct.',
+  record: 'Record this change',
+  recorded: 'The change is recorded.',
+  modelUsedWithdrawn:
+    'Its training used letters that were later withdrawn (most recently by {{certificate}}). Train again to replace it.',
+  lookup: {
+    open: 'Look up patient',
+    title: 'This patient',
+    noLetters: 'No dataset has this patient ID. Check it against your export.',
+    noDecisions: 'No decision is recorded under this ID.',
+    letters: 'Letters in use',
+    inUse: '{{used}} of {{stored}} stored',
+    models: 'Models that used them',
+    model: 'Model {{number}} ({{name}})',
+    noModels: 'None',
+    buildsOn: '{{name}}, which builds on {{parent}}',
+    onlyLogged: 'possibly {{name}}, which only the audit log knows',
+    decisions: 'Decisions',
+    source: 'Source',
+    until: 'Consented until {{date}}',
+    undated: 'recorded on {{date}}',
+  },
+});
