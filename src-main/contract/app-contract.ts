@@ -58,7 +58,7 @@ import { predictionCalls } from './predictions.ts';
 import { officeCalls, studyCalls } from './study-calls.ts';
 import { updatesSchema } from './updates.ts';
 import { exportedAs } from '../../src-enclave/common/schemas/results/export-formats.ts';
-import { additionSummarySchema } from '../../src-enclave/common/schemas/datasets/additions.ts';
+import { additionChoicesSchema, additionSummarySchema } from '../../src-enclave/common/schemas/datasets/additions.ts';
 import { datasetIdSchema } from '../../src-enclave/common/schemas/datasets/dataset.ts';
 import { loadedListSchema } from '../../src-enclave/common/schemas/datasets/data-view.ts';
 
@@ -311,7 +311,10 @@ export const appContract = {
   labelling: labellingCalls,
   labels: {
     ...labelCalls,
-    planAddition: invoke(z.object({ dataset: datasetIdSchema, ticket }), additionSummarySchema),
+    planAddition: invoke(
+      z.object({ dataset: datasetIdSchema, ticket, ...additionChoicesSchema.shape }),
+      additionSummarySchema,
+    ),
   },
   papers: paperCalls,
   /** Test runs on the user's own file, which need no governance records. */

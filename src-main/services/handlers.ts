@@ -353,8 +353,9 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     labelling: enclave.labelling,
     labels: {
       ...enclave.labels,
-      planAddition: ({ ticket, dataset }) =>
-        tickets.use(ticket, ({ path }) => enclave.labels.planAddition({ dataset, path })),
+      // The ticket stays valid, because the file is read again after each answer.
+      planAddition: ({ ticket, ...asked }) =>
+        enclave.labels.planAddition({ ...asked, path: tickets.peek(ticket).path }),
       export: (asked) => inSaveFolder((folder) => enclave.labels.export({ ...asked, folder })),
     },
     papers: paperHandlers({

@@ -8,6 +8,7 @@ import { KeyFigures } from '../../components/key-figures.tsx';
 import { Note } from '../../components/note.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FormCard } from '../forms/form-fields.tsx';
+import { FilesCard } from './files-card.tsx';
 import { LabelsCard } from './labels-card.tsx';
 import { LabelCountsCard, FactsCard } from './dataset-card.tsx';
 import { DatasetNeeds, GivePermission } from './give-permission.tsx';
@@ -49,6 +50,7 @@ export function DetailsTab({ entry }: { readonly entry: DatasetEntry }): ReactEl
       </div>
       <FormCard form={card.form} entry={entry} />
       {state === 'removed' ? null : <PrivacyCard dataset={card.dataset} runs={entry.uses.length} />}
+      {state === 'ready' && <FilesCard entry={entry} />}
       <LineageCard uses={entry.uses} />
       <VersionsCard entry={entry} />
     </div>

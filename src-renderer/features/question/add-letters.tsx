@@ -1,22 +1,21 @@
 // Adds the rows of another file to a dataset. It shows what would change before anything is stored.
 
 import { type ReactElement, useState } from 'react';
-import {
-  type AdditionSummary,
-  type DatasetEntry,
-  type FailureRecord,
-  sayAddition,
-} from '../../../src-main/contract/index.ts';
+import { type DatasetEntry, type FailureRecord, sayAddition } from '../../../src-main/contract/index.ts';
+import { type AdditionChoices, awaitsPatientAnswer } from '../../../src-main/contract/dataset-files.ts';
 import { Button } from '../../components/button.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { KeyFigures } from '../../components/key-figures.tsx';
-import { SourceProgress, SourceRefused, SourceTrigger } from '../dataset-import/source-choosing.tsx';
+import { SourceRefused, SourceTrigger } from '../dataset-import/source-choosing.tsx';
 import { api } from '../../app/api.ts';
 import { attempt, succeeds } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { useSourceChoice } from '../../app/use-source-choice.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { useCallResult } from '../../app/use-call-result.ts';
+import { Loading } from '../frame/loading.tsx';
+import { AdditionChoiceFields } from './addition-choices.tsx';
 import { numberInUse } from './question-models.ts';
 
 /** A dataset that was imported from a folder grows by folders. */
@@ -26,38 +25,48 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
   const { t, format, language } = useTexts();
   const { card, modelInUse } = entry;
   const { dataset } = card;
-  const [isOpen, setOpen] = useState(false);
-  const [summary, setSummary] = useState<AdditionSummary | null>(null);
+  const [request, setRequest] = useState<{ ticket: string; choices: AdditionChoices } | null>(null);
   const [replacesTexts, setReplacesTexts] = useState(false);
   const [dismissed, setDismissed] = useState<FailureRecord | null>(null);
   const [isAdding, setAdding] = useState(false);
   const choice = useSourceChoice(async ({ ticket }) => {
-    setSummary(null);
     setReplacesTexts(false);
-    setOpen(true);
-    setSummary(await api.labels.planAddition({ dataset, ticket }));
+    setRequest({ ticket, choices: {} });
   });
+  // The file is read again after each answer, and its last summary stays on the screen meanwhile.
+  const planned = useCallResult(
+    async () =>
+      request && {
+        request,
+        summary: await api.labels.planAddition({ dataset, ticket: request.ticket, ...request.choices }),
+      },
+    JSON.stringify(request),
+    true,
+  );
+  const failure = choice.failure ?? planned.failure;
+  const isPlanning = failure === null && JSON.stringify(planned.answer?.request) !== JSON.stringify(request);
+  const shown = planned.answer?.request.ticket === request?.ticket ? planned.answer?.summary : undefined;
   const add = async (): Promise<void> => {
     setAdding(true);
     const isAdded = await succeeds(api.labels.add({ dataset, replacesTexts }));
     setAdding(false);
-    setOpen(false);
+    setRequest(null);
     if (!isAdded) return;
     go({ kind: 'dataset', name: dataset, tab: 'review' });
     if (modelInUse && numberInUse(entry) !== undefined)
       await attempt(api.models.predictRest({ id: modelInUse.id, from: modelInUse.from, dataset }));
   };
-  const blockedReason =
-    summary?.added === 0 && summary.changed === 0
-      ? t('question.add.nothing')
-      : summary?.needsConfirmation && !replacesTexts
-        ? t('importing.signOff.blockedStatements', { count: 1 })
-        : undefined;
+  const blockedReason = (): string | undefined => {
+    if (shown && awaitsPatientAnswer(shown)) return t('question.add.explainPatients');
+    if (shown?.hasEffect === false) return t('question.add.nothing');
+    return shown?.needsConfirmation && !replacesTexts
+      ? t('importing.signOff.blockedStatements', { count: 1 })
+      : undefined;
+  };
   const close = (): void => {
-    setOpen(false);
+    setRequest(null);
     setDismissed(choice.failure);
   };
-  const shown = choice.failure === null ? summary : null;
   return (
     <>
       <SourceTrigger choice={choice} kind={folderKinds.has(card.source.kind) ? 'folder' : 'file'}>
@@ -67,15 +76,20 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
           </Button>
         )}
       </SourceTrigger>
-      {(isOpen || (choice.failure !== null && choice.failure !== dismissed)) && (
+      {(request !== null || (choice.failure !== null && choice.failure !== dismissed)) && (
         <Dialog
           title={t('question.add.title')}
           onClose={close}
           actions={
             <>
               <Button onPress={close}>{t('common.cancel')}</Button>
-              {shown && (
-                <Button variant="primary" isPending={isAdding} blockedReason={blockedReason} onPress={() => void add()}>
+              {shown && failure === null && (
+                <Button
+                  variant="primary"
+                  isPending={isAdding || isPlanning}
+                  blockedReason={blockedReason()}
+                  onPress={() => void add()}
+                >
                   {t('question.add.confirm')}
                 </Button>
               )}
@@ -83,21 +97,30 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
           }
         >
           <div className="stack loose">
-            <SourceProgress choice={choice} />
-            <SourceRefused failure={choice.failure} />
-            {shown && (
+            {isPlanning && !shown && <Loading shapes={['lines']} />}
+            <SourceRefused failure={failure} />
+            {shown && request && (
               <>
                 <KeyFigures
                   label={shown.fileName}
-                  figures={(['added', 'changed', 'unchanged'] as const).map((id) => ({
+                  figures={(
+                    ['added', 'changed', 'unchanged', ...(shown.retracted ? (['retracted'] as const) : [])] as const
+                  ).map((id) => ({
                     id,
                     label: t(`question.add.${id}`),
-                    figure: format.count(shown[id]),
+                    figure: format.count(shown[id] ?? 0),
                   }))}
                 />
-                <p>
-                  {sayAddition(shown, language).join(' ')} {t('question.add.help')}
-                </p>
+                <div>
+                  {[...sayAddition(shown, language), t('question.add.help')].map((remark) => (
+                    <p key={remark}>{remark}</p>
+                  ))}
+                </div>
+                <AdditionChoiceFields
+                  summary={shown}
+                  choices={request.choices}
+                  onChange={(choices) => setRequest({ ...request, choices })}
+                />
                 {shown.needsConfirmation && (
                   <Checkbox
                     isSelected={replacesTexts}

@@ -1,0 +1,62 @@
+// Adding a file with empty cells and a misfiled letter, and removing it again.
+
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import {
+  importFile,
+  openStewardData,
+  passphrase,
+  pilotApproval,
+  pilotStudy,
+  questionAnswers,
+} from '../../support/steward.ts';
+import { noteOf } from '../../support/model-reader.ts';
+import { expect, openDialog, test, withApp } from './app-fixture.ts';
+
+const line = (at: number, codes: string, patient = at): string =>
+  `n${at},p${patient},"${noteOf(`letter ${at}`)}",${codes}`;
+
+async function write(home: string, name: string, lines: readonly string[]): Promise<string> {
+  await writeFile(join(home, name), ['note_id,patient,text,codes', ...lines, ''].join('\n'));
+  return join(home, name);
+}
+
+async function prepare(home: string): Promise<void> {
+  const data = await openStewardData(home);
+  for (const record of [pilotStudy, pilotApproval]) data.records.add(record, Date.now());
+  const answers = questionAnswers({
+    task: { task: 'multi-label', dataset: 'letters', title: 'Findings', noun: 'letters', description: '', licence: '' },
+    fields: { columns: { patient: 'person', text: 'text', codes: 'answer' }, recordId: 'note_id' },
+  });
+  const lines = Array.from({ length: 20 }, (_, at) => line(at, at % 2 ? 'gout' : 'fall;gout'));
+  await importFile(data, await write(home, 'october.csv', lines), answers);
+  data.close();
+}
+
+test('a file is added with the user’s answers, and removed after a preview', async () => {
+  await withApp(
+    async (app) => {
+      const { page, api, home } = app;
+      const button = (name: string) => page.getByRole('button', { name, exact: true }).first();
+      await api.vault.unlock({ passphrase });
+      await page.getByRole('link', { name: 'Findings' }).first().click();
+      const file = await write(home, 'november.csv', [line(0, ''), line(1, 'gout', 2), line(20, 'fall')]);
+      await app.pick(file, async () => await button('Add letters…').click());
+      await expect(button('Add')).toBeDisabled();
+      await page.getByText('An empty label cell means').click();
+      await expect(openDialog(page)).not.toContainText('Rows whose label cells are empty');
+      await page.getByText('The letters were misfiled').click();
+      await expect(openDialog(page)).toContainText('Misfiled letters that move to another patient: 1.');
+      await button('Add').click();
+      await expect(openDialog(page)).toBeHidden();
+      await page.getByRole('tab').last().click();
+      await button('Remove…').click();
+      await expect(page.getByRole('alertdialog')).toContainText(
+        /leave the dataset: 1\..*value back: 2\..*decisions.*stay/,
+      );
+      await button('Remove file').click();
+      await expect(page.getByRole('row', { name: /november/ })).toContainText('Removed');
+    },
+    { prepare },
+  );
+});
