@@ -34,7 +34,8 @@ export function equivalentSpellings(key: string): readonly string[] {
 
 /** Returns a listed key without what the list has added, and its normalised form. Both are empty for a blank line. */
 export function listedSpellings(key: string): { readonly written: string; readonly normalised: string } {
-  if (isNumber(key)) return { written: key, normalised: key };
+  // Most IDs have only ASCII letters and digits, and a list can have a million of them.
+  if (/^[A-Za-z\d]+$/.test(key)) return { written: key, normalised: key.toLowerCase() };
   const written = plain(bare(key));
   return { written, normalised: normalisedKey(written) };
 }
@@ -60,7 +61,7 @@ export function usualSpellings(key: string): readonly string[] {
  * @param widths The numbers of digits to try, or null for all.
  */
 export function paddedSpellings(key: string, widths: readonly number[] | null = null): readonly string[] {
-  const [, prefix = '', number] = /^(\p{L}*)(\d+)$/u.exec(isNumber(key) ? key : normalisedKey(key)) ?? [];
+  const [, prefix = '', number] = /^(\p{L}*)(\d+)$/u.exec(/^[a-z\d]+$/.test(key) ? key : normalisedKey(key)) ?? [];
   if (number === undefined) return [];
   const digits = withoutZeros(number);
   const padded = (widths ?? allWidths)
