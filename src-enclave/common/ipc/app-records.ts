@@ -4,6 +4,7 @@
 import { z } from 'zod';
 import { taskSchema } from '../schemas/results/run-events.ts';
 import { failureSchema } from '../schemas/results/run-record.ts';
+import { consentShareSchema } from '../schemas/datasets/consent-share.ts';
 
 const count = z.int().nonnegative();
 
@@ -48,6 +49,7 @@ export type Job = z.infer<typeof jobSchema>;
 export const datasetSchema = z.object({
   id: z.string(),
   isSample: z.boolean(),
+  consent: consentShareSchema.optional(),
   task: taskSchema,
   rows: count,
   train: count,

@@ -14,6 +14,8 @@ import { rareFinding } from '../../common/schemas/results/case-figures.ts';
 import { sayCases } from '../../common/i18n/case-messages.ts';
 import { shellWord } from './run-to-end.ts';
 import type { CliContext } from './cli-context.ts';
+import { sayConsent } from '../../common/i18n/consent-share-messages.ts';
+import type { ConsentShare } from '../../common/schemas/datasets/consent-share.ts';
 
 export const isBareDemo = (given: GivenFlags): boolean =>
   given['demo'] === true && Object.keys(given).every((name) => ['demo', 'out', 'threads'].includes(name));
@@ -21,11 +23,12 @@ export const isBareDemo = (given: GivenFlags): boolean =>
 /** Status events have no code, and the JSON output must not change, so the lines on protections are recognised by their subject. */
 const protection = /^(?:Attestation|One-time pads|Secure aggregation)\b/;
 
-function describe(event: RunEvent): string | null {
+function describe(event: RunEvent, consent: ConsentShare | undefined): string | null {
   if (event.kind === 'started') {
     const { federation, data, model } = event.plan;
     return [
       `${federation?.hospitals.length} virtual hospitals teach ${model.name} to find thromboses, from ${formatCount(data.train)} made-up letters.`,
+      ...(consent ? [`${sayConsent(consent, 'en')}. The letters of those who refused are left out.`] : []),
       '',
       '1. The model reads the letters.',
     ].join('\n');
@@ -71,7 +74,7 @@ function closing(result: RunResult, program: string): string {
   ].join('\n');
 }
 
-export const demoWording = (environment: CliContext['environment']): RunWording => ({
-  describe,
+export const demoWording = (environment: CliContext['environment'], consent?: ConsentShare): RunWording => ({
+  describe: (event) => describe(event, consent),
   closing: (result) => closing(result, launchers[environment['npm_lifecycle_event'] ?? ''] ?? 'cloister'),
 });

@@ -18,6 +18,11 @@ import { demoWording, isBareDemo } from './demo-wording.ts';
 
 type Options = { simulate: SimulateOptions; train: TrainOptions; evaluate: EvaluateOptions };
 
+async function demoConsent() {
+  const { loadSample } = await import('../../workflows/runs/run-data.ts');
+  return (await loadSample('letters')).sampleConsent;
+}
+
 /** @throws Failure `option-invalid` before anything starts. */
 const runCommand =
   <Kind extends keyof Options>(
@@ -44,7 +49,9 @@ const runCommand =
         {
           command,
           isJson,
-          ...(isBareDemo(asked.given) && { wording: demoWording(context.environment) }),
+          ...(isBareDemo(asked.given) && {
+            wording: demoWording(context.environment, await demoConsent()),
+          }),
           data: options.data,
           start: (signal, onReading) => {
             const events = orStoredResult(commands[command](options, signal, open, onReading), options);

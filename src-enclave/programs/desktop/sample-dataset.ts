@@ -14,12 +14,13 @@ export async function sampleDatasets(): Promise<Dataset[]> {
 }
 
 async function describe(sample: SampleName): Promise<Dataset> {
-  const { name, sha256, task, labels, examples } = await loadSample(sample);
+  const { name, sha256, task, labels, examples, sampleConsent } = await loadSample(sample);
   const [train, validation, test] = [examples.train.length, examples.validation.length, examples.test.length];
   const [header = ''] = readFileSync(samplePath(sample), 'utf8').split('\n', 1);
   return {
     id: name,
     isSample: true,
+    ...(sampleConsent && { consent: sampleConsent }),
     task,
     rows: train + validation + test,
     train,

@@ -24,6 +24,7 @@ import { RunActions } from './run-actions.tsx';
 import { RunProgress } from './run-progress.tsx';
 import { RunStatusLine } from './run-status-line.tsx';
 import { SimulationBanner } from './simulation-banner.tsx';
+import { RunConsent } from '../live/run-consent.tsx';
 import './home.css';
 
 /** Above either of these sizes, a run's charts are redrawn once a second rather than on every update. */
@@ -130,6 +131,7 @@ export function LiveRun(props: LiveRunProps): ReactElement {
       ))}
       <LossCurves record={drawn} />
       <TestRunNote run={summary} />
+      <RunConsent record={drawn} />
       {plan?.federation && <RunPanel record={drawn} />}
       {children}
     </div>

@@ -39,19 +39,17 @@ export type Lane = {
 type LivePanelProps = {
   readonly lanes: readonly Lane[];
   readonly server: ServerMessages;
-  /** The consent in a simulation's data, which all its hospitals share. */
-  readonly patientConsent?: string | undefined;
   readonly end?: ReactNode;
   readonly foot: string;
   /** The learning curve. */
   readonly children?: ReactNode;
 };
 
-export function LivePanel({ lanes, server, patientConsent, end, foot, children }: LivePanelProps): ReactElement {
+export function LivePanel({ lanes, server, end, foot, children }: LivePanelProps): ReactElement {
   const { t } = useTexts();
   return (
     <div className="live-panel">
-      <Card title={t('live.title')} help={patientConsent} end={end} foot={foot}>
+      <Card title={t('live.title')} end={end} foot={foot}>
         <div className="federation">
           <ul tabIndex={0} aria-label={t('live.connections')}>
             {lanes.map((lane) => (

@@ -20,6 +20,7 @@ async function followDemo(app: RunningApp) {
   await expect(page.getByText('Simulation.', { exact: false }).first()).toBeVisible();
   await expect(page).toHaveTitle(/SIMULATED/);
   await expect(page.getByText('Simulation, no network')).toBeVisible();
+  await expect(page.getByText('Consent: 640 of 680 patients')).toBeVisible({ timeout: 60_000 });
   const diagram = page.getByRole('region', { name: 'Hospitals and server' });
   await expect(diagram.getByText('Simulated attestation')).toHaveCount(4, { timeout: 240_000 });
   await expect(diagram.getByText('Simulated permission')).toHaveCount(4);

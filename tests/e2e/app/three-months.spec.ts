@@ -102,6 +102,7 @@ test('a question keeps its values and its test rows over three months', { tag: '
         expect.soft(words).toBeLessThanOrEqual(800);
       });
       expect.soft(clicks).toBeLessThanOrEqual(10);
+      await expect(page.getByRole('list', { name: 'Connections' })).toContainText('Consent: not recorded');
       await joinWith(office, join(sent, 'birch.cloister-study'), await exportOf(office, 200, 300, true), true);
       expect((await office.api.records.list()).map(({ kind }) => kind).sort()).toEqual(['consent', 'study']);
       await expect.poll(async () => (await api.studies.list())[0]?.state, { timeout: 240_000 }).toBe('finished');

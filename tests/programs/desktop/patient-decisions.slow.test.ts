@@ -14,6 +14,7 @@ import { scenarioRun } from '../../support/screens/scenario-run.ts';
 import { modelsInTest, passphrase, prepareStore } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { importWardLetters, wardPatients } from '../../support/ward-letters.ts';
+import { loadSample } from '../../../src-enclave/workflows/runs/run-data.ts';
 
 async function openHospital() {
   const dataRoot = temporaryFolder();
@@ -91,7 +92,7 @@ it('lifts a refusal only by a later consent', async () => {
   });
 });
 
-it('reports the consent that a run began with, after a withdrawal and a resumption', async () => {
+it('reports the consent that a run began with, after a withdrawal and a resumption, and that of the sample', async () => {
   const { dataRoot, service, data, listOf, record } = await openHospital();
   await record(await listOf('opt-out', wardPatients(6)));
   const folder = join(dataFolders(dataRoot).runs, 'first');
@@ -120,4 +121,10 @@ it('reports the consent that a run began with, after a withdrawal and a resumpti
   expect(await service.handlers.datasets.list()).toMatchObject([{ models: [{ consent: { usable: 34 } }] }]);
   // A restore replays this snapshot.
   expect(snapshotOf(data.vault).uses).toMatchObject([{ consent: { usable: 34 } }]);
+
+  const { name, sha256 } = await loadSample('letters');
+  Object.assign(expectDefined(run.plan, 'plan').data, { name, sha256, fields: {} });
+  expect(JSON.stringify(await papers.get({ of: 'run', id: 'first', language: 'de' }))).toContain(
+    'Einwilligung: 640 von 680 Patienten',
+  );
 });

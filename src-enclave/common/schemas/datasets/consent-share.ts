@@ -4,6 +4,7 @@ import { z } from 'zod';
 import type { ConsentCounts } from './patient-consent.ts';
 import type { ConsentFindings } from './consent-reading.ts';
 import { sumOf } from '../../base/sums.ts';
+import type { RunRecord } from '../results/run-record.ts';
 
 const count = z.int().nonnegative();
 
@@ -30,6 +31,14 @@ export function consentShareOfFile(findings: ConsentFindings | undefined): Conse
     patients: sumOf(Object.values(patients)),
   };
 }
+
+type Sample = { readonly id: string; readonly sha256: string; readonly consent?: ConsentShare | undefined };
+
+/** Returns the consent of the sample that a run was trained on. A test run reads a copy of one file, without the decisions. */
+export const sampleConsentOf = ({ plan, summary }: RunRecord, samples: readonly Sample[]): ConsentShare | undefined =>
+  summary.trial === null
+    ? samples.find(({ id, sha256 }) => id === plan?.data.name && sha256 === plan.data.sha256)?.consent
+    : undefined;
 
 /** The consent with which a run began to train. These counts are exact, so they are kept only in the encrypted data. */
 export const runConsentSchema = consentShareSchema.extend({

@@ -1,5 +1,5 @@
 // Builds, edits and exports the report for a journal of a run, of a hospital's study, or of a study office. It reads stored results and
-// dataset cards, but never any rows.
+// dataset cards, but never a patient's rows.
 
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -41,6 +41,8 @@ import { readTexts, writeTexts } from './stored-texts.ts';
 import { withCheckedSplit } from '../../../data/registry/checked-split.ts';
 import { consentOfRun } from '../../../data/registry/consent/run-consent.ts';
 import { modelIdOf } from '../../../data/registry/table/model-in-use.ts';
+import { sampleConsentOf } from '../../../common/schemas/datasets/consent-share.ts';
+import { sampleDatasets } from '../sample-dataset.ts';
 
 type Calls = Handlers<EnclaveContract>['papers'];
 type Request = Parameters<Calls['get']>[0];
@@ -90,7 +92,9 @@ export function paperHandlers({ dataRoot, runs, studies, hospital: { vault } }: 
   const factsOf = async (subject: Local): Promise<PaperFacts> => {
     if (subject.of === 'run') {
       const record = await runs.record(subject.id);
-      return factsOfRun(record, await datasetOf(vault, record.plan?.data.fields['dataset'], subject));
+      const facts = factsOfRun(record, await datasetOf(vault, record.plan?.data.fields['dataset'], subject));
+      const sampleConsent = sampleConsentOf(record, await sampleDatasets());
+      return { ...facts, local: facts.local && { ...facts.local, sampleConsent } };
     }
     const study = await studies.record(subject.id);
     const events = await eventsOfFolder(folderOf(subject));
