@@ -111,8 +111,12 @@ async function applyRequest(asked: Invocation, application: Application): Promis
     throw new Failure('data-invalid', `Nothing was changed. ${reasons} If this is what you intend, add --accept-list.`);
   };
   const hospital = optionalText(given, 'name') ?? undefined;
-  const { effect, signed } = await commitChange(data, request, { nowMs: context.nowMs, hospital, check });
-  const lines = [...(isPreviewed ? [] : describeKeys(shown(effect))), ...describeReturn(effect)];
+  const { effect, signed, notes } = await commitChange(data, request, { nowMs: context.nowMs, hospital, check });
+  const lines = [
+    ...(isPreviewed ? [] : describeKeys(shown(effect))),
+    ...describeReturn(effect),
+    ...notes.map(({ message }) => `warning: ${message}`),
+  ];
   if (signed === null)
     print({ ...fieldsOf(effect), certificate: null, out: null }, [...lines, 'Recorded. No stored row was withdrawn.']);
   else await finishWithdrawal(asked, data, signed, { fields: fieldsOf(effect), lines });

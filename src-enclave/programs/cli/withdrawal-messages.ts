@@ -145,7 +145,7 @@ export function describeWithdrawal(certificate: Certificate, out: string | null)
 function describeLeftOut({ people, rows, unmatched, notSearched: datasets, fromNowOn }: Certificate): string {
   if (people === 0)
     return unmatched === undefined
-      ? 'No row was excluded: these patients have no rows in use.'
+      ? 'No row was excluded: these patients have no rows in use, or have consented since.'
       : 'No patient was withdrawn.';
   const isWhole = unmatched === undefined && datasets === undefined;
   const whose = people === null ? '' : ` from ${plural(people, 'patient', 'patients')}`;

@@ -64,6 +64,9 @@ it('records a later consent, and shows both decisions with the runs that used th
   await site.train('between');
   expect((await consent('grant --date 2025-06-01 --yes', ['kale'])).said).toContain('still stands');
   expect((await consent('grant --date 2025-06-02 --yes', ['KALE'])).said).toContain('Back in use for new runs: 1 row');
+  expect((await consent('opt-out --date 2025-05-01 --yes', ['kale'])).said).toContain(
+    'stay in use because they consented after',
+  );
   expect(await inUse()).toEqual(patients);
   const { said } = await consent('show', ['Kale']);
   expect(said).toMatch(

@@ -66,7 +66,9 @@ it('says first which keys match nobody, on the terminal, in --json and on the ce
   expect([verified.exitCode, verified.out.lines[0]]).toEqual([0, '1 ID in the list matched no patient:']);
 
   expect((await withdraw('nobody\n')).out.text).not.toContain('Done');
-  expect((await withdraw('P-4100\n')).out.lines[0]).toBe('No row was excluded: these patients have no rows in use.');
+  expect((await withdraw('P-4100\n')).out.lines[0]).toBe(
+    'No row was excluded: these patients have no rows in use, or have consented since.',
+  );
   for (const list of [encode('Ørn-é', 'cp850'), encode('Иванов-7\r\n', 'cp866'), '"P-4137"\r\u001A'])
     expect((await withdraw(list, '--require-match')).out.lines[0]).toBe(
       'Done. Excluded from all future use: 1 row from 1 patient.',

@@ -253,6 +253,8 @@ export const notes = {
     'Um Arbeitsspeicher zu sparen, belegt die lineare Stufe etwa {{gigabytes}} GB in verschlüsselten temporären Dateien.',
   'patients-withdrawn':
     'Patienten in dieser Datei, für deren ID in dieser oder anderer Schreibweise ein Widerruf vorliegt: {{patients}}. Ihre Zeilen werden nicht verwendet.',
+  'refusals-outweighed':
+    'Patienten, deren Daten weiter verwendet werden, weil sie nach dem Datum dieser Ablehnung eingewilligt haben: {{patients}}. Wenn das Datum falsch ist, erfassen Sie einen Widerruf.',
   'letters-withdrawn':
     'Patienten mit einem Widerruf für {{title}}, deren Texte auch in dieser Datei stehen: {{patients}}. Ihre Zeilen werden nicht verwendet.',
   'ids-withdrawn-elsewhere':

@@ -227,6 +227,8 @@ export const notes = {
   'rows-on-disk': 'To save memory, the linear stage uses about {{gigabytes}} GB of encrypted temporary files.',
   'patients-withdrawn':
     'Patients in this file whose IDs were withdrawn, in this or another spelling: {{patients}}. Their rows will not be used.',
+  'refusals-outweighed':
+    'Patients who stay in use because they consented after the date of this refusal: {{patients}}. If that date is wrong, withdraw them.',
   'letters-withdrawn':
     'Patients who were withdrawn from {{title}} and have the same letters in this file: {{patients}}. Their rows will not be used.',
   'ids-withdrawn-elsewhere':

@@ -33,7 +33,7 @@ export type ChangePlan = {
   readonly statusOf: (patient: RowPatient) => ConsentStatus;
   readonly effect: ChangeEffect;
   readonly duties: RunDuties;
-  /** What the steward should know about earlier refusals of the file's patients. */
+  /** What the steward should know about the patients' earlier decisions. */
   readonly notes: readonly DataNote[];
 };
 
@@ -59,6 +59,8 @@ export async function planChange(registry: Registry, request: RegisterRequest, n
     notes.push(...(patients > 0 ? [noteOf('patients-withdrawn', { patients })] : []), ...carried.notes);
     draft.add(carried.entries);
   }
+  const overruled = outweighed(draft, dataset, 'refused');
+  if (overruled > 0) notes.push(noteOf('refusals-outweighed', { patients: overruled }));
   const items = draft.register.items.slice(stored.items.length);
   const { runs, doubts, ...onRows } = await effectOnRows(registry, items.length === 0 ? [] : known, (name) => ({
     before: new RowGate(stored, name, nowMs),
@@ -80,7 +82,7 @@ export async function planChange(registry: Registry, request: RegisterRequest, n
     foundAs: Array.from(draft.foundAs, ([key, as]) => ({ key, as })),
     withoutKeys: [...new Set(unsearched.map((one) => one.dataset))],
     stillIn: [...draft.stillIn],
-    stillRefused: stillRefused(draft, dataset),
+    stillRefused: outweighed(draft, dataset, 'consented'),
     doubts: [
       ...(draft.hasListWithoutMatch ? [{ kind: 'matches-nobody' } as const] : []),
       ...(doubts.length > 0 ? doubts : doubtAboutFile(gate, request)),
@@ -121,21 +123,24 @@ function refusedEarlier(draft: DraftChange, { dataset, file }: RegisterRequest, 
   ).length;
 }
 
-function stillRefused(draft: DraftChange, dataset: string | null): number {
+/** Counts the patients for whom the request states `decision`, but whose status is the opposite. */
+function outweighed(draft: DraftChange, dataset: string | null, decision: 'consented' | 'refused'): number {
+  const opposite = decision === 'refused' ? 'consented' : 'refused';
   const names =
     dataset === null && draft.reached.length > 0 ? draft.reached.map((one) => one.dataset) : [dataset ?? ''];
-  const refused = new Set<number>();
-  for (const gate of [...new Set(names)].map((name) => draft.gateOf(name)))
-    for (const [{ decision, source }, ids] of draft.searches)
-      for (const at of decision === 'consented' ? ids.positions : []) {
-        const hashes = ids.hashesAt(at);
-        // A list of those who may stay can name a whole population.
-        if (source.kind === 'keep-list' && !draft.isKnown(hashes)) continue;
-        const decisions = new Set(gate.decisionsUnder(hashes).map(({ entry }) => entry.decision));
-        if (decisions.has('refused') && decisions.has('consented') && gate.statusUnder(hashes) === 'refused')
-          refused.add(hashes[0]);
-      }
-  return refused.size;
+  const gates = [...new Set(names)].map((name) => draft.gateOf(name));
+  const found = new Set<number>();
+  for (const [statement, ids] of draft.searches)
+    for (const at of statement.decision === decision ? ids.positions : []) {
+      const hashes = ids.hashesAt(at);
+      // A list can name a whole population, of which only the hospital's own patients are of interest.
+      if (statement.source.kind.endsWith('-list') && !draft.isKnown(hashes)) continue;
+      const reached = gates.filter((gate) =>
+        gate.decisionsUnder(hashes).some(({ entry }) => entry.decision === decision),
+      );
+      if (reached.some((gate) => gate.statusUnder(hashes) === opposite)) found.add(hashes[0]);
+    }
+  return found.size;
 }
 
 /** A list that is taken for its opposite leaves out most patients of a file, even though no stored row leaves. */
