@@ -73,12 +73,11 @@ function columnsIn(found: readonly string[], { fields }: ImportChoices, card: Da
 
 /**
  * Returns a check for a patient ID that stands for a known patient under another ID. Such a patient would count as another person, who
- * could enter another set and escape a withdrawal.
+ * could enter another set.
  */
 async function patientIdCheck({ vault, datasets }: HospitalData, card: DatasetCard) {
   const hashes = new SpellingHashes(vault);
   const gate = datasets.consent.gateOf(card.dataset);
-  const isRefused = (person: string): boolean => gate.statusOf({ person }) === 'refused';
   const people = new Set<number | null>();
   const spellings = new Set<number | null>();
   for (const { person, stored } of await datasets.marks.of(card)) {
@@ -90,11 +89,7 @@ async function patientIdCheck({ vault, datasets }: HospitalData, card: DatasetCa
     if (person === null || !gate.permits(staged)) return;
     const row = String(staged.row + 1);
     if (people.has(shortHash(person)) || linkedIds.length > 0) return;
-    if (
-      [...hashes.same(patientId), ...hashes.padded(patientId)].some(
-        (hash) => spellings.has(shortHash(hash)) || isRefused(hash),
-      )
-    )
+    if ([...hashes.same(patientId), ...hashes.padded(patientId)].some((hash) => spellings.has(shortHash(hash))))
       throw failureFor('data-invalid', 'addPatientZeros', { row });
   };
 }
