@@ -26,7 +26,9 @@ export function ConsentCard({ view, forms, change, save, isSaving, frame }: Card
   const submit = async (answer: ConsentAnswer): Promise<void> => {
     const changed = { fields: { ...fields, ...answer } };
     change(changed);
-    if ((await save(changed)) !== undefined) frame.onPage(answer.consent?.isDraft ? 'fields' : 'identifiers');
+    // The wizard may show this page in place of the next one, and must not move on while a draft is counted.
+    if (answer.consent?.isDraft) frame.onPage('fields');
+    if ((await save(changed)) !== undefined && !answer.consent?.isDraft) frame.onPage('identifiers');
   };
   return (
     <Card title={words.title} help={words.help}>

@@ -75,9 +75,9 @@ function isWithin(date: string, periods: readonly TimeSpan[]): boolean {
 /** An incremental export repeats no Consent, so the periods of earlier files still apply. */
 function updatedPeriods(earlier: DataPeriods, watch: ConsentWatch, hashOf: (id: string) => string): DataPeriods {
   const periods = new Map(Object.entries(earlier));
-  for (const { patientId, dataPeriods } of watch.fhir.decisions)
-    if (dataPeriods === null) periods.delete(hashOf(patientId));
-    else periods.set(hashOf(patientId), dataPeriods);
+  for (const { patientId, decision, dataPeriods } of watch.fhir.decisions)
+    if (dataPeriods !== null) periods.set(hashOf(patientId), dataPeriods);
+    else if (decision === 'consented') periods.delete(hashOf(patientId));
   return Object.fromEntries(periods);
 }
 
