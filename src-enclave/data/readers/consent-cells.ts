@@ -48,6 +48,7 @@ export class ConsentCells {
   readonly #propose: (cell: string) => CellMeaning;
   readonly #values = new Map<string, Value>();
   readonly #byCell = new Map<string, Value>();
+  readonly #times = new Map<string, number | null>();
 
   constructor(given: ConsentColumn, options: CellOptions) {
     this.given = given;
@@ -88,7 +89,7 @@ export class ConsentCells {
       if (value.meaning === 'none') return [];
       const ownDate = value.value === anyDate ? cell : '';
       const date = dateColumn === undefined ? ownDate : (cellIn(fields, dateColumn)?.trim() ?? '');
-      const atMs = decidedAt(date, value.meaning, this.#options.nowMs);
+      const atMs = this.#timeOf(date, value.meaning);
       if (atMs === null && date !== '') this.unclearDates++;
       return { decision: value.meaning, atMs };
     });
@@ -111,6 +112,13 @@ export class ConsentCells {
       isNew ? [] : [[value, meaning] as const],
     );
     return Object.fromEntries([...this.#confirmed, ...proposed]);
+  }
+
+  #timeOf(date: string, decision: FileDecision['decision']): number | null {
+    const key = `${decision} ${date}`;
+    const atMs = this.#times.get(key) ?? decidedAt(date, decision, this.#options.nowMs);
+    if (this.#times.size < maxCachedCells) this.#times.set(key, atMs);
+    return atMs;
   }
 
   #valueOf(cell: string): Value {

@@ -52,19 +52,24 @@ export function watchFor(fields: ConsentFile['fields'], nowMs: number): ConsentW
   return new ConsentWatch(columnsFor(fields, 'person')[0] ?? null, ignored, options);
 }
 
-/** Yields the rows before redaction. A file with only decisions has none, which is no error here. */
-export async function* rowsIn(vault: Vault, { path, source, fields }: ConsentFile, controls: ReadControls) {
-  const secret = createSecretKey(vault.subkey('person-key'));
-  const [text = ''] = columnsFor(fields, 'text');
-  const [patientColumn = null] = columnsFor(fields, 'person');
+/** A file with only decisions has no records, which is no error here. */
+async function* recordsIn({ path, source, fields }: ConsentFile, controls: ReadControls) {
   // Some readers join rows depending on the selected columns, so these are the import's.
   const columns = columnsFor(fields, 'text', 'pair', 'answer', 'person', 'date', 'group').concat(fields.recordId ?? []);
   try {
-    for await (const record of readRecords(path, { ...readOptionsOf(source), columns }, controls))
-      yield { ...patientOf(secret, record, patientColumn), first: record.fields.get(text)?.trim() ?? '', record };
+    yield* readRecords(path, { ...readOptionsOf(source), columns }, controls);
   } catch (error) {
     if (!(error instanceof Failure && error.code === 'data-empty')) throw error;
   }
+}
+
+/** Yields the rows before redaction. */
+export async function* rowsIn(vault: Vault, file: ConsentFile, controls: ReadControls) {
+  const secret = createSecretKey(vault.subkey('person-key'));
+  const [text = ''] = columnsFor(file.fields, 'text');
+  const [patientColumn = null] = columnsFor(file.fields, 'person');
+  for await (const record of recordsIn(file, controls))
+    yield { ...patientOf(secret, record, patientColumn), first: record.fields.get(text)?.trim() ?? '' };
 }
 
 function isWithin(date: string, periods: readonly TimeSpan[]): boolean {
@@ -100,15 +105,18 @@ export async function scanConsent(
   const revisions = revisionObserver(found, file.fields.columns);
   let periods: DataPeriods | undefined;
   let isOfRedcap = false;
-  for await (const { record, first, ...patient } of rowsIn(vault, file, { ...controls, consent: watch, revisions })) {
+  const [text = ''] = columnsFor(file.fields, 'text');
+  const [patientColumn = null] = columnsFor(file.fields, 'person');
+  for await (const record of recordsIn(file, { ...controls, consent: watch, revisions })) {
     const { row, document, linkedIds = [] } = record;
-    if (patient.person !== null && !patients.has(patient.patientId)) {
-      // A cell may be a slice of a large chunk of the file, which it would keep in memory.
-      const copy = structuredClone(patient);
-      patients.set(copy.patientId, copy);
-    }
-    if (first !== '') letters.set(row, patients.get(patient.patientId)?.patientId ?? '');
-    if (first !== '' && patient.person === null && watch.columns.length > 0)
+    const first = record.fields.get(text)?.trim() ?? '';
+    const written = watch.patientIdOf(record);
+    // A cell may be a slice of a large chunk of the file, which it would keep in memory unless it is copied.
+    const patientId = patients.get(written)?.patientId ?? Buffer.from(written, 'utf16le').toString('utf16le');
+    if (patientId !== '' && !patients.has(patientId))
+      patients.set(patientId, { ...patientOf(secret, record, patientColumn), patientId });
+    if (first !== '') letters.set(row, patientId);
+    if (first !== '' && patientId === '' && watch.columns.length > 0)
       letterHashes.set(row, hashOf(`${record.fields.get(file.fields.recordId ?? '') ?? ''} ${first}`));
     isOfRedcap ||= record.recordRows !== undefined;
     if (document === undefined) continue;
