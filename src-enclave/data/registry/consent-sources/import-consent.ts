@@ -44,9 +44,12 @@ export async function readWithConsent(
 ): Promise<ConsentedReading> {
   const { dataset } = expectDefined(draft.answers.task, 'task');
   const columns = draft.facts.source?.columns.map(({ name }) => name) ?? [];
+  const fixedColumns = ['csv', 'workbook', 'parquet', 'text-folder'].includes(draft.facts.source?.kind ?? '')
+    ? columns
+    : undefined;
   const plan = await planConsent(
     registry,
-    { ...fileOf(draft), dataset, columns, isIndividual: isIndividual(draft), nowMs },
+    { ...fileOf(draft), dataset, columns, fixedColumns, isIndividual: isIndividual(draft), nowMs },
     controls,
   );
   const { findings, confirmed, scan } = plan;

@@ -23,6 +23,8 @@ export type ConsentFile = {
   readonly path: string;
   readonly source: ImportAnswer<'source'>;
   readonly fields: ImportAnswer<'fields'>;
+  /** All columns of the source, if its format tells them before it is read. */
+  readonly fixedColumns?: readonly string[] | undefined;
 };
 
 export type ScanControls = Pick<ReadControls, 'signal' | 'onProgress'>;
@@ -107,7 +109,9 @@ export async function scanConsent(
   let isOfRedcap = false;
   const [text = ''] = columnsFor(file.fields, 'text');
   const [patientColumn = null] = columnsFor(file.fields, 'person');
-  for await (const record of recordsIn(file, { ...controls, consent: watch, revisions })) {
+  const hasNothingToFind =
+    patientColumn === null && watch.columns.length === 0 && file.fixedColumns?.every((name) => !watch.needs(name));
+  for await (const record of hasNothingToFind ? [] : recordsIn(file, { ...controls, consent: watch, revisions })) {
     const { row, document, linkedIds = [] } = record;
     const first = record.fields.get(text)?.trim() ?? '';
     const written = watch.patientIdOf(record);
