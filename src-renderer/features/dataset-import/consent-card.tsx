@@ -34,6 +34,7 @@ export function ConsentCard({ view, forms, change, save, isSaving, frame }: Card
     <Card title={words.title} help={words.help}>
       <div className="stack loose">
         <ConsentReading
+          isIdKindFixed={task.isNewVersion === true}
           dataset={task.dataset}
           columns={consentCandidates(view.facts.source?.columns ?? [], fields.columns)}
           findings={view.facts.consent}

@@ -28,6 +28,8 @@ export type ConsentEditorProps = {
   readonly dataset: string;
   /** The columns of the file that may record consent or its date. */
   readonly columns: readonly string[];
+  /** True for an existing dataset, whose kind of patient ID a file cannot change. */
+  readonly isIdKindFixed?: boolean;
   readonly findings: ConsentFindings | undefined;
   readonly answer: ConsentAnswer;
   readonly onChange: (answer: ConsentAnswer) => void;
@@ -76,7 +78,7 @@ export function ConsentEditor(props: ConsentEditorProps): ReactElement {
           value={null}
           onChange={(column) => onChange(withColumn(answer, { column }))}
         />
-        {idKind && (
+        {idKind && !props.isIdKindFixed && (
           <Select
             label={words.idKind}
             help={words.idKindHelp}

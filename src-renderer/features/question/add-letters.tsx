@@ -3,6 +3,8 @@
 import { type ReactElement, useState } from 'react';
 import { type DatasetEntry, type FailureRecord, sayAddition } from '../../../src-main/contract/index.ts';
 import { type AdditionChoices, awaitsPatientAnswer } from '../../../src-main/contract/dataset-files.ts';
+import { type ConsentAnswer, consentReadingWords, awaitsSteward } from '../../../src-main/contract/consent-reading.ts';
+import { ConsentReading } from '../dataset-import/consent-reading.tsx';
 import { Button } from '../../components/button.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Dialog } from '../../components/dialog.tsx';
@@ -27,10 +29,12 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
   const { dataset } = card;
   const [request, setRequest] = useState<{ ticket: string; choices: AdditionChoices } | null>(null);
   const [replacesTexts, setReplacesTexts] = useState(false);
+  const [editedConsent, setEditedConsent] = useState<ConsentAnswer | null>(null);
   const [dismissed, setDismissed] = useState<FailureRecord | null>(null);
   const [isAdding, setAdding] = useState(false);
   const choice = useSourceChoice(async ({ ticket }) => {
     setReplacesTexts(false);
+    setEditedConsent(null);
     setRequest({ ticket, choices: {} });
   });
   // The file is read again after each answer, and its last summary stays on the screen meanwhile.
@@ -56,7 +60,10 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
     if (modelInUse && numberInUse(entry) !== undefined)
       await attempt(api.models.predictRest({ id: modelInUse.id, from: modelInUse.from, dataset }));
   };
+  // Until the reading is confirmed, the numbers of new and changed rows would include refused letters.
+  const awaitsConsent = editedConsent !== null || awaitsSteward(shown?.consent);
   const blockedReason = (): string | undefined => {
+    if (awaitsConsent) return consentReadingWords[language].blocked;
     if (shown && awaitsPatientAnswer(shown)) return t('question.add.explainPatients');
     if (shown?.hasEffect === false) return t('question.add.nothing');
     return shown?.needsConfirmation && !replacesTexts
@@ -99,7 +106,8 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
           <div className="stack loose">
             {isPlanning && !shown && <Loading shapes={['lines']} />}
             <SourceRefused failure={failure} />
-            {shown && request && (
+            {awaitsConsent && <p>{consentReadingWords[language].help}</p>}
+            {shown && request && !awaitsConsent && (
               <>
                 <KeyFigures
                   label={shown.fileName}
@@ -131,6 +139,22 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
                   </Checkbox>
                 )}
               </>
+            )}
+            {shown && request && (
+              <ConsentReading
+                isIdKindFixed
+                dataset={dataset}
+                columns={shown.consentColumns ?? []}
+                findings={shown.consent}
+                answer={editedConsent ?? request.choices}
+                isCounted={editedConsent === null && !isPlanning && failure === null}
+                isBusy={isPlanning}
+                onChange={setEditedConsent}
+                onSubmit={(answer) => {
+                  setEditedConsent(null);
+                  setRequest({ ...request, choices: { ...request.choices, ...answer } });
+                }}
+              />
             )}
           </div>
         </Dialog>

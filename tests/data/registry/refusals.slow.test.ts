@@ -136,3 +136,16 @@ it('accepts a label about consent, and a column that the steward has explained',
     expect(await site.rows()).toHaveLength(42);
   }
 });
+
+it('keeps a reading for a dataset whose release stored no choices, and takes no path from the app', async () => {
+  const site = await growingDataset();
+  site.data.vault.database.run('delete from import_choices', []);
+  const addition = { dataset: 'letters', path: letterFile(rows) };
+  await expect(site.labels.planAddition({ ...addition, consent: { keepList: addition.path } })).rejects.toThrow(
+    'from a path',
+  );
+  await site.labels.planAddition({ ...addition, consent: { acceptsProposal: true } });
+  await site.labels.add({ dataset: 'letters', replacesTexts: false });
+  await site.add([letter(2, { consent: 'no' })]);
+  expect(await site.rows()).toHaveLength(37);
+});

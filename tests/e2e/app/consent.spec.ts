@@ -1,9 +1,10 @@
-// A second question's file says that a patient has refused. The wizard stops until the steward has withdrawn that patient.
+// A file says that a patient has refused. The steward confirms how it is read, in the wizard and in an addition.
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { importFile, openStewardData, passphrase, questionAnswers } from '../../support/steward.ts';
 import { expect, test, withApp } from './app-fixture.ts';
+import { choose } from './permission-form.ts';
 
 const rows = Array.from(
   { length: 20 },
@@ -32,10 +33,11 @@ async function prepare(home: string): Promise<void> {
   data.close();
 }
 
-test('a refusal stops the wizard, and the withdrawal reaches every question', async () => {
+test('the steward changes and confirms a reading of consent, and a refusal reaches every question', async () => {
   await withApp(
     async ({ page, api, pick, home }) => {
-      const press = async (name: string): Promise<void> => await page.getByRole('button', { name }).first().click();
+      const press = async (name: string): Promise<void> =>
+        await page.getByRole('button', { name, exact: true }).first().click();
       const open = async (hash: string) => await page.evaluate((to) => (window.location.hash = to), hash);
       await api.vault.unlock({ passphrase });
       await open('#/data');
@@ -43,19 +45,33 @@ test('a refusal stops the wizard, and the withdrawal reaches every question', as
       await pick(join(home, 'letters.csv'), async () => await press('Choose file…'));
       await press('Choose columns');
       await press('Check for identifiers');
-      await expect(page.getByRole('alert').filter({ hasText: '“consent”' })).toContainText('Rows affected: 1.');
-      const wizard = new URL(page.url()).hash;
+      await expect(page.getByText('19 consented, 1 refused')).toBeVisible();
+      await press('Change the reading…');
+      await page
+        .locator('input[type=file]')
+        .first()
+        .setInputFiles({ name: 'opt-outs.txt', mimeType: 'text/plain', buffer: Buffer.from('P7\n') });
+      await press('Show counts');
+      await expect(page.getByText('18 consented, 2 refused')).toBeVisible();
+      await press('Confirm this reading');
+      await expect.poll(async () => (await api.imports.list())[0]?.facts.reading?.rows).toBe(18);
+      await expect(page).toHaveURL(/identifiers$/);
 
-      await open('#/withdraw/cough');
-      await page.getByRole('textbox', { name: 'Patient ID' }).fill('P3');
-      await press('Preview effect');
-      await expect(page.getByText('Found in: Cough and Fever.')).toBeVisible();
-      await press('Withdraw and issue certificate');
-      await expect(page.getByText('Excluded from now on: 2 rows.')).toBeVisible();
-
-      await open(wizard);
-      await press('Check again');
-      await expect(page.getByText('Their rows will not be used.')).toBeVisible();
+      const next = join(home, 'next.csv');
+      await writeFile(next, ['patient_id,text,label,state', ...rows.map((row) => row.replace(/no$/, 'B'))].join('\n'));
+      await open('#/data/cough');
+      await pick(next, async () => await press('Add letters…'));
+      await press('Choose a source of consent…');
+      await choose(page, /Add a consent column/, 'state');
+      await press('Show counts');
+      await choose(page, /Meaning of “b”/, 'Refused');
+      await press('Show counts');
+      await expect(page.getByText('Stored rows that go out of use: 2.')).toBeVisible();
+      await press('Confirm this reading');
+      await expect(page.getByText('lack their patient’s consent or are restricted: 1.')).toBeVisible();
+      await expect(page.getByRole('dialog')).not.toContainText('are not read');
+      await press('Add');
+      await expect.poll(async () => (await api.datasets.list()).map(({ withdrawn }) => withdrawn)).toEqual([1, 1]);
     },
     { prepare },
   );

@@ -46,7 +46,7 @@ async function hospital(answers: object = {}) {
   first.close();
   const given = {
     ...questionAnswers({ permission: { ...pilotPermission, lawfulBasis: 'gdpr-consent' } }),
-    task: { task: 'classification', dataset: 'letters', title: 'Letters' },
+    ...taskOf('classification'),
     fields: csvFields,
     ...answers,
   };
@@ -96,6 +96,23 @@ function redcap(): string {
   );
 }
 
+/** The event with the withdrawal has neither the letter nor the hospital's patient ID. */
+function redcapEvents(): string {
+  const empty = { record_id: '', redcap_event_name: '', patient: '', note_id: '', note: '', ward: '', Widerruf: '' };
+  const eventsOf = (at: number) => [row(at), { Widerruf: at < 6 ? 'Ja' : 'Nein' }];
+  return letterFile(
+    all.flatMap((at) =>
+      eventsOf(at).map((cells, event) => ({
+        ...empty,
+        ...cells,
+        record_id: `${at}`,
+        redcap_event_name: `visit${event}_arm_1`,
+      })),
+    ),
+  );
+}
+
+const taskOf = (task: string) => ({ task: { task, dataset: 'letters', title: 'Letters' } });
 const fhir = { fields: fhirFields };
 const lateRefusals = () =>
   letterFile([
@@ -114,6 +131,9 @@ it.each<[string, () => string, object, object | null]>([
     { fields: { columns: { note: 'text', ward: 'answer' } } },
     null,
   ],
+  ['several labels', () => column('toestemming', 'nee', 'ja'), taskOf('multi-label'), { refused: 6 }],
+  ['a form', () => column('opt_out', 'TRUE', 'FALSE'), taskOf('fields'), { refused: 6 }],
+  ['a later REDCap event', redcapEvents, {}, { refused: 6, idKind: 'hospital' }],
   ['REDCap', redcap, {}, { refused: 6, idKind: 'letters-ids' }],
   ['FHIR R4', () => exported((at) => ({ provision: { type: typeOf(at) } })), fhir, { refused: 6 }],
   [

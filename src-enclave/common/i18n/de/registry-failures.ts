@@ -72,10 +72,6 @@ export const registryFailures = {
     'Zeile {{row}} enthält den Text eines Patienten, der widerrufen hat, mit einer anderen oder ohne Patienten-ID. Hat der Patient eine neue ID, erfassen Sie den Widerruf auch für diese. Entfernen Sie andernfalls die Zeile. Es wurde nichts geändert.',
   addRenumbered:
     '{{rows}} Zeilen enthalten gespeicherte Texte unter anderen Patienten-IDs. Sie würden doppelt gespeichert, und Widerrufe würden für sie nicht gelten. Exportieren Sie die Datei mit den früheren IDs. Es wurde nichts geändert.',
-  addRefused:
-    'Laut „{{column}}“ haben einige Patienten nicht eingewilligt. Ihre Zeilen in der Datei: {{rows}}. Ihre gespeicherten Zeilen, die bis zu einem Widerruf weiter verwendet werden: {{storedRows}}. Erfassen Sie einen Widerruf für diese Patienten, und fügen Sie die Datei erneut hinzu. Bedeutet die Spalte etwas anderes, benennen Sie sie um. Es wurde nichts geändert.',
-  addRestricted:
-    'Dokumente mit der Vertraulichkeitsstufe „restricted“ oder „very restricted“: {{rows}}. Entfernen Sie sie aus dem Export. Deckt Ihre Erlaubnis sie ab, importieren Sie eine neue Version und bestätigen Sie das dort. Es wurde nichts geändert.',
   addIdZeros:
     '„{{column}}“ in Zeile {{row}} weicht durch führende Nullen oder das Format von den gespeicherten IDs ab, wie nach dem Bearbeiten in einer Tabellenkalkulation. Exportieren Sie die Datei erneut mit den IDs als Text. Es wurde nichts geändert.',
   addRepeatedRecord:

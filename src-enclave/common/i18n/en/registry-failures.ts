@@ -67,10 +67,6 @@ export const registryFailures = {
     'Row {{row}} has the text of a withdrawn patient’s letter, with another patient ID or none. If the patient has a new ID, withdraw that ID too. Otherwise remove the row. Nothing was changed.',
   addRenumbered:
     '{{rows}} rows have the texts of stored letters under other patient IDs. They would be stored twice, and withdrawals would not apply to them. Export the file with the earlier IDs. Nothing was changed.',
-  addRefused:
-    'According to “{{column}}”, some patients have not consented. Their rows in the file: {{rows}}. Their stored rows, which stay in use until you withdraw them: {{storedRows}}. Withdraw these patients, and add the file again. If the column means something else, rename it. Nothing was changed.',
-  addRestricted:
-    'Documents with the security label “restricted” or “very restricted”: {{rows}}. Remove them from the export. If your permission covers them, import a new version and confirm that there. Nothing was changed.',
   addIdZeros:
     'The “{{column}}” in row {{row}} differs from the stored IDs in its leading zeros or its format, as after editing in a spreadsheet. Export the file again with the IDs as text. Nothing was changed.',
   addRepeatedRecord:

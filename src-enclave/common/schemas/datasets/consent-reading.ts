@@ -121,6 +121,10 @@ export type ConsentFindings = z.infer<typeof consentFindingsSchema>;
 export const hasOpenDoubts = ({ doubts, areDoubtsConfirmed }: ConsentFindings): boolean =>
   doubts.length > 0 && !areDoubtsConfirmed;
 
+/** True if nothing may be stored until a steward has answered. */
+export const needsConfirmation = (findings: ConsentFindings): boolean =>
+  findings.state === 'required' || hasOpenDoubts(findings);
+
 /** True if a person who is present should be asked about the reading. */
 export const awaitsSteward = (findings: ConsentFindings | undefined): boolean =>
   findings !== undefined && (findings.state !== 'confirmed' || hasOpenDoubts(findings));

@@ -223,7 +223,8 @@ export async function readAddition(
       characters += first.length + (second?.length ?? 0);
       if (characters > maxCharacters) throw failureFor('data-invalid', 'addTooLarge');
     }
-    return { rows, reading, columns, revisions, consent };
+    const newColumns = columns.newColumns.filter((name) => !consent.reads(name));
+    return { rows, reading, columns: { ...columns, newColumns }, revisions, consent };
   } finally {
     await rm(stagingPath, { force: true });
   }

@@ -16,7 +16,7 @@ import type { Registry } from '../affected-runs.ts';
 import { doubtAbout } from '../consent/change-effect.ts';
 import { rowsOf } from '../card-facts.ts';
 import { statusUnder } from './apply-reading.ts';
-import { planConsent, withObjection } from './plan-consent.ts';
+import { namesIn, planConsent, withObjection } from './plan-consent.ts';
 import { type ConsentFile, type ScanControls, columnsFor } from './scan-consent.ts';
 
 /** A row of the file, which is counted from 1. */
@@ -74,6 +74,8 @@ export async function additionConsent(
     /** True if the register or the dataset's reading changes. */
     hasEffect:
       consent !== undefined || confirmed.plan.items.some((item) => item.kind === 'entry' && !item.isRepetition),
+    reads: (column: string): boolean =>
+      namesIn(confirmed.reading).some((name) => findColumn([column], name) !== undefined),
     leavesOut,
     isBarred: ({ sourceRow }: FileRow): boolean => confirmed.isBarred(sourceRow - 1),
     /** @param status The patient's status after the whole addition, which may also merge patients. */

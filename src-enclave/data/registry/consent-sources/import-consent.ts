@@ -4,7 +4,7 @@ import { createSecretKey } from 'node:crypto';
 import { expectDefined } from '../../../common/base/expect.ts';
 import {
   type ConsentFindings,
-  hasOpenDoubts,
+  needsConfirmation,
   isIndividualConsent,
 } from '../../../common/schemas/datasets/consent-reading.ts';
 import type { ReadingFacts } from '../../../common/schemas/datasets/import-facts.ts';
@@ -53,7 +53,7 @@ export async function readWithConsent(
     controls,
   );
   const { findings, confirmed, scan } = plan;
-  if (findings && (findings.state === 'required' || hasOpenDoubts(findings))) return { findings, staged: null };
+  if (findings && needsConfirmation(findings)) return { findings, staged: null };
   const maxRows = draft.answers.minimise?.mostRows ?? Infinity;
   const leftOut = new Map<number, string>();
   const objectors: string[] = [];

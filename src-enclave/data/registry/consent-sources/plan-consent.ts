@@ -56,14 +56,16 @@ export const withObjection = (findings: ConsentFindings, source: string): Consen
   unconfirmed: [...new Set([source, ...findings.unconfirmed])],
 });
 
+/** Returns the columns with a reading's decisions and their dates. */
+export const namesIn = ({ columns = [] }: ConsentReading): string[] =>
+  columns.flatMap(({ column, dateColumn = column }) => [column, dateColumn]);
+
 function expectUsableChoice({ fields, columns, nowMs }: ConsentQuestion, kept: ConsentReading): void {
   const { consent = {} } = fields;
   const { date = '' } = consent;
   if (date > dayOf(nowMs)) throw failureFor('option-invalid', 'consentDateAhead', { date });
   if (columnsFor(fields, 'person').length === 0 && listKinds.some((kind) => consent[kind] !== undefined))
     throw failureFor('option-invalid', 'consentListNeedsIds');
-  const namesIn = (reading: ConsentReading) =>
-    (reading.columns ?? []).flatMap(({ column, dateColumn = column }) => [column, dateColumn]);
   for (const column of namesIn(consent)) {
     if (findColumn(columnsFor(fields, 'text', 'pair', 'person'), column) !== undefined)
       throw failureFor('option-invalid', 'consentColumnInUse', { column });
