@@ -139,7 +139,7 @@ test('a question keeps its values and its test rows over three months', { tag: '
     await expect(page.getByText('Its training used letters that were later withdrawn')).toBeVisible();
 
     // In the third month, the export has all letters again, including those of the patient who withdrew.
-    await addLetters(app, await exportOf(app, 0, 200, false), /New\D*50.*patients have withdrawn: 3/);
+    await addLetters(app, await exportOf(app, 0, 200, false), /New\D*50.*consent or are restricted: 3/);
     await expect.poll(async () => (await api.models.prediction())?.state).toBe('done');
     await press(page, 'Train again');
     await page.getByText('Classification head only', { exact: true }).click();
