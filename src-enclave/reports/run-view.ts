@@ -19,6 +19,7 @@ import { isGenerative } from '../common/schemas/tasks/index.ts';
 import { RunHistory, type EvaluationEvent, type EventOf } from './run-history.ts';
 import { reportMessages, type ReportMessages } from './report-messages.ts';
 import type { ResultModel } from '../common/schemas/results/result-model.ts';
+import { decodePlan } from '../common/schemas/results/decode-plan.ts';
 
 export type Hospital = {
   readonly id: string;
@@ -113,9 +114,10 @@ export function bytesOf(exchanged: RunView['exchanged']): { readonly up: number;
 }
 
 /** Returns what the hospitals send for training. */
-export function sentIn({ plan: { federation } }: Pick<RunView, 'plan'>): 'adapters' | 'gradients' | 'states' {
-  if (federation?.split !== undefined) return 'states';
-  return federation?.together === 'steps' ? 'gradients' : 'adapters';
+export function sentIn({ plan }: Pick<RunView, 'plan'>): 'adapters' | 'gradients' | 'states' {
+  const { mode } = decodePlan(plan);
+  if (mode === 'split') return 'states';
+  return mode === 'steps' ? 'gradients' : 'adapters';
 }
 
 /** Describes how the hospitals' contributions were aggregated into one adapter. Null for a run without hospitals. */

@@ -14,6 +14,9 @@ export const tuningConstants = {
   rateFactors: { lora: 2, prefix: 6, prompt: 1, head: 1 },
   /** The largest factor by which the server extends a round's update. More would diverge if all hospitals reached the same optimum. */
   maxServerRate: 2,
+  warmupFraction: 0.06,
+  /** Trained rows of the base model (SPF) use this fraction of the adapter's learning rate. */
+  sparseRateShare: 0.1,
   linearStage: {
     /** A model has learned nothing that generalises if its held-out loss is at least this fraction of the label prior's. */
     maxLossShare: 0.95,

@@ -23,6 +23,7 @@ import type { SafeguardedTraining } from '../../ml/training/safeguards.ts';
 import type { ModelSession } from '../../ml/training/model-session.ts';
 import type { ProgressOptions } from '../../ml/training/linear/site.ts';
 import { evaluateModel, evaluationBatch, type Evaluator } from '../../ml/training/evaluation/evaluation.ts';
+import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 
 export type LocalRecipe = Pick<TrainerNumbers, 'seed' | 'weightDecay' | 'warmup'> & {
   /** The site's index, which selects its stream of random numbers. */
@@ -109,19 +110,21 @@ export function recipeInStudy(
  */
 export function numbersInSimulation(
   options: SimulateOptions,
-  { data, training, federation, privacy }: RunPlan,
+  plan: RunPlan,
 ): Pick<LocalRecipe, 'numbers'> & { readonly isTuningAsked: boolean } {
+  const { data, training, privacy } = plan;
+  const { mode, split } = decodePlan(plan);
   const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
   // Runs of release 0.3.0 have no policy, and must resume with the federation's numbers.
-  const isFitted = federation?.together === 'steps' && !privacy && training.tuningPolicy !== undefined;
+  const isFitted = mode === 'steps' && !privacy && training.tuningPolicy !== undefined;
   if (training.headFirst === undefined && !isFitted) return { numbers: () => ofFederation, isTuningAsked: true };
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
-  const arePassesOpen = options.together === 'steps' || (options.dpSgd ?? federation?.split?.linear) !== undefined;
+  const arePassesOpen = mode === 'steps' || (options.dpSgd ?? split?.linear) !== undefined;
   const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
   const usual = withTuningRate(defaultHyperparameters(options), options);
   const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
   return {
-    numbers: (texts, plan) => fittedTo(texts, given, data.task, plan, open),
+    numbers: (texts, tuning) => fittedTo(texts, given, data.task, tuning, open),
     isTuningAsked: isTuningChosen({ ...options, open }),
   };
 }

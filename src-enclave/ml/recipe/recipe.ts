@@ -47,6 +47,8 @@ export type Recipe = Readonly<Omit<StudyRecipe, 'from' | 'keptLayers' | 'headFir
   readonly privacy?: WantedPrivacy | undefined;
   /** The number of lower layers that get no adapter. Their output is computed once for each text. */
   readonly frozenLayers: number;
+  /** The warm-up that a stored run began with. `warmup` is set only if the user chose one. */
+  readonly plannedWarmup?: number;
   /** Set if the head is fitted on the frozen model before the adapter is trained. */
   readonly headFirst: NonNullable<RunPlan['training']['headFirst']> | null;
   /** How often training may restart with lower learning rates, or null if it is not monitored for a collapse. */

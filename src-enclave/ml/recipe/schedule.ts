@@ -16,8 +16,10 @@ export type TrainerNumbers = TrainingNumbers & {
 };
 
 /** Returns the share of steps in which the learning rates rise. Training in rounds has no warm-up by default. */
-export function warmupOf({ warmup, federation, split }: Recipe): number {
-  return warmup ?? (federation === null || federation.mode === 'steps' || split?.linear ? warmupFraction : 0);
+export function warmupOf(recipe: Recipe): number {
+  const { warmup, plannedWarmup, federation, split } = recipe;
+  const hasWarmup = federation === null || federation.mode === 'steps' || split?.linear !== undefined;
+  return plannedWarmup ?? warmup ?? (hasWarmup ? warmupFraction : 0);
 }
 
 /** Returns the hyperparameters that `trainerOptions` needs, with the default warm-up filled in. */

@@ -12,6 +12,7 @@ import { maxGradientNorm } from '../training/scale-to-dataset.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { passesOf, statedSettings, type FederationRecipe, type Recipe, type SharedOptions } from './recipe.ts';
 import { warmupOf } from './schedule.ts';
+import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 
 /** Returns the `training` section of plan.json. */
 export function plannedTraining(recipe: Recipe): RunPlan['training'] {
@@ -63,35 +64,41 @@ export function withResolved<Options extends SharedOptions>(options: Options, re
   };
 }
 
-function federationOfRun(planned: NonNullable<RunPlan['federation']>, isLengthOpen: boolean): FederationRecipe {
-  const { rounds, aggregation, together, split, linear, headSteps = null, minOtherRows } = planned;
-  if (split) return { mode: 'split', rounds, aggregation, linear: split.linear };
-  if (together !== 'steps') return { mode: 'rounds', rounds, aggregation, linear };
+function federationOfRun(plan: RunPlan): FederationRecipe | null {
+  const { mode, linear } = decodePlan(plan);
+  if (mode === 'central') return null;
+  const { rounds, aggregation, headSteps = null, minOtherRows } = expectDefined(plan.federation, 'federation');
+  if (mode === 'split') return { mode, rounds, aggregation, linear };
+  if (mode === 'rounds') return { mode, rounds, aggregation, linear };
+  const isLengthOpen = plan.training.isLengthOpen === true;
   const steps = { fitted: [], isLengthOpen, head: headSteps, ...(minOtherRows && { minOtherRows }) };
   return { mode: 'steps', rounds, aggregation, linear, steps };
 }
 
 /** Returns the recipe that a run began with, whichever release began it. @param options The run's stored options. */
-export function recipeOfRun({ data, adapter, training, privacy, federation }: RunPlan, options: SharedOptions): Recipe {
+export function recipeOfRun(plan: RunPlan, options: SharedOptions): Recipe {
+  const { data, adapter, training, privacy, federation } = plan;
+  const { split, frozenLayers } = decodePlan(plan);
   return {
     ...statedSettings(options),
     labels: data.labels,
     ...readingOf(data),
     ...(adapter.describedLabels && { describedLabels: adapter.describedLabels }),
-    ...(federation?.split && { split: federation.split }),
+    ...(split && { split }),
     ...(privacy && { privacy: { epsilon: privacy.epsilon, delta: privacy.delta } }),
     ...(privacy && federation && options.open.includes('batch') && { hasSmallerBatches: true }),
     headFirst: training.headFirst ?? null,
-    frozenLayers: training.cut ?? 0,
+    frozenLayers,
+    plannedWarmup: training.warmupFraction,
     restarts: training.restarts ?? null,
     ...(training.tuningPolicy && { tuningPolicy: training.tuningPolicy }),
-    federation: federation && federationOfRun(federation, training.isLengthOpen === true),
+    federation: federationOfRun(plan),
   };
 }
 
 /** Returns the recipe's part of study.json. The server has no model, so the terms list the learning rate of each tensor. */
 export function termsOfRecipe(recipe: Recipe, definition: ModelDefinition): TrainingTerms {
-  const { frozenLayers, headFirst, restarts, federation, ...settings } = recipe;
+  const { frozenLayers, headFirst, restarts, federation, plannedWarmup: _ofRun, ...settings } = recipe;
   const { mode, rounds, aggregation, steps, linear } = expectDefined(federation, 'federation');
   const passes = passesOf(recipe);
   const terms = {

@@ -6,6 +6,7 @@ import type { Task, TrainingNumber } from '../../common/schemas/results/run-even
 import { defaultBatchSize } from '../../common/options/default-hyperparameters.ts';
 import { hasFields, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import type { TuningPlan } from './linear/tuning-plan.ts';
+import { tuningConstants } from '../../common/options/tuning-policy.ts';
 
 /** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */
 export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
@@ -22,7 +23,7 @@ type ToTrain = Partial<Pick<TuningPlan, 'ampleSteps'>> & {
 };
 
 /** The fraction of the steps in which the learning rates rise from 0. */
-export const warmupFraction = 0.06;
+export const { warmupFraction } = tuningConstants;
 /** Gradients are clipped to this global norm. */
 export const maxGradientNorm = 1;
 

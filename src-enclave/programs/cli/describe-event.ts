@@ -38,6 +38,7 @@ import { renderMessage } from '../../common/i18n/sentence.ts';
 import { aggregationClauses } from '../../common/wire/aggregation-clauses.ts';
 import { fieldSentence } from '../../common/i18n/form-messages.ts';
 import { tuningConstants } from '../../common/options/tuning-policy.ts';
+import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 
 export function settingTitle(setting: Setting): string {
   switch (setting) {
@@ -158,9 +159,10 @@ function describeRecipe({ training, data, adapter }: RunPlan): string {
   return folds === undefined ? head : `${head}; ${folds}-fold cross-validation`;
 }
 
-function hasSkewedRounds({ federation }: RunPlan): boolean {
-  if (federation?.linear === undefined || federation.together === 'steps') return false;
-  return !haveSimilarLabels(federation.hospitals.map(({ labelCounts }) => labelCounts));
+function hasSkewedRounds(plan: RunPlan): boolean {
+  const { mode, linear } = decodePlan(plan);
+  if (plan.federation === null || mode !== 'rounds' || linear === undefined) return false;
+  return !haveSimilarLabels(plan.federation.hospitals.map(({ labelCounts }) => labelCounts));
 }
 
 function describePlan(plan: RunPlan, isResumed: boolean): string {
@@ -215,7 +217,7 @@ function describePlan(plan: RunPlan, isResumed: boolean): string {
     );
   if (federation)
     lines.push(
-      `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${federation.together === 'steps' ? ' of synchronous training' : ''}, partition ${federation.partition}, seed ${plan.seed}`,
+      `Plan     ${plural(federation.hospitals.length, 'hospital', 'hospitals')}, ${plural(federation.rounds, 'round', 'rounds')}${decodePlan(plan).mode === 'steps' ? ' of synchronous training' : ''}, partition ${federation.partition}, seed ${plan.seed}`,
     );
   else lines.push(`Plan     ${describeRecipe(plan)}, seed ${plan.seed}`);
   if (plan.training.headFirst?.words && isForManyLabels(plan.training.headFirst))

@@ -3,6 +3,7 @@
 
 import { sumBy } from '../../common/base/sums.ts';
 import type { RunEvent, RunPlan, Setting } from '../../common/schemas/results/run-events.ts';
+import { decodePlan, hasServerOptimiser } from '../../common/schemas/results/decode-plan.ts';
 
 export type SettingProgress = {
   readonly setting: Setting;
@@ -66,8 +67,7 @@ export function createRunProgress(nowMs: () => number): RunProgress {
 
 /** True if a single optimiser takes all steps, as in synchronous training and in split training. */
 function hasSingleOptimiser(plan: RunPlan | null, setting: Setting): boolean {
-  const federation = plan?.federation;
-  return setting === 'federated' && (federation?.together === 'steps' || federation?.split !== undefined);
+  return setting === 'federated' && hasServerOptimiser(plan);
 }
 
 function expectedSteps(plan: RunPlan | null, setting: Setting, hospitals: ReadonlyMap<string, Counted>): number {
@@ -79,7 +79,7 @@ function expectedSteps(plan: RunPlan | null, setting: Setting, hospitals: Readon
   const startedRows = sumBy(federation.hospitals, ({ id, examples }) => (hospitals.has(id) ? examples : 0));
   if (setting === 'localOnly' && plan.training.headFirst && startedRows > 0)
     return Math.round((known * sumBy(federation.hospitals, ({ examples }) => examples)) / startedRows);
-  const passes = plan.training.epochs * federation.rounds;
+  const passes = decodePlan(plan).totalEpochs;
   // With DP-SGD the plan fixes each hospital's number of steps. Local-only training does not use DP-SGD.
   const noisy = setting === 'federated' ? plan.privacy?.parties : undefined;
   return federation.hospitals

@@ -3,16 +3,18 @@
 import { productVersion } from '../../common/base/assets.ts';
 import { Failure } from '../../common/base/failure.ts';
 import { adapterSentence, optionClauses } from '../../common/options/recorded.ts';
-import { areEpochsOpen, plannedRecipe, type RunPlan } from '../../common/schemas/results/run-events.ts';
+import { plannedRecipe, type RunPlan } from '../../common/schemas/results/run-events.ts';
 import type { RunRecord } from '../../common/schemas/results/run-record.ts';
 import { clauses } from '../../common/i18n/sentence.ts';
 import { simplerModelsOf, type Evaluation, type PaperDataset, type PaperFacts, type Training } from './facts.ts';
 import { besideEpsilon, resultOfRun, type ResultModel } from '../../common/schemas/results/result-model.ts';
 import { policyOf } from '../../common/options/tuning-policy.ts';
+import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 
 function trainingOf(plan: RunPlan, result: ResultModel): Training {
   const { federation, training, adapter } = plan;
   const recipe = plannedRecipe(plan);
+  const { mode, areEpochsOpen, totalEpochs } = decodePlan(plan);
   return {
     ...result,
     aggregation: federation?.aggregation ?? 'fedavg',
@@ -22,9 +24,7 @@ function trainingOf(plan: RunPlan, result: ResultModel): Training {
     partition: federation?.partition,
     isLora: adapter.kind === 'lora',
     settings: clauses(optionClauses('adapter', recipe), optionClauses('training', recipe)),
-    epochs: areEpochsOpen(plan)
-      ? null
-      : training.epochs * (federation?.together === 'steps' || federation?.split ? federation.rounds : 1),
+    epochs: areEpochsOpen ? null : mode === 'rounds' ? training.epochs : totalEpochs,
     from: adapter.from ?? null,
   };
 }

@@ -34,6 +34,7 @@ import { wordColumns } from '../../ml/model/adapters/word-file.ts';
 import { linearForm } from '../../common/options/reading.ts';
 import { onFrozenModel } from '../runs/evaluation/linear-comparison.ts';
 import type { Predicted } from '../../ml/training/evaluation/paired.ts';
+import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
 
 class Simulation {
   readonly #context: RunContext;
@@ -76,8 +77,7 @@ class Simulation {
 
   #untrained(): Trained {
     const { initial: parameters, frozen, plan } = this.#context.prepared;
-    if (frozen === null || (plan.federation?.linear ?? plan.federation?.split?.linear) === undefined)
-      return { parameters };
+    if (frozen === null || decodePlan(plan).linear === undefined) return { parameters };
     return { parameters, logits: (texts) => frozen.logitsAt(parameters, texts, this.#context) };
   }
 

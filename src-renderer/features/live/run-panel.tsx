@@ -1,7 +1,13 @@
 // Fills the live view from the record of a simulation, and lets the user tamper with the simulated server's evidence.
 
 import { memo, type ReactElement } from 'react';
-import { tamperingSchema, type RunLinks, type RunRecord, type Tampering } from '../../../src-main/contract/index.ts';
+import {
+  hasServerOptimiser,
+  tamperingSchema,
+  type RunLinks,
+  type RunRecord,
+  type Tampering,
+} from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { SeriesName } from '../../components/charts/series-swatch.tsx';
 import { MenuButton } from '../../components/menu-button.tsx';
@@ -20,7 +26,7 @@ function useLanes({ summary, plan, now, links }: RunRecord): readonly Lane[] {
   const { t, format } = useTexts();
   const words = useRunMessages();
   // Only training in rounds gives each hospital a curve of its own, for which its name is the legend.
-  const hasCurves = plan?.federation?.together !== 'steps' && plan?.federation?.split === undefined;
+  const hasCurves = !hasServerOptimiser(plan);
   return (plan?.federation?.hospitals ?? []).map(({ id, examples }, index): Lane => {
     const link = links?.hospitals.find((one) => one.id === id);
     const { state = 'waiting', step = 0, steps = 0 } = now?.hospitals.find((one) => one.id === id) ?? {};

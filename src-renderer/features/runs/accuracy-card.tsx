@@ -2,7 +2,14 @@
 // perplexity for a generative model. Reference lines mark the majority-class, local-only and word-count baselines once they are known.
 
 import { memo, useMemo, type ReactElement } from 'react';
-import { caseMessages, mainMetrics, scoreBy, isGenerative, type RunRecord } from '../../../src-main/contract/index.ts';
+import {
+  hasServerOptimiser,
+  caseMessages,
+  mainMetrics,
+  scoreBy,
+  isGenerative,
+  type RunRecord,
+} from '../../../src-main/contract/index.ts';
 import { ChartWithTable } from '../../components/charts/chart-with-table.tsx';
 import type { ChartReference } from '../../components/charts/chart-model.ts';
 import { decimalsOf } from '../../components/charts/ticks.ts';
@@ -94,7 +101,7 @@ export const AccuracyCard = memo(function AccuracyCard({ record, roundNow }: Acc
       caption={
         rows > 0 && result !== null
           ? t('home.accuracy.captionDone', { rows: format.count(rows) })
-          : plan?.federation?.together === 'steps' || plan?.federation?.split !== undefined
+          : hasServerOptimiser(plan)
             ? t('home.accuracy.captionTogether')
             : rows === 0
               ? t('home.accuracy.captionEarly')

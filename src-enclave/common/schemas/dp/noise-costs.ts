@@ -10,6 +10,7 @@ import { sentence, type Sentence } from '../../i18n/sentence.ts';
 import { maxDenseLabels } from '../../wire/linear-sums.ts';
 import { fallbackDelta } from './dp-plan.ts';
 import { gaussianNoise } from './gaussian-noise.ts';
+import { decodePlan } from '../results/decode-plan.ts';
 
 const measuredEpsilons = [1, 3, 8];
 
@@ -154,10 +155,11 @@ export function sizeSentence(run: NoisyRun, people: number | null): Sentence | n
 }
 
 /** Returns a plan's noise settings and its total number of people, or null if it does not use differential privacy. */
-export function plannedNoise({ privacy, data, adapter, federation }: RunPlan): [run: NoisyRun, people: number] | null {
+export function plannedNoise(plan: RunPlan): [run: NoisyRun, people: number] | null {
+  const { privacy, data, adapter, federation } = plan;
   if (privacy === undefined) return null;
   const parties = Object.values(privacy.parties);
-  const noise = parties.length <= 1 ? 'once' : federation?.together === 'steps' ? 'shares' : 'each';
+  const noise = parties.length <= 1 ? 'once' : decodePlan(plan).mode === 'steps' ? 'shares' : 'each';
   const { task, labels } = data;
   return [
     {

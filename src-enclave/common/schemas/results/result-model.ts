@@ -15,6 +15,7 @@ import type { Metrics, RunPlan } from './run-events.ts';
 import { mainMetrics } from './run-finding.ts';
 import type { RunSummary } from './run-record.ts';
 import { participationIn, trainersIn, type Participation } from './stage-record.ts';
+import { decodePlan } from './decode-plan.ts';
 
 export type ResultModel = {
   readonly mode: 'central' | DecodedTerms['mode'];
@@ -56,8 +57,7 @@ export function besideEpsilon(result: ResultModel): ResultModel {
 }
 
 /** Returns the settings of the linear stage that a run planned for its main model. */
-export const plannedLinear = ({ federation, training }: RunPlan): ResultModel['linear'] =>
-  (federation === null ? training.headFirst : (federation.split ?? federation).linear) ?? null;
+export const plannedLinear = (plan: RunPlan): ResultModel['linear'] => decodePlan(plan).linear ?? null;
 
 const maxRowsIn = (aggregation: Aggregation = 'fedavg'): number | undefined =>
   aggregation === 'fedavg' ? undefined : aggregation.mostRows;
@@ -68,7 +68,7 @@ export function resultOfRun(plan: RunPlan, run: RunOutcome): ResultModel {
   const { federation, adapter, privacy, data } = plan;
   const [{ participation = null }, test] = [run, mainMetrics(run)];
   return {
-    mode: federation === null ? 'central' : federation.split ? 'split' : (federation.together ?? 'rounds'),
+    mode: decodePlan(plan).mode,
     rounds: { done: run.roundsDone, planned: federation?.rounds ?? 0 },
     participation,
     hospitals: participation?.hospitals ?? federation?.hospitals.length ?? 0,

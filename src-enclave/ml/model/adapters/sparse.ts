@@ -12,7 +12,7 @@ import { expectDefined } from '../../../common/base/expect.ts';
 export type SparseConfig = {
   /** The fraction of each layer's heads and FFN rows to train. At least one of each is trained. */
   readonly ratio: number;
-  /** `separate` ranks the heads of Q, K and V independently. `joint` ranks them by the sum over all three. */
+  /** The name of the rule in `rankings` that selects the rows. */
   readonly ranking: 'separate' | 'joint';
 };
 
@@ -34,6 +34,15 @@ function groupNorms(weight: Float32Array, rowLength: number, rows: number): Floa
     return sum;
   });
 }
+
+/**
+ * Plans and terms store only the name of their rule, and a resumed run selects its rows again. Never edit a released rule: add one with a
+ * new name. `joinsHeads` ranks the heads of Q, K and V by the sum over all three instead of independently.
+ */
+const rankings = {
+  separate: { score: groupNorms, joinsHeads: false },
+  joint: { score: groupNorms, joinsHeads: true },
+} as const;
 
 /** Returns the indices of the top `ratio` of the scores (at least one), in ascending order. Ties go to the lower index. */
 export function highest(scores: Float64Array, ratio: number): readonly number[] {
@@ -65,6 +74,7 @@ export function selectSparseRows(
   headDim: number,
   readWeight: (name: string) => Float32Array,
 ): SparseRows {
+  const { score, joinsHeads } = rankings[ranking];
   const selected = new Map<string, readonly number[]>();
   for (const number of new Set(sites.map(({ path }) => layerOf(path)))) {
     const layer = sites.filter(({ path }) => number !== null && layerOf(path) === number);
@@ -72,11 +82,10 @@ export function selectSparseRows(
     const widening = layer.filter(({ path }) => isOneOf(wideningModules, path));
     if (heads.length !== 3 || widening.length === 0) continue;
     const norms = (site: LinearSite, rows: number): Float64Array =>
-      groupNorms(readWeight(`${site.path}.weight`), site.inputSize, rows);
+      score(readWeight(`${site.path}.weight`), site.inputSize, rows);
     const fewest = Math.min(...heads.map(({ outputSize }) => outputSize)) / headDim;
-    const groupRows = ({ outputSize }: LinearSite): number => (ranking === 'joint' ? outputSize / fewest : headDim);
-    const together =
-      ranking === 'joint' ? highest(sumOf(heads.map((site) => norms(site, groupRows(site)))), ratio) : null;
+    const groupRows = ({ outputSize }: LinearSite): number => (joinsHeads ? outputSize / fewest : headDim);
+    const together = joinsHeads ? highest(sumOf(heads.map((site) => norms(site, groupRows(site)))), ratio) : null;
     for (const site of heads) {
       const size = groupRows(site);
       selected.set(site.path, rowsOfGroups(together ?? highest(norms(site, size), ratio), size));

@@ -1,9 +1,7 @@
 // Assigns each trained tensor its peak learning rate, before the schedule is applied.
 
 import type { ModelDefinition } from '../../model/model-definition.ts';
-
-/** Trained rows of the base model (SPF) use this fraction of the adapter's learning rate. */
-const sparseRateShare = 0.1;
+import { tuningConstants } from '../../../common/options/tuning-policy.ts';
 
 type Rates = { readonly learningRate: number; readonly headLearningRate: number };
 
@@ -13,6 +11,6 @@ export function tensorRates(
 ): (tensor: string) => number {
   return (name) => {
     if (headParameterNames.has(name)) return headLearningRate;
-    return sparseParameterNames.has(name) ? sparseRateShare * learningRate : learningRate;
+    return sparseParameterNames.has(name) ? tuningConstants.sparseRateShare * learningRate : learningRate;
   };
 }

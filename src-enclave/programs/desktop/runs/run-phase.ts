@@ -5,10 +5,13 @@ import type { RunEvent } from '../../../common/schemas/results/run-events.ts';
 import type { HospitalNow, RunNow } from '../../../common/schemas/results/run-record.ts';
 import type { EventOf, RunHistory } from '../../../reports/run-history.ts';
 import { TimeLeft } from './time-left.ts';
+import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
 
 /** True for the round of the linear stage. Hospitals report their contribution to it with the first of many sums. */
-const isLinearRound = ({ plan }: RunHistory, round: number): boolean =>
-  round === 1 && plan?.federation?.together === 'steps' && plan.federation.linear !== undefined;
+function isLinearRound({ plan }: RunHistory, round: number): boolean {
+  const decoded = plan && decodePlan(plan);
+  return round === 1 && decoded?.mode === 'steps' && decoded.linear !== undefined;
+}
 
 const hasSent = (told: RunHistory, round: number, hospital: string): boolean =>
   !isLinearRound(told, round) && told.contributions.get(round)?.has(hospital) === true;
@@ -135,13 +138,13 @@ export class RunPlace {
       return this.#trains(hospital, { step, steps }, { loss, seconds }, nowMs);
     if (setting !== 'federated' || round === null) return;
     // The event counts steps across all rounds, but the user is shown those of the current round.
-    const federation = this.#history.plan?.federation;
-    const aRound = Math.round(steps / (federation?.rounds ?? 1));
+    const { plan } = this.#history;
+    const aRound = Math.round(steps / (plan?.federation?.rounds ?? 1));
     const { before = (round - 1) * aRound, ahead = steps - before - aRound } = event;
     const own = { step: step - before, steps: steps - before - ahead };
     if (hospital === null) return this.#serverTrains(own, nowMs);
     // In synchronous training all hospitals take every step, so no single one is shown as working.
-    const isTogether = federation?.together === 'steps';
+    const isTogether = plan !== null && decodePlan(plan).mode === 'steps';
     this.#now = { ...this.#now, ...own, ...(isTogether ? { hospital: null, isTogether } : {}) };
     this.#trains(hospital, own, { loss, seconds }, nowMs);
   }

@@ -11,6 +11,7 @@ import { flagOf } from '../../../common/options/option.ts';
 import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { isBuiltInModel, isDistilledModel } from '../../../common/options/built-in-models.ts';
 import { newRunId, runsFolder, reserveRunFolder } from '../folder/run-names.ts';
+import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
 
 /** Options that control where and how a run executes, not what it computes. They may differ when a run is resumed. */
 const free: ReadonlySet<string> = new Set(['resume', 'out', 'storeRoot', 'given', 'budget', 'faults']);
@@ -95,9 +96,8 @@ export async function earlierPlan({ resume, words }: Options): Promise<RunPlan |
 }
 
 /** Returns true if the run fits word models that it could do without. The linear extractor consists of nothing else. */
-export const hasWordModels = ({ data, training, federation }: RunPlan): boolean =>
-  data.form === undefined &&
-  (federation === null ? training.headFirst : (federation.split ?? federation).linear)?.words === true;
+export const hasWordModels = (plan: RunPlan): boolean =>
+  plan.data.form === undefined && decodePlan(plan).linear?.words === true;
 
 function withoutWordModels(plan: RunPlan): RunPlan {
   if (!hasWordModels(plan)) return plan;

@@ -2,10 +2,11 @@
 // predicts the duration before a run starts, and with the run's own speed it predicts the remaining time.
 
 import { defaultBatchSize } from '../../../common/options/default-hyperparameters.ts';
-import { areEpochsOpen, type RunPlan, type Task } from '../../../common/schemas/results/run-events.ts';
+import type { RunPlan, Task } from '../../../common/schemas/results/run-events.ts';
 import { planTuning } from '../../../ml/training/linear/tuning-plan.ts';
 import { trainingRecipe, withTuningPlan } from '../../../ml/training/scale-to-dataset.ts';
 import { currentTuningPolicy } from '../../../common/options/tuning-policy.ts';
+import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
 
 /** The stages in the order in which a run reaches them. */
 export const stages = ['reading', 'folds', 'training', 'localOnly', 'centralised'] as const;
@@ -107,18 +108,17 @@ export function expectedWork(shape: RunShape): Work {
 /** Derives the shape of a run from its plan. @param isLocal True if each hospital also trains a local-only model. */
 export function shapeOfPlan(plan: RunPlan, isLocal: boolean): RunShape {
   const { data, training, federation } = plan;
-  const cut = training.cut ?? federation?.split?.cut;
-  const passes = training.epochs * (federation?.rounds ?? 1);
+  const { mode, frozenLayers, totalEpochs: passes, areEpochsOpen } = decodePlan(plan);
   return {
     task: data.task,
     train: data.train,
     heldOut: data.validation + data.test,
     // A plan does not say how long its texts are, but only long ones are planned with a single pass.
-    isLong: data.window !== undefined && Math.round(passes) === 1,
+    isLong: data.window !== undefined && passes === 1,
     isHeadFirst: training.headFirst !== undefined,
     // A plan does not record the model's number of layers, so a split model is assumed to train a third of them.
-    trainedShare: cut === undefined ? 1 : 1 / 3,
-    passes: areEpochsOpen(plan) ? null : passes,
+    trainedShare: mode === 'split' || frozenLayers > 0 ? 1 / 3 : 1,
+    passes: areEpochsOpen ? null : passes,
     folds: training.folds ?? 0,
     federation: federation && { hospitals: federation.hospitals.length, local: isLocal, compare: federation.compare },
   };

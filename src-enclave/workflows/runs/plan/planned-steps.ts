@@ -2,11 +2,11 @@
 
 import type { RunPlan } from '../../../common/schemas/results/run-events.ts';
 import { meanSteps } from '../../../ml/training/batching/fitting-batch.ts';
+import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
 
 /** Returns the hospitals if each trains locally in rounds. Returns null if one optimiser trains on all rows. */
-export function trainingHospitals({ federation }: RunPlan): NonNullable<RunPlan['federation']>['hospitals'] | null {
-  const isTogether = federation === null || federation.split !== undefined || federation.together === 'steps';
-  return isTogether ? null : federation.hospitals;
+export function trainingHospitals(plan: RunPlan): NonNullable<RunPlan['federation']>['hospitals'] | null {
+  return decodePlan(plan).mode === 'rounds' ? (plan.federation?.hospitals ?? null) : null;
 }
 
 /**
@@ -14,8 +14,7 @@ export function trainingHospitals({ federation }: RunPlan): NonNullable<RunPlan[
  * weighted by their rows.
  */
 export function stepsOf(plan: RunPlan): number {
-  const { data, federation, training } = plan;
-  const rounds = federation?.rounds ?? 1;
+  const { data, training } = plan;
   const rowsOfEach = trainingHospitals(plan)?.map(({ examples }) => examples) ?? [data.train];
-  return rounds * training.epochs * meanSteps(rowsOfEach, training.batchSize);
+  return decodePlan(plan).totalEpochs * meanSteps(rowsOfEach, training.batchSize);
 }
