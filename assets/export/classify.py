@@ -176,7 +176,7 @@ class Classifier:
         folder = pathlib.Path(folder)
         read = lambda name: json.loads((folder / name).read_text("utf-8")) if (folder / name).exists() else {}
         self.card, self.decision = read("cloister.json"), read("decision.json")
-        self.reader = importlib.import_module("note_statements") if "statements" in self.card else None
+        self.reader = importlib.import_module("note_statements") if {"statements", "tagger"} & set(self.card) else None
         self.tokenizer = tokenizers.Tokenizer.from_file(str(folder / "tokenizer.json"))
         self.session = onnxruntime.InferenceSession(str(folder / "model.onnx"))
         words = safetensors.numpy.load_file(folder / "word_head.safetensors") if self.card.get("words") else {}
@@ -221,14 +221,26 @@ class Classifier:
         ids_of = lambda word: self.tokenizer.encode(" " + unicodedata.normalize("NFC", word), add_special_tokens=False).ids
         tokenize = lambda part: [token for start, end in words_in(part) for token in ids_of(part[start:end])]
         first, *_, last = self.tokenizer.encode("").ids
-        parts = passages(text, tokenize, self.card.get("window", self.card["maxTokens"]) - 2)
+        items = self.reader.text_items(text) if "tagger" in self.card else [text]
+        parts = passages(";".join(items), tokenize, self.card.get("window", self.card["maxTokens"]) - 2)
         if sum(len(ids) + 2 for ids in parts) > self.card["maxTokens"]:
             raise ValueError(f"The text has more than {self.card['maxTokens']} tokens.")
         rows = numpy.concatenate([self.logits([first, *ids, last], [0] * (len(ids) + 2))[1:-1] for ids in parts])
-        words = [(start, end, count) for start, end in words_in(text) if (count := len(ids_of(text[start:end])))]
-        logits = rows[numpy.cumsum([0] + [count for *_, count in words])[:-1]].astype(numpy.float64)
+        words, firsts, offset, token = [], [], 0, 0
+        for item in items:
+            if offset and token < len(rows):  # No entity continues into an item, so the probability of each I goes to its B.
+                rows[token, 1::2] = numpy.logaddexp(rows[token, 1::2], rows[token, 2::2])
+                rows[token, 2::2] = -numpy.inf
+            for start, end in words_in(item):
+                if ids := ids_of(item[start:end]):
+                    words.append((offset + start, offset + end))
+                    firsts.append(token)
+                    token += len(ids)
+            offset += len(item)
+            token += len(ids_of(";"))
+        logits = rows[firsts].astype(numpy.float64)
         found = []
-        for (start, end, _), tag, row in zip(words, best_tags(logits), logits):
+        for (start, end), tag, row in zip(words, best_tags(logits), logits):
             probability = math.exp(row[tag] - numpy.logaddexp.reduce(row))
             if tag % 2:
                 found.append({"start": start, "end": end, "label": self.card["labels"][tag // 2], "probability": probability})

@@ -152,6 +152,7 @@ class Line:
     indent: int
     gap: int
     is_item: bool
+    start: int
 
     @property
     def text(self) -> str:
@@ -164,9 +165,10 @@ class Line:
 
 def printed_lines(note: str) -> Iterator[Line]:
     gap = 0
-    for written in re.split("\r\n|[\n\r\f\v\u2028\u2029]", note):
-        if words := words_of(written):
-            yield Line(words, re.match(f"[{SPACE}]*", written).end(), gap, bool(re.match(f"{LIST_MARKER}|[☐☒|]", " ".join(words))))
+    for found in re.finditer("([^\n\r\f\v\u2028\u2029]*)(?:\r\n|.|$)", note, re.DOTALL):
+        if words := words_of(found[1]):
+            indent = re.match(f"[{SPACE}]*", found[1]).end()
+            yield Line(words, indent, gap, bool(re.match(f"{LIST_MARKER}|[☐☒|]", " ".join(words))), found.start() + indent)
         gap = 0 if words else gap + 1
 
 
@@ -400,6 +402,21 @@ def statements_of(text: str) -> Iterator[Statement]:
 
 
 # What a model reads
+
+
+def continues_sentence(before: Line, line: Line) -> bool:
+    is_begun = len(before.words) >= 3 and starts_upper(before.text)
+    is_continued = line.gap == 0 and not line.is_item and starts_lower(line.text)
+    return is_begun and is_continued and any(map(ends_with_stop, line.words))
+
+
+def text_items(text: str) -> list[str]:
+    """Returns the list items and paragraphs that an entity cannot cross (src-enclave/ml/tasks/spans/items.ts)."""
+    body, furniture = without_furniture(printed_lines(text))
+    lines = unwrapped(body)
+    opening = [line for at, line in enumerate(lines) if at == 0 or not continues_sentence(lines[at - 1], line)]
+    starts = sorted(line.start for line in opening + furniture)[1:]
+    return [text[start:end] for start, end in zip([0, *starts], [*starts, None])]
 
 
 def statement_windows(text: str, tokenize: Callable[[str], list[int]], passages: Callable, room: int, mode: str) -> list[list[int]]:

@@ -27,6 +27,11 @@ export const readingFields = {
   window: z.int().min(8).max(8192).optional(),
   /** Set if a text is read as statements (../notes), each in a window of its own. With `joined-if-short`, a short text is one window. */
   statements: z.enum(['separate', 'joined-if-short']).optional(),
+  /**
+   * Set if an entity model has a window head, and ends each entity with its list item or paragraph (ml/tasks/spans). Models of release 0.4.0
+   * and earlier do neither. A change to these rules or to the decoding needs a new value.
+   */
+  tagger: z.literal('window').optional(),
   /** True if all notes of a patient are joined into one text, which has one label. */
   patientLevel: z.boolean().optional(),
   /** The question that a generative model is asked about each window, to classify it (ml/model/asked-model.ts). */
@@ -53,6 +58,7 @@ export function readingOf({
   truncation,
   window,
   statements,
+  tagger,
   patientLevel,
   question,
   system,
@@ -70,6 +76,7 @@ export function readingOf({
     ...(truncation && { truncation }),
     ...(window === undefined ? {} : { window }),
     ...(statements && { statements }),
+    ...(tagger && { tagger }),
     ...(patientLevel === true && { patientLevel }),
     ...(question === undefined ? {} : { question }),
   };

@@ -41,8 +41,8 @@ export const cutTextSchema = z
       .optional(),
     /** The label indices, for a multi-label task. */
     labels: z.array(z.int().nonnegative()).max(maxLabels).optional(),
-    /** For entity recognition: the tag of each token, or −1 if it has none. */
-    tags: z.array(z.int().min(-1)).optional(),
+    /** For entity recognition: the tag of each token, −1 if it has none, or −2 if it separates two list items or paragraphs. */
+    tags: z.array(z.int().min(-2)).optional(),
     /** The number of tokens in each window, if the text spans several windows. */
     windows: z.array(z.int().positive()).min(2).optional(),
     /** With DP-SGD or a linear stage: texts from one sender that have the same number belong to the same person. */

@@ -17,6 +17,7 @@ import type { EncodedText, EncodeOptions, FreshText } from '../training/batching
 import type { Evaluator } from '../training/evaluation/evaluation.ts';
 import type { ModelSession } from '../training/model-session.ts';
 import type { Extracted, Form } from '../../common/schemas/tasks/fields/form.ts';
+import type { Reading } from '../../common/options/reading.ts';
 
 export type TrainedModel = ModelFacts & {
   readonly checkpoint: Checkpoint;
@@ -65,7 +66,11 @@ export type TaskKind = {
   /** Returns a placeholder target for a synthetic text of this many tokens, which is used to time a step. */
   readonly anyTarget: (tokens: number) => Target;
   /** Creates a new, untrained head. */
-  readonly head: (checkpoint: Checkpoint, labels: number, pooling: PoolingChoice) => HeadConfig;
+  readonly head: (
+    checkpoint: Checkpoint,
+    labels: number,
+    choice: PoolingChoice & Pick<Reading, 'tagger'>,
+  ) => HeadConfig;
   readonly evaluator: (labels: readonly string[], form?: Form) => Evaluator;
   /** Returns one prediction for each input in the batch. */
   readonly predict: (model: TrainedModel, batch: readonly ReadCase[], signal?: AbortSignal) => Promise<Answer[]>;

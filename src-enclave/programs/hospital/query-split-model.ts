@@ -141,7 +141,10 @@ async function* answersOf(
   if (truncated > 0) yield { kind: 'cut', tokens: recipe.maxTokens };
   const { logits } = await front.predict([expectDefined(texts[0], 'text')], 1, parameters, signal);
   if (hasOffsets(task)) {
-    yield { kind: 'wrote', text: markedUp(question, foundSpans({ checkpoint, labels }, { text: question }, logits)) };
+    yield {
+      kind: 'wrote',
+      text: markedUp(question, foundSpans({ checkpoint, labels }, { text: question, encoded: texts[0] }, logits)),
+    };
     return;
   }
   const shares = hasLabelSets(task) ? logits.map(sigmoid) : softmax(logits);

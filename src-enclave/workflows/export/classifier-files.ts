@@ -30,7 +30,7 @@ export function classifierFiles(trained: Trained): readonly ExportFile[] {
 
 export function stepsOutsideNetwork(trained: Trained): readonly string[] {
   const { definition, decision } = trained;
-  const { window, maxTokens, statements, patientLevel } = readingForInference(trained);
+  const { window, maxTokens, statements, patientLevel, tagger } = readingForInference(trained);
   return [
     ...(patientLevel
       ? [`the caller joins a patient’s notes into one text with \`${JSON.stringify(noteSeparator)}\``]
@@ -45,6 +45,7 @@ export function stepsOutsideNetwork(trained: Trained): readonly string[] {
           'each word is tokenised separately and tagged at its first token, and an I tag may only follow a tag of the same label',
         ]
       : []),
+    ...(tagger ? ['a semicolon is inserted between list items and paragraphs, and no entity continues across it'] : []),
     ...(definition.words === null ? [] : ['the logits of the word features are added']),
     ...(decision === null ? [] : ['probabilities are calibrated']),
     ...(decision?.labels ? ['each label has its own threshold'] : []),

@@ -183,7 +183,10 @@ export function encoderOnnx({ trained }: ExportJob): Exported {
   const { config, head } = definition;
   if (!isEncoder(config)) throw cannotHold('onnx', 'a decoder', head.kind === 'languageModel' ? 'gguf' : 'safetensors');
   const { model, data } = network(trained);
-  const scripts = ['classify.py', ...(trained.sidecar?.statements ? ['note_statements.py'] : [])];
+  const scripts = [
+    'classify.py',
+    ...((trained.sidecar?.statements ?? trained.sidecar?.tagger) ? ['note_statements.py'] : []),
+  ];
   return {
     files: [
       data,

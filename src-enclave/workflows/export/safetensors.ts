@@ -128,7 +128,12 @@ function classifier(trained: Trained): Kind {
   const labels = isByToken
     ? ['O', ...labelsOf(trained).flatMap((label) => [`B-${label}`, `I-${label}`])]
     : labelsOf(trained);
-  const outside = stepsOutsideNetwork(trained);
+  const outside = [
+    ...(head.readsNeighbours
+      ? ['the logits of `classifier.neighbours`, which transformers does not load, are added']
+      : []),
+    ...stepsOutsideNetwork(trained),
+  ];
   return {
     tensors: [...mergedWeights(trained).filter(isUsed), ...own],
     fields: {

@@ -63,6 +63,7 @@ import { expectSendable } from './plan/sent-adapter.ts';
 import { holdingOfRun } from './plan/memory-need.ts';
 import { forQuestion } from '../../ml/model/asked-model.ts';
 import { engineThreads } from '../../ml/engine/engine-threads.ts';
+import { itemNotes } from '../../ml/tasks/spans/items.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 
@@ -246,7 +247,11 @@ async function prepareWith(
   const tokenizer = checkpoint.tokenizer();
   const saved = await earlierPlan(options);
   const truncatesEnd = saved !== null && saved.data.truncation === undefined;
-  let reading = chooseReading({ ...options, truncatesEnd, classes: dataset.labels, form: dataset.form }, asked);
+  const hasPlainTagger = saved !== null && saved.data.tagger === undefined;
+  let reading = chooseReading(
+    { ...options, truncatesEnd, hasPlainTagger, classes: dataset.labels, form: dataset.form },
+    asked,
+  );
   const leakage = new DatasetLeakage(dataset);
   let encoded = await encodeRows(dataset, tokenizer, config, reading, controls, leakage.add);
   // With differential privacy the rows must not choose the prompt, because the model would reveal that choice.
@@ -400,6 +405,7 @@ async function prepareWith(
       patientLevelSuggestion(dataset),
       ...space.notes,
       ...promptNotes(train.texts, reading),
+      ...itemNotes(train.texts),
       ...formNotes(train.texts, reading),
     ].filter((one) => one !== null),
   };

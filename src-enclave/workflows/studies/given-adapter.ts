@@ -52,6 +52,7 @@ export async function givenTerms(
     whole: _whole,
     window: _window,
     statements: _statements,
+    tagger: _tagger,
     system: _system,
     question: _question,
     ...recipe

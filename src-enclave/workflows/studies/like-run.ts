@@ -176,6 +176,7 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
     whole,
     window,
     statements,
+    tagger,
     system,
     question,
     frozenLayers,
@@ -202,7 +203,7 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
   return {
     task,
     labels,
-    reading: [maxTokens, whole, window, statements, system, question],
+    reading: [maxTokens, whole, window, statements, tagger, system, question],
     adapter: [adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse],
     frozenLayers,
     mode: [federation === null, isSynchronous(recipe), split && { ...split, linear: split.linear !== undefined }],

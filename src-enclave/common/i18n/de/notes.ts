@@ -224,6 +224,10 @@ export const notes = {
     '{{count}} Antwort mit Reasoning ist nicht die letzte ihres Gesprächs und dient daher nur als Kontext. Um sie zu trainieren, ergänzen Sie eine Zeile, die mit ihr endet.',
   'reasoning-earlier-turns_other':
     '{{count}} Antworten mit Reasoning sind nicht die letzten ihres Gesprächs und dienen daher nur als Kontext. Um sie zu trainieren, ergänzen Sie Zeilen, die mit ihnen enden.',
+  'entity-across-items_one':
+    '{{count}} Trainingszeile enthält eine Entität, die in den nächsten Listenpunkt oder Absatz reicht. Das Modell findet jeden Teil als eigene Entität.',
+  'entity-across-items_other':
+    '{{count}} Trainingszeilen enthalten eine Entität, die in den nächsten Listenpunkt oder Absatz reicht. Das Modell findet jeden Teil als eigene Entität.',
   'system-not-saved_one':
     '{{count}} Trainingsgespräch hat eine eigene Systemanweisung, die nicht mit dem Modell gespeichert wird. Senden Sie sie mit jeder Anfrage.',
   'system-not-saved_other':

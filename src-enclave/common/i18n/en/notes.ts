@@ -201,6 +201,10 @@ export const notes = {
     '{{count}} response with reasoning is not the last of its conversation, so it serves only as context. To train on it, add a row that ends with it.',
   'reasoning-earlier-turns_other':
     '{{count}} responses with reasoning are not the last of their conversation, so they serve only as context. To train on them, add rows that end with them.',
+  'entity-across-items_one':
+    '{{count}} training row has an entity that continues into another list item or paragraph. The model finds each part as a separate entity.',
+  'entity-across-items_other':
+    '{{count}} training rows have an entity that continues into another list item or paragraph. The model finds each part as a separate entity.',
   'system-not-saved_one':
     '{{count}} training conversation has its own system prompt, which is not saved with the model. Send it with each request.',
   'system-not-saved_other':

@@ -4,7 +4,7 @@
 import type { WordHead } from '../heads/word-head.ts';
 import { schemaFor } from './word-file.ts';
 
-export const sidecarVersions = [1, 2, 3] as const;
+export const sidecarVersions = [1, 2, 3, 4] as const;
 type SidecarVersion = (typeof sidecarVersions)[number];
 
 /**
@@ -36,6 +36,7 @@ const versionOfSetting = {
   statements: 3,
   patientLevel: 3,
   question: 3,
+  tagger: 4,
 } as const satisfies Record<string, SidecarVersion>;
 export type SidecarKey = 'schema' | keyof typeof versionOfSetting;
 

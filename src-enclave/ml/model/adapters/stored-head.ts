@@ -14,6 +14,7 @@ type StoredFacts = {
   readonly task: Task;
   readonly pooling: ClassificationHead['pooling'] | null;
   readonly labels: readonly string[];
+  readonly tagger?: 'window' | undefined;
   readonly extractor?: 'generative' | undefined;
 };
 
@@ -67,6 +68,7 @@ export function headOf(
     classes,
     module: isRead ? 'classifier' : 'score',
     dropout: isRead ? config.hiddenDropout : 0,
+    ...(pooling === 'tokens' && sidecar?.tagger && { readsNeighbours: true }),
     ...(sidecar && hasLabelSets(sidecar.task) && { isMultiLabel: true }),
   };
 }

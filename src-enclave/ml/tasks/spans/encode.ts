@@ -2,7 +2,7 @@
 // on its first token, as in transformers' token classification examples. Tags are decoded over the whole text, so a span may cross windows.
 
 import type { Example } from '../../../data/rows/task-data.ts';
-import { noTag } from '../../model/objectives/token-tags.ts';
+import { noTag, separatorTag } from '../../model/objectives/token-tags.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../../../common/options/reading.ts';
 import { wordsIn, type TextRange } from '../../../common/schemas/tasks/spans/words.ts';
@@ -10,6 +10,7 @@ import { TextTooLong, type FreshText } from '../../training/batching/encode.ts';
 import { passagesOf } from '../../training/batching/passages.ts';
 import { tagsOf } from './tags.ts';
 import { upTo } from '../../training/batching/cut-windows.ts';
+import { itemSeparator, textItems } from './items.ts';
 
 type Pieces = (word: string) => readonly number[];
 
@@ -33,7 +34,7 @@ export const taggedWords = (text: string, pieces: Pieces): readonly TextRange[] 
 export function encodeSpans(
   { row, first: text, annotations = [] }: Example,
   tokenizer: TextTokenizer,
-  { maxTokens, window = maxTokens, whole }: Reading,
+  { maxTokens, window = maxTokens, whole, tagger }: Reading,
 ): FreshText {
   const pieces = piecesBy(tokenizer);
   const words = taggedWords(text, pieces);
@@ -41,15 +42,20 @@ export function encodeSpans(
     words,
     annotations.map(({ label, start = 0, end = 0 }) => ({ label, start, end })),
   );
-  const tags = words.flatMap(({ start, end }, word) =>
-    pieces(text.slice(start, end)).map((_, piece) => (piece === 0 ? (wordTags[word] ?? 0) : noTag)),
-  );
+  const items = tagger ? textItems(text) : [text];
+  let word = 0;
+  const tags = items.flatMap((item, at) => [
+    ...(at === 0 ? [] : pieces(itemSeparator).map(() => separatorTag)),
+    ...wordsIn(item).flatMap(({ start, end }) =>
+      pieces(item.slice(start, end)).map((_, piece) => (piece === 0 ? (wordTags[word++] ?? 0) : noTag)),
+    ),
+  ]);
   const tokenize = (part: string): readonly number[] =>
     wordsIn(part).flatMap(({ start, end }) => pieces(part.slice(start, end)));
   const join = (ids: readonly number[]) => tokenizer.join(ids, null, { maxTokens: window, cut: 'first-only' }).ids;
   const [specials, leading] = [join([]).length, join([-1]).indexOf(-1)];
   let read = 0;
-  const all = passagesOf(text, tokenize, window - specials).map((passage) => {
+  const all = passagesOf(items.join(itemSeparator), tokenize, window - specials).map((passage) => {
     const own = tags.slice(read, (read += passage.ids.length));
     const ids = join(passage.ids);
     return { ids, tags: ids.map((_, at) => own[at - leading] ?? noTag) };

@@ -1,7 +1,7 @@
 // Computes the precision, recall and F1 of entity spans. An exact match has the same words and label, as in conlleval and seqeval. An
 // overlapping match has the same label and at least one word in common, and each span is matched at most once.
 
-import { countedTags, tagCount } from '../../model/objectives/token-tags.ts';
+import { countedTags, tagCount, wordsAfterSeparators } from '../../model/objectives/token-tags.ts';
 import { unreadOf, type Evaluator } from '../../training/evaluation/evaluation.ts';
 import { labelMetrics, microF1, type Matches } from '../../training/evaluation/label-metrics.ts';
 import { decodeTags, spansOf, type NumberedSpan } from './tags.ts';
@@ -27,7 +27,9 @@ export const spansEvaluator = (labels: readonly string[]): Evaluator => ({
     const [said, overlapping]: [Matches[], Matches[]] = [[], []];
     for (const [place, text] of texts.entries()) {
       const wanted = spansOf(countedTags(text));
-      const given = spansOf(decodeTags(Float32Array.from(logits[place] ?? []), tagCount(labels.length)).tags);
+      const given = spansOf(
+        decodeTags(Float32Array.from(logits[place] ?? []), tagCount(labels.length), wordsAfterSeparators(text)).tags,
+      );
       const right = { exact: 0, overlapping: 0 };
       for (const [number, counts] of byLabel.entries()) {
         const isOwn = ({ label }: NumberedSpan): boolean => label === number;

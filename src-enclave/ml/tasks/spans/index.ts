@@ -1,10 +1,10 @@
 // The entity recognition task, implemented as token classification: a linear head on each word's first token, as in transformers'
-// ForTokenClassification models.
+// ForTokenClassification models, which also reads the neighbouring tokens (model/heads/window-head.ts).
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import { Failure } from '../../../common/base/failure.ts';
 import { isEncoder } from '../../model/config.ts';
-import { tagCount } from '../../model/objectives/token-tags.ts';
+import { tagCount, wordsAfterSeparators } from '../../model/objectives/token-tags.ts';
 import type { FoundSpan } from '../../../common/schemas/tasks/spans/offsets.ts';
 import type { ReadCase, TaskKind, TrainedModel } from '../task-kind.ts';
 import { logitsByText } from '../../training/evaluation/evaluation.ts';
@@ -15,11 +15,11 @@ import { decodeTags, spansOf } from './tags.ts';
 /** Decodes the spans of a text. A span's probability is that of its least likely tag. @param logits Shape [words, tags]. */
 export function foundSpans(
   { labels, checkpoint }: Pick<TrainedModel, 'labels' | 'checkpoint'>,
-  { text }: Pick<ReadCase, 'text'>,
+  { text, encoded }: Pick<ReadCase, 'text'> & { readonly encoded?: ReadCase['encoded'] | undefined },
   logits: Float32Array,
 ): readonly FoundSpan[] {
   const words = taggedWords(text, piecesBy(checkpoint.tokenizer()));
-  const { tags, probabilities } = decodeTags(logits, tagCount(labels.length));
+  const { tags, probabilities } = decodeTags(logits, tagCount(labels.length), encoded && wordsAfterSeparators(encoded));
   return spansOf(tags).map(({ start, end, label }) => ({
     start: expectDefined(words[start], 'word').start,
     end: expectDefined(words[end - 1], 'word').end,
@@ -31,14 +31,21 @@ export function foundSpans(
 export const spans: TaskKind = {
   encode: (example, tokenizer, _, reading) => encodeSpans(example, tokenizer, reading),
   anyTarget: (tokens) => ({ kind: 'tokens', tags: new Int16Array(tokens) }),
-  head: ({ name, config }, labels) => {
+  head: ({ name, config }, labels, { tagger }) => {
     if (!isEncoder(config))
       throw new Failure(
         'model-unsupported',
         `Entity recognition needs an encoder, but ${name} is a generative model. Choose an encoder, such as the built-in model.`,
       );
     const classes = tagCount(labels);
-    return { kind: 'classification', pooling: 'tokens', classes, module: 'classifier', dropout: config.hiddenDropout };
+    return {
+      kind: 'classification',
+      pooling: 'tokens',
+      classes,
+      module: 'classifier',
+      dropout: config.hiddenDropout,
+      ...(tagger && { readsNeighbours: true }),
+    };
   },
   evaluator: spansEvaluator,
   predict: async (model, batch, signal) => {

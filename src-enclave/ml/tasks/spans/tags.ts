@@ -7,7 +7,7 @@ import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 /** A span whose `label` is an index into the labels. `start` and `end` are offsets in characters or in words, depending on the caller. */
 export type NumberedSpan = TextRange & { readonly label: number };
 
-const isInside = (tag: number): boolean => tag > 0 && tag % 2 === 0;
+export const isInside = (tag: number): boolean => tag > 0 && tag % 2 === 0;
 const labelOf = (tag: number): number => (tag - 1) >> 1;
 
 /** Returns each word's tag. A word belongs to the first span that overlaps it. @param spans They must be sorted and must not overlap. */
@@ -38,14 +38,31 @@ export function spansOf(tags: readonly number[]): readonly NumberedSpan[] {
   return spans;
 }
 
+/** Returns the logits with the probability of each I tag moved to its B tag at the given words. */
+function withNewSpansAt(words: Iterable<number>, logits: Float32Array, classes: number): Float32Array {
+  const moved = logits.slice();
+  for (const word of words) {
+    const row = moved.subarray(word * classes, (word + 1) * classes);
+    for (let tag = 1; tag < row.length; tag += 2) {
+      const [begin = 0, inside = 0] = row.subarray(tag);
+      row[tag] = Math.max(begin, inside) + Math.log1p(Math.exp(-Math.abs(begin - inside)));
+      row[tag + 1] = -Infinity;
+    }
+  }
+  return moved;
+}
+
 /**
  * Returns the most likely tag sequence in which every I continues a span of its label (Viterbi decoding), and each tag's probability.
- * @param logits Shape [words, classes].
+ * @param given The logits, with the shape [words, classes].
+ * @param itemStarts The words that no span may continue into.
  */
 export function decodeTags(
-  logits: Float32Array,
+  given: Float32Array,
   classes: number,
+  itemStarts: Iterable<number> = [],
 ): { readonly tags: readonly number[]; readonly probabilities: readonly number[] } {
+  const logits = withNewSpansAt(itemStarts, given, classes);
   const words = logits.length / classes;
   const before = new Int32Array(logits.length);
   let scores = Float64Array.from({ length: classes }, (_, tag) => (tag === 0 ? 0 : -Infinity));

@@ -29,6 +29,7 @@ import { sparseOf } from '../../../ml/recipe/recipe.ts';
 import { wordColumns } from '../../../ml/model/adapters/word-file.ts';
 import { forQuestion } from '../../../ml/model/asked-model.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
+import { decodePlan } from '../../../common/schemas/results/decode-plan.ts';
 
 export type StoredRun = Omit<AdapterOrigin, 'lineage'> & {
   readonly checkpoint: Checkpoint;
@@ -81,18 +82,23 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
   try {
     if (checkpoint.sha256() !== plan.model.sha256)
       throw failureFor('adapter-mismatch', 'otherBaseModel', { name: plan.model.name });
-    const { task, labels } = plan.data;
-    const base = { ...sparseOf(options), split: plan.federation?.split, keptLayers: plan.training.cut };
+    const { task, labels, tagger } = plan.data;
+    const { split, frozenLayers } = decodePlan(plan);
+    const base = { ...sparseOf(options), split, keptLayers: frozenLayers };
     const shared = state.shared && unpackModel(state.shared.adapter, wordColumns(plan.data));
     const { definition, parameters: adapter } =
       shared === null
         ? loadAdapter(join(folder, 'adapter'), checkpoint.config, checkpoint.weights)
         : {
-            definition: defineModel(checkpoint, withPooling(checkpoint, options), {
-              task,
-              classes: labels.length,
-              ...base,
-            }).withWords(shared.words),
+            definition: defineModel(
+              checkpoint,
+              { ...withPooling(checkpoint, options), tagger },
+              {
+                task,
+                classes: labels.length,
+                ...base,
+              },
+            ).withWords(shared.words),
             parameters: shared.adapter,
           };
     executor = createExecutor(

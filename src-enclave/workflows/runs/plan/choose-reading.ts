@@ -16,6 +16,7 @@ import { stepMemoryBudget, tokensWithin } from '../../../ml/training/batching/st
 import {
   hasFields,
   hasLabelSets,
+  hasOffsets,
   expectSupport,
   specOf,
   responds,
@@ -37,6 +38,8 @@ type Chosen = {
   readonly readsWhole: boolean;
   /** True for runs of releases up to 0.3.0, which truncated a prompt at its end. */
   readonly truncatesEnd?: boolean;
+  /** True for entity runs of releases up to 0.4.0, which record no `tagger`. */
+  readonly hasPlainTagger?: boolean;
   /** The memory available for one step, if training happens on another computer. */
   readonly stepBytes?: number;
   readonly system?: string | null | undefined;
@@ -132,6 +135,7 @@ export function chooseReading(chosen: Chosen, model: Model): Reading {
       ...(reading.window !== undefined &&
         readsStatements(name ?? '', task) && { statements: statementsFor(task, classes) }),
       ...(reading.whole && responds(task) && !truncatesEnd && { truncation: 'middle' }),
+      ...(hasOffsets(task) && !chosen.hasPlainTagger && { tagger: 'window' }),
       ...(thinking === true && { thinking }),
       ...(patientLevel === true && { patientLevel }),
       ...(question !== undefined && { question }),

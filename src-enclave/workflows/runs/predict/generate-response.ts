@@ -117,7 +117,7 @@ async function* classesOf(
   const { logits } = await session.predict(texts, 1, parameters, signal);
   const labels = sidecar?.labels ?? published?.labels;
   if (hasOffsets(task)) {
-    yield markedUp(text, foundSpans({ checkpoint, labels: labels ?? [] }, { text }, logits));
+    yield markedUp(text, foundSpans({ checkpoint, labels: labels ?? [] }, { text, encoded: texts[0] }, logits));
     return;
   }
   const { probabilities, ...said } = (hasLabelSets(task) ? decideEach : decide)(logits, decision);
