@@ -2,32 +2,47 @@
 // number of rows.
 
 import type { AdapterKind, Task } from '../schemas/results/run-events.ts';
-import { specOf } from '../schemas/tasks/index.ts';
+import { isGenerative, specOf } from '../schemas/tasks/index.ts';
 import { isClinicalClassifier } from './built-in-models.ts';
 import { adapterOptions } from './table.ts';
-import { tuningConstants } from './tuning-policy.ts';
+import { currentTuningPolicy, taskDefaults, type RecordedPolicy, tuningConstants } from './tuning-policy.ts';
 
 /** Returns the default batch size for a large dataset. The default learning rates assume this batch size. */
 export function defaultBatchSize(task: Task): number {
   return specOf(task).defaults.batch;
 }
 
+const promptRate = 1e-2;
+
 /** Returns the hyperparameters that `train` starts from if the user sets none. */
-export function defaultHyperparameters({ adapter, task }: { readonly adapter: AdapterKind; readonly task: Task }) {
+export function defaultHyperparameters(
+  { adapter, task }: { readonly adapter: AdapterKind; readonly task: Task },
+  { tuningPolicy }: RecordedPolicy = { tuningPolicy: currentTuningPolicy },
+) {
+  const { batch, epochs = 3, prefixRate = promptRate, learningRate: lora } = taskDefaults({ task, tuningPolicy });
   const isHead = adapter === 'head';
   const headLearningRate = isHead ? 2e-2 : 5e-3;
-  const learningRate = isHead ? headLearningRate : adapterRate(adapter, task);
-  return { batch: defaultBatchSize(task), epochs: isHead ? 5 : 3, learningRate, headLearningRate };
+  const rates = { head: headLearningRate, lora, prefix: prefixRate, prompt: promptRate };
+  return { batch, epochs: isHead ? 5 : epochs, learningRate: rates[adapter], headLearningRate };
 }
 
 type Targets = 'all' | readonly string[];
 
-/** Returns LoRA's default layers. As in the SPF paper, it goes on the attention output projection when attention heads are trained directly. */
-export const defaultTargets = (
+/**
+ * Returns LoRA's default layers. As in the SPF paper, it goes on the attention output projection when attention heads are trained directly,
+ * unless the task needs all layers. A split generative model makes up for its frozen layers by adapting the others fully.
+ */
+export function defaultTargets(
   task: Task,
   hasSpf: boolean,
   otherwise: Targets = adapterOptions.targets.default,
-): Targets => (hasSpf ? ['o'] : (specOf(task).defaults.targets ?? otherwise));
+  isSplit = false,
+): Targets {
+  const { targets } = specOf(task).defaults;
+  if (targets !== undefined) return targets;
+  if (hasSpf) return ['o'];
+  return isSplit && isGenerative(task) ? 'all' : otherwise;
+}
 
 /** A user who gives one of these options has chosen an adapter. */
 const adapterChoices: ReadonlySet<string> = new Set(
@@ -49,9 +64,4 @@ export function withTuningRate<Numbers extends { readonly learningRate: number }
   tuned: Tuned,
 ): Numbers {
   return { ...numbers, learningRate: numbers.learningRate * tuningFactor(tuned) };
-}
-
-function adapterRate(adapter: AdapterKind, task: Task): number {
-  if (adapter === 'prefix' || adapter === 'prompt') return 1e-2;
-  return specOf(task).defaults.learningRate;
 }

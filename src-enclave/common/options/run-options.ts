@@ -129,11 +129,13 @@ export type RunSurroundings = {
   readonly given: readonly string[];
   /** The task of the chosen registered dataset, if there is one. */
   readonly datasetTask?: Task | undefined;
+  /** True if the options of `train` describe a split study. */
+  readonly isSplit?: boolean | undefined;
 };
 
 /**
- * Fills in every default that depends on another option: alpha = 2 · rank; 1 epoch per round or 3 epochs in `train` (5 for a head adapter);
- * learning rates by adapter and task; a batch size of 16 (8 for generation); at most one thread for each core; and an 80/10/10 split of a file. With few
+ * Fills in every default that depends on another option: alpha = 2 · rank; 1 epoch per round or 3 epochs in `train` (5 for a head, 6 for entities);
+ * learning rates by adapter and task; a batch size of 16 (8 for entities and generation); at most one thread for each core; and an 80/10/10 split of a file. With few
  * rows, the recipe later adjusts the hyperparameters listed in `open`.
  */
 export function resolveRunOptions(
@@ -157,6 +159,7 @@ export function resolveRunOptions(
   // If the user sets either learning rate, neither rate is adjusted automatically.
   const hasRates = choices.learningRate !== null || choices.headLearningRate !== null;
   const isShielded = choices.shielded || ('method' in choices && choices.method === 'shielded');
+  const isSplit = 'method' in choices ? choices.method === 'split' : surroundings.isSplit;
   const usual = defaultHyperparameters({ ...choices, ...shared });
   const headLearningRate = choices.headLearningRate ?? (isHead ? choices.learningRate : null) ?? usual.headLearningRate;
   const resolved = {
@@ -164,7 +167,7 @@ export function resolveRunOptions(
     adapter: isLinearExtractor({ ...choices, ...shared }) ? 'head' : choices.adapter,
     targets: surroundings.given.includes('targets')
       ? choices.targets
-      : defaultTargets(shared.task, choices.spf !== null, choices.targets),
+      : defaultTargets(shared.task, choices.spf !== null, choices.targets, isSplit),
     shielding: isShielded ? choices.masks : null,
     open: trainingNumberSchema.options.filter(
       (number) => choices[number] === null && !(hasRates && number.endsWith('Rate')),

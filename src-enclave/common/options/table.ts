@@ -88,7 +88,7 @@ export const adapterOptions = {
   dropout: real(0, 0.9, 'dropout probability for the LoRA layers', { default: 0.05, isShare: true, ...ofLora }),
   targets: parsed('<list|all>', 'targets', 'linear layers to apply LoRA to; embeddings selects the token embeddings', {
     default: ['q', 'v'],
-    otherwise: 'q,v',
+    otherwise: 'q,v; all for entities and split generative models',
     ...ofLora,
   }),
   rslora: toggle('use rank-stabilised LoRA (rsLoRA), which scales by alpha / sqrt(rank)', ofLora),
@@ -124,7 +124,7 @@ export const adapterOptions = {
 
 export const trainingOptions = {
   epochs: whole(1, 1000, 'number of local epochs that each hospital trains per round', {
-    otherwise: '1; 5 with --adapter head',
+    otherwise: '1; 2 for entities; 5 with --adapter head',
     recorded: 'always',
   }),
   batch: whole(
@@ -132,12 +132,13 @@ export const trainingOptions = {
     1024,
     'number of examples per training step; a synchronous step with secure aggregation has at least 16',
     {
-      otherwise: '16, or fewer for small datasets; 8 for generative tasks',
+      otherwise: '16, or fewer for small datasets; 8 for entities and generative tasks',
       recorded: 'always',
     },
   ),
   learningRate: real(1e-8, 10, 'learning rate of the adapter', {
-    otherwise: '0.002 for LoRA, 0.001 for generative tasks; 0.01 for prefix and prompt',
+    otherwise:
+      '0.002 for LoRA, 0.001 for generative tasks; 0.01 for prefix and prompt; for entities 0.003, or 0.1 for prefix',
     recorded: 'always',
   }),
   headLearningRate: real(1e-8, 10, 'learning rate of the classification head', {
@@ -146,7 +147,7 @@ export const trainingOptions = {
   }),
   warmup: real(0, 1, 'fraction of steps over which the learning rates warm up from 0, before they decay to 0', {
     value: '<share>',
-    otherwise: '0.06; 0 in rounds, and in split training without a linear stage',
+    otherwise: '0.06; for classifiers and DP-SGD, 0 in rounds and in split training without a linear stage',
     recorded: 'if-chosen',
     isShare: true,
   }),

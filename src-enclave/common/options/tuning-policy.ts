@@ -4,6 +4,7 @@
 
 import { z } from 'zod';
 import type { Revised } from '../wire/linear-sums.ts';
+import { hasOffsets, specOf, supports, type Task } from '../schemas/tasks/index.ts';
 
 /** `local-only` also covers a simulation's centralised baseline and the folds of a cross-validation. */
 export type TuningMode = 'train' | 'local-only' | 'synchronous' | 'rounds' | 'split';
@@ -72,6 +73,8 @@ export const tuningConstants = {
   },
 } as const;
 
+type TaskDefaults = ReturnType<typeof specOf>['defaults'];
+
 type TuningPolicy = {
   /** The linear stage leaves a task unsolved if its held-out loss exceeds this fraction of the label prior's. */
   readonly unsolvedLossShare: number;
@@ -97,6 +100,10 @@ type TuningPolicy = {
   readonly adaptsLength: readonly TuningMode[];
   /** Fine-tuning after a linear stage begins no further epoch once it has taken this many steps, unless the user set the epochs. */
   readonly ampleSteps?: number;
+  /** True if every mode warms up, and if split training without a linear stage gets the batch size and epochs of `train`. */
+  readonly treatsModesAlike?: true;
+  /** The defaults of entity recognition, where they differ from today's. */
+  readonly entityDefaults: Partial<TaskDefaults>;
 };
 
 /** The policy of release 0.2.0 and earlier. */
@@ -112,6 +119,7 @@ const policy1: TuningPolicy = {
   selectsOnStandIn: false,
   keepsBest: ['train', 'synchronous', 'rounds'],
   adaptsLength: ['synchronous'],
+  entityDefaults: { batch: 4, epochs: 3, prefixRate: 0.01, mergedSteps: undefined },
 };
 
 /** The policy of release 0.3.0. */
@@ -134,13 +142,37 @@ const policy3: TuningPolicy = {
   ampleSteps: 2000,
 };
 
-/** New runs and studies record this number. The two earlier policies are told apart by the linear stage's `revision`. */
-export const currentTuningPolicy = 3;
-export const tuningPolicySchema = z.literal(currentTuningPolicy).optional();
+/** This policy differs only for the tasks that have no linear stage. */
+const policy4: TuningPolicy = { ...policy3, treatsModesAlike: true, entityDefaults: {} };
+
+/** Runs and studies record their policy's number. The first two policies are told apart by the linear stage's `revision`. */
+export const currentTuningPolicy = 4;
+export const tuningPolicySchema = z.literal([3, currentTuningPolicy]).optional();
 export type RecordedPolicy = Revised & { readonly tuningPolicy?: z.infer<typeof tuningPolicySchema> };
 
 /** Returns the policy that a run or study began with. */
 export function policyOf({ tuningPolicy, revision }: RecordedPolicy): TuningPolicy {
+  if (tuningPolicy === 4) return policy4;
   if (tuningPolicy === 3) return policy3;
   return revision === undefined ? policy1 : policy2;
+}
+
+/** Returns the policy of a new run or study. Classifiers stay with policy 3, so that hospitals with release 0.4.0 can still join. */
+export const newPolicyFor = (task: Task): 3 | 4 => (supports(task, 'head-first') ? 3 : currentTuningPolicy);
+
+/** Returns a task's defaults under the policy that a run or study began with. */
+export function taskDefaults(recorded: RecordedPolicy & { readonly task: Task }): TaskDefaults {
+  const { task } = recorded;
+  return { ...specOf(task).defaults, ...(hasOffsets(task) && policyOf(recorded).entityDefaults) };
+}
+
+/**
+ * Returns how synchronous training merges batches, if it does. Only LoRA learns as well from fewer steps, and under secure aggregation
+ * hospitals cannot take turns.
+ */
+export function mergedStepsOf(
+  recipe: RecordedPolicy & { readonly task: Task; readonly adapter: string | undefined },
+  isSecure: boolean,
+): TaskDefaults['mergedSteps'] {
+  return recipe.adapter === 'lora' && !isSecure ? taskDefaults(recipe).mergedSteps : undefined;
 }

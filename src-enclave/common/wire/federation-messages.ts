@@ -155,8 +155,8 @@ export const federationMessageSchema = z.discriminatedUnion('kind', [
     planHash: hashSchema,
     part: z.int().nonnegative(),
     batch: z.int().positive().max(1e6),
-    /** The current fraction of the plan's learning rates. It is only for display. */
-    rate: z.number().min(0).max(1),
+    /** The current factor of the plan's learning rates, which merged steps can raise above 1. It is only for display. */
+    rate: z.number().min(0).max(2),
     /** If the terms fit the head first: the weight of a row with each label, and whether this step trains only the head. */
     labelWeights: z.array(z.number().min(labelWeightRange[0]).max(labelWeightRange[1])).max(maxLabels).optional(),
     isHeadOnly: z.literal(true).optional(),

@@ -3,9 +3,9 @@
 
 import { defaultHyperparameters, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { SimulateOptions } from '../../common/options/run-options.ts';
-import { trainingNumberSchema, type RunPlan, type Task } from '../../common/schemas/results/run-events.ts';
+import { scheduleOfSplit, trainingNumberSchema, type RunPlan } from '../../common/schemas/results/run-events.ts';
 import { decodeTerms, type InvitationBody } from '../../common/schemas/study/study.ts';
-import { isTuningChosen, trainerOptions, type TrainerNumbers } from '../../ml/recipe/schedule.ts';
+import { warmupOf, isTuningChosen, trainerOptions, type TrainerNumbers } from '../../ml/recipe/schedule.ts';
 import type { EncodedText } from '../../ml/training/batching/encode.ts';
 import { batchInStudy } from '../../ml/training/batching/fitting-batch.ts';
 import { areLong } from '../../ml/training/batching/windows.ts';
@@ -24,6 +24,8 @@ import type { ModelSession } from '../../ml/training/model-session.ts';
 import type { ProgressOptions } from '../../ml/training/linear/site.ts';
 import { evaluateModel, evaluationBatch, type Evaluator } from '../../ml/training/evaluation/evaluation.ts';
 import { decodePlan } from '../../common/schemas/results/decode-plan.ts';
+import type { Recipe } from '../../ml/recipe/recipe.ts';
+import { recipeOfTerms } from '../../ml/recipe/stored.ts';
 
 export type LocalRecipe = Pick<TrainerNumbers, 'seed' | 'weightDecay' | 'warmup'> & {
   /** The site's index, which selects its stream of random numbers. */
@@ -71,10 +73,10 @@ export function localSafeguards(recipe: LocalRecipe, inputs: TuningInputs, model
 const fittedTo = (
   texts: readonly EncodedText[],
   given: TrainingNumbers,
-  task: Task,
+  { task, tuningPolicy }: Pick<Recipe, 'task' | 'tuningPolicy'>,
   { ampleSteps }: TuningPlan,
   open = trainingNumberSchema.options,
-) => trainingRecipe(given, { rows: texts.length, task, open, isLong: areLong(texts), ampleSteps });
+) => trainingRecipe(given, { rows: texts.length, task, tuningPolicy, open, isLong: areLong(texts), ampleSteps });
 
 /**
  * Returns the recipe of a hospital's local-only model. After a linear stage, it is the default of `cloister train`. Otherwise, a study in
@@ -84,23 +86,23 @@ export function recipeInStudy(
   { terms, hospital }: Pick<InvitationBody, 'terms' | 'hospital'>,
   isHeadFirst: boolean,
 ): LocalRecipe {
-  const { mode, recipe, rounds, totalEpochs, fitted, hospitals } = decodeTerms(terms);
+  const { mode, split, recipe, rounds, totalEpochs, fitted, hospitals } = decodeTerms(terms);
   const numbers: LocalRecipe['numbers'] = (texts, plan) => {
     const { maxEpochs, rateDivisor } = plan;
     const rows = texts.length;
-    const { task, batch, learningRate, headLearningRate } = recipe;
+    const { task, tuningPolicy, batch, learningRate, headLearningRate } = recipe;
     if (isHeadFirst) {
       const usual = defaultHyperparameters(recipe);
       const factor = tuningFactor({ ...recipe, model: terms.model.name }) / rateDivisor;
-      const scaled = fittedTo(texts, { ...usual, learningRate: factor * usual.learningRate }, task, plan);
+      const scaled = fittedTo(texts, { ...usual, learningRate: factor * usual.learningRate }, recipe, plan);
       return withTuningPlan(scaled, task, rows, { maxEpochs });
     }
     const rates = { learningRate, headLearningRate };
-    return mode !== 'steps'
+    return mode !== 'steps' && !split?.schedule
       ? { ...rates, batch: batchInStudy(terms, rows), epochs: rounds * recipe.epochs }
-      : trainingRecipe({ ...rates, batch, epochs: totalEpochs }, { rows, task, open: fitted });
+      : trainingRecipe({ ...rates, batch, epochs: totalEpochs }, { rows, task, tuningPolicy, open: fitted });
   };
-  const warmup = mode !== 'steps' && !isHeadFirst ? 0 : warmupFraction;
+  const warmup = isHeadFirst ? warmupFraction : warmupOf(recipeOfTerms(terms));
   return { warmup, ...recipe, stream: hospitals.indexOf(hospital), numbers };
 }
 
@@ -116,15 +118,16 @@ export function numbersInSimulation(
   const { mode, split } = decodePlan(plan);
   const ofFederation = { ...options, epochs: Math.round(options.rounds * options.epochs) };
   // Runs of release 0.3.0 have no policy, and must resume with the federation's numbers.
-  const isFitted = mode === 'steps' && !privacy && training.tuningPolicy !== undefined;
+  const isFitted =
+    (mode === 'steps' || split?.schedule !== undefined) && !privacy && training.tuningPolicy !== undefined;
   if (training.headFirst === undefined && !isFitted) return { numbers: () => ofFederation, isTuningAsked: true };
   // Training in rounds fixes the number of epochs, unless the DP-SGD recipe chose it.
-  const arePassesOpen = mode === 'steps' || (options.dpSgd ?? split?.linear) !== undefined;
+  const arePassesOpen = mode === 'steps' || (options.dpSgd ?? scheduleOfSplit(split)) !== undefined;
   const open = options.open.filter((number) => number !== 'epochs' || arePassesOpen);
-  const usual = withTuningRate(defaultHyperparameters(options), options);
+  const usual = withTuningRate(defaultHyperparameters(options, training), options);
   const given = { ...ofFederation, ...Object.fromEntries(open.map((number) => [number, usual[number]])) };
   return {
-    numbers: (texts, tuning) => fittedTo(texts, given, data.task, tuning, open),
+    numbers: (texts, tuning) => fittedTo(texts, given, { ...data, ...training }, tuning, open),
     isTuningAsked: isTuningChosen({ ...options, open }),
   };
 }

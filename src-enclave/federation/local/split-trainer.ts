@@ -23,6 +23,7 @@ import { planTuning } from '../../ml/training/linear/tuning-plan.ts';
 import { initialSafeguards, trainWithSafeguards } from '../../ml/training/safeguards.ts';
 import { countLabels, type WatchState } from '../../ml/training/collapse-detection.ts';
 import { initAdamW } from '../../ml/training/optimizer/adamw.ts';
+import { scheduledNumbers } from '../../ml/recipe/split.ts';
 
 type SplitTraining = SplitInputs & {
   readonly definition: ModelDefinition;
@@ -63,14 +64,17 @@ type SplitStep = TimedStep &
 function plainPlan(session: ModelSession, training: SplitTraining): SplitPlan {
   const { recipe, rounds, initial, privacy, examples } = training;
   const [{ texts, heldOut }, { layout }] = [examples, session.definition];
-  const [batch, epochs] = [batchInStudy({ recipe, rounds }, texts.length), rounds * recipe.epochs];
-  const steps = privacy?.steps ?? epochs * Trainer.stepsPerEpoch(texts.length, batch);
+  const schedule = recipe.split?.schedule;
+  const numbers = schedule
+    ? scheduledNumbers(recipe, schedule.fitted, texts.length)
+    : { batch: batchInStudy({ recipe, rounds }, texts.length), epochs: rounds * recipe.epochs };
+  const steps = privacy?.steps ?? numbers.epochs * Trainer.stepsPerEpoch(texts.length, numbers.batch);
   // Runs and studies that began before split training had a linear stage fit only the head first.
   const head = recipe.headFirst && !privacy ? startFromHead(new FrozenModel(session, initial), texts) : null;
   return {
     tuning: planTuning({ mode: 'split', tuningPolicy: recipe.tuningPolicy }, null),
     options: {
-      ...trainerOptions({ ...trainerNumbers(recipe), batch, epochs }, steps),
+      ...trainerOptions({ ...trainerNumbers(recipe), ...numbers }, steps),
       ...(privacy && { privacy }),
       ...(head && { roundRules: { labelOffsets: head.labelOffsets } }),
     },

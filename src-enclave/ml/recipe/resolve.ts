@@ -6,14 +6,14 @@ import { deltaFor } from '../../security/privacy/plan-noise.ts';
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import { isAdapterOpen, tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
-import { supports } from '../../common/schemas/tasks/index.ts';
+import { specOf, supports } from '../../common/schemas/tasks/index.ts';
 import { isRobust, isSecure } from '../../common/wire/aggregation-rule.ts';
 import { recipeRevision as revision, revisionFor, type LinearTerms } from '../../common/wire/linear-sums.ts';
 import { minOtherRowsInSum } from '../../common/wire/masked-steps.ts';
 import { fittingBatch, meanSteps } from '../training/batching/fitting-batch.ts';
 import { dpPasses, dpRecipe } from '../training/dp/dp-recipe.ts';
 import { proposeTogether, type Proposal } from '../training/federated/recommend-mode.ts';
-import { steppingPlan } from '../training/federated/stepping-plan.ts';
+import { minBatch, steppingPlan } from '../training/federated/stepping-plan.ts';
 import { linearSumBytes } from './linear-size.ts';
 import { planTuning } from '../training/linear/tuning-plan.ts';
 import { trainingRecipe } from '../training/scale-to-dataset.ts';
@@ -25,8 +25,8 @@ import { hasChoices } from '../training/fields/cues.ts';
 import { maxExtractorBytes } from '../training/fields/fit-extractor.ts';
 import type { Form } from '../../common/schemas/tasks/fields/form.ts';
 import { linearForm } from '../../common/options/reading.ts';
-import { splitWithLinearStage } from './split.ts';
-import { currentTuningPolicy, policyOf, tuningConstants } from '../../common/options/tuning-policy.ts';
+import { splitWithLinearStage, splitWithSchedule } from './split.ts';
+import { newPolicyFor, policyOf, tuningConstants } from '../../common/options/tuning-policy.ts';
 
 type Inputs = { readonly options: RecipeOptions; readonly model: ModelFacts; readonly data: DataFacts | null };
 
@@ -55,13 +55,14 @@ export function resolveRecipe(options: RecipeOptions, model: ModelFacts, data: D
     headFirst,
     frozenLayers: askedFrozenLayers(options) ?? 0,
     restarts: options.restarts,
-    tuningPolicy: currentTuningPolicy,
+    tuningPolicy: newPolicyFor(options.task),
+    epochs: epochsOf(options),
     federation: null,
     ...privateSettings(inputs),
   };
   const form = linearForm(recipe);
   if (form !== undefined) return { recipe: extractorOnly(recipe, form, federation), proposal: null };
-  const split = splitWithLinearStage(recipe, options, data);
+  const split = splitWithLinearStage(recipe, options, data) ?? splitWithSchedule(recipe, options, data);
   if (split !== null) return { recipe: split, proposal: null };
   const hasTuningRate = headFirst && !recipe.privacy && openNumbers(options).includes('learningRate');
   const afterLinear = hasTuningRate ? withTuningRate(recipe, options) : recipe;
@@ -98,6 +99,13 @@ function extractorOnly(
 
 /** Returns the settings to adapt to the row count. A resumed run has none, because its options already hold the adapted values. */
 const openNumbers = ({ open, resume }: RecipeOptions): readonly TrainingNumber[] => (resume.kind === 'no' ? open : []);
+
+/** Returns the epochs of one round. A federation reads at least the task's own epochs, unless the user chose its length. */
+function epochsOf(options: RecipeOptions): number {
+  const { task, epochs, federation, given } = options;
+  if (federation === null || !openNumbers(options).includes('epochs') || given.includes('rounds')) return epochs;
+  return Math.max(epochs, Math.round((specOf(task).defaults.epochs ?? 0) / federation.rounds));
+}
 
 function headFirstOf({ options, model, data }: Inputs): Recipe['headFirst'] {
   // Fitting the head first is not differentially private, so centralised DP-SGD skips it. A federation with differential privacy keeps the
@@ -159,12 +167,12 @@ const publishedHeadRate = 1e-4;
 
 function centralised(recipe: Recipe, { options, model, data }: Inputs): Recipe {
   if (recipe.privacy !== undefined || data === null || options.resume.kind !== 'no') return recipe;
-  const { task, open } = options;
+  const { open } = options;
   const isPublished = model.hasPublishedHead && open.includes('headLearningRate');
   const given = isPublished ? { ...recipe, headLearningRate: publishedHeadRate } : recipe;
   const isLong = recipe.headFirst !== null && data.isLong;
   const ampleSteps = recipe.headFirst ? policyOf(recipe).ampleSteps : undefined;
-  return { ...recipe, ...trainingRecipe(given, { rows: data.rows, task, open, isLong, ampleSteps }) };
+  return { ...recipe, ...trainingRecipe(given, { ...recipe, rows: data.rows, open, isLong, ampleSteps }) };
 }
 
 /** Returns the linear stage of training in rounds, or undefined if there can be none. */
@@ -243,16 +251,18 @@ function inSteps(recipe: Recipe, federation: FederationOptions, inputs: Inputs):
   const restarts = recipe.restarts && supports(task, 'restarts') ? recipe.restarts : null;
   const synchronous = { mode: 'steps', rounds, aggregation, linear } as const;
   const stages = { head, ...(isSecure(aggregation) && !isPrivate && ({ minOtherRows: minOtherRowsInSum } as const)) };
+  // Two hospitals contribute to each step, so a plan with a smaller batch would read more rows than it states.
+  const given = isSecure(aggregation) || data?.hospitals.length === 1 ? recipe.batch : Math.max(recipe.batch, minBatch);
   if (data === null) {
     const steps = { ...stages, fitted: open, isLengthOpen: open.includes('epochs') };
-    return { ...recipe, restarts, federation: { ...synchronous, steps } };
+    return { ...recipe, batch: given, restarts, federation: { ...synchronous, steps } };
   }
   const isLong = head !== null && data.isLong;
   const { batch, passes, rateShare } = steppingPlan({
-    task,
+    ...recipe,
     rounds,
     passes: Math.round(rounds * recipe.epochs),
-    batch: recipe.batch,
+    batch: given,
     // Under differential privacy, no hyperparameter is adapted to the row count.
     open: isPrivate ? [] : openNumbers(options),
     usesSecureAggregation: isSecure(aggregation),

@@ -8,6 +8,7 @@ import type { TrainOptions } from '../../common/options/run-options.ts';
 import { passesOf, type Recipe } from './recipe.ts';
 import { steppingPlan } from '../training/federated/stepping-plan.ts';
 import { isSecure } from '../../common/wire/aggregation-rule.ts';
+import { policyOf } from '../../common/options/tuning-policy.ts';
 
 export type TrainerNumbers = TrainingNumbers & {
   readonly seed: number;
@@ -15,10 +16,11 @@ export type TrainerNumbers = TrainingNumbers & {
   readonly warmup?: number | undefined;
 };
 
-/** Returns the share of steps in which the learning rates rise. Training in rounds has no warm-up by default. */
+/** Returns the share of steps in which the learning rates rise. By default, classifiers and DP-SGD have none in rounds. */
 export function warmupOf(recipe: Recipe): number {
-  const { warmup, plannedWarmup, federation, split } = recipe;
-  const hasWarmup = federation === null || federation.mode === 'steps' || split?.linear !== undefined;
+  const { warmup, plannedWarmup, federation, split, privacy } = recipe;
+  const isForEveryMode = policyOf(recipe).treatsModesAlike === true && !privacy;
+  const hasWarmup = isForEveryMode || federation === null || federation.mode === 'steps' || split?.linear !== undefined;
   return plannedWarmup ?? warmup ?? (hasWarmup ? warmupFraction : 0);
 }
 
@@ -27,12 +29,15 @@ export const trainerNumbers = (recipe: Recipe): TrainerNumbers => ({ ...recipe, 
 
 /** Returns the coordinator's plan for synchronous training, or null for training in rounds. */
 export function steppingOf(recipe: Recipe, rateOf: (tensor: string) => number) {
-  const { task, batch, weightDecay, restarts, dpSgd, federation } = recipe;
+  const { task, adapter, labels, tuningPolicy, batch, weightDecay, restarts, dpSgd, federation } = recipe;
   if (federation?.mode !== 'steps') return null;
   const { rounds, aggregation, steps, linear } = federation;
   return {
     ...steppingPlan({
       task,
+      adapter,
+      labels,
+      tuningPolicy,
       rounds,
       passes: passesOf(recipe),
       batch,

@@ -1,5 +1,5 @@
-// The settings of a split classifier with a linear stage. Its server has one optimiser for the rows of all hospitals, so it gets the batch
-// size, epochs and learning rates of synchronous training.
+// The settings of split training. Its server has one optimiser for the rows of all hospitals, so its batch size, epochs and learning rates
+// are adapted to those rows: as in synchronous training after a linear stage, and otherwise as in `train`.
 
 import { tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import { policyOf } from '../../common/options/tuning-policy.ts';
@@ -7,9 +7,9 @@ import type { TrainingNumber } from '../../common/schemas/results/run-events.ts'
 import { revisionFor } from '../../common/wire/linear-sums.ts';
 import { steppingPlan, type AfterLinearStage } from '../training/federated/stepping-plan.ts';
 import { interceptTerms } from '../training/linear/site-intercepts.ts';
-import type { TrainingNumbers } from '../training/scale-to-dataset.ts';
+import { trainingRecipe, type TrainingNumbers } from '../training/scale-to-dataset.ts';
 import type { DataFacts, RecipeOptions } from './facts.ts';
-import type { Recipe } from './recipe.ts';
+import { passesOf, type Recipe } from './recipe.ts';
 
 /** Adapts the `open` settings to the rows of all hospitals. The returned `epochs` cover all rounds. */
 export function splitNumbers(
@@ -60,4 +60,31 @@ export function splitWithLinearStage(given: Recipe, options: RecipeOptions, data
     restarts: null,
     federation: { mode: 'split', rounds, aggregation, linear },
   };
+}
+
+/** Adapts the `open` settings of a split model without a linear stage to its rows. The returned `epochs` cover all rounds. */
+export function scheduledNumbers(recipe: Recipe, open: readonly TrainingNumber[], rows: number): TrainingNumbers {
+  const numbers = trainingRecipe({ ...recipe, epochs: passesOf(recipe) }, { ...recipe, rows, open });
+  // Every round takes at least one step.
+  const minEpochs = Math.ceil((recipe.federation?.rounds ?? 1) / Math.ceil(rows / numbers.batch));
+  return { ...numbers, epochs: Math.max(minEpochs, numbers.epochs) };
+}
+
+/** Works like `splitWithLinearStage`, for the tasks that have no linear stage. */
+export function splitWithSchedule(
+  given: Recipe,
+  { federation, open }: RecipeOptions,
+  data: DataFacts | null,
+): Recipe | null {
+  const { hasSmallerBatches: _replaced, split, ...settings } = given;
+  if (!split || !federation || given.privacy || !policyOf(given).treatsModesAlike) return null;
+  const { rounds, aggregation } = federation;
+  const recipe: Recipe = {
+    ...settings,
+    restarts: null,
+    federation: { mode: 'split', rounds, aggregation, linear: undefined },
+  };
+  const numbers = data && scheduledNumbers(recipe, open, data.rows);
+  const epochs = numbers ? numbers.epochs / rounds : recipe.epochs;
+  return { ...recipe, ...numbers, epochs, split: { ...split, schedule: { epochs, fitted: data ? [] : [...open] } } };
 }

@@ -3,7 +3,7 @@
 
 import { readingOf } from '../../common/options/reading.ts';
 import { planOptions } from '../../common/options/recorded.ts';
-import type { RunPlan, TrainingNumber } from '../../common/schemas/results/run-events.ts';
+import { scheduleOfSplit, type RunPlan, type TrainingNumber } from '../../common/schemas/results/run-events.ts';
 import { decodeTerms, type DecodedTerms, type TrainingTerms } from '../../common/schemas/study/decode-terms.ts';
 import type { ModelDefinition } from '../model/model-definition.ts';
 import { minRowsPerHospital } from '../training/federated/stepping-plan.ts';
@@ -146,12 +146,13 @@ function federationOfTerms(terms: DecodedTerms<TrainingTerms>): FederationRecipe
 export function recipeOfTerms(stored: TrainingTerms): Recipe {
   const terms = decodeTerms(stored);
   const { mode, linear } = terms;
+  const schedule = scheduleOfSplit(terms.split);
   const { from: _from, keptLayers: _kept, headFirst: _first, ...settings } = terms.recipe;
   const { words = false, revision } = (mode !== 'split' && linear) || {};
   return {
     ...settings,
     ...(mode === 'steps' && { epochs: terms.totalEpochs / terms.rounds }),
-    ...(mode === 'split' && linear && { epochs: linear.epochs }),
+    ...(schedule && { epochs: schedule.epochs }),
     frozenLayers: terms.frozenLayers,
     headFirst: terms.fitsHeadFirst ? { words, ...(revision && { revision }) } : null,
     restarts: terms.restarts || null,

@@ -3,24 +3,24 @@
 // recipe can be recomputed wherever it is needed. docs/explanations/recipe.md describes the rules.
 
 import type { Task, TrainingNumber } from '../../common/schemas/results/run-events.ts';
-import { defaultBatchSize } from '../../common/options/default-hyperparameters.ts';
 import { hasFields, isGenerative, specOf } from '../../common/schemas/tasks/index.ts';
 import type { TuningPlan } from './linear/tuning-plan.ts';
-import { tuningConstants } from '../../common/options/tuning-policy.ts';
+import { taskDefaults, type RecordedPolicy, tuningConstants } from '../../common/options/tuning-policy.ts';
 
 /** The settings from the options: the user's choices, and otherwise the defaults for a large dataset. */
 export type TrainingNumbers = { readonly [Name in TrainingNumber]: number };
 
-type ToTrain = Partial<Pick<TuningPlan, 'ampleSteps'>> & {
-  readonly rows: number;
-  readonly task: Task;
-  /** The settings that the user did not choose. Only these are adapted, to suit the rows and the fixed settings. */
-  readonly open: readonly TrainingNumber[];
-  /** The batch size is never reduced below this. */
-  readonly minBatchRows?: number;
-  /** True if the texts are long and the head has been fitted on them. */
-  readonly isLong?: boolean;
-};
+type ToTrain = RecordedPolicy &
+  Partial<Pick<TuningPlan, 'ampleSteps'>> & {
+    readonly rows: number;
+    readonly task: Task;
+    /** The settings that the user did not choose. Only these are adapted, to suit the rows and the fixed settings. */
+    readonly open: readonly TrainingNumber[];
+    /** The batch size is never reduced below this. */
+    readonly minBatchRows?: number;
+    /** True if the texts are long and the head has been fitted on them. */
+    readonly isLong?: boolean;
+  };
 
 /** The fraction of the steps in which the learning rates rise from 0. */
 export const { warmupFraction } = tuningConstants;
@@ -55,9 +55,9 @@ const [smallBatch, smallestBatch] = [8, 4];
  */
 export function trainingRecipe(
   given: TrainingNumbers,
-  { rows, task, open, minBatchRows = smallestBatch, isLong = false, ampleSteps = Infinity }: ToTrain,
+  { rows, task, tuningPolicy, open, minBatchRows = smallestBatch, isLong = false, ampleSteps = Infinity }: ToTrain,
 ): TrainingNumbers {
-  const { enoughSteps: enough, maxEpochs } = specOf(task).defaults;
+  const { enoughSteps: enough, maxEpochs, batch: usualBatch } = taskDefaults({ task, tuningPolicy });
   const isOpen = (name: TrainingNumber): boolean => open.includes(name);
   let { batch, epochs } = given;
   const isShort = (): boolean => epochs * Math.ceil(rows / batch) < enough;
@@ -75,7 +75,7 @@ export function trainingRecipe(
   if (!isLong) halveTo(smallestBatch);
   if (generates) addPasses();
   // If the user chose the batch size, the learning rates are not scaled.
-  const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / defaultBatchSize(task))) : 1;
+  const share = isOpen('batch') ? Math.sqrt(Math.min(1, batch / usualBatch)) : 1;
   return {
     batch,
     epochs,

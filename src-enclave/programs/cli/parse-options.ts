@@ -21,7 +21,7 @@ import { defaultModel } from '../../common/options/built-in-models.ts';
 import { threadChoice } from '../../common/options/threads.ts';
 import { withDemoDefaults } from './demo-defaults.ts';
 
-type Machine = Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask'>;
+type Machine = Pick<CliContext, 'cores' | 'storeRoot'> & Pick<RunSurroundings, 'datasetTask' | 'isSplit'>;
 
 /** @throws Failure `option-invalid` that names the flag and what it accepts. */
 export function parseSimulateOptions(given: GivenFlags, machine: Machine): SimulateOptions {
@@ -68,8 +68,8 @@ export function parseOnMachine<Choices extends { readonly threads: number | null
 }
 
 function surroundings(given: GivenFlags, machine: Machine): RunSurroundings {
-  const { cores, storeRoot, datasetTask } = machine;
-  return { cores, storeRoot, given: Object.keys(given).sort(), datasetTask };
+  const { cores, storeRoot, datasetTask, isSplit } = machine;
+  return { cores, storeRoot, given: Object.keys(given).sort(), datasetTask, isSplit };
 }
 
 /** @throws Failure `option-invalid` that names the flag and what it accepts. */

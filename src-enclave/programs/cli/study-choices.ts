@@ -106,7 +106,7 @@ function trainingOf(given: GivenFlags, chosen: Chosen, context: Machine): TrainO
       ...Object.fromEntries(own),
       model,
     },
-    { ...context, datasetTask: task },
+    { ...context, datasetTask: task, isSplit: chosen.cut !== null },
   );
   const arePassesOpen = given['rounds'] === undefined && given['epochs'] === undefined;
   // An unattested server could use the sums about words to look up a rare one.

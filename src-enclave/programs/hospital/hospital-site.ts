@@ -18,6 +18,8 @@ import type { HospitalEvent, WorkEvent } from '../../common/schemas/study/hospit
 import type { HospitalFolder } from './hospital-folder.ts';
 import type { Site } from '../../federation/local/trainer.ts';
 import { swapWarning } from './swap-warning.ts';
+import { warmupOf } from '../../ml/recipe/schedule.ts';
+import { recipeOfTerms } from '../../ml/recipe/stored.ts';
 
 type Training = {
   readonly invitation: Pick<InvitationBody, 'terms' | 'hospital' | 'validates'>;
@@ -85,7 +87,7 @@ export function hospitalSite({ invitation: { terms, hospital }, job, model, fold
     party: hospital,
     sharesPeople: isByPerson(texts),
   };
-  const numbers = { ...recipe, batch: batchInStudy(terms, texts.length) };
+  const numbers = { ...recipe, warmup: warmupOf(recipeOfTerms(terms)), batch: batchInStudy(terms, texts.length) };
   const federation = {
     hospitals,
     mayAddHospitals,

@@ -30,6 +30,7 @@ import {
 import { countForLabel, withOnePositiveLabel } from '../../common/schemas/study/positive-label.ts';
 import { withPositiveLabel } from '../../common/schemas/results/case-figures.ts';
 import { policyOf } from '../../common/options/tuning-policy.ts';
+import { scheduleOfSplit } from '../../common/schemas/results/run-events.ts';
 
 /** What a study office stores for its report when the study ends. */
 export const officeSourceSchema = z.object({
@@ -49,8 +50,8 @@ type Known = Pick<OfficeSource, 'terms' | 'threshold'> & {
 };
 
 function trainingOf(terms: StudyTerms, result: ResultModel): Training {
-  const { mode, recipe, linear, fitted, totalEpochs, frozenLayers, aggregation } = decodeTerms(terms);
-  const ofRounds = mode === 'split' ? (linear ?? recipe).epochs * result.rounds.done : recipe.epochs;
+  const { mode, recipe, split, fitted, totalEpochs, frozenLayers, aggregation } = decodeTerms(terms);
+  const ofRounds = mode === 'split' ? (scheduleOfSplit(split) ?? recipe).epochs * result.rounds.done : recipe.epochs;
   return {
     ...result,
     aggregation,
@@ -63,7 +64,7 @@ function trainingOf(terms: StudyTerms, result: ResultModel): Training {
       optionClauses('adapter', recipe),
       optionClauses('training', { ...recipe, frozenLayers: frozenLayers || undefined }),
     ),
-    epochs: linear && fitted.includes('epochs') ? null : mode === 'steps' ? totalEpochs : Math.round(ofRounds),
+    epochs: fitted.includes('epochs') ? null : mode === 'steps' ? totalEpochs : Math.round(ofRounds),
     from: recipe.from ?? null,
   };
 }

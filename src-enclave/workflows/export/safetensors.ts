@@ -130,7 +130,7 @@ function classifier(trained: Trained): Kind {
     : labelsOf(trained);
   const outside = [
     ...(head.readsNeighbours
-      ? ['the logits of `classifier.neighbours`, which transformers does not load, are added']
+      ? ['the logits come from the more accurate head `classifier.window`, which transformers does not load']
       : []),
     ...stepsOutsideNetwork(trained),
   ];

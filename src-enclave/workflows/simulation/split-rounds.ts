@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expectDefined } from '../../common/base/expect.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { Train } from '../../federation/participants/participant.ts';
-import type { RunEvent } from '../../common/schemas/results/run-events.ts';
+import { scheduleOfSplit, type RunEvent } from '../../common/schemas/results/run-events.ts';
 import { encodeTensorFrame } from '../../common/wire/tensor-frame.ts';
 import { formatBytes } from '../../reports/format.ts';
 import { serverParty, plannedNoise } from '../runs/plan/plan-dp-sgd.ts';
@@ -71,7 +71,7 @@ export const splitRounds: RunRounds = async function* (context, { batch, rounds 
             hospital: null,
             round,
             ...position,
-            ...(split.linear && { before, ahead }),
+            ...(scheduleOfSplit(split) && { before, ahead }),
           };
           await context.record(event, spent);
           yield event;

@@ -9,7 +9,12 @@ import { descriptionsOf, meaningsFlag } from '../../common/schemas/dp/descriptio
 import { fallbackDelta } from '../../common/schemas/dp/dp-plan.ts';
 import { isDemoDefault, type SimulateOptions, type TrainOptions } from '../../common/options/run-options.ts';
 import { adapterOptions, federationOptions } from '../../common/options/table.ts';
-import { trainingNumberSchema, type RunPlan, type TrainingNumber } from '../../common/schemas/results/run-events.ts';
+import {
+  scheduleOfSplit,
+  trainingNumberSchema,
+  type RunPlan,
+  type TrainingNumber,
+} from '../../common/schemas/results/run-events.ts';
 import { likeTopicSchema, type LikeTopic } from '../../common/schemas/study/like-topics.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import {
@@ -134,7 +139,7 @@ export async function likeRun(run: EarlierRun, explicit: Flags, storeRoot: strin
 const isSynchronous = ({ federation }: Recipe): boolean => federation === null || federation.mode === 'steps';
 
 const isLengthOpen = ({ federation, headFirst, split }: Recipe): boolean =>
-  split?.linear?.fitted.includes('epochs') ??
+  scheduleOfSplit(split)?.fitted.includes('epochs') ??
   (federation === null ? headFirst?.canExtend : federation.steps?.isLengthOpen) === true;
 
 /** Returns the study's options with the run's batch size, passes and learning rates, except those that a flag sets. */
@@ -150,7 +155,7 @@ export function withNumbersOf(like: LikeRun, asked: TrainOptions, federation: Fe
   const numbers = {
     ...recipe,
     batch: Math.max(recipe.batch, minBatch),
-    epochs: isInSteps || recipe.split?.linear ? passesOf(recipe) / federation.rounds : recipe.epochs,
+    epochs: isInSteps || scheduleOfSplit(recipe.split) ? passesOf(recipe) / federation.rounds : recipe.epochs,
   };
   const inherited = trainingNumberSchema.options.filter(isInherited);
   // The DP-SGD schedule does not depend on the rows. It is derived again, so that it agrees with the study's rounds and flags.
@@ -199,14 +204,18 @@ function byTopic(recipe: Recipe): Partial<Record<LikeTopic, unknown>> {
     tuningPolicy,
     ...other
   } = last;
-  const fitted = privacy ? [] : (federation?.steps?.fitted ?? split?.linear?.fitted ?? []);
+  const fitted = privacy ? [] : (federation?.steps?.fitted ?? scheduleOfSplit(split)?.fitted ?? []);
   return {
     task,
     labels,
     reading: [maxTokens, whole, window, statements, tagger, system, question],
     adapter: [adapter, rank, alpha, dropout, targets, rslora, dora, biases, virtualTokens, projection, sparse],
     frozenLayers,
-    mode: [federation === null, isSynchronous(recipe), split && { ...split, linear: split.linear !== undefined }],
+    mode: [
+      federation === null,
+      isSynchronous(recipe),
+      split && { ...split, linear: split.linear !== undefined, schedule: undefined },
+    ],
     // The shared direction follows from the model and the question, but its rounding depends on the computer.
     privacy: [privacy, dpSgd && { ...dpSgd, sharedDirection: undefined }],
     batch: [batch, hasSmallerBatches, fitted.includes('batch')],

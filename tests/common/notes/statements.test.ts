@@ -7,6 +7,7 @@ import { statementsOf, withHeading } from '../../../src-enclave/common/notes/sta
 import { redactedSource, wordBagOf, wordLists, wordsByScope } from '../../../src-enclave/ml/model/heads/word-scopes.ts';
 import { statementPassages } from '../../../src-enclave/ml/training/batching/statement-passages.ts';
 import { examples, untidyNote } from './examples.ts';
+import { textItems } from '../../../src-enclave/ml/tasks/spans/items.ts';
 
 const read = (note: string): readonly string[] => statementsOf(note).map(withHeading);
 const count = process.env['CLOISTER_SOAK'] ? 30_000 : 300;
@@ -52,6 +53,7 @@ notes = json.load(sys.stdin)
 print(json.dumps({
     "statements": [[reader.with_heading(*one) for one in reader.statements_of(note)] for note in notes],
     "sentences": list(map(reader.as_sentences, notes)),
+    "items": list(map(reader.text_items, notes)),
     "cues": [sorted(one) for one in vars(reader).values() if isinstance(one, set)],
 }))`;
 
@@ -60,6 +62,7 @@ it.runIf(spawnSync('python3', ['--version']).status === 0)('has a Python transla
   const found = JSON.parse(execFileSync('python3', ['-B', '-X', 'utf8', '-c', program], options).toString());
   const sets = [cues.abbreviations, cues.openEndings, cues.openBeginnings, cues.headingWords, cues.denials];
   expect(found.cues).toEqual(sets.map((words) => [...words].toSorted()));
+  expect(found.items).toEqual(notes.map(textItems));
   for (const [at, note] of notes.entries())
     expect([note, found.statements[at], wordsByScope(found.sentences[at])]).toEqual([
       note,

@@ -6,11 +6,20 @@ import type { GivenFlags } from '../../../src-enclave/programs/cli/invocation.ts
 import { parseTrainOptions } from '../../../src-enclave/programs/cli/parse-options.ts';
 import type { DataFacts, FederationOptions, ModelFacts } from '../../../src-enclave/ml/recipe/facts.ts';
 import { resolveRecipe } from '../../../src-enclave/ml/recipe/resolve.ts';
-import { steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';
+import { warmupOf, steppingOf } from '../../../src-enclave/ml/recipe/schedule.ts';
 import { recipeOfTerms, termsOfRecipe } from '../../../src-enclave/ml/recipe/stored.ts';
 import { planTuning } from '../../../src-enclave/ml/training/linear/tuning-plan.ts';
 import type { RecordedPolicy } from '../../../src-enclave/common/options/tuning-policy.ts';
 import { lora, meanHead, tinySession } from '../training/tiny-models.ts';
+import { passesOf } from '../../../src-enclave/ml/recipe/recipe.ts';
+import { scheduledNumbers } from '../../../src-enclave/ml/recipe/split.ts';
+import {
+  beginShares,
+  nextTurn,
+  withPart,
+  withRows,
+  type Share,
+} from '../../../src-enclave/federation/coordinators/batch-schedule.ts';
 
 const headSteps = { steps: 60, rate: 1 / 32, penalty: 1, tensors: ['classifier.weight'] };
 const model: ModelFacts = {
@@ -159,5 +168,56 @@ describe('the linear stage', () => {
   it('is left out with differential privacy or a chosen learning rate', () => {
     const others = [stageOf({}, { epsilon: '3' }), stageOf({}, { learningRate: '0.01' })];
     expect(others.map((federation) => federation?.linear)).toEqual([undefined, undefined]);
+  });
+});
+
+describe('entity recognition', () => {
+  const flags = { task: 'spans', data: 'rows.jsonl', text: 'text', label: 'spans' };
+  const inSteps = { together: 'steps' } as const;
+  const asSplit = { together: 'rounds', split: { cut: 3, format: 'fp16', noise: 0 } } as const;
+  const data = dataOf([200, 200]);
+
+  it('gets the same epochs and warm-up in every mode with one optimiser', () => {
+    const recipes = [null, inSteps, asSplit, { together: 'rounds' } as const].map(
+      (mode) => resolve(data, mode, flags).recipe,
+    );
+    expect(recipes.map(passesOf)).toEqual([8, 8, 8, 6]);
+    expect(recipes.map(warmupOf)).toEqual([0.06, 0.06, 0.06, 0.06]);
+  });
+
+  it('is planned by the server of a split study as in a simulation', () => {
+    const { recipe } = resolve(null, asSplit, flags);
+    expect(scheduledNumbers(recipe, recipe.split?.schedule?.fitted ?? [], 400)).toMatchObject({ batch: 8, epochs: 8 });
+  });
+
+  it.each([
+    [{ labels: ['a'] }, { batch: 40, passes: 8, steps: 27 }],
+    [{ labels: ['a', 'b'] }, { batch: 16, passes: 8, steps: 67 }],
+    [{ adapter: 'prefix' as const }, { batch: 8, passes: 8, steps: 134, rateShare: 1 }],
+    [
+      { tuningPolicy: 3 as const, batch: 4, epochs: 1 },
+      { batch: 4, passes: 4, steps: 134, rateShare: 1 },
+    ],
+  ])('with %j takes synchronous steps of %j', (changed, length) => {
+    const { recipe } = resolve(null, inSteps, flags);
+    expect(steppingOf({ ...recipe, ...changed }, () => 1)?.lengthFor(400)).toMatchObject(length);
+  });
+
+  it.each([
+    [100, 100, 100, 100],
+    [320, 40, 40],
+    [170, 120, 80, 30],
+  ])('reads the planned rows of hospitals with %d, %d, … rows in turns', (...sizes) => {
+    const pace = { batch: 40, leastRows: 4, takesTurns: true };
+    const joined = sizes.reduce<Share[]>((all, rows, at) => withRows(all, { participant: `${at}`, rows }, pace), []);
+    let shares = beginShares(joined, pace);
+    for (let step = 0; step < 80; step++) {
+      const turn = nextTurn(shares, new Set(joined.map(({ participant }) => participant)), pace.batch);
+      shares = turn.shares.map((share) =>
+        turn.asked.includes(share.participant) ? withPart(share, { examples: share.batch, loss: 0 }) : share,
+      );
+    }
+    expect(shares.map(({ examples, rows }) => Math.round(examples / rows))).toEqual(sizes.map(() => 8));
+    expect(sumOf(shares.map(({ parts }) => parts))).toBeLessThan(2.1 * 80);
   });
 });

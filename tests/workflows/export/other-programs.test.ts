@@ -235,7 +235,11 @@ for case in given:
   const inWindows = { maxTokens: 65_536, whole: true, window: 128 } as const;
 
   it.each<[string, Training, string[][]]>([
-    ['letters in windows', { base: builtIn, sidecar: inWindows }, [['No fever.'], [one]]],
+    [
+      'letters in windows',
+      { base: builtIn, sidecar: inWindows },
+      [['No fever.'], [one], ['Problems:\r\n- gout\nstress\n\nShe has had breast\ncancer.\n'.repeat(4)]],
+    ],
     [
       'statements',
       { base: builtIn, sidecar: { ...inWindows, statements: 'separate' } },
@@ -301,17 +305,20 @@ for case in given:
     ]);
   });
 
-  it('classify.py finds the spans that Cloister finds', async () => {
-    const adapter = await trainedModel('bert', { pooling: 'tokens', sidecar: { ...inWindows, window: 48 } });
-    const { found, predicted } = await inBoth(adapter, [['Größe 3.5 µg_x; 发热。 No fever.'], [one]]);
-    const all = predicted.map((own) => (own.kind === 'spans' ? own.spans : []));
-    expect(all.flat().length).toBeGreaterThan(20);
-    const near = ({ start, end, label, probability }: (typeof all)[number][number]) => ({
-      start,
-      end,
-      label,
-      probability: expect.closeTo(probability, 4),
-    });
-    expect(found).toEqual(all.map((spans) => ({ spans: spans.map(near) })));
-  });
+  it.each([undefined, 'window'] as const)(
+    'classify.py finds the spans that Cloister finds with the tagger %s',
+    async (tagger) => {
+      const adapter = await trainedModel('bert', { pooling: 'tokens', sidecar: { ...inWindows, window: 48, tagger } });
+      const { found, predicted } = await inBoth(adapter, [['Größe 3.5 µg_x; 发热。 No fever.'], [one]]);
+      const all = predicted.map((own) => (own.kind === 'spans' ? own.spans : []));
+      expect(all.flat().length).toBeGreaterThan(20);
+      const near = ({ start, end, label, probability }: (typeof all)[number][number]) => ({
+        start,
+        end,
+        label,
+        probability: expect.closeTo(probability, 4),
+      });
+      expect(found).toEqual(all.map((spans) => ({ spans: spans.map(near) })));
+    },
+  );
 });

@@ -177,7 +177,14 @@ export async function trainedModel(family: string, training: Training = {}): Pro
   const head: HeadConfig =
     pooling === null
       ? { kind: 'languageModel' }
-      : { kind: 'classification', pooling, classes: pooling === 'tokens' ? 5 : 2, module, dropout: 0 };
+      : {
+          kind: 'classification',
+          pooling,
+          classes: pooling === 'tokens' ? 5 : 2,
+          module,
+          dropout: 0,
+          ...(training.sidecar?.tagger && { readsNeighbours: true }),
+        };
   const definition = new ModelDefinition(config, adapter, head, sparse, words);
   const random = createRandom(2, family);
   const values = initialParameters(definition, 1, checkpoint).map((value) => value + 0.05 * random.normal());

@@ -156,7 +156,7 @@ export function sizeSentence(run: NoisyRun, people: number | null): Sentence | n
 
 /** Returns a plan's noise settings and its total number of people, or null if it does not use differential privacy. */
 export function plannedNoise(plan: RunPlan): [run: NoisyRun, people: number] | null {
-  const { privacy, data, adapter, federation } = plan;
+  const { privacy, data, adapter } = plan;
   if (privacy === undefined) return null;
   const parties = Object.values(privacy.parties);
   const noise = parties.length <= 1 ? 'once' : decodePlan(plan).mode === 'steps' ? 'shares' : 'each';

@@ -73,8 +73,14 @@ export const splitSchema = z.strictObject({
   keepsModel: z.literal(true).optional(),
   /** Present if the server fits a linear stage and publishes complete models. With `words`, hospitals send the words of each text. */
   linear: splitLinearSchema.optional(),
+  /** The length of training without a linear stage. If it is absent too, every round takes the recipe's whole epochs. */
+  schedule: splitLinearSchema.pick({ epochs: true, fitted: true }).optional(),
 });
 export type Split = z.infer<typeof splitSchema>;
+
+/** Returns the length of a split model's training, if its server plans all rounds as one training. */
+export const scheduleOfSplit = (split: Split | undefined): Split['schedule'] => split?.linear ?? split?.schedule;
+
 /**
  * How frozen linear layers are shielded from the accelerator that computes them. With `book`, the enclave multiplies the one-time pads
  * itself. With `two-accelerators`, a second accelerator does so, and it must not collude with the first.

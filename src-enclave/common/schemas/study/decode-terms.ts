@@ -4,7 +4,7 @@
 import { isSecure } from '../../wire/aggregation-rule.ts';
 import type { LinearTerms } from '../../wire/linear-sums.ts';
 import type { WantedPrivacy } from '../dp/dp-plan.ts';
-import type { Split, SplitLinear, TrainingNumber } from '../results/run-events.ts';
+import { scheduleOfSplit, type Split, type SplitLinear, type TrainingNumber } from '../results/run-events.ts';
 import type { StudyTerms } from './stored-terms.ts';
 import type { ModelOwner } from '../../options/model-owner.ts';
 
@@ -59,8 +59,8 @@ export function decodeTerms<Terms extends TrainingTerms>(terms: Terms): DecodedT
   const modelFor: ModelOwner = split?.keepsModel ? 'server' : terms.modelForOffice ? 'office' : 'everyone';
   const common = {
     ...unchanged,
-    totalEpochs: steps?.passes ?? Math.max(1, Math.round(terms.rounds * (split?.linear?.epochs ?? epochs))),
-    fitted: (steps ?? split?.linear)?.fitted ?? [],
+    totalEpochs: steps?.passes ?? Math.max(1, Math.round(terms.rounds * (scheduleOfSplit(split)?.epochs ?? epochs))),
+    fitted: (steps ?? scheduleOfSplit(split))?.fitted ?? [],
     restarts: steps?.restarts ?? 0,
     frozenLayers: keptLayers,
     fitsHeadFirst: (headFirst ?? steps?.head ?? linear) !== undefined,

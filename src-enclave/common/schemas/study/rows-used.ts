@@ -4,6 +4,7 @@
 import type { HospitalEvent } from './hospital-events.ts';
 import { decodeTerms, type StudyTerms } from './study.ts';
 import { wasInRound, type Participation } from '../results/stage-record.ts';
+import { scheduleOfSplit } from '../results/run-events.ts';
 
 type Step = Extract<HospitalEvent, { kind: 'step' }>;
 
@@ -37,12 +38,16 @@ export function passesIn(events: readonly HospitalEvent[], round?: number): numb
     : steps.reduce((sum, { passes = 0 }) => sum + passes, 0);
 }
 
-/** Returns the epochs of a split study with a linear stage in these rounds, or null if the hospital saw none of the server's steps. */
-function serverPasses(events: readonly HospitalEvent[], rounds: readonly number[]): number | null {
+/** Returns the epochs of a split study in these rounds, or null if the hospital saw none of the server's steps. */
+function serverPasses(
+  events: readonly HospitalEvent[],
+  rounds: readonly number[],
+  hasLinearStage: boolean,
+): number | null {
   const last = events.findLast((event) => event.kind === 'server-step');
   if (last?.roundPasses === undefined) return null;
-  // Round 1 has steps only if it is the only round.
-  return last.roundPasses * rounds.filter((round) => round > 1 || last.round === 1).length;
+  // After a linear stage, round 1 has steps only if it is the only round.
+  return last.roundPasses * rounds.filter((round) => !hasLinearStage || round > 1 || last.round === 1).length;
 }
 
 /** Returns the passes in the steps that counted. The record does not say which steps of a round came too late, so that gives null. */
@@ -54,7 +59,7 @@ function countedPasses(events: readonly HospitalEvent[], participation: Particip
 }
 
 export function rowsUsed(terms: StudyTerms, events: readonly HospitalEvent[], hasNoise: boolean): RowsUsed {
-  const { mode, linear, recipe, isSecure, rounds: planned } = decodeTerms(terms);
+  const { mode, split, recipe, isSecure, rounds: planned } = decodeTerms(terms);
   /** The number of contributions sent in each round, minus those that arrived too late. */
   const counted = new Map<number, number>();
   for (const { round } of mode === 'steps' ? stepsOf(events) : []) counted.set(round, (counted.get(round) ?? 0) + 1);
@@ -81,8 +86,8 @@ export function rowsUsed(terms: StudyTerms, events: readonly HospitalEvent[], ha
     ...(isSecure && participation?.ownRounds === undefined && { isUnconfirmed: true }),
     passes: hasNoise
       ? null
-      : mode === 'split' && linear
-        ? serverPasses(events, rounds)
+      : scheduleOfSplit(split)
+        ? serverPasses(events, rounds, split?.linear !== undefined)
         : mode === 'steps'
           ? countedPasses(events, participation)
           : trained * recipe.epochs,

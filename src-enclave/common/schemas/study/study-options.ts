@@ -16,7 +16,7 @@ import {
   type AggregationRule,
 } from '../../wire/aggregation-rule.ts';
 import { fallbackDelta, type WantedPrivacy } from '../dp/dp-plan.ts';
-import type { Split } from '../results/run-events.ts';
+import { scheduleOfSplit, type Split } from '../results/run-events.ts';
 import type { Form } from '../tasks/fields/form.ts';
 import { supports } from '../tasks/index.ts';
 import { decodeTerms, type DecodedTerms } from './decode-terms.ts';
@@ -89,7 +89,10 @@ export function optionsOfRecipe(
     rank: unlessDefault(rank, adapterOptions.rank.default),
     alpha: unlessDefault(recipe.alpha, 2 * rank),
     dropout: unlessDefault(recipe.dropout, adapterOptions.dropout.default),
-    targets: unlessDefault(recipe.targets?.toString(), defaultTargets(task, sparse !== undefined).toString()),
+    targets: unlessDefault(
+      recipe.targets?.toString(),
+      defaultTargets(task, sparse !== undefined, undefined, split !== undefined).toString(),
+    ),
     rslora: recipe.rslora || undefined,
     dora: recipe.dora,
     biases: recipe.biases,
@@ -123,8 +126,8 @@ export function optionsOfAggregation(aggregation: Aggregation): OptionValues<'ag
 }
 
 /** True if the terms list the hyperparameters that the study office left open. */
-const listsOpenNumbers = ({ mode, linear }: DecodedTerms): boolean =>
-  mode === 'steps' || (mode === 'split' && linear !== undefined);
+const listsOpenNumbers = ({ mode, split }: DecodedTerms): boolean =>
+  mode === 'steps' || scheduleOfSplit(split) !== undefined;
 
 function lengthOptions(terms: DecodedTerms): OptionValues<'rounds' | 'epochs'> {
   const { recipe, rounds, fitted, privacy, isLinearOnly } = terms;

@@ -35,8 +35,9 @@ import { allowsProbing, isUnattested, unattestedCautions } from './unattested.ts
 import { hospitalNameIn } from '../../i18n/hospital-names.ts';
 import { hasDates } from '../tasks/fields/form.ts';
 import { fieldSentence } from '../../i18n/form-messages.ts';
-import { policyOf } from '../../options/tuning-policy.ts';
+import { mergedStepsOf, policyOf } from '../../options/tuning-policy.ts';
 import { positiveByName } from './positive-label.ts';
+import { scheduleOfSplit } from '../results/run-events.ts';
 
 /** One row of the terms. Its heading is the catalogue entry `terms.topics.<topic>`. */
 export type TermRow = { readonly topic: keyof Catalogue['terms']['topics']; readonly says: Argument };
@@ -222,10 +223,13 @@ function training(terms: DecodedTerms): Rows {
       ['caution', sentence('forms.terms.abandoned')],
     ];
   const { dpSgd, epochs } = recipe;
-  const batch = recipe.hasSmallerBatches ? sentence('terms.upTo', { batch: recipe.batch }) : recipe.batch;
+  const merged = steps && terms.fitted.includes('batch') ? mergedStepsOf(recipe, terms.isSecure) : undefined;
+  const batch = recipe.hasSmallerBatches
+    ? sentence('terms.upTo', { batch: recipe.batch * (merged?.maxBatches ?? 1) })
+    : recipe.batch;
   const drawn = dpSgd
     ? sentence('terms.dpSchedule', { sampleRate: dpSgd.sampleRate, steps: dpSgd.steps })
-    : mode === 'split' && linear
+    : scheduleOfSplit(terms.split)
       ? splitPasses(terms)
       : privacy && recipe.hasSmallerBatches && sentence('terms.dpBatches', { epochs });
   const summed = mode === 'steps' && terms.isSecure && describeRowsInSum(terms);

@@ -96,6 +96,12 @@ export type TaskSpec = {
     readonly maxEpochs: number;
     /** The default LoRA targets. If absent, they are the query and value projections. */
     readonly targets?: 'all';
+    /** The epochs over a large dataset. The default is 3. */
+    readonly epochs?: number;
+    /** The learning rate of P-tuning v2, if the task has its own. */
+    readonly prefixRate?: number;
+    /** If set, synchronous training saves traffic by merging up to `maxBatches` batches into a step, as long as enough steps remain. */
+    readonly mergedSteps?: { readonly maxBatches: number; readonly minStepsPerLabel: number } | undefined;
   };
   readonly lacks: readonly Feature[];
   /** A one-line description for the terminal. */

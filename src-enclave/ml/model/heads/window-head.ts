@@ -1,5 +1,5 @@
-// The window head of entity recognition: a linear layer over the previous, the current and the next token. Its middle part is the
-// `classifier` of transformers' token classification models, and the tensor `neighbours` holds the other two.
+// The window head of entity recognition: a linear layer over the previous, the current and the next token. PEFT and transformers cannot
+// load it, so their standard token classifier is trained beside it (docs/decisions/0058-entities-have-two-heads.md).
 
 import { expectDefined } from '../../../common/base/expect.ts';
 import type { Graph, Tensor } from '../../tensor/graph.ts';
@@ -7,12 +7,15 @@ import { operators } from '../../tensor/operators.ts';
 import type { AdapterParameter } from '../adapters/adapter.ts';
 import { applyDropout, type ForwardInputs } from '../families/forward.ts';
 
-/** PEFT and transformers load only the middle part, so its own loss is added with this weight, and it can tag by itself. */
-export const ownLossWeight = 0.3;
+/** The weight of the standard classifier's loss in training. Stored runs rely on it, so a change needs a new `Reading.tagger`. */
+export const standardLossWeight = 0.3;
+
+/** The window head's outputs are those for the previous token, then those for the current one, then those for the next. */
+export const windowTokens = 3;
 
 /**
- * Returns the logits of all three parts and those of the middle part, each [batch·tokens, classes]. Padding contributes nothing.
- * @param parameters The weight, the bias and `neighbours`, whose first half reads the previous token.
+ * Returns the logits of the window head and of the standard classifier, each [batch·tokens, classes]. Padding contributes nothing.
+ * @param parameters The weight and the bias of the standard classifier, then those of the window head.
  */
 export function windowLogits(
   graph: Graph,
@@ -20,17 +23,19 @@ export function windowLogits(
   parameters: readonly AdapterParameter[],
   rows: Tensor,
   dropout: number,
-): { readonly all: Tensor; readonly own: Tensor } {
+): { readonly all: Tensor; readonly standard: Tensor } {
   const op = operators(graph);
-  const [weight, bias = null, neighbours] = parameters.map(({ name, shape }) => graph.parameter(name, shape));
+  const tensors = parameters.map(({ name, shape }) => graph.parameter(name, shape));
   const dropped = applyDropout(graph, rows, dropout, 'classifier');
-  const own = op.matmul(dropped, expectDefined(weight, 'weight'), { transposeB: true }, bias);
-  const classes = own.shape[1] ?? 0;
-  const sent = op.matmul(dropped, expectDefined(neighbours, 'neighbours'), { transposeB: true });
-  const real = op.mul(op.reshape(sent, [batch, tokens, 2 * classes]), op.reshape(op.toFloat(mask), [batch, tokens, 1]));
+  const linear = ([weight, bias]: readonly Tensor[]): Tensor =>
+    op.matmul(dropped, expectDefined(weight, 'weight'), { transposeB: true }, expectDefined(bias, 'bias'));
+  const standard = linear(tensors);
+  const classes = standard.shape[1] ?? 0;
+  const outputs = op.reshape(linear(tensors.slice(2)), [batch, tokens, windowTokens * classes]);
+  const real = op.mul(outputs, op.reshape(op.toFloat(mask), [batch, tokens, 1]));
   const edge = op.mul(op.slice(real, 1, 0, 1), 0);
-  const padded = op.concat(1, edge, real, edge); // [batch, tokens + 2, 2·classes]
-  const previous = op.slice(op.slice(padded, 1, 0, tokens), 2, 0, classes);
-  const next = op.slice(op.slice(padded, 1, 2, tokens + 2), 2, classes, 2 * classes);
-  return { all: op.add(own, op.reshape(op.add(previous, next), own.shape)), own };
+  const padded = op.concat(1, edge, real, edge); // [batch, tokens + 2, 3·classes]
+  const part = (at: number): Tensor =>
+    op.slice(op.slice(padded, 1, at, at + tokens), 2, at * classes, (at + 1) * classes);
+  return { all: op.reshape(op.add(op.add(part(0), part(1)), part(2)), standard.shape), standard };
 }

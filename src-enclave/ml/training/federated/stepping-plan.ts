@@ -1,17 +1,21 @@
 // Plans the number of steps and the batch size of synchronous training. It applies the centralised recipe to the total row count of all
 // hospitals.
 
-import type { Task, TrainingNumber } from '../../../common/schemas/results/run-events.ts';
+import type { AdapterKind, Task, TrainingNumber } from '../../../common/schemas/results/run-events.ts';
 import { minRowsInSum } from '../../../common/wire/masked-steps.ts';
 import type { TuningPlan } from '../linear/tuning-plan.ts';
 import { trainingRecipe, warmupFraction, withTuningPlan } from '../scale-to-dataset.ts';
+import { policyOf, mergedStepsOf, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
+import { roundUp } from '../../../common/base/round-up.ts';
 
 /** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/explanations/security.md). */
 export const minRowsPerHospital = 4;
 /** At least two hospitals take part in each step. */
-const minBatch = 2 * minRowsPerHospital;
+export const minBatch = 2 * minRowsPerHospital;
 
-type ToTrain = {
+type ToTrain = RecordedPolicy & {
+  readonly adapter?: AdapterKind;
+  readonly labels?: readonly string[];
   readonly task: Task;
   /** The number of rounds that the steps are divided into. The shared adapter is published after each. */
   readonly rounds: number;
@@ -44,6 +48,9 @@ type StepLength = {
 
 export function steppingPlan({
   task,
+  adapter,
+  labels = [],
+  tuningPolicy,
   rounds,
   passes,
   batch: given,
@@ -53,7 +60,14 @@ export function steppingPlan({
   warmup = warmupFraction,
 }: ToTrain) {
   const minBatchRows = usesSecureAggregation ? minRowsInSum : minBatch;
+  const merging = mergedStepsOf({ task, adapter, tuningPolicy }, usesSecureAggregation);
+  const batchesInStep = (batches: number): number => {
+    if (merging === undefined || !open.includes('batch')) return 1;
+    const affordable = Math.floor(batches / (merging.minStepsPerLabel * Math.max(1, labels.length)));
+    return Math.max(1, Math.min(merging.maxBatches, affordable));
+  };
   return {
+    takesTurns: merging !== undefined,
     leastRows: minRowsPerHospital,
     warmupFraction: warmup,
     usesSecureAggregation,
@@ -64,12 +78,22 @@ export function steppingPlan({
       const rates = { learningRate: 1, headLearningRate: 1 };
       const recipe = trainingRecipe(
         { batch: usesSecureAggregation ? Math.max(given, minBatchRows) : given, epochs: passes, ...rates },
-        { rows, task, open, isLong: known.isLong, ampleSteps: known.ampleSteps, minBatchRows },
+        { rows, task, tuningPolicy, open, isLong: known.isLong, ampleSteps: known.ampleSteps, minBatchRows },
       );
       const maxEpochs = open.includes('epochs') ? known.maxEpochs : undefined;
-      const { batch, epochs } = withTuningPlan(recipe, task, rows, { maxEpochs });
-      const steps = Math.ceil((epochs * Math.ceil(rows / batch)) / known.rounds);
-      return { batch, passes: epochs, steps, rateShare: recipe.learningRate };
+      const { epochs } = withTuningPlan(recipe, task, rows, { maxEpochs });
+      const merged = batchesInStep(epochs * Math.ceil(rows / recipe.batch));
+      const batch = merged * recipe.batch;
+      // A hospital contributes at most half of its rows to a secure sum.
+      const minStepsPerEpoch = usesSecureAggregation ? 2 : 1;
+      // Every step has a full batch, so rounding each epoch up would read more rows than the other modes do.
+      const rowsPerEpoch = policyOf({ tuningPolicy }).treatsModesAlike
+        ? Math.max(rows, minStepsPerEpoch * batch)
+        : roundUp(rows, batch);
+      const steps = Math.ceil((epochs * rowsPerEpoch) / (batch * known.rounds));
+      // The rates grow more slowly than by the usual square root, because a task with merged steps cannot restart after a collapse.
+      const rateShare = recipe.learningRate * (open.includes('learningRate') ? Math.cbrt(merged) : 1);
+      return { batch, passes: epochs, steps, rateShare };
     },
   };
 }

@@ -10,6 +10,7 @@ import type { AdapterConfig, ModelDefinition } from '../../../ml/model/model-def
 import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
 import { baseModelOf, openAdapter } from '../open-adapter.ts';
 import { expectMayTake } from '../../../ml/model/adapters/sealed-adapter.ts';
+import { windowTokens } from '../../../ml/model/heads/window-head.ts';
 
 /**
  * Returns the options that the adapter was trained with, as command-line flags.
@@ -85,6 +86,13 @@ export function beginFrom(
     if (entry === undefined || !isDeepStrictEqual(entry.shape, shape))
       throw mismatch(`the tensor ${name} does not match the new adapter. ${other}`);
     initial.set(values, entry.offset);
+    // The classifier of an entity model without a window head becomes the middle of the new one, so that its predictions stay the same.
+    const window = definition.layout.entries.find(
+      (one) => one.name === name.replace('.classifier.', '.classifier.window.'),
+    );
+    if (window === undefined || earlier.parameters.has(window.name)) continue;
+    initial.fill(0, window.offset, window.offset + windowTokens * values.length);
+    initial.set(values, window.offset + values.length);
   }
   return `${basename(resolve(from)).slice(0, 100)} (${adapterHash(earlier.parameters).slice(0, 12)})`;
 }

@@ -1,7 +1,7 @@
 // Estimates the work of each stage of a run, in forward passes of one row through the whole model. Combined with this computer's speed it
 // predicts the duration before a run starts, and with the run's own speed it predicts the remaining time.
 
-import { defaultBatchSize } from '../../../common/options/default-hyperparameters.ts';
+import { defaultHyperparameters } from '../../../common/options/default-hyperparameters.ts';
 import type { RunPlan, Task } from '../../../common/schemas/results/run-events.ts';
 import { planTuning } from '../../../ml/training/linear/tuning-plan.ts';
 import { trainingRecipe, withTuningPlan } from '../../../ml/training/scale-to-dataset.ts';
@@ -69,7 +69,7 @@ const letterWindows = 12;
 
 /** Returns the recipe's default length of training, in passes over whole texts. It assumes that the linear stage finds the key passages. */
 function recipePasses({ task, isLong, isHeadFirst, windows = letterWindows }: RunShape, rows: number): number {
-  const given = { batch: defaultBatchSize(task), epochs: 3, learningRate: 1, headLearningRate: 1 };
+  const given = defaultHyperparameters({ adapter: 'lora', task });
   const facts = isHeadFirst ? { counts: { rows, windows: rows * windows } } : null;
   const plan = planTuning({ mode: 'train', tuningPolicy: currentTuningPolicy }, facts);
   const numbers = trainingRecipe(given, {

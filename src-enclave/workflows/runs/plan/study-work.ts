@@ -15,6 +15,7 @@ import { planTuning, type TuningPlan } from '../../../ml/training/linear/tuning-
 import { quickCheckRows } from '../evaluation/evaluated-rows.ts';
 import { evaluationBatch } from '../../../ml/training/evaluation/evaluation.ts';
 import { keyWindows, promptTokens, responseCost, stepCost, assumedPassages } from './expected-work.ts';
+import { scheduledNumbers } from '../../../ml/recipe/split.ts';
 
 export type HospitalSize = {
   /** This hospital's training rows, or all of its rows if it only validates. */
@@ -65,19 +66,20 @@ function readingOf(
 }
 
 function courseOf(terms: StudyTerms, { rows, allRows }: HospitalSize, tuning: TuningPlan) {
-  const { recipe, rounds, linear, isLinearOnly, isSecure, totalEpochs } = decodeTerms(terms);
+  const { recipe, rounds, linear, split, isLinearOnly, isSecure, totalEpochs } = decodeTerms(terms);
   const plan = steppingOf(recipeOfTerms(terms), () => recipe.learningRate);
   if (isLinearOnly) return { epochs: 0, steps: 0, batch: 1 };
   if (recipe.dpSgd) {
     const { steps: count, sampleRate } = recipe.dpSgd;
     return { epochs: count * sampleRate, steps: plan ? count : 0, batch: Math.min(recipe.batch, rows * sampleRate) };
   }
+  if (split?.schedule) return { ...scheduledNumbers(recipeOfTerms(terms), split.schedule.fitted, allRows), steps: 0 };
   if (plan === null) return { epochs: totalEpochs, steps: 0, batch: batchInStudy(terms, rows) };
   const tuningRounds = linear ? Math.max(1, rounds - 1) : rounds;
   const length = plan.lengthFor(allRows, { ...tuning, rounds: tuningRounds });
   const share = (length.batch * rows) / allRows;
   // Without secure aggregation, a hospital whose share is below the smallest batch skips steps.
-  const batch = isSecure ? share : Math.max(plan.leastRows, share);
+  const batch = isSecure ? share : Math.max(plan.leastRows, share, plan.takesTurns ? length.batch / 2 : 0);
   return { epochs: length.passes, steps: Math.ceil((tuningRounds * length.steps * share) / batch), batch };
 }
 

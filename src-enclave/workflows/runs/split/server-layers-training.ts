@@ -26,7 +26,7 @@ import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import { initialSafeguards } from '../../../ml/training/safeguards.ts';
 import { memoryShortage, splitHolding } from '../plan/memory-need.ts';
 import { formatBytes } from '../../../reports/format.ts';
-import type { Arithmetic } from '../../../common/schemas/results/run-events.ts';
+import { scheduleOfSplit, type Arithmetic } from '../../../common/schemas/results/run-events.ts';
 import type { Executor, WeightSource } from '../../../ml/engine/executor.ts';
 import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
 import { forQuestion } from '../../../ml/model/asked-model.ts';
@@ -98,7 +98,7 @@ export async function openServerLayers(
   const { layout } = definition;
   const deltas = new DeltaFiles(folder);
   const journal = await openJournal(folder, 'back-half');
-  const { split, linear, privacy } = decodeTerms(terms);
+  const { split, privacy } = decodeTerms(terms);
   const { dpSgd } = recipe;
   // With DP-SGD the server adds the noise once. Losses, gradient norms, token counts and evaluations would not be covered by the guarantee,
   // so they are not sent to the hospitals.
@@ -153,9 +153,9 @@ export async function openServerLayers(
             return journal.write(writeTrainingPosition(place, snapshot, { watch }));
           },
         },
-        // Without a linear stage, hospitals may run an earlier release, which rejects the additional fields.
+        // Under terms without a schedule, hospitals may run an earlier release, which rejects the additional fields.
         ({ before, ahead, roundPasses, ...step }) => [
-          { ...step, ...(linear && { before, ahead, roundPasses }), ...untold },
+          { ...step, ...(scheduleOfSplit(split) && { before, ahead, roundPasses }), ...untold },
         ],
         { signal },
       );

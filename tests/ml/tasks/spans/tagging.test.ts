@@ -21,6 +21,8 @@ import { ModelSession } from '../../../../src-enclave/ml/training/model-session.
 import { gradientNorm } from '../../../../src-enclave/ml/training/optimizer/clip.ts';
 import { makeExecutor, openGolden } from '../../../support/golden-models.ts';
 import { lora, meanHead, someParameters, tinyTexts } from '../../training/tiny-models.ts';
+import { itemNotes, textItems } from '../../../../src-enclave/ml/tasks/spans/items.ts';
+import { cutTextSchema } from '../../../../src-enclave/common/wire/split-messages.ts';
 
 const sure = (tags: readonly number[], classes = 5): Float32Array =>
   Float32Array.from({ length: tags.length * classes }, (_, at) =>
@@ -65,6 +67,56 @@ it('decodes no I without a B before it', () => {
   expect(decodeTags(Float32Array.of(1, 0.9, 0, 0, 0, 3, 5, 0, 0), 3).tags).toEqual([1, 2, 0]);
 });
 
+it('keeps adjacent entities of one label separate', () => {
+  expect(decodeTags(Float32Array.of(0, 3, 0, 0, 3, 2.9), 3).tags).toEqual([1, 1]);
+});
+
+it.each([
+  ['Diagnoses:\n', 'stress\n', 'incontinence'],
+  ['\n- diabetes\r\n', '- ovarian cancer\r\n\r\n', 'deafness\n'],
+  ['1. Gout\n', '2. Asthma'],
+  ['She has had breast\ncancer since May.\n\n', 'Plan'],
+  ['The patient was admitted with an acute exacerbation of chronic\nobstructive pulmonary disease.'],
+  [''],
+])('divides a text into its items, beginning with %j', (...items) => {
+  expect(textItems(items.join(''))).toEqual(items);
+});
+
+describe('a list whose words the model all tags as one entity', () => {
+  const text = 'stress\nincontinence\n\novarian cancer';
+  const logits = sure([1, 2, 2, 2]);
+  function read(tagger: 'window' | undefined, entities: readonly string[]) {
+    const checkpoint = openCheckpoint(assetPath('models', 'minilm-med'));
+    onTestFinished(() => checkpoint.close());
+    const annotations = entities.map((words) => ({
+      start: text.indexOf(words),
+      end: text.indexOf(words) + words.length,
+      label: 0,
+    }));
+    const example = { row: 0, first: text, second: null, label: null, answer: null, annotations };
+    const encoded = encodeSpans(example, checkpoint.tokenizer(), { maxTokens: 100, window: 8, tagger });
+    const found = foundSpans({ checkpoint, labels: ['A', 'B'] }, { text, encoded }, logits);
+    return { encoded, found: found.map(({ start, end }) => text.slice(start, end)) };
+  }
+
+  it('has one entity in each item, also for the server of a split model', () => {
+    const entities = text.split(/\n+/);
+    const { encoded, found } = read('window', entities);
+    expect(found).toEqual(entities);
+    const atServer = textsBehindCut([cutTextSchema.parse(withoutWords(encoded))]);
+    expect(spansEvaluator(['A', 'B']).judge([logits], atServer, null).metrics.microF1).toBe(1);
+    expect(itemNotes([encoded])).toEqual([]);
+  });
+
+  it('stays one entity for an adapter of release 0.4.0', () => {
+    expect(read(undefined, []).found).toEqual([text]);
+  });
+
+  it('causes a note if it is annotated as one entity', () => {
+    expect(itemNotes([read('window', [text]).encoded])).toMatchObject([{ code: 'entity-across-items' }]);
+  });
+});
+
 describe('F1', () => {
   const judged = (wanted: readonly (readonly number[])[], given: typeof wanted) =>
     spansEvaluator(['A', 'B']).judge(
@@ -98,7 +150,7 @@ describe('F1', () => {
   });
 });
 
-describe('a token head', () => {
+describe.each([undefined, 'window'] as const)('a token head with the tagger %s', (tagger) => {
   const parts = tinyTexts(meanHead(), 37).map(({ ids }) =>
     tagged(
       [...ids].map((id) => (id % 4) - 1),
@@ -123,7 +175,7 @@ describe('a token head', () => {
     const definition = new ModelDefinition(
       checkpoint.config,
       lora,
-      spans.head(checkpoint, 1, { pooling: null, readsMean: false }),
+      spans.head(checkpoint, 1, { pooling: null, readsMean: false, tagger }),
     );
     return { session: new ModelSession(definition, executor), parameters: someParameters(definition) };
   }

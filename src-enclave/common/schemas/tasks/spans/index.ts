@@ -39,7 +39,16 @@ export const spans: TaskSpec = {
   columns: ['text', 'label'],
   window: 128,
   // Every word provides a training signal, so a few texts are enough for a batch.
-  defaults: { batch: 4, learningRate: 3e-3, enoughSteps: 400, maxEpochs: 16, targets: 'all' },
+  defaults: {
+    batch: 8,
+    epochs: 6,
+    learningRate: 3e-3,
+    enoughSteps: 400,
+    maxEpochs: 16,
+    targets: 'all',
+    prefixRate: 0.1,
+    mergedSteps: { maxBatches: 5, minStepsPerLabel: 80 },
+  },
   lacks: ['labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier', 'mistakes'],
   summary: 'entity recognition: labelled spans of a text (drug names)',
   words: {
