@@ -131,7 +131,7 @@ it('reads schema 2 and asks for a newer Cloister for schema 4', async () => {
   const { folder } = await saved();
   changeSidecar(folder, { schema: 2 });
   expect(readSidecar(folder)?.schema).toBe(2);
-  changeSidecar(folder, { schema: 4, labels: undefined });
+  changeSidecar(folder, { schema: 5, labels: undefined });
   expect(() => readSidecar(folder)).toThrow(/needs a newer version of Cloister/);
 });
 
