@@ -189,9 +189,9 @@ it.runIf(withPeft).each([lora, { kind: 'prefix', virtualTokens: 4, projectionSiz
     const encoded = '{"input_ids": torch.tensor([given["ids"]]), "attention_mask": torch.ones(1, 5)}';
     const found = python(
       withPeft ?? '',
-      ['window_logits'],
+      ['entity_logits'],
       { folder, ids },
-      `window_logits(${model}, given["folder"], ${encoded}).flatten().tolist()`,
+      `entity_logits(${model}, given["folder"], ${encoded}).flatten().tolist()`,
     );
     expect(found).toEqual(
       Array.from(await engineLogits({ adapter: folder }, ids), (logit) => expect.closeTo(logit, 3)),

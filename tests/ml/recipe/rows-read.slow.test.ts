@@ -46,7 +46,11 @@ it.each(cases)('%s reads the planned rows', async (line) => {
   expect(await run(`${line} ${dataFlags(line)} --answers 0 --out ${out}`)).toMatchObject({ exitCode: 0 });
   const plan = await readRunPlan(join(folder, out));
   const read = step.mock.calls.flatMap(([texts]) => texts).filter(({ within }) => within === undefined);
-  expect(read).toHaveLength(decodePlan(plan).totalEpochs * plan.data.train);
+  const { mode, totalEpochs } = decodePlan(plan);
+  const surplus = read.length - totalEpochs * plan.data.train;
+  expect(surplus).toBeGreaterThanOrEqual(0);
+  // Each synchronous round is rounded up to a whole step.
+  expect(surplus).toBeLessThan(mode === 'steps' ? (plan.federation?.rounds ?? 1) * plan.training.batchSize : 1);
   expect(new Set(read).size).toBe(plan.data.train);
 });
 

@@ -18,7 +18,7 @@ import {
 import { fallbackDelta, type WantedPrivacy } from '../dp/dp-plan.ts';
 import { scheduleOfSplit, type Split } from '../results/run-events.ts';
 import type { Form } from '../tasks/fields/form.ts';
-import { supports } from '../tasks/index.ts';
+import { specOf, supports } from '../tasks/index.ts';
 import { decodeTerms, type DecodedTerms } from './decode-terms.ts';
 import type { StudyRecipe, StudyTerms } from './stored-terms.ts';
 
@@ -132,7 +132,11 @@ const listsOpenNumbers = ({ mode, split }: DecodedTerms): boolean =>
 function lengthOptions(terms: DecodedTerms): OptionValues<'rounds' | 'epochs'> {
   const { recipe, rounds, fitted, privacy, isLinearOnly } = terms;
   if (isLinearOnly) return { rounds: undefined, epochs: undefined };
-  const isStated = listsOpenNumbers(terms) || privacy !== undefined ? !fitted.includes('epochs') : recipe.epochs > 1;
+  const isOneByDefault = specOf(recipe.task).defaults.epochs === undefined;
+  const isStated =
+    listsOpenNumbers(terms) || privacy !== undefined
+      ? !fitted.includes('epochs')
+      : recipe.epochs > 1 || !isOneByDefault;
   return {
     rounds: unlessDefault(rounds, federationOptions.rounds.default),
     epochs: isStated ? recipe.epochs : undefined,
