@@ -13,12 +13,12 @@ import { readStudyFiles } from '../../src-enclave/federation/server/study-files.
 
 it.each([
   ['--together steps', 'step', 81],
-  ['--cut 1', 'server-step', 400],
-])('with %s, 400 lists are read eight times', async (mode, kind, steps) => {
+  ['--cut 1', 'server-step', 320],
+])('with %s, 80 lists are read 16 times', async (mode, kind, steps) => {
   const folder = temporaryFolder();
   const model = await writeTinyModel(join(folder, 'tiny'));
   const spans = [0, 6].map((start) => ({ start, end: start + 5, label: 'Sign' }));
-  const rows = Array.from({ length: 250 }, (_, day) => JSON.stringify({ text: `cough\nfever\nday ${day}`, spans }));
+  const rows = Array.from({ length: 50 }, (_, day) => JSON.stringify({ text: `cough\nfever\nday ${day}`, spans }));
   writeFileSync(join(folder, 'lists.jsonl'), rows.join('\n'));
   const own = wordsOf(`--data ${join(folder, 'lists.jsonl')} --text text --label spans --confirm-reading`);
   const { events, saved } = await runStudyHere({
@@ -29,6 +29,6 @@ it.each([
   const ofAsh = events.get('ash') ?? [];
   const last = ofAsh.findLast((event) => event.kind === 'step' || event.kind === 'server-step');
   expect([last?.kind, (last?.before ?? 0) + (last?.steps ?? 0)]).toEqual([kind, steps]);
-  expect(rowsUsed(readStudyFiles(join(folder, 'study')).terms, ofAsh, false).passes).toBeCloseTo(8, 0);
+  expect(rowsUsed(readStudyFiles(join(folder, 'study')).terms, ofAsh, false).passes).toBeCloseTo(16, 0);
   expect(readSidecar(join(folder, saved.at(-1) ?? ''))).toMatchObject({ schema: 4, tagger: 'window' });
 });

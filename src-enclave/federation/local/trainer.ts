@@ -81,11 +81,8 @@ type StepHost<Event> = Pick<MaskingOptions, 'minOtherRows' | 'onMemberRows'> & {
    * permitted.
    */
   readonly charge?: (spent: PrivacySpend | null) => Promise<void>;
-  /**
-   * Called before the gradient is sent. `examples` is the number of rows, response tokens or (under DP-SGD) people that it was computed
-   * from.
-   */
-  readonly report: (step: AnsweredStep, examples: number) => AsyncIterable<Event> | Iterable<Event>;
+  /** Called before the gradient is sent. `rows` is the number of rows or, under DP-SGD, people that it was computed from. */
+  readonly report: (step: AnsweredStep, rows: number) => AsyncIterable<Event> | Iterable<Event>;
 };
 
 /** What a hospital needs for the linear stage, in either training mode. */
@@ -138,7 +135,10 @@ export function stepTrainer<Event>(site: Site, host: StepHost<Event>): Stepping<
       );
       const learningRate = rate * numbers.learningRate;
       const seconds = (performance.now() - startMs) / 1000;
-      yield* host.report({ round, step, steps, before, ahead, ...told, learningRate, seconds }, answer.examples);
+      // `answer.examples` counts words or response tokens if the task's loss does.
+      const { draw } = question;
+      const rows = draw?.kind === 'people' ? answer.examples : (draw?.count ?? Math.min(batch, texts.length));
+      yield* host.report({ round, step, steps, before, ahead, ...told, learningRate, seconds }, rows);
       return answer;
     },
   };

@@ -36,8 +36,6 @@ export function stepAnswers(
     membership: invitation.membership,
     journal: folder.sums,
     linear: linearHostOf(model, invitation.terms, folder, onProgress),
-    report: (step, examples) => [
-      { kind: 'step', ...step, ...(site.noise === null && { passes: examples / train.length }) },
-    ],
+    report: (step, rows) => [{ kind: 'step', ...step, ...(site.noise === null && { passes: rows / train.length }) }],
   });
 }
