@@ -2,7 +2,7 @@
 // different place, and earlier releases omit fields. The decoded value is never stored, hashed or sent.
 
 import type { LinearTerms } from '../../wire/linear-sums.ts';
-import type { RunPlan, Split, SplitLinear } from './run-events.ts';
+import { areEpochsOpen, type RunPlan, type Split, type SplitLinear } from './run-events.ts';
 
 /** `linear` is the linear stage of the run's main model, if there is one. */
 type ByMode = Readonly<
@@ -20,27 +20,24 @@ type DecodedPlan = ByMode & {
   readonly frozenLayers: number;
 };
 
-type StoredPlan = Pick<RunPlan, 'training' | 'federation'>;
-
-function byMode({ training, federation }: StoredPlan): ByMode {
+function byMode({ training, federation }: RunPlan): ByMode {
   if (federation === null) return { mode: 'central', linear: training.headFirst };
   const { split, together = 'rounds', linear } = federation;
   return split ? { mode: 'split', split, linear: split.linear } : { mode: together, linear };
 }
 
-export function decodePlan(plan: StoredPlan): DecodedPlan {
-  const { epochs, headFirst, cut = 0 } = plan.training;
-  const decoded = byMode(plan);
+export function decodePlan(plan: RunPlan): DecodedPlan {
+  const { epochs, cut = 0 } = plan.training;
   return {
-    ...decoded,
+    ...byMode(plan),
     totalEpochs: Math.round((plan.federation?.rounds ?? 1) * epochs),
-    areEpochsOpen: headFirst?.canExtend === true && decoded.mode !== 'rounds' && decoded.linear !== undefined,
+    areEpochsOpen: areEpochsOpen(plan),
     frozenLayers: cut,
   };
 }
 
 /** Returns true if the server's optimiser takes all steps, as in synchronous training and in split training. */
-export function hasServerOptimiser(plan: StoredPlan | null): boolean {
+export function hasServerOptimiser(plan: RunPlan | null): boolean {
   const mode = plan && byMode(plan).mode;
   return mode === 'steps' || mode === 'split';
 }

@@ -20,7 +20,6 @@ import { taskNames, type Task } from '../tasks/index.ts';
 
 export { confusionSchema, metricsSchema, type Confusion, type Metrics } from './metrics.ts';
 import { tuningPolicySchema } from '../../options/tuning-policy.ts';
-import { decodePlan } from './decode-plan.ts';
 
 /** The training that a metric belongs to. `localOnly` is one hospital on its own rows, and `federated` is all hospitals together. */
 export const settingSchema = z.enum(['federated', 'localOnly', 'centralised', 'train']);
@@ -238,7 +237,9 @@ export function plannedRecipe({ seed, data, adapter, training }: RunPlan) {
 }
 
 /** Returns true if the linear stage decides the main model's epochs, so that `training.epochs` is only their minimum. */
-export const areEpochsOpen = (plan: RunPlan): boolean => decodePlan(plan).areEpochsOpen;
+export const areEpochsOpen = ({ training, federation }: RunPlan): boolean =>
+  training.headFirst?.canExtend === true &&
+  (federation === null || (federation.together === 'steps' ? federation : federation.split)?.linear !== undefined);
 
 export const stepNumbers = {
   loss: z.number(),
