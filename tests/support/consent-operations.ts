@@ -47,7 +47,8 @@ const numbers = new Map(range(0, 2000).map((letter) => [csvLetter(letter)['note'
 export const letterIn = (text: string): number => numbers.get(text) ?? -1;
 
 /** Returns one of the items, or none if there are none. */
-const pick = <Item>({ random }: World, items: readonly Item[]): Item[] => random.shuffle(items).slice(0, 1);
+const pick = <Item extends string | number | object>({ random }: World, items: readonly Item[]): Item[] =>
+  random.shuffle(items).slice(0, 1);
 
 const document = (letter: number, change: object = {}): object =>
   fhirLetter(letter, {

@@ -56,6 +56,7 @@ import { isStricterBasis, previewConsent, readWithConsent } from './consent-sour
 import { isOutdated, pendingOfEarlierDraft, requestOf } from './consent-sources/pending-consent.ts';
 import { awaitsSteward } from '../../common/schemas/datasets/consent-reading.ts';
 import { withholdValues } from './consent/withheld-values.ts';
+import { readingChange, storeReadings } from './consent-sources/kept-consent.ts';
 
 /** The part of the reading time that finding the decisions usually takes. */
 const scanShare = 0.1;
@@ -457,12 +458,13 @@ export class Imports {
       atMs: nowMs(),
       decisions,
     });
+    const lasting = readingChange(vault, { dataset: card.dataset, atMs: card.createdAtMs, kept: pending.toKeep });
     const { permission } = draft.answers;
     try {
       if (permission?.when === 'now') records.check(card, permission);
       const signed = await commitImport(
         this.#options.registry,
-        { draft, card, request, rows: this.#rows(draft) },
+        { lasting, draft, card, request, rows: this.#rows(draft) },
         nowMs,
       );
       if (signed !== null) controls.onCertificate?.(signed.certificate);
@@ -476,7 +478,8 @@ export class Imports {
     await this.#drafts.write({ ...draft, signedAtMs: card.createdAtMs });
     vault.database.transaction(() => {
       this.#registry.register(card, 'ready', written.recordIds);
-      keepChoices(vault, card.dataset, draft.answers, pending.toKeep);
+      keepChoices(vault, card.dataset, draft.answers);
+      storeReadings(vault, lasting.readings);
       noteUnstored(
         vault,
         card,

@@ -1,11 +1,9 @@
-// Works out what withdrawing people or datasets would do and what it cannot undo, for the user's decision and for the certificate. It does
+// Works out what withdrawing whole datasets would do and what it cannot undo, for the user's decision and for the certificate. It does
 // not withdraw anything.
 
 import type { WithdrawalEffect } from '../../common/schemas/datasets/data-view.ts';
 import { effectOnRuns, type Registry } from './affected-runs.ts';
 import { rowsOf } from './card-facts.ts';
-import { planChange } from './consent/plan-change.ts';
-import { stewardRequest } from './consent/steward-request.ts';
 
 type WholeRequest = { readonly scope: 'dataset'; readonly dataset: string } | { readonly scope: 'hospital' };
 
@@ -13,17 +11,6 @@ export type WithdrawalRequest =
   /** `keys` are person keys as the hospital writes them. A null `dataset` means all datasets, including future ones. */
   | { readonly scope: 'person' | 'list'; readonly keys: readonly string[]; readonly dataset: string | null }
   | WholeRequest;
-
-/** @throws Failure option-invalid, dataset-missing. */
-export async function effectOf(
-  request: WithdrawalRequest,
-  registry: Registry,
-  nowMs: number,
-): Promise<WithdrawalEffect> {
-  if ('keys' in request)
-    return (await planChange(registry, stewardRequest({ ...request, action: 'refuse' }), nowMs)).effect;
-  return (await planErasure(request, registry)).effect;
-}
 
 /** @throws Failure dataset-missing. */
 export async function planErasure(request: WholeRequest, registry: Registry) {

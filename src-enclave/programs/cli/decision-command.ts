@@ -74,7 +74,7 @@ async function applyRequest(asked: Invocation, application: Application): Promis
   const isDryRun = given['dryRun'] === true;
   const isPreviewed = isStrict || isDryRun || prompter !== null;
   const fieldsOf = (effect: ChangeEffect) => {
-    const { people, rows, returning, stillRefused, unmatched } = effect;
+    const { people, rows, returning, stillRefused, stillConsenting, unmatched } = effect;
     const doubts = doubtsOf(application, effect);
     return {
       ...keysIn(shown(effect)),
@@ -82,6 +82,7 @@ async function applyRequest(asked: Invocation, application: Application): Promis
       leaving: { people, rows },
       returning,
       stillRefused,
+      stillConsenting,
       doubts,
     };
   };
@@ -105,10 +106,13 @@ async function applyRequest(asked: Invocation, application: Application): Promis
     await expectConfirmed(prompter, 'Record this change?');
   }
   const check = (effect: ChangeEffect): void => {
-    const doubts = prompter !== null || given['acceptList'] === true ? [] : doubtsOf(application, effect);
+    const doubts = prompter !== null || given['confirmDoubts'] === true ? [] : doubtsOf(application, effect);
     if (doubts.length === 0) return;
     const reasons = doubts.map((doubt) => describeDoubt(doubt, action)).join(' ');
-    throw new Failure('data-invalid', `Nothing was changed. ${reasons} If this is what you intend, add --accept-list.`);
+    throw new Failure(
+      'data-invalid',
+      `Nothing was changed. ${reasons} If this is what you intend, add --confirm-doubts.`,
+    );
   };
   const hospital = optionalText(given, 'name') ?? undefined;
   const { effect, signed, notes } = await commitChange(data, request, { nowMs: context.nowMs, hospital, check });

@@ -237,4 +237,14 @@ export const migrations: readonly Migration[] = [
   },
   // The consent with which a run began (registry/consent/run-consent.ts).
   { version: 20, sql: 'alter table dataset_use add column consent text;' },
+  // How each dataset's files are read for consent (registry/consent-sources/kept-consent.ts).
+  {
+    version: 21,
+    sql: `
+  create table consent_reading (dataset text primary key, at_ms real not null, kept text not null);
+  create trigger erase_reading after update of state on dataset_version when new.state = 'removed' begin
+    delete from consent_reading where dataset = new.dataset;
+  end;
+`,
+  },
 ];

@@ -24,7 +24,7 @@ export function EffectCard({ request, effect, isPending, onReplaceKey, onWithdra
   const { t, format, language } = useTexts();
   const names = useNames();
   const [isConfirmed, setConfirmed] = useState(false);
-  const { people, rows, unmatched, notUndone, doubts = [], returning, stillRefused = 0 } = effect;
+  const { people, rows, unmatched, notUndone, doubts = [], returning, stillRefused = 0, stillConsenting = 0 } = effect;
   const titled = doubts.map((one) => ('dataset' in one ? { ...one, dataset: names.dataset(one.dataset) } : one));
   const isWithdrawal = people === null || rows > 0 || notUndone.length > 0;
   const isUnknownRefuser = request.scope === 'person' && request.action !== 'consent' && unmatched.length > 0;
@@ -54,6 +54,9 @@ export function EffectCard({ request, effect, isPending, onReplaceKey, onWithdra
           <Note tone="caution">
             {t('decisions.stillRefused', { count: stillRefused, people: format.count(stillRefused) })}
           </Note>
+        )}
+        {stillConsenting > 0 && (
+          <Note tone="caution">{t('decisions.stillConsenting', { people: format.count(stillConsenting) })}</Note>
         )}
         {doubts.length > 0 && (
           <>

@@ -64,6 +64,8 @@ export const decisions: Texts<typeof english> = {
     '{{people}} Patient bleibt ausgeschlossen, weil nur eine spätere eigene Einwilligung eine Ablehnung ersetzt.',
   stillRefused_other:
     '{{people}} Patienten bleiben ausgeschlossen, weil nur eine spätere eigene Einwilligung eine Ablehnung ersetzt.',
+  stillConsenting:
+    'Patienten, deren Daten weiter verwendet werden, weil sie nach diesem Datum eingewilligt haben: {{people}}.',
   confirm: 'Ich habe das geprüft, und es ist richtig.',
   record: 'Änderung eintragen',
   recorded: 'Die Änderung ist eingetragen.',

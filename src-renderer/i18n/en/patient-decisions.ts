@@ -62,6 +62,7 @@ export const decisions = defineTexts({
   stillRefused_one: '{{people}} patient stays excluded, because only a later consent of their own replaces a refusal.',
   stillRefused_other:
     '{{people}} patients stay excluded, because only a later consent of their own replaces a refusal.',
+  stillConsenting: 'Patients who stay in use because they consented after this date: {{people}}.',
   confirm: 'I have checked this, and it is correct.',
   record: 'Record this change',
   recorded: 'The change is recorded.',

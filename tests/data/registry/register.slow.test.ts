@@ -12,6 +12,7 @@ import type { HospitalData } from '../../../src-enclave/data/registry/hospital-d
 import { openGranted } from '../../../src-enclave/programs/hospital/data-questions.ts';
 import { growingDataset, letterFile, letters } from '../../support/growing-dataset.ts';
 import { patients, Site } from '../../support/restored-site.ts';
+import { changingSite } from '../../support/changing-site.ts';
 
 type Holder = { readonly data: HospitalData };
 
@@ -125,4 +126,14 @@ it.each([
   expect(await countsOf(site)).toMatchObject({ isRecorded: false });
   await commit(site, stated('column', 'refused', ['4']));
   expect([await countsOf(site), await countsOf(site, 'second')]).toMatchObject([{ refused: 1 }, { refused }]);
+});
+
+it('keeps reading a confirmed column after a backup from before the confirmation is restored', async () => {
+  const site = await changingSite(letterFile(letters(0, 20)));
+  const tape = await site.save('vault');
+  const columns = [{ column: 'flag', values: { a: 'consented', w: 'refused' } as const }];
+  await site.add(letterFile(letters(0, 20, { flag: 'A' })), { consent: { columns } });
+  await site.putBack('vault', tape);
+  await site.add(letterFile(letters(0, 2, { flag: 'W' })));
+  expect(await site.rows()).toHaveLength(18);
 });

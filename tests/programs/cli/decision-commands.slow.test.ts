@@ -53,7 +53,7 @@ it('changes nothing for a doubtful list until it is confirmed', async () => {
 
   expect((await consent('keep --dataset letters --yes', mayStay)).said).toContain('4 rows from 4 patients');
   expect(await inUse()).toEqual(patients.slice(4));
-  await consent('opt-out --yes --accept-list', patients.slice(10));
+  await consent('opt-out --yes --confirm-doubts', patients.slice(10));
   expect(await inUse()).toEqual(patients.slice(4, 10));
 });
 

@@ -133,6 +133,7 @@ export const withdrawalEffectSchema = keysFoundSchema.extend({
   doubts: z.array(doubtSchema).optional(),
   returning: z.object({ people: count, rows: count }).optional(),
   stillRefused: count.optional(),
+  stillConsenting: count.optional(),
 });
 export type WithdrawalEffect = z.infer<typeof withdrawalEffectSchema>;
 

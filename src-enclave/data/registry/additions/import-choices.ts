@@ -7,14 +7,12 @@ import { type ImportAnswers, importAnswerSchemas } from '../../../common/schemas
 import type { Vault } from '../../../security/storage/vault.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { identifierClasses } from '../../identifiers/identifier-class.ts';
-import { type KeptConsent, keptConsentSchema } from '../consent-sources/kept-consent.ts';
 
 const { source, fields, minimise, identifiers } = importAnswerSchemas;
 const choicesSchema = z.object({
   source,
   // A list, a date or a confirmed warning applies only to the file that it came with.
   fields: fields.omit({ consent: true }).strip(),
-  consent: keptConsentSchema.optional(),
   minimise,
   identifiers: identifiers.pick({ sitePatterns: true, model: true, decisions: true }).strip(),
 });
@@ -22,15 +20,10 @@ export type ImportChoices = z.infer<typeof choicesSchema>;
 
 type Store = Pick<Vault, 'database'>;
 
-export function keepChoices(
-  { database }: Store,
-  dataset: string,
-  answers: ImportAnswers | ImportChoices,
-  consent?: KeptConsent,
-): void {
+export function keepChoices({ database }: Store, dataset: string, answers: ImportAnswers | ImportChoices): void {
   database.run('insert or replace into import_choices values (?, ?)', [
     dataset,
-    JSON.stringify(choicesSchema.parse({ ...answers, consent })),
+    JSON.stringify(choicesSchema.parse(answers)),
   ]);
 }
 
@@ -64,12 +57,10 @@ function storedChoices({ database }: Store, card: DatasetCard): ImportChoices {
   return stored === null ? choicesOnCard(card) : choicesSchema.parse(JSON.parse(stored.body));
 }
 
-export type ConsentChoices = { readonly consent: KeptConsent; readonly notConsent: string[] };
-
-/** Replaces how the dataset's files are read for consent. */
-export function keepConsentChoices(store: Store, card: DatasetCard, { consent, notConsent }: ConsentChoices): void {
+/** Replaces the list of columns that only seem to record consent. */
+export function keepNotConsent(store: Store, card: DatasetCard, notConsent: string[]): void {
   const choices = storedChoices(store, card);
-  keepChoices(store, card.dataset, { ...choices, fields: { ...choices.fields, notConsent } }, consent);
+  keepChoices(store, card.dataset, { ...choices, fields: { ...choices.fields, notConsent } });
 }
 
 /** Returns the choices for a further file. Its format is detected again, because a monthly export may be saved in another way. */

@@ -20,6 +20,7 @@ import { LetterVersions } from './letter-versions.ts';
 import { MergedPatients } from './merged-patients.ts';
 import { retractionsIn } from './table-lineage.ts';
 import { RowStore } from '../../../security/storage/row-store.ts';
+import type { Change } from '../history/changes.ts';
 
 type Store = Pick<Registry, 'vault' | 'datasets'>;
 
@@ -101,7 +102,7 @@ type SignedImport = {
 /** Makes an import's request to the register, together with its retractions. Returns the certificate if stored rows have left. */
 export async function commitImport(
   data: Parameters<typeof commitChange>[0],
-  { draft, card, request, rows }: SignedImport,
+  { draft, card, request, rows, lasting }: SignedImport & { readonly lasting: Change },
   nowMs: () => number,
 ) {
   const versions = new LetterVersions(data, card.dataset, unrecordedFileId(card));
@@ -110,7 +111,7 @@ export async function commitImport(
   const { signed } = await commitChange(
     data,
     { ...request, removals },
-    { nowMs, more: letters.length > 0 ? { letters } : {} },
+    { nowMs, more: { ...lasting, ...(letters.length > 0 && { letters }) } },
   );
   await keepVersions(data, card, rows);
   return signed;

@@ -12,7 +12,6 @@ import { changeMark, patientColumnOf } from '../earlier/earlier-imports.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';
 import { type Contribution, fileIdFor, filesOf } from './dataset-files.ts';
-import type { ConsentChoices } from './import-choices.ts';
 import { LetterVersions } from './letter-versions.ts';
 import { type AdditionContext, type Matched, matchAddition } from './match-addition.ts';
 import { MergedPatients } from './merged-patients.ts';
@@ -23,6 +22,7 @@ import { sortAddition } from './sort-addition.ts';
 import { type EditPlan, needsVersion } from './store-edit.ts';
 import { completeEdit } from './table-edit.ts';
 import { removedRowsOf } from './table-lineage.ts';
+import { readingChange } from '../consent-sources/kept-consent.ts';
 
 export type AdditionPlan = EditPlan & {
   readonly summary: AdditionSummary;
@@ -32,7 +32,7 @@ export type AdditionPlan = EditPlan & {
   readonly unnamed: ReadonlyMap<number, IncomingRow>;
   /** The patients whose letters are left out for want of consent. */
   readonly unstored: readonly RowPatient[];
-  readonly consentChoices: ConsentChoices;
+  readonly notConsent: string[];
 };
 
 /** Returns what the file says about the stored rows that it does not change. */
@@ -155,13 +155,16 @@ export async function planAddition(
     card,
     mark,
     request,
-    lasting: letters.length > 0 ? { letters } : {},
+    lasting: {
+      ...(letters.length > 0 && { letters }),
+      ...readingChange(data.vault, { dataset, atMs, kept: consent.toKeep }),
+    },
     returning,
     summary,
     fileId,
     contributions: new Map([...otherContributions(context, matched, retracted, barred.keys()), ...contributions]),
     unnamed,
-    consentChoices: consent.toKeep,
+    notConsent: consent.notConsent,
     unstored: [...current].flatMap(([one, stored]) => (stored || usable.has(one) ? [] : one.row)),
   };
 }

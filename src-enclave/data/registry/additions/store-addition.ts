@@ -9,7 +9,7 @@ import type { HospitalData } from '../hospital-data.ts';
 import { putRowValues } from '../row-values.ts';
 import { recordFile } from './dataset-files.ts';
 import { expectConfirmedReading } from '../consent-sources/addition-consent.ts';
-import { keepConsentChoices } from './import-choices.ts';
+import { keepNotConsent } from './import-choices.ts';
 import type { AdditionPlan } from './plan-addition.ts';
 import { expectUnchanged, storeEdit } from './store-edit.ts';
 
@@ -52,7 +52,7 @@ export async function commitAddition(data: HospitalData, plan: AdditionPlan, atM
   const onStored = (card: DatasetCard): void => {
     const file = { id, fileName, atMs, version: card.version, added, changed, retracted };
     storeIds(data, plan);
-    keepConsentChoices(data.vault, plan.card, plan.consentChoices);
+    keepNotConsent(data.vault, plan.card, plan.notConsent);
     noteUnstored(data.vault, card, plan.unstored);
     if (summary.hasEffect) recordFile(data.vault, card.dataset, file, plan.contributions);
   };

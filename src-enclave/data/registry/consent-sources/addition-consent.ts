@@ -63,7 +63,8 @@ export async function additionConsent(
   return {
     request: confirmed.request,
     notes: plan.notes,
-    toKeep: { consent: plan.toKeep, notConsent },
+    toKeep: plan.toKeep,
+    notConsent,
     columns: consentCandidates(
       file.columns.map((name) => ({ name })),
       fields.columns,

@@ -1,4 +1,4 @@
-// Keeps a dataset's confirmed reading of consent with the choices of its import, so that later files are read in the same way.
+// Keeps a dataset's confirmed reading of consent so that later files are read in the same way, also after a restore.
 
 import { z } from 'zod';
 import { consentReadingSchema } from '../../../common/schemas/datasets/consent-reading.ts';
@@ -12,11 +12,39 @@ export const keptConsentSchema = z.object({
 });
 export type KeptConsent = z.infer<typeof keptConsentSchema>;
 
-export function keptConsent({ database }: Pick<Vault, 'database'>, dataset: string): KeptConsent {
-  const stored = database.one(
-    `select body -> '$.consent' as kept from import_choices where dataset = ?`,
-    [dataset],
-    z.object({ kept: z.string().nullable() }),
-  );
-  return keptConsentSchema.parse(JSON.parse(stored?.kept ?? '{}'));
+export const datedReadingSchema = z.object({ dataset: z.string(), atMs: z.number(), kept: keptConsentSchema });
+export type DatedReading = z.infer<typeof datedReadingSchema>;
+
+type Store = Pick<Vault, 'database'>;
+
+const storedSchema = datedReadingSchema.extend({
+  kept: z.string().transform((text) => keptConsentSchema.parse(JSON.parse(text))),
+});
+const selection = 'select dataset, at_ms as atMs, kept from consent_reading';
+
+export const storedReadings = ({ database }: Store): DatedReading[] => database.all(selection, [], storedSchema);
+
+function storedReading({ database }: Store, dataset: string): DatedReading {
+  const stored = database.one(`${selection} where dataset = ?`, [dataset], storedSchema);
+  return stored ?? { dataset, atMs: 0, kept: keptConsentSchema.parse({}) };
+}
+
+export const keptConsent = (store: Store, dataset: string): KeptConsent => storedReading(store, dataset).kept;
+
+/** Returns the change to log, which is empty if the dataset already has this reading. */
+export function readingChange(store: Store, { dataset, atMs, kept }: DatedReading): { readings?: DatedReading[] } {
+  const stored = storedReading(store, dataset);
+  if (JSON.stringify(stored.kept) === JSON.stringify(keptConsentSchema.parse(kept))) return {};
+  return { readings: [{ dataset, atMs: Math.max(atMs, stored.atMs + 1), kept }] };
+}
+
+/** The later reading counts. That of a dataset which is not stored is dropped, because another dataset may take its name. */
+export function storeReadings({ database }: Store, readings: readonly DatedReading[] = []): void {
+  for (const { dataset, atMs, kept } of readings)
+    database.run(
+      `insert into consent_reading select ?, ?, ?
+       where exists (select 1 from dataset_version where dataset = ? and state != 'removed')
+       on conflict do update set at_ms = excluded.at_ms, kept = excluded.kept where excluded.at_ms > at_ms`,
+      [dataset, atMs, JSON.stringify(kept), dataset],
+    );
 }

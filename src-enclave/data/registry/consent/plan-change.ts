@@ -23,6 +23,8 @@ export type ChangeEffect = WithdrawalEffect & {
   readonly returning: { readonly people: number; readonly rows: number };
   /** The number of patients whose consent lifts no refusal, because it has no date or an earlier one. */
   readonly stillRefused: number;
+  /** The number of patients whose refusal is older than their consent. */
+  readonly stillConsenting: number;
 };
 
 export type ChangePlan = {
@@ -59,8 +61,8 @@ export async function planChange(registry: Registry, request: RegisterRequest, n
     notes.push(...(patients > 0 ? [noteOf('patients-withdrawn', { patients })] : []), ...carried.notes);
     draft.add(carried.entries);
   }
-  const overruled = outweighed(draft, dataset, 'refused');
-  if (overruled > 0) notes.push(noteOf('refusals-outweighed', { patients: overruled }));
+  const stillConsenting = outweighed(draft, dataset, 'refused');
+  if (stillConsenting > 0) notes.push(noteOf('refusals-outweighed', { patients: stillConsenting }));
   const items = draft.register.items.slice(stored.items.length);
   const { runs, doubts, ...onRows } = await effectOnRows(registry, items.length === 0 ? [] : known, (name) => ({
     before: new RowGate(stored, name, nowMs),
@@ -82,6 +84,7 @@ export async function planChange(registry: Registry, request: RegisterRequest, n
     foundAs: Array.from(draft.foundAs, ([key, as]) => ({ key, as })),
     withoutKeys: [...new Set(unsearched.map((one) => one.dataset))],
     stillIn: [...draft.stillIn],
+    stillConsenting,
     stillRefused: outweighed(draft, dataset, 'consented'),
     doubts: [
       ...(draft.hasListWithoutMatch ? [{ kind: 'matches-nobody' } as const] : []),

@@ -26,6 +26,7 @@ import {
 } from '../additions/letter-states.ts';
 import { consentOfRun, keepRunConsent } from '../consent/run-consent.ts';
 import { runConsentSchema } from '../../../common/schemas/datasets/consent-share.ts';
+import { datedReadingSchema, storedReadings, storeReadings } from '../consent-sources/kept-consent.ts';
 
 const list = <Item extends z.ZodType>(item: Item) => z.array(item).readonly();
 
@@ -62,6 +63,7 @@ const stopSchema = z.object({ run: z.string(), certificate: z.string() });
 export const changeSchema = z
   .strictObject({
     register: list(registerItemSchema),
+    readings: list(datedReadingSchema),
     excluded: list(exclusionSchema),
     letters: list(letterStatesSchema),
     removedFiles: list(fileKeySchema),
@@ -88,6 +90,7 @@ export function applyChange(vault: Vault, change: Change, entry: AuditEntry, sig
   const datasets = new DatasetRegistry(vault);
   const records = new Records(vault);
   storeItems(vault, change.register ?? change.excluded?.map(entryOfExclusion) ?? []);
+  storeReadings(vault, change.readings);
   for (const erasure of change.erased ?? []) applyErasure(vault, datasets, erasure);
   for (const states of change.letters ?? []) storeLetterStates(vault, states);
   for (const file of change.removedFiles ?? []) markFileRemoved(vault, file);
@@ -183,6 +186,7 @@ export function snapshotOf(vault: Vault) {
   const datasets = new DatasetRegistry(vault);
   return {
     register: storedItems(vault),
+    readings: storedReadings(vault),
     ...lettersSnapshot(vault),
     erased: datasets.names().flatMap((name) => {
       const removed = datasets.versionsOf(name).filter(({ state }) => state === 'removed');

@@ -5,7 +5,7 @@ import type { Handlers } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
 import { certificateOf, certificateText, withdraw } from '../../../data/registry/withdrawal.ts';
 import { confirmedCertificates } from '../../../data/registry/withdrawal-confirmation.ts';
-import { effectOf } from '../../../data/registry/withdrawal-effect.ts';
+import { planErasure } from '../../../data/registry/withdrawal-effect.ts';
 import { underFreeName } from '../../../workflows/host/save-place.ts';
 import type { DataVault } from './data-vault.ts';
 import { settleWithdrawal } from '../../../data/registry/history/missing-withdrawals.ts';
@@ -34,7 +34,7 @@ export function withdrawalHandlers(options: WithdrawalsOptions): Handlers<Enclav
     lookUp: async ({ id }) => await lookUpPatient(vault.expectOpen(), id),
     loadList: async ({ path }) => ({ list: await decisions.loadList(path) }),
     consider: async (request) =>
-      await (isErasure(request) ? effectOf(request, vault.expectOpen(), nowMs()) : decisions.consider(request)),
+      isErasure(request) ? (await planErasure(request, vault.expectOpen())).effect : await decisions.consider(request),
     withdraw: async ({ request, hospital, confirmed = [] }) => {
       const data = vault.expectOpen();
       const done = isErasure(request)
