@@ -12,6 +12,7 @@ import {
   letterFile,
   letters,
 } from '../../support/growing-dataset.ts';
+import { maskAll } from '../../support/steward.ts';
 
 const dataset = 'letters';
 const amended = (at: number, change: Letter = {}): Letter =>
@@ -77,6 +78,29 @@ it('takes labelled rows out of training, and returns their labels with the right
   expect(await trainedRows()).toBe(30);
   await site.add(letters(30, 33));
   expect(await trainedRows()).toBe(33);
+});
+
+it('keeps a text in which a person has marked spans, and does not count the rows of a withdrawn patient', async () => {
+  const value = [{ start: 0, end: 4, label: 'side' }];
+  const ward = JSON.stringify(value);
+  const site = await growingDataset({
+    task: 'spans',
+    rows: letters(0, 30, { ward }),
+    answers: { identifiers: { ...maskAll, confirmedReading: true } },
+  });
+  await site.add([0, 1, 30, 31].map((at) => amended(at, { ward })));
+  await site.labels.correct({ dataset, row: 1, by: 'Dr Ash', value });
+  await site.withdraw('031');
+  expect(await site.labels.planFileRemoval({ dataset, file: 2 })).toMatchObject({
+    leaving: 1,
+    reverted: 1,
+    keptTexts: 1,
+  });
+  await site.labels.removeFile({ dataset, file: 2 });
+  expect((await site.rows()).slice(0, 2).map(({ source }) => source.first)).toEqual([
+    letter(0)['note'],
+    amended(1)['note'],
+  ]);
 });
 
 it('drops the labels that only the file had', async () => {

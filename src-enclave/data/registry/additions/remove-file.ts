@@ -177,6 +177,8 @@ export async function planFileRemoval(
   const request = { dataset, removals: await removalsOf(data, card, [...leaving, ...moved], 'import') };
   const { effect } = await planChange(data, request, atMs);
   const { notUndone } = await runsOnFile(data, replay, situation);
+  const gate = data.datasets.consent.gateOf(dataset);
+  const permitted = new Set(rows.flatMap((one) => (gate.permits(one) ? one.row : [])));
   const changes = {
     edits,
     appended: [],
@@ -194,9 +196,9 @@ export async function planFileRemoval(
     summary: {
       ...counts,
       file: datasetFileSchema.parse(file),
-      leaving: leaving.length,
-      leavingValues: leaving.filter((row) => entered.has(row)).length,
-      returning: returning.length,
+      leaving: leaving.filter((row) => permitted.has(row)).length,
+      leavingValues: leaving.filter((row) => permitted.has(row) && entered.has(row)).length,
+      returning: returning.filter((row) => permitted.has(row)).length,
       unrecordedFiles: others.flatMap(({ place, number, fileName }) =>
         place === null && number > file.number ? fileName : [],
       ),
