@@ -142,7 +142,9 @@ export function describeWithdrawal(certificate: Certificate, out: string | null)
   ];
 }
 
-function describeLeftOut({ people, rows, unmatched, notSearched: datasets, fromNowOn }: Certificate): string {
+function describeLeftOut({ scope, people, rows, unmatched, notSearched: datasets, fromNowOn }: Certificate): string {
+  // A misfiled letter is used again under its own patient, and a removed one if the right file brings it.
+  if (scope === 'letters') return `Retracted, removed or moved to another patient: ${plural(rows, 'row', 'rows')}.`;
   if (people === 0)
     return unmatched === undefined
       ? 'No row was excluded: these patients have no rows in use, or have consented since.'

@@ -5,6 +5,7 @@ import { importStepIds } from '../../../src-enclave/common/schemas/datasets/impo
 import { commitChange } from '../../../src-enclave/data/registry/consent/commit-change.ts';
 import { stewardRequest } from '../../../src-enclave/data/registry/consent/steward-request.ts';
 import { writeEditedContent } from '../../../src-enclave/data/registry/table/edited-content.ts';
+import { describeWithdrawal } from '../../../src-enclave/programs/cli/withdrawal-messages.ts';
 import { changingSite, csvFields } from '../../support/changing-site.ts';
 import { fhirFields, fhirLetter, jsonLinesFile } from '../../support/fhir-letters.ts';
 import { growingDataset, letter, letterFile, letters } from '../../support/growing-dataset.ts';
@@ -181,7 +182,9 @@ describe('a letter under another patient ID', () => {
     await expect(site.add(letterFile([letter(1, { patient: '' })]))).rejects.toThrow('empty patient ID');
     const file = letterFile([misfiled, letter(41)]);
     await expect(site.add(file, { mergesPatients: true })).rejects.toThrow('A merge does not explain this');
-    expect(await site.add(file, { movesLetters: true })).toMatchObject({ changed: 1, movedLetters: 1 });
+    const { signed, ...summary } = await site.add(file, { movesLetters: true });
+    expect(summary).toMatchObject({ changed: 1, movedLetters: 1 });
+    expect(signed && describeWithdrawal(signed.certificate, null)[0]).toContain('moved to another patient: 1 row.');
     expect(await site.versionsWith(textOf(1))).toEqual([2]);
     await site.withdraw('009');
     expect([await site.versionsWith(textOf(1)), await site.versionsWith(textOf(41))]).toEqual([[], [1, 2]]);
