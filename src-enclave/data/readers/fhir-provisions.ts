@@ -1,6 +1,6 @@
 // Reads what the rules of one FHIR Consent say about research. It is no policy engine: a rule for certain recipients or data makes the
 // consent undecided. The sources are the Consent resource of FHIR R4 and R5 and, for the German broad consent, the Medical Informatics
-// Initiative's policy code system and its description in the TORCH extraction tool (docs/implementation/consent.md).
+// Initiative's policy code system and its description in the TORCH extraction tool.
 
 import type { ConsentRemark } from '../../common/schemas/datasets/consent-reading.ts';
 import { type FileDecision, type TimeSpan, spanOf } from './consent-decisions.ts';

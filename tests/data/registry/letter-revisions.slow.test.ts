@@ -36,6 +36,12 @@ const fhirSite = async (hasIds = true) =>
   await changingSite(jsonLinesFile(january), hasIds ? fhirFields : { columns: fhirFields.columns });
 
 describe('a retraction', () => {
+  it('is reported if it names no resource ID', async () => {
+    const site = await fhirSite();
+    const { notes } = await site.add(jsonLinesFile([deletion('DocumentReference?identifier=x|2'), fhirLetter(30)]));
+    expect(notes.map(({ code }) => code)).toContain('retraction-without-id');
+  });
+
   it.each([
     ['entered in error', inError, 0],
     ['deleted', deletion('DocumentReference/n2'), 0],

@@ -259,6 +259,8 @@ export const notes = {
     'Patienten in dieser Datei, für deren ID in dieser oder anderer Schreibweise ein Widerruf vorliegt: {{patients}}. Ihre Zeilen werden nicht verwendet.',
   'refusals-outweighed':
     'Patienten, deren Daten weiter verwendet werden, weil sie nach dem Datum dieser Ablehnung eingewilligt haben: {{patients}}. Wenn das Datum falsch ist, erfassen Sie einen Widerruf.',
+  'retraction-without-id':
+    'Dieser Export löscht oder ersetzt Ressourcen, ohne ihre IDs zu nennen. Gespeicherte Briefe werden daher vielleicht weiter verwendet. Exportieren Sie diese Briefe mit dem Status entered-in-error.',
   'letters-withdrawn':
     'Patienten mit einem Widerruf für {{title}}, deren Texte auch in dieser Datei stehen: {{patients}}. Ihre Zeilen werden nicht verwendet.',
   'ids-withdrawn-elsewhere':

@@ -2,7 +2,7 @@
 
 export const consentReadingFailures = {
   consentUnconfirmed:
-    'According to “{{column}}”, some letters are restricted or lack the patient’s consent. Nothing was changed, so stored letters stay in use until you confirm the proposed reading. To confirm it, add --accept-consent. If it means something else, add --not-consent "{{column}}".',
+    'According to “{{column}}”, some letters are restricted or lack the patient’s consent. Nothing was changed, so stored letters stay in use until you confirm the proposed reading. To confirm it, add --accept-consent. If it means something else, name it with --not-consent.',
   consentDraft:
     'The reading of the patients’ consent has not been confirmed, so nothing was changed. Confirm it first.',
   consentDoubted: '{{doubt}} Nothing was changed. If this is intended, add --confirm-doubts.',

@@ -233,6 +233,8 @@ export const notes = {
     'Patients in this file whose IDs were withdrawn, in this or another spelling: {{patients}}. Their rows will not be used.',
   'refusals-outweighed':
     'Patients who stay in use because they consented after the date of this refusal: {{patients}}. If that date is wrong, withdraw them.',
+  'retraction-without-id':
+    'This export deletes or replaces resources without giving their IDs, so stored letters may stay in use. Export those letters with the status entered-in-error.',
   'letters-withdrawn':
     'Patients who were withdrawn from {{title}} and have the same letters in this file: {{patients}}. Their rows will not be used.',
   'ids-withdrawn-elsewhere':

@@ -2,6 +2,7 @@
 
 import { z } from 'zod';
 import type { RevisionObserver } from '../../readers/source-types.ts';
+import { type DataNote, noteOf } from '../../../common/i18n/note-messages.ts';
 
 export const exportRevisionsSchema = z.object({
   retractions: z.array(z.object({ reference: z.string(), recency: z.number() })),
@@ -22,4 +23,10 @@ export function revisionObserver(into: ExportRevisions, columns: Readonly<Record
       if (hasPatients && patientId !== '') into.links.push([patientId, otherId]);
     },
   };
+}
+
+/** Stored letters are known only by their resource IDs, which a conditional delete or a reference by identifier does not give. */
+export function unresolvedNotes({ retractions }: ExportRevisions): readonly DataNote[] {
+  const isUnresolved = retractions.some(({ reference }) => reference === '' || reference.includes('?'));
+  return isUnresolved ? [noteOf('retraction-without-id')] : [];
 }

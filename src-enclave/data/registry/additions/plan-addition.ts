@@ -23,6 +23,7 @@ import { type EditPlan, needsVersion } from './store-edit.ts';
 import { completeEdit } from './table-edit.ts';
 import { removedRowsOf } from './table-lineage.ts';
 import { readingChange } from '../consent-sources/kept-consent.ts';
+import { unresolvedNotes } from './export-revisions.ts';
 
 export type AdditionPlan = EditPlan & {
   readonly summary: AdditionSummary;
@@ -148,7 +149,7 @@ export async function planAddition(
       barredRows,
     ),
     consentColumns: consent.columns,
-    notes: [...reading.notes, ...consent.notes],
+    notes: [...reading.notes, ...consent.notes, ...unresolvedNotes(revisions)],
   };
   return {
     ...edit,
