@@ -32,6 +32,7 @@ import {
 } from './data-help.ts';
 import { output } from './flags.ts';
 import { actions, type CommandText, type TopCommand } from './program-parts.ts';
+import { commonFlags } from './help-texts.ts';
 
 const aDataset = { '<name>': 'name of the dataset' };
 const aRecord = { '<id>': 'ID of the record' };
@@ -59,6 +60,7 @@ const datasetCommands: readonly CommandText[] = [
     arguments: { ...aDataset, '<file>': 'file or folder with the same columns as the first import' },
     summary: 'add new rows to a dataset, and predict them with the model in use',
     flags: addFlags,
+    commonFlags: commonFlags.add,
     run: async (asked, name = '', file = '') =>
       await (await import('./add-command.ts')).runAddCommand(name, file, asked),
   },
@@ -185,6 +187,7 @@ export const dataCommands: readonly TopCommand[] = [
     summary: 'import and de-identify a dataset',
     description: 'Reads exported data, checks it for identifiers, and registers it as a dataset on this computer.',
     flags: importFlags,
+    commonFlags: commonFlags.import,
     examples: importExamples,
     run: async (asked, source) => {
       const { runImport } = await import('./import-command.ts');

@@ -24,6 +24,10 @@ export const commonFlags = {
   study: flags(
     'title office purpose hospitals task labels model recommended together secure-aggregation epsilon simulated server policy',
   ),
+  import: flags(
+    'answers print-answers labels accept-consent consent-column opt-out-list keep-list resume list passphrase-file',
+  ),
+  add: flags('dry-run accept-consent consent-column opt-out-list keep-list merge-patients passphrase-file json'),
   join: flags('approve resume estimate data text pair label person dataset sign hours threads'),
 };
 
