@@ -1,9 +1,10 @@
 // The operations of consent-sequences.slow.test.ts. Each acts on a real site, through FHIR files where it can, and on the reference model.
 
+import { deepStrictEqual } from 'node:assert';
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { expect, vi } from 'vitest';
+import { vi } from 'vitest';
 import type { Random } from '../../src-enclave/common/base/random.ts';
 import { messagesOf } from '../../src-enclave/common/i18n/sentence.ts';
 import type { SignedCertificate } from '../../src-enclave/common/schemas/datasets/records.ts';
@@ -218,7 +219,7 @@ export const operations = {
       .flat()
       .map(({ first, label }) => `${letterIn(first)} ${labels[label ?? -1]}`);
     const usable = model.usable().filter((one) => one.dataset === dataset);
-    expect(read.toSorted()).toEqual(usable.map(({ letter, label }) => `${letter} ${label}`).toSorted());
+    deepStrictEqual(read.toSorted(), usable.map(({ letter, label }) => `${letter} ${label}`).toSorted());
     model.learn({
       kind: 'run',
       name: await site.train(`run-${step}`, dataset),
@@ -232,7 +233,8 @@ export const operations = {
     const { file } = await exportTable(table, { format: 'csv', language: 'en', includesText: true }, temporaryFolder());
     const rows = parse<Record<string, string>>(readFileSync(file), { columns: true, bom: true });
     const usable = world.model.usable().filter((one) => one.dataset === dataset);
-    expect(rows.map((row) => letterIn(row[messagesOf('labelTable').en.text] ?? ''))).toEqual(
+    deepStrictEqual(
+      rows.map((row) => letterIn(row[messagesOf('labelTable').en.text] ?? '')),
       usable.map(({ letter }) => letter),
     );
   },
