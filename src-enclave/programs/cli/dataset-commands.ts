@@ -14,6 +14,8 @@ import { withHospital } from './open-hospital.ts';
 import { localDate, localTime } from '../../reports/local-time.ts';
 import { splitWords } from './import-messages.ts';
 import { eraseDataset } from '../../data/registry/erase-dataset.ts';
+import { sayConsent } from '../../common/i18n/consent-share-messages.ts';
+import { consentShareOf } from '../../common/schemas/datasets/consent-share.ts';
 
 type DatasetAction = 'list' | 'show' | 'verify' | 'remove';
 
@@ -97,12 +99,13 @@ function describeLine({ card, state, withdrawn, rowsLeft, misread }: DatasetView
   return parts.join('  ');
 }
 
-function describeDataset({ card, state, withdrawn, rowsLeft, uses }: DatasetView): readonly string[] {
+function describeDataset({ card, state, withdrawn, rowsLeft, uses, consent }: DatasetView): readonly string[] {
   const { train, validation, test } = rowsLeft;
   const limit =
     card.signByMs === undefined ? '' : `; labelling and test runs need a signature from ${localDate(card.signByMs)}`;
   return [
     `${card.title} (${card.dataset}, version ${card.version}, ${state})`,
+    sayConsent(consentShareOf(consent), 'en'),
     `Rows        train ${formatCount(train)}, validation ${formatCount(validation)}, test ${formatCount(test)}; ${formatBytes(card.contentBytes)}`,
     ...(card.leftOut.withoutConsent
       ? [`Not stored  ${formatCount(card.leftOut.withoutConsent)} rows of the imported file, for lack of consent`]

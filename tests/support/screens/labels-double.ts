@@ -21,6 +21,10 @@ const addedFile = {
   retracted: 0,
   state: 'in-use',
 } as const;
+export const sampleFiles = [
+  { ...addedFile, number: 1, fileName: 'october.csv', version: 1, added: 120, changed: 0 },
+  addedFile,
+];
 
 const [first, second] = ['M. Okafor', 'J. Lindqvist'];
 const text = {
@@ -108,7 +112,7 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
       notes: [],
     }),
     add: () => undefined,
-    files: () => [{ ...addedFile, number: 1, fileName: 'october.csv', version: 1, added: 120, changed: 0 }, addedFile],
+    files: () => sampleFiles,
     planFileRemoval: () => ({
       file: addedFile,
       leaving: 30,

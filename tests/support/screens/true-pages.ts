@@ -15,6 +15,7 @@ import type {
   WithdrawalEffect,
 } from '../../../src-main/contract/index.ts';
 import { bytes, count, moment } from './true-sentences.ts';
+import { sampleFiles } from './labels-double.ts';
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 const dayOf = (ms: number): string => moment(ms).replace(/,.*/, '');
@@ -113,6 +114,7 @@ export function sentencesOfDataset(
     `${count(identifiers.findings)} identifiers found by version ${identifiers.version} of the check. ${sample?.read} redacted texts were reviewed. ${sample?.textsLeft} had missed identifiers, which were then redacted in ${sample?.maskedAgain} places.`,
     signatures.map(({ name, atMs }) => `${name}, ${moment(atMs)}`).join(' · '),
     bytes(card.contentBytes),
+    ...sampleFiles.flatMap(({ atMs, added, changed }) => [moment(atMs), count(added), count(changed)]),
     hashOf(card.contentSha256),
     ...statistics.labels.map(({ rows }) => (rows === null ? 'fewer than 10' : count(rows))),
     `ε ${epsilon} of ${account.budget}`,
