@@ -1,11 +1,9 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
 import { sha256Hex } from '../../../src-enclave/common/base/digest.ts';
 import { ContentWriter } from '../../../src-enclave/data/import/build-content.ts';
-import type { DatasetRow } from '../../../src-enclave/common/schemas/datasets/dataset.ts';
 import { noLabelFilter } from '../../../src-enclave/common/schemas/datasets/label-review.ts';
 import { makeBackup, restoreBackup } from '../../../src-enclave/data/registry/backup.ts';
 import { GivenLabels } from '../../../src-enclave/data/registry/given-labels.ts';
@@ -165,10 +163,9 @@ it('has second labels in a backup, and erases them with their patient or dataset
 
 it('erases the labels of a patient who is withdrawn by the number stored in a workbook cell', async () => {
   const { labels, data, service, card } = await labelledService();
-  const rows: DatasetRow[] = await Readable.from(data.datasets.rows(card)).toArray();
   const writer = await ContentWriter.create(data.vault.content, card.task);
   const { sealed } = await writer.whole(async () => {
-    for (const row of rows)
+    for await (const { row: _position, ...row } of data.datasets.rows(card))
       await writer.add({ ...row, person: sha256Hex(`as displayed ${row.person}`), stored: row.person ?? '' });
     return { people: 30, lengths: card.statistics.lengths };
   });
