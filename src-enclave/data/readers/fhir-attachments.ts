@@ -9,7 +9,7 @@ import type { BinaryStore } from './binary-store.ts';
 import type { DocumentReader } from './document-reader.ts';
 import { textOfDocument } from './documents/document-text.ts';
 import type { ExtractedText } from './documents/page.ts';
-import { idInReference } from './fhir-resource.ts';
+import { idInReference } from './fhir-references.ts';
 import type { Attachment } from './fhir-resource.ts';
 import { maximumLineBytes } from './limits.ts';
 import { asSourceFailure, formatBytes, outsideFolder } from './source-failure.ts';

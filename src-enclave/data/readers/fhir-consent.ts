@@ -10,7 +10,7 @@ import {
   prevailingOf,
 } from './consent-decisions.ts';
 import { type Provisions, type Verdict, codesIn, readProvisions, undecided } from './fhir-provisions.ts';
-import { personOf, typeOf } from './fhir-resource.ts';
+import { personOf, typeOf } from './fhir-references.ts';
 import { deletedBy, versionOf } from './fhir-versions.ts';
 import { listOf, member, textAt } from './json-value.ts';
 

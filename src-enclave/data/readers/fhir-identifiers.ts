@@ -4,7 +4,7 @@
 import type { IdentifierClass } from '../identifiers/identifier-class.ts';
 import { listOf, member, textAt } from './json-value.ts';
 import type { OwnIdentifier } from './own-identifiers.ts';
-import { personOf, typeOf } from './fhir-resource.ts';
+import { personOf, typeOf } from './fhir-references.ts';
 import { RowStore } from '../../security/storage/row-store.ts';
 
 const membersOf = (holders: readonly unknown[], ...keys: readonly string[]): readonly unknown[] =>

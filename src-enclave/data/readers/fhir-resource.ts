@@ -4,6 +4,7 @@
 import { textOfHtml } from './documents/html-text.ts';
 import type { ExtractedText } from './documents/page.ts';
 import { listOf, member, textAt } from './json-value.ts';
+import { idInReference, typeOf } from './fhir-references.ts';
 
 export type Attachment = { readonly contentType: string; readonly data: string | null; readonly url: string };
 /** A raw string from the resource, or a narrative that has been converted from HTML. */
@@ -20,7 +21,6 @@ const knownTypes = new Set(
   ).split(','),
 );
 
-export const typeOf = (resource: unknown): string => textAt(resource, 'resourceType');
 export const shownType = (resource: unknown): string => (knownTypes.has(typeOf(resource)) ? typeOf(resource) : 'other');
 
 /**
@@ -65,22 +65,6 @@ export function textOfResource(resource: object): ResourceText {
     default:
       return { texts: notes, attachments: [] };
   }
-}
-
-/** Returns the ID in a relative, absolute or URN reference to a resource of `type`. Empty if it is no such reference. */
-export function idInReference(reference: string, type: string): string {
-  const found = /(?:^|\/)([A-Za-z]{1,40})\/([A-Za-z0-9\-.]{1,64})(?:\/_history\/[A-Za-z0-9\-.]{1,64})?$/.exec(
-    reference,
-  );
-  if (found !== null) return found[1] === type ? (found[2] ?? '') : '';
-  return /^urn:(?:uuid|oid):[A-Za-z0-9\-.]{1,64}$/.test(reference)
-    ? reference.slice(reference.lastIndexOf(':') + 1)
-    : '';
-}
-
-export function personOf(resource: object): string {
-  const reference = textAt(resource, 'subject', 'reference') || textAt(resource, 'patient', 'reference');
-  return idInReference(reference, 'Patient');
 }
 
 /** Returns the IDs of the other Patient resources for the same person (FHIR R4, `Patient.link`). */

@@ -1,7 +1,7 @@
 // Decides which resources of a FHIR export are current. It keeps the newest version of each, and leaves out those that were entered in
 // error, replaced or deleted on the server. The `deleted` files of Bulk Data are Bundles of DELETE requests.
 
-import { idInReference, personOf, typeOf } from './fhir-resource.ts';
+import { idInReference, personOf, typeOf } from './fhir-references.ts';
 import { listOf, member, textAt } from './json-value.ts';
 import { maximumKnownIds } from './limits.ts';
 import type { RowLog } from './row-log.ts';

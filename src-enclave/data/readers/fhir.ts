@@ -9,16 +9,8 @@ import { shownOfMarkup } from './documents/marked-up-text.ts';
 import type { ExtractedText } from './documents/page.ts';
 import { plainness, textOfAttachment } from './fhir-attachments.ts';
 import type { AttachmentPlaces } from './fhir-attachments.ts';
-import {
-  conceptOf,
-  dateOf,
-  encounterOf,
-  linkedPatientsOf,
-  personOf,
-  shownType,
-  textOfResource,
-  typeOf,
-} from './fhir-resource.ts';
+import { personOf, typeOf } from './fhir-references.ts';
+import { conceptOf, dateOf, encounterOf, linkedPatientsOf, shownType, textOfResource } from './fhir-resource.ts';
 import { ResourceVersions, deletedBy, isDeletion, isEnteredInError, versionOf } from './fhir-versions.ts';
 import { PatientIdentifiers } from './fhir-identifiers.ts';
 import { isRestricted } from './fhir-consent.ts';

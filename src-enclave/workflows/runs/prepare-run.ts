@@ -63,7 +63,7 @@ import { expectSendable } from './plan/sent-adapter.ts';
 import { holdingOfRun } from './plan/memory-need.ts';
 import { forQuestion } from '../../ml/model/asked-model.ts';
 import { engineThreads } from '../../ml/engine/engine-threads.ts';
-import { itemNotes } from '../../ml/tasks/spans/items.ts';
+import { itemNotes } from '../../ml/tasks/spans/item-notes.ts';
 
 export type Parts<T> = { readonly train: T; readonly validation: T; readonly test: T };
 

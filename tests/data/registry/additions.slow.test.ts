@@ -134,7 +134,7 @@ it('names the cause of a file that does not fit, and changes nothing', async () 
     [[letter(30, { ward: 'east' })], 'a label that Letters does not use (north, south)'],
   ];
   for (const [rows, cause] of files) await expect(site.add(rows)).rejects.toThrow(cause);
-  await expect(site.add([letter(41, { patient: '99' })])).rejects.toThrow('leading zeros');
+  expect(await site.add([letter(41, { patient: '99' })])).toMatchObject({ added: 0, leftOut: { withdrawn: 1 } });
   expect([await site.rows(), site.data.datasets.nextVersion(dataset)]).toEqual([before, 2]);
 
   await site.labels.planAddition({ dataset, path: letterFile([letter(30)]) });

@@ -1,12 +1,8 @@
 // Divides a text into the list items and paragraphs that an entity cannot cross. These rules are part of the adapter format
 // (`Reading.tagger`), and assets/export/note_statements.py has them in Python.
 
-import { noteOf, type DataNote } from '../../../common/i18n/note-messages.ts';
 import { linesOf, type Line } from '../../../common/notes/lines.ts';
 import { endsWithStop, startsLower, startsUpper, textOf } from '../../../common/notes/words.ts';
-import { countedTags, wordsAfterSeparators } from '../../model/objectives/token-tags.ts';
-import type { EncodedText } from '../../training/batching/encode.ts';
-import { isInside } from './tags.ts';
 
 /** Tokenizers drop line breaks, so the model reads this word between two items. */
 export const itemSeparator = ';';
@@ -31,13 +27,4 @@ export function textItems(text: string): readonly string[] {
     .map(({ words }) => words[0]?.start ?? 0)
     .toSorted((left, right) => left - right);
   return [0, ...starts.slice(1)].map((start, at) => text.slice(start, starts[at + 1]));
-}
-
-/** Returns a note if annotated entities cross items, because the model can find those only in parts. */
-export function itemNotes(texts: readonly EncodedText[]): readonly DataNote[] {
-  const count = texts.filter((text) => {
-    const tags = countedTags(text);
-    return [...wordsAfterSeparators(text)].some((word) => isInside(tags[word] ?? 0));
-  }).length;
-  return count === 0 ? [] : [noteOf('entity-across-items', { count })];
 }

@@ -21,7 +21,8 @@ import { ModelSession } from '../../../../src-enclave/ml/training/model-session.
 import { gradientNorm } from '../../../../src-enclave/ml/training/optimizer/clip.ts';
 import { makeExecutor, openGolden } from '../../../support/golden-models.ts';
 import { lora, meanHead, someParameters, tinyTexts } from '../../training/tiny-models.ts';
-import { itemNotes, textItems } from '../../../../src-enclave/ml/tasks/spans/items.ts';
+import { itemNotes } from '../../../../src-enclave/ml/tasks/spans/item-notes.ts';
+import { textItems } from '../../../../src-enclave/ml/tasks/spans/items.ts';
 import { cutTextSchema } from '../../../../src-enclave/common/wire/split-messages.ts';
 
 const sure = (tags: readonly number[], classes = 5): Float32Array =>
