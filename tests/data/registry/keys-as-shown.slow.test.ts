@@ -31,7 +31,7 @@ async function hospital() {
         async (log) =>
           await withdraw({ scope: 'list', keys, dataset: null }, { ...data, log, hospital: 'North', nowMs: () => 1 }),
       ),
-    withdrawn: async () => (await datasetView('questions', data)).withdrawn,
+    withdrawn: async () => (await datasetView('questions', data)).consent?.refused,
   };
 }
 
