@@ -60,7 +60,7 @@ const datasetCommands: readonly CommandText[] = [
     arguments: { ...aDataset, '<file>': 'file or folder with the same columns as the first import' },
     summary: 'add new rows to a dataset, and predict them with the model in use',
     flags: addFlags,
-    commonFlags: commonFlags.add,
+    commonFlags: commonFlags['dataset add'],
     run: async (asked, name = '', file = '') =>
       await (await import('./add-command.ts')).runAddCommand(name, file, asked),
   },

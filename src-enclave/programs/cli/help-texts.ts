@@ -27,7 +27,9 @@ export const commonFlags = {
   import: flags(
     'answers print-answers labels accept-consent consent-column opt-out-list keep-list resume list passphrase-file',
   ),
-  add: flags('dry-run accept-consent consent-column opt-out-list keep-list merge-patients passphrase-file json'),
+  'dataset add': flags(
+    'dry-run accept-consent consent-column opt-out-list keep-list merge-patients passphrase-file json',
+  ),
   join: flags('approve resume estimate data text pair label person dataset sign hours threads'),
 };
 
