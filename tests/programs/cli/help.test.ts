@@ -61,7 +61,7 @@ describe('help', () => {
     expect(listedFlags(short).toSorted()).toEqual(flags.toSorted());
     expect(short).toContain(`cloister ${command} --help shows all`);
     expect(full.indexOf('Examples:')).toBeLessThan(full.indexOf('\n  --'));
-    expect(await helpOf(`help ${command}`)).toBe(full);
+    expect(await helpOf(command.split(' ').toSpliced(-1, 0, 'help').join(' '))).toBe(full);
   });
 
   it('of the program lists every command under its role', async () => {
