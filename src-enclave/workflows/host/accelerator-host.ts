@@ -10,7 +10,7 @@ import { relayAccelerator } from './accelerator-relay.ts';
 import type { Fork } from './enclave-process.ts';
 import { localSocket } from './local-socket.ts';
 import { nodeFork } from './node-fork.ts';
-import { scrubbedEnvironment } from './scrubbed-environment.ts';
+import { driverSettings, scrubbedEnvironment } from './scrubbed-environment.ts';
 
 export type Accelerators = {
   /** One local socket for each process, accessible to this user only. */
@@ -34,7 +34,7 @@ async function startOne(args: readonly string[], { fork, modulePath }: Accelerat
   const child = fork({
     modulePath,
     args: [path, ...args],
-    environment: scrubbedEnvironment(process.env),
+    environment: { ...scrubbedEnvironment(process.env), ...driverSettings(process.env) },
     name: 'Cloister accelerator',
     onOutput: () => {},
   });

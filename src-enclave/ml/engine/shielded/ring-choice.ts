@@ -1,8 +1,10 @@
-// Picks the fastest implementation that multiplies integers exactly on this computer. Not all do: CPUs without dot-product instructions
-// (VNNI) saturate when multiplying bytes. Each candidate is therefore tested with extreme values before it is timed.
+// Picks an implementation that multiplies integers exactly on this computer. Not all do: CPUs without dot-product instructions (VNNI)
+// saturate when multiplying bytes, and a GPU may compute in half precision. Each candidate is therefore tested with extreme values.
 
-import { env, listSupportedBackends } from 'onnxruntime-node';
+import { env } from 'onnxruntime-node';
 import { Failure } from '../../../common/base/failure.ts';
+import { wantedGpu } from '../gpu-probe-result.ts';
+import { GpuProduct } from './gpu-product.ts';
 import { HalfWordProduct } from './half-word-product.ts';
 import type { Multiplier } from './multiplier.ts';
 import { RingProduct } from './ring-product.ts';
@@ -13,21 +15,22 @@ export type RingCandidate = Omit<Multiplier, 'name'>;
 const testId = 0;
 
 /**
- * Opens the fastest exact implementation in this thread. Callers must await each of its calls before they make the next.
+ * Opens an exact implementation in this thread, on a GPU if possible. Callers must await each of its calls before they make the next.
  * @param where Pass `processor` for one-time pads, which no device other than the CPU may see.
  * @throws Failure engine-failed if none is exact.
  */
 export async function openRing(threads: number, where: 'processor' | 'any'): Promise<Multiplier> {
+  const gpu = where === 'any' ? await openGpuRing().catch(() => null) : null;
+  return gpu ?? (await openProcessorRing(threads));
+}
+
+/** Opens the GPU that plain training would use. Returns null if none is wanted, and rejects if it is missing or not exact. */
+async function openGpuRing(): Promise<Multiplier | null> {
+  const provider = wantedGpu();
+  if (provider === null) return null;
   // A missing GPU is expected and should not be logged. Real errors are also thrown.
-  if (where === 'any') env.logLevel = 'fatal';
-  // WebGPU supports neither int8 nor float64 products.
-  const devices = listSupportedBackends().filter(({ name }) => where === 'any' && name !== 'webgpu' && name !== 'cpu');
-  return await fastestExact<Multiplier>([
-    async () => await openProcessorRing(threads),
-    ...devices.flatMap(({ name }) =>
-      (['int8', 'float64'] as const).map((form) => async () => await RingProduct.create(name, form, threads)),
-    ),
-  ]);
+  env.logLevel = 'fatal';
+  return await fastestExact((['int8', 'float32'] as const).map((form) => async () => new GpuProduct(provider, form)));
 }
 
 /** A CPU that multiplies bytes exactly is several times faster with them. That is not timed, because other load can reverse the result. */
@@ -41,7 +44,7 @@ async function openProcessorRing(threads: number): Promise<Multiplier> {
   );
 }
 
-/** Returns the fastest exact candidate, skipping those that fail to open. @throws Failure engine-failed if none is exact. */
+/** Returns the fastest exact candidate, skipping those that fail to run. @throws Failure engine-failed if none is exact. */
 export async function fastestExact<Candidate extends RingCandidate>(
   candidates: readonly (() => Promise<Candidate>)[],
 ): Promise<Candidate> {
@@ -49,7 +52,7 @@ export async function fastestExact<Candidate extends RingCandidate>(
   for (const open of candidates) {
     const candidate = await open().catch(() => null);
     if (candidate === null) continue;
-    if (await isExact(candidate)) exact.push(candidate);
+    if (await isExact(candidate).catch(() => false)) exact.push(candidate);
     else await candidate.dispose();
   }
   const times: number[] = [];
@@ -63,16 +66,21 @@ export async function fastestExact<Candidate extends RingCandidate>(
   );
 }
 
-/** Tests a candidate with the largest and smallest possible values, summed over enough terms to expose any saturation. */
+/** Tests a candidate with the largest and smallest possible values, summed over enough terms to expose saturation and rounding. */
 async function isExact(candidate: RingCandidate): Promise<boolean> {
-  const [rows, inner, outer] = [24, 288, 48];
+  const rows = 24;
+  const inner = 1056;
+  const outer = 48;
   const signs = [127, -127, 1, -1, 0, 93];
   const values = Int8Array.from({ length: inner * outer }, (_, i) =>
     i % outer < 4 ? (i % outer < 2 ? 127 : -127) : (signs[(i * 7 + Math.floor(i / 11)) % signs.length] ?? 0),
   );
   const words = [0xff_ff_ff_ff, 0, 0x80_00_00_00, 0x7f_ff_ff_ff, 0x01_02_fe_ff];
-  const x = Int32Array.from({ length: rows * inner }, (_, i) =>
-    i < 4 * inner ? (i < 2 * inner ? -1 : 2 ** 31) : (words[(i * 3 + Math.floor(i / 5)) % words.length] ?? 0),
+  // The first rows repeat the extremes of unsigned bytes, whole words and signed bytes.
+  const extremes = [-1, -1, 2 ** 31, 2 ** 31, 0x7f_7f_7f_7f, 0x7f_7f_7f_80];
+  const x = Int32Array.from(
+    { length: rows * inner },
+    (_, i) => extremes[Math.floor(i / inner)] ?? words[(i * 3 + Math.floor(i / 5)) % words.length] ?? 0,
   );
   await candidate.load(testId, { values, inner, outer });
   const answer = await product(candidate, x, rows * outer);

@@ -11,6 +11,7 @@ import { copyBytes } from '../bulk-memory.ts';
 import { Kernels } from './kernels.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';
 import { productModel, type RingForm } from './ring-model.ts';
+import { pieces, tileOf } from './tiles.ts';
 import { freeWhole } from '../../../common/base/collect-garbage.ts';
 
 /** The rows per call if the runtime packs the matrix again in every call. */
@@ -30,26 +31,16 @@ type Tile = {
 type Strip = { readonly width: number; readonly tiles: readonly Tile[] };
 type TiledMatrix = Omit<RingMatrix, 'values'> & { readonly strips: readonly Strip[] };
 
-/** Splits the range from 0 to `end` into pieces of at most `step`. */
-const pieces = (end: number, step: number): readonly { readonly from: number; readonly length: number }[] =>
-  Array.from({ length: Math.ceil(end / step) }, (_, i) => ({ from: i * step, length: Math.min(step, end - i * step) }));
-
 /** Cuts a matrix into strips of columns, and each strip into tiles. */
-function tiled({ values, inner, outer }: RingMatrix): readonly (readonly RingMatrix[])[] {
+function tiled(matrix: RingMatrix): readonly (readonly RingMatrix[])[] {
+  const { inner, outer } = matrix;
   const width = 16 * Math.floor(TILE_VALUES / Math.min(inner, MAX_SUM_TERMS) / 16);
   return pieces(outer, width).map((columns) =>
-    pieces(inner, MAX_SUM_TERMS).map((rows) => {
-      const tile = new Int8Array(rows.length * columns.length);
-      for (let row = 0; row < rows.length; row++) {
-        const start = (rows.from + row) * outer + columns.from;
-        tile.set(values.subarray(start, start + columns.length), row * columns.length);
-      }
-      return { values: tile, inner: rows.length, outer: columns.length };
-    }),
+    pieces(inner, MAX_SUM_TERMS).map((rows) => tileOf(matrix, rows, columns)),
   );
 }
 
-function sessionOptions(provider: string, threads: number): InferenceSession.SessionOptions {
+export function sessionOptions(provider: string, threads: number): InferenceSession.SessionOptions {
   const isProcessor = provider === 'cpu';
   return {
     executionProviders: [provider],
