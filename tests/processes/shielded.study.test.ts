@@ -1,8 +1,8 @@
 // Shielded training as a person starts it: the real program, with accelerator processes of its own.
 
-import { spawn } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -68,19 +68,46 @@ describe('cloister accelerator', () => {
     multiplier: z.string(),
     threads: z.literal(1),
   });
-  const child = spawn(
-    process.execPath,
-    [builtProgram('cloister'), 'accelerator', '--listen', '127.0.0.1:0', '--threads', '1', '--json'],
-    {
+  const children: ChildProcess[] = [];
+  const start = async (...more: readonly string[]) => {
+    const flags = ['--listen', '127.0.0.1:0', '--threads', '1', '--json', ...more];
+    const started = spawn(process.execPath, [builtProgram('cloister'), 'accelerator', ...flags], {
       stdio: ['ignore', 'pipe', 'inherit'],
-    },
-  );
+    });
+    children.push(started);
+    const [line] = await once(started.stdout.setEncoding('utf8'), 'data');
+    return { child: started, address: listening.parse(JSON.parse(String(line))).address };
+  };
+  let child: ChildProcess;
   let address = '';
   beforeAll(async () => {
-    const [line] = await once(child.stdout.setEncoding('utf8'), 'data');
-    address = listening.parse(JSON.parse(String(line))).address;
+    ({ child, address } = await start());
   });
-  afterAll(() => child.kill('SIGKILL'));
+  afterAll(() => children.forEach((one) => one.kill('SIGKILL')));
+
+  it('serves a confined run over TLS beside a second accelerator, and keeps its fingerprint', async () => {
+    const withKey = async (name: string): Promise<string> => (await start('--key', join(folder, name))).address;
+    const first = await withKey('first.key');
+    expect(first).toMatch(/^127\.0\.0\.1:\d+#[\da-f]{64}$/);
+    const flags = [
+      '--shielded',
+      '--masks',
+      'two-accelerators',
+      '--accelerator',
+      `${first},${await withKey('second.key')}`,
+    ];
+    resultOf(await runCli(words('encrypted', flags), { folder }));
+    expect(adapterDigest(join(folder, 'encrypted'))).toBe(adapterDigest(join(folder, 'shielded')));
+    expect((await withKey('first.key')).slice(-64)).toBe(first.slice(-64));
+  });
+
+  it('refuses a file that is not a key, and leaves it unchanged', async () => {
+    const file = join(folder, 'notes.txt');
+    writeFileSync(file, 'no key');
+    const { error } = await runHere(['accelerator', '--listen', '127.0.0.1:0', '--key', file], folder);
+    expect(error?.message).toContain('P-256 private key');
+    expect(readFileSync(file, 'utf8')).toBe('no key');
+  });
 
   it('computes for a run elsewhere, which ends with the same bits', async () => {
     resultOf(await train('remote', ['--shielded', '--accelerator', address]));

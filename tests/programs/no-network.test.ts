@@ -26,17 +26,14 @@ const allowed: ReadonlySet<string> = new Set(['@napi-rs/keyring child_process'])
 const tryingConfinement = ['dgram', 'net'].map(
   (name) => `src-enclave/security/confinement/network-self-test.ts imports node:${name}`,
 );
-const ofBoth = [
-  'src-enclave/programs/support/confined.ts imports electron',
-  ...tryingConfinement,
-  'src-enclave/ml/engine/shielded/accelerator.ts imports node:net',
-];
+const toAccelerator = ['net', 'tls'].map(
+  (name) => `src-enclave/ml/engine/shielded/accelerator.ts imports node:${name}`,
+);
+const ofBoth = ['src-enclave/programs/support/confined.ts imports electron', ...tryingConfinement, ...toAccelerator];
 const connecting: Readonly<Record<string, readonly string[]>> = {
   'src-enclave/programs/desktop/client-enclave.ts': ofBoth,
   // The office opens the study's model with the hospitals' code, but is never given an accelerator.
-  'src-enclave/programs/office/office-link-process.ts': [
-    'src-enclave/ml/engine/shielded/accelerator.ts imports node:net',
-  ],
+  'src-enclave/programs/office/office-link-process.ts': toAccelerator,
   'src-enclave/programs/support/marks-process.ts': tryingConfinement,
   // HTTP and TLS of a study on Flower run over the relay's pipe; they open no socket (docs/guides/flower.md).
   'src-enclave/programs/hospital/hospital-process.ts': [

@@ -1,13 +1,15 @@
 // Parses and validates the accelerator addresses that the user gives for a shielded run.
 
 import { z } from 'zod';
-import { parseHostPort } from '../base/host-port.ts';
+import { isNetworkAccelerator, parseAcceleratorAddress, type AcceleratorAddress } from '../base/accelerator-address.ts';
 import { refuse } from './option-values.ts';
 import type { MaskMode } from '../schemas/results/run-events.ts';
 
 export const acceleratorsSchema = z.string().transform((text, context): readonly string[] => {
   const addresses = text.split(',').map((address) => address.trim());
-  if (addresses.every((address) => parseHostPort(address) !== null)) return addresses;
+  if (addresses.every(isNetworkAccelerator)) return addresses;
+  if (addresses.some((address) => address.includes('#') && !isNetworkAccelerator(address)))
+    return refuse(context, 'must be HOST:PORT#FINGERPRINT, with all 64 characters of the fingerprint');
   return refuse(context, 'must be HOST:PORT, or two such addresses separated by a comma');
 });
 
@@ -21,14 +23,18 @@ export function acceleratorProblem(
   const needed = masks === 'book' ? 1 : 2;
   if (accelerator.length !== needed)
     return `needs ${needed === 1 ? 'one address' : 'two addresses'} with --masks ${masks}`;
-  // One accelerator gets the one-time pads and the other the padded values, over unencrypted connections. Anyone who observes or runs both
-  // can recover the values, so at most one of them may be remote.
-  return accelerator.filter((address) => !isThisComputer(address)).length > 1
-    ? 'can include only one remote address, because the connections are not encrypted. Reach the second accelerator through a local tunnel, such as ssh -L'
+  // One accelerator gets the one-time pads and the other the padded values. Anyone who observes or runs both can recover the values.
+  const [first, second] = accelerator.map(parseAcceleratorAddress);
+  if (first === undefined || second === undefined) return null;
+  if (first.fingerprint !== null && first.fingerprint === second.fingerprint)
+    return 'names the same fingerprint twice. Use two independent accelerators, each with its own key';
+  if (isThisComputer(first) || isThisComputer(second)) return null;
+  return first.fingerprint === null || second.fingerprint === null
+    ? 'can include only one remote address, unless both connections are encrypted. Start each accelerator with --key, and use the addresses that they print'
     : null;
 }
 
-function isThisComputer(address: string): boolean {
-  const host = parseHostPort(address)?.host ?? '';
+function isThisComputer({ remote }: AcceleratorAddress): boolean {
+  const host = remote?.host ?? '';
   return host === 'localhost' || host === '::1' || /^127(\.\d{1,3}){3}$/.test(host);
 }

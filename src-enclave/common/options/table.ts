@@ -238,7 +238,7 @@ export const acceleratorOptions = {
   accelerator: parsed(
     '<host:port>',
     'accelerators',
-    'address of a running cloister accelerator; two comma-separated addresses with --masks two-accelerators',
+    'address that cloister accelerator prints, with any #fingerprint; two, comma-separated, with --masks two-accelerators',
     { default: [], otherwise: 'started on this computer' },
   ),
 };

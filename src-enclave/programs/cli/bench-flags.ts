@@ -47,6 +47,7 @@ export const acceleratorFlags: readonly FlagGroup[] = [
   [
     'Options:',
     ['--listen <host:port>', 'address to listen on; port 0 picks a free port'],
+    ['--key <file>', 'encrypt connections with this private key, which is created if it is missing', 'not encrypted'],
     ['--threads <n>', 'number of CPU threads', 'by cores and memory'],
   ],
   output,

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { dataFolders } from '../../common/base/data-root.ts';
-import { parseHostPort } from '../../common/base/host-port.ts';
+import { isNetworkAccelerator } from '../../common/base/accelerator-address.ts';
 import type { Places } from '../../security/confinement/landlock.ts';
 import { confine, confineRelay, expectConfined } from '../../security/confinement/confine.ts';
 import { entriesOf, pathsNamedIn, textsIn } from '../../security/confinement/allowed-paths.ts';
@@ -58,7 +58,7 @@ export async function confineRelayCommand({ reads, own, made }: RelayPlaces): Pr
  * @throws Failure not-confined, accelerator-failed.
  */
 export async function confineCommand(dataRoot: string, places: CommandPlaces): Promise<ReadonlyMap<string, string>> {
-  const remote = (places.accelerators ?? []).filter((address) => parseHostPort(address) !== null);
+  const remote = (places.accelerators ?? []).filter(isNetworkAccelerator);
   const prepared = prepareFolders([dataRoot, ...(places.own ?? [])]);
   const relays = await Promise.all(remote.map(async (one) => [one, await startAcceleratorRelay(one)] as const));
   if (places.gpuAgainstThreads !== undefined) {

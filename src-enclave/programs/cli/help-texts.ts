@@ -158,6 +158,10 @@ export const acceleratorExamples: Examples = [
     'run this on the fast computer; allow only your own machines to reach the port',
   ],
   ['train --shielded --accelerator fast.example.org:7500', 'run this on the computer with the data'],
+  [
+    'accelerator --listen 0.0.0.0:7500 --key accelerator.key',
+    'encrypt the connections, which is required if two accelerators are remote',
+  ],
 ];
 
 export const auditExamples: Examples = [

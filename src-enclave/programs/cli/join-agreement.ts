@@ -2,7 +2,7 @@
 
 import { basename, resolve } from 'node:path';
 import { Failure } from '../../common/base/failure.ts';
-import { parseHostPort } from '../../common/base/host-port.ts';
+import { isNetworkAccelerator } from '../../common/base/accelerator-address.ts';
 import type { Agreement } from '../../workflows/runs/study-folder.ts';
 import { membersCodeInApp } from '../../workflows/runs/study-job.ts';
 import { choicesOfHospital } from '../../common/options/combinations/choices.ts';
@@ -155,7 +155,7 @@ export async function agreementOfFlags(
     // The study process counts the rows before it stores the agreement.
     trainRows: 0,
     testRows: 0,
-    accelerator: masks && { address: options.accelerator.find((address) => parseHostPort(address) !== null) ?? null },
+    accelerator: masks && { address: options.accelerator.find(isNetworkAccelerator) ?? null },
     ...(options.epsilon !== null && { epsilon: options.epsilon, delta: options.delta ?? undefined }),
     ...(given['showOwn'] === true && { showsOwn: true }),
     weights: options.weights,

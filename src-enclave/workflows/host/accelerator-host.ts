@@ -4,7 +4,7 @@
 import { fileURLToPath } from 'node:url';
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure } from '../../common/base/failure.ts';
-import { parseHostPort } from '../../common/base/host-port.ts';
+import { formatAcceleratorAddress, parseAcceleratorAddress } from '../../common/base/accelerator-address.ts';
 import { ownModule } from '../../common/base/source-program.ts';
 import { relayAccelerator } from './accelerator-relay.ts';
 import type { Fork } from './enclave-process.ts';
@@ -76,22 +76,24 @@ export async function startAccelerators(
 }
 
 /**
- * Starts a relay process to the accelerator at `host:port` and returns its local socket. It serves a process that is about to give up
+ * Starts a relay process to a remote accelerator and returns the relay's address. It serves a process that is about to give up
  * network access, and exits with that process.
  */
 export async function startAcceleratorRelay(address: string): Promise<string> {
-  return expectDefined((await startOne(['1', address], sourceProgram)).addresses[0], 'address');
+  const { place, fingerprint } = parseAcceleratorAddress(address);
+  const { addresses } = await startOne(['1', place], sourceProgram);
+  return formatAcceleratorAddress(expectDefined(addresses[0], 'address'), fingerprint);
 }
 
 /** Returns the same accelerators, with each remote one replaced by a local socket that this process relays. */
 export async function relayRemoteAccelerators({ addresses, stop }: Accelerators): Promise<Accelerators> {
   const near = await combineAccelerators(
     addresses.map(async (address) => {
-      const remote = parseHostPort(address);
+      const { remote, fingerprint } = parseAcceleratorAddress(address);
       if (remote === null) return { addresses: [address], stop: async () => {} };
       const { path, remove } = localSocket();
       const server = await relayAccelerator(path, remote);
-      return { addresses: [path], stop: async () => void server.close(remove) };
+      return { addresses: [formatAcceleratorAddress(path, fingerprint)], stop: async () => void server.close(remove) };
     }),
   );
   return { addresses: near.addresses, stop: async () => void (await Promise.all([near.stop(), stop()])) };

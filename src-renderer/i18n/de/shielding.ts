@@ -38,8 +38,9 @@ export const shielding: Texts<typeof english> = {
       },
     },
     address: 'Adresse des Beschleunigers',
-    addressHelp: 'Hostname oder IP-Adresse mit Port, etwa gpu.hospital.example:7500',
-    noAddress: 'Geben Sie die Adresse mit ihrem Port ein.',
+    addressHelp:
+      'Hostname oder IP-Adresse mit Port, etwa gpu.hospital.example:7500. Hat der Beschleuniger # und einen Fingerabdruck ausgegeben, hängen Sie beides für eine verschlüsselte Verbindung an.',
+    noAddress: 'Geben Sie die Adresse mit ihrem Port und gegebenenfalls dem ganzen Fingerabdruck ein.',
     same: 'Diese Einstellung wird bereits verwendet.',
     use: 'Übernehmen',
     done: 'Die neue Einstellung gilt ab dem nächsten Trainingsschritt.',

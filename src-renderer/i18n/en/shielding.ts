@@ -36,8 +36,9 @@ export const shielding = defineTexts({
       },
     },
     address: 'Accelerator address',
-    addressHelp: 'Host name or IP address with port, such as gpu.hospital.example:7500',
-    noAddress: 'Enter the address with its port.',
+    addressHelp:
+      'Host name or IP address with port, such as gpu.hospital.example:7500. If the accelerator printed # and a fingerprint, include them for an encrypted connection.',
+    noAddress: 'Enter the address with its port and, if it has one, its whole fingerprint.',
     same: 'This setting is already in use.',
     use: 'Apply',
     done: 'The new setting applies from the next training step.',

@@ -18,7 +18,15 @@ describe('accelerators on other computers', () => {
   const isTaken = (masks: string, accelerator: string): boolean =>
     trainSchema.safeParse({ shielded: true, masks, accelerator }).success;
 
-  it('are one at most: nobody on the way may see the masks and what they cover', () => {
+  it('may be two if each has its own, complete fingerprint', () => {
+    const first = `fast.example.org:7500#${'a'.repeat(64)}`;
+    expect(isTaken('two-accelerators', `${first},[2001:db8::1]:7500#${'b'.repeat(64)}`)).toBe(true);
+    expect(isTaken('two-accelerators', `${first},other.example.org:7500#${'A'.repeat(64)}`)).toBe(false);
+    expect(isTaken('two-accelerators', `${first},other.example.org:7500`)).toBe(false);
+    expect(isTaken('book', first.slice(0, -1))).toBe(false);
+  });
+
+  it('are limited to one without encryption', () => {
     expect(isTaken('book', 'fast.example.org:7500')).toBe(true);
     expect(isTaken('two-accelerators', 'fast.example.org:7500,127.0.0.1:7501')).toBe(true);
     expect(isTaken('two-accelerators', '[::1]:7500,localhost:7501')).toBe(true);

@@ -2,6 +2,7 @@
 
 import type { failures as english } from '../en/failures.ts';
 import type { Translation } from '../sentence.ts';
+import { acceleratorFailures } from './accelerator-failures.ts';
 import { backupFailures } from './backup-failures.ts';
 import { registryFailures } from './registry-failures.ts';
 import { rowFailures } from './row-failures.ts';
@@ -16,6 +17,7 @@ export const failures: Translation<typeof english> = {
   ...rowFailures,
   ...registryFailures,
   ...runFailures,
+  ...acceleratorFailures,
   ...backupFailures,
   ...tfjsFailures,
 };

@@ -1,5 +1,6 @@
 // Assembles the English error messages. ../failure-messages.ts builds failures from them.
 
+import { acceleratorFailures } from './accelerator-failures.ts';
 import { backupFailures } from './backup-failures.ts';
 import { registryFailures } from './registry-failures.ts';
 import { rowFailures } from './row-failures.ts';
@@ -14,6 +15,7 @@ export const failures = {
   ...rowFailures,
   ...registryFailures,
   ...runFailures,
+  ...acceleratorFailures,
   ...backupFailures,
   ...tfjsFailures,
 };

@@ -2,7 +2,7 @@
 // only terms, counts, metrics and verdicts, never an invitation's secrets, a path or record text.
 
 import { z } from 'zod';
-import { parseHostPort } from '../../base/host-port.ts';
+import { isNetworkAccelerator } from '../../base/accelerator-address.ts';
 import { datasetNameSchema } from '../datasets/dataset.ts';
 import { serverProofSchema, workSchema } from './hospital-events.ts';
 import { recordIdSchema } from '../datasets/records.ts';
@@ -71,15 +71,11 @@ export type StudySoftware = z.infer<typeof studySoftwareSchema>;
 export const studyDatasetSchema = z.strictObject({ dataset: datasetNameSchema, study: recordIdSchema });
 
 /**
- * The accelerator that computes the frozen layers for a study's process, seeing only values under one-time pads. `address` is the HOST:PORT
- * where `cloister accelerator` listens, or null to start a local accelerator process.
+ * The accelerator that computes the frozen layers for a study's process, seeing only values under one-time pads. `address` is the address
+ * that `cloister accelerator` prints, or null to start a local accelerator process.
  */
 export const studyAcceleratorSchema = z.strictObject({
-  address: z
-    .string()
-    .max(300)
-    .refine((address) => parseHostPort(address) !== null, 'must be HOST:PORT')
-    .nullable(),
+  address: z.string().max(300).refine(isNetworkAccelerator, 'must be HOST:PORT or HOST:PORT#FINGERPRINT').nullable(),
 });
 export type StudyAccelerator = z.infer<typeof studyAcceleratorSchema>;
 

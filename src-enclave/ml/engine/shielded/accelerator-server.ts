@@ -3,7 +3,9 @@
 
 import { on } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
+import { createServer as createTlsServer } from 'node:tls';
 import { expectDefined } from '../../../common/base/expect.ts';
+import type { AcceleratorIdentity } from './accelerator-identity.ts';
 import {
   decodeHead,
   encodeHead,
@@ -118,15 +120,34 @@ async function serve(socket: Socket, threads: number): Promise<void> {
   }
 }
 
+type ServerOptions = {
+  /** With an identity, the server accepts only TLS connections. */
+  readonly identity?: AcceleratorIdentity | null;
+  /** Receives the error that ended a connection, such as a GPU's lack of memory. */
+  readonly onError?: (error: unknown) => void;
+};
+
 /** Starts the server on `host:port` or a local socket path, and resolves once it is listening. Each connection has its own matrices. */
-export async function listenAsAccelerator(address: string, threads: number): Promise<Server> {
-  const server = createServer((socket) => {
+export async function listenAsAccelerator(
+  address: string,
+  threads: number,
+  { identity, onError }: ServerOptions = {},
+): Promise<Server> {
+  const accept = (socket: Socket): void => {
     socket.setNoDelay(true);
     socket.setKeepAlive(true, 10_000);
     // A broken connection ends only its own work, not the server.
     socket.on('error', () => {});
-    serve(socket, threads).catch(() => socket.destroy());
-  });
+    serve(socket, threads).catch((error: unknown) => {
+      socket.destroy();
+      onError?.(error);
+    });
+  };
+  const server: Server = identity
+    ? createTlsServer({ key: identity.key, cert: identity.cert, minVersion: 'TLSv1.3' }, accept)
+    : createServer(accept);
+  // Node leaves a connection open after its handshake has timed out.
+  server.on('tlsClientError', (_error: Error, socket: Socket) => socket.destroy());
   server.maxConnections = MAX_CONNECTIONS;
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);

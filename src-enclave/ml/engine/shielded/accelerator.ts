@@ -1,9 +1,14 @@
 // The enclave's client for an untrusted accelerator. An unrequested frame, or one of the wrong size, ends the connection. The caller must
-// verify the products.
+// verify the products. TLS ends in this process, so a relay that carries the traffic of both accelerators can read neither.
 
+import { X509Certificate } from 'node:crypto';
 import { connect, type Socket } from 'node:net';
+import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { z } from 'zod';
+import { parseAcceleratorAddress } from '../../../common/base/accelerator-address.ts';
 import { Failure } from '../../../common/base/failure.ts';
+import { failureFor } from '../../../common/i18n/failure-messages.ts';
+import { fingerprintOf } from './accelerator-identity.ts';
 import {
   decodeHead,
   encodeHead,
@@ -34,7 +39,9 @@ const wrong = (): Failure =>
   new Failure('accelerator-wrong', 'The accelerator sent an unexpected message. Use another accelerator.');
 
 export class Accelerator implements Multiplier {
-  #name = '';
+  #name: string | null = null;
+  /** Resolves once the accelerator has shown the pinned key, or at once if the address pins none. */
+  readonly #authenticated: Promise<void>;
   readonly #socket: Socket;
   readonly #awaited: Awaited[] = [];
   readonly #head = new Uint8Array(HEAD_BYTES);
@@ -42,7 +49,7 @@ export class Accelerator implements Multiplier {
   #filled = 0;
   #fault: Error | null = null;
 
-  /** @param address `host:port`, or the path of a local socket. Connection errors are reported by the first request. */
+  /** @param address `host:port` or a local socket, with `#fingerprint` for TLS. Connection errors are reported by the first request. */
   constructor(address: string) {
     const onread = {
       buffer: () => this.#target.subarray(this.#filled),
@@ -51,11 +58,27 @@ export class Accelerator implements Multiplier {
         return true;
       },
     };
-    this.#socket = connect({ ...socketAddress(address), onread, noDelay: true });
+    const { place, fingerprint } = parseAcceleratorAddress(address);
+    const options = { ...socketAddress(place), onread };
+    if (fingerprint === null) {
+      this.#socket = connect(options);
+      this.#authenticated = Promise.resolve();
+    } else {
+      // The pinned key replaces the check against certificate authorities.
+      const socket = connectTls({ ...options, minVersion: 'TLSv1.3', rejectUnauthorized: false });
+      this.#socket = socket;
+      this.#authenticated = new Promise((resolve) => {
+        socket.once('secureConnect', () => {
+          if (hasKey(socket, fingerprint)) resolve();
+          else this.#fail(failureFor('accelerator-failed', 'acceleratorKeyDiffers', { fingerprint }));
+        });
+      });
+    }
+    this.#socket.setNoDelay(true);
     // Keep-alive detects a machine that disappears without closing the connection.
     this.#socket.setKeepAlive(true, 10_000);
-    this.#socket.on('error', () => this.#fail(lost()));
-    this.#socket.on('close', () => this.#fail(lost()));
+    this.#socket.on('error', () => this.#disconnected());
+    this.#socket.on('close', () => this.#disconnected());
     this.#await('hello', null)
       .then((hello) => {
         const parsed = helloSchema.safeParse(parseJson(hello));
@@ -67,11 +90,18 @@ export class Accelerator implements Multiplier {
 
   /** The name that the accelerator reports for itself. Empty until its `hello` has arrived. */
   get name(): string {
-    return this.#name;
+    return this.#name ?? '';
+  }
+
+  #disconnected(): void {
+    this.#fail(this.#name === null ? failureFor('accelerator-failed', 'acceleratorUnreachable') : lost());
   }
 
   #fail(error: Error): void {
     this.#fault ??= error;
+    // TLS still delivers the rest of a decrypted record. That needs a buffer with room, which must not be the caller's.
+    this.#target = this.#head;
+    this.#filled = 0;
     for (const { reject } of this.#awaited.splice(0)) reject(this.#fault);
     this.#socket.destroy();
   }
@@ -108,13 +138,22 @@ export class Accelerator implements Multiplier {
   }
 
   async #request(head: Omit<FrameHead, 'byteLength'>, bytes: Uint8Array, response: Promise<unknown>): Promise<void> {
+    // `response` rejects if the connection fails first.
+    await Promise.all([response, this.#send(head, bytes)]);
+  }
+
+  async #send(head: Omit<FrameHead, 'byteLength'>, bytes: Uint8Array): Promise<void> {
+    await this.#authenticated;
     this.#socket.write(encodeHead({ ...head, byteLength: bytes.length }));
     // Also wait for the write to finish, however early a response arrives, because the operating system reads `bytes` until then. Otherwise
     // the caller could reuse this memory for values without a one-time pad, and those would be sent to the accelerator.
-    const written = new Promise<void>((resolve, reject) => {
-      this.#socket.write(bytes, (error) => (error == null ? resolve() : reject(lost())));
+    await new Promise<void>((resolve, reject) => {
+      this.#socket.write(bytes, (error) => {
+        if (error == null) return resolve();
+        this.#disconnected();
+        reject(this.#fault);
+      });
     });
-    await Promise.all([response, written]);
   }
 
   async load(matrix: number, { values, inner, outer }: RingMatrix): Promise<void> {
@@ -128,6 +167,14 @@ export class Accelerator implements Multiplier {
 
   async dispose(): Promise<void> {
     this.#fail(new Failure('cancelled', 'The engine was closed.'));
+  }
+}
+
+function hasKey(socket: TLSSocket, fingerprint: string): boolean {
+  try {
+    return fingerprintOf(new X509Certificate(socket.getPeerCertificate().raw)) === fingerprint;
+  } catch {
+    return false;
   }
 }
 
