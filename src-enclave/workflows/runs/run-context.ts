@@ -35,6 +35,7 @@ import {
   warningsOf,
   type RunWarning,
 } from './plan/run-warnings.ts';
+import { shieldingWarnings } from './plan/shielding-warning.ts';
 import { FallbackWatch } from './compute/fallback-warning.ts';
 import { leakageWarnings } from './evaluation/leakage-result.ts';
 import { journalPace, trainResumably, type Next, type TimedStep } from '../../ml/training/resumable-training.ts';
@@ -223,7 +224,10 @@ export class RunContext {
       yield* this.emit(event);
       const { prepared } = this;
       const leaked = leakageWarnings(prepared.leakage.inTest());
-      const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...leaked];
+      const masks = prepared.plan.shielding ?? null;
+      const shielding = masks && { masks, named: this.options.accelerator };
+      const slower = shieldingWarnings(shielding, prepared.definition.config.hiddenSize);
+      const known = [...warningsOf(prepared), ...fewCasesWarnings(prepared), ...leaked, ...slower];
       const rare = rareLabelWarnings(prepared.plan, prepared.texts.train);
       for (const warning of [...known, ...rare, ...warnings, ...(await longRunWarnings(prepared, this.options))])
         yield* this.emit({ kind: 'warning', ...warning });

@@ -90,7 +90,7 @@ export function RunRecordCard({ record, plan }: { readonly record: RunRecord; re
 }
 
 /** The warning codes left out of the remarks, because truncation and duration are shown elsewhere. */
-const shownElsewhere = new Set(['text-truncated', 'data-truncated', 'long-run']);
+const shownElsewhere = new Set(['text-truncated', 'data-truncated', 'long-run', 'shielding-slower']);
 const remarkCodes = [
   'steps-few',
   'rounds-shortened',

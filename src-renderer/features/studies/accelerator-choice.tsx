@@ -10,6 +10,7 @@ import {
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
+import { Note } from '../../components/note.tsx';
 import { RadioGroup } from '../../components/radio-group.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { toasts } from '../../components/toast.tsx';
@@ -74,6 +75,11 @@ export function AcceleratorChoice({ study: { id, agreement } }: { readonly study
             maxLength={300}
           />
         ) : null}
+        {place === 'none' ? null : (
+          <Note tone="caution" title={t('shielding.slower')}>
+            {t('shielding.whySlower')}
+          </Note>
+        )}
         <div>
           <Button isPending={isPending} onPress={() => void use()} blockedReason={blockedReason}>
             {t('shielding.study.use')}

@@ -9,6 +9,8 @@ export const shielding: Texts<typeof english> = {
   inStudy:
     'Jedes Krankenhaus beginnt mit einem Beschleuniger auf dem eigenen Computer und kann einen anderen wählen. Der Server kann das nicht prüfen.',
   slower: 'Langsamer als Training ohne Beschleuniger',
+  whySlower:
+    'Mit nur einem Beschleuniger multipliziert der Computer des Krankenhauses die One-Time-Pads selbst, was aufwendiger ist als das Training. Ein schnellerer Beschleuniger ändert daran nichts.',
   unknown:
     'Auf diesem Computer nutzt der Beschleuniger denselben Prozessor, und die Berechnung erfolgt doppelt. Auf anderen Computern dauerte ein Trainingsschritt 3- bis 8-mal so lang. Sie können die Verlangsamung auf diesem Computer messen.',
   measured:
@@ -30,7 +32,7 @@ export const shielding: Texts<typeof english> = {
       none: { title: 'Der isolierte Prozess dieser Studie', help: 'Auf diesem Computer am schnellsten.' },
       here: {
         title: 'Ein Beschleuniger auf diesem Computer',
-        help: 'Ein eigener, nicht isolierter Prozess. Er sieht nur durch One-Time-Pads verborgene Werte, und jedes Ergebnis wird geprüft. Langsamer.',
+        help: 'Ein eigener, nicht isolierter Prozess. Er sieht nur durch One-Time-Pads verborgene Werte, und jedes Ergebnis wird geprüft.',
       },
       elsewhere: {
         title: 'Ein Beschleuniger in Ihrem Netzwerk',

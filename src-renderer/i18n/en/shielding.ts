@@ -7,6 +7,8 @@ export const shielding = defineTexts({
   inStudy:
     'Each hospital starts with an accelerator on its own computer, and can choose another one. The server cannot check this.',
   slower: 'Slower than training without an accelerator',
+  whySlower:
+    'With one accelerator, the hospital’s computer still multiplies the one-time pads, which is more work than training itself. A faster accelerator does not change this.',
   unknown:
     'On this computer the accelerator shares the processor, and the computation is done twice. On other computers a training step took 3 to 8 times as long. You can measure the slowdown on this computer.',
   measured:
@@ -28,7 +30,7 @@ export const shielding = defineTexts({
       none: { title: 'This study’s isolated process', help: 'The fastest option on this computer.' },
       here: {
         title: 'An accelerator on this computer',
-        help: 'A separate process that is not isolated. It sees only values hidden by one-time pads, and every result is verified. Slower.',
+        help: 'A separate process that is not isolated. It sees only values hidden by one-time pads, and every result is verified.',
       },
       elsewhere: {
         title: 'An accelerator on your network',
