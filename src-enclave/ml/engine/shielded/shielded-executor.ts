@@ -201,7 +201,7 @@ class Run {
   async stage(stage: ReadyStage, book: PadQueue, signal?: AbortSignal): Promise<void> {
     const { segment, compiled, exchanges, released } = stage;
     if (segment && compiled) {
-      const inputs = new Map(segment.inputs.map(({ name, tensor }) => [name, this.#value(tensor)]));
+      const inputs = new Map(segment.inputs.map(({ name, tensor }) => [name, forThread(this.#value(tensor))]));
       const targets = new Map(
         segment.outputs.map(({ name, tensor }) => [
           name,
@@ -265,6 +265,12 @@ class Run {
   end(): void {
     for (const tensor of this.#blocks.keys()) this.#release(tensor);
   }
+}
+
+/** Copies a view out of a larger buffer that is not shared. A message to the engine's thread would otherwise clone the whole buffer. */
+function forThread(values: Values): Values {
+  const { buffer, byteLength } = values;
+  return buffer instanceof ArrayBuffer && buffer.byteLength > byteLength ? values.slice() : values;
 }
 
 function expectLength(values: Values | undefined, length: number, name: string): Values {

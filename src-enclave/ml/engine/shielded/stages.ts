@@ -119,21 +119,24 @@ export function cutAtFrozenLinears(program: Program): StagedProgram {
   const use = (tensor: Tensor, stage: number): void => {
     lastUse.set(tensor, Math.max(stage, lastUse.get(tensor) ?? 0));
   };
-  const segments = Array.from({ length: count }, (_, stage) => {
-    const own = nodes.filter((node) => isInside(node) && latest.get(node) === stage);
+  const ownNodes = Array.from({ length: count }, (): GraphNode[] => []);
+  for (const node of nodes.filter(isInside)) ownNodes[expectDefined(latest.get(node), 'stage')]?.push(node);
+  const segments = ownNodes.map((own, stage) => {
     const segment = buildSegment(graph, own, ({ node }) => repeated.has(node));
     for (const { tensor } of segment.inputs) use(tensor, stage);
     return segment;
   });
   for (const [stage, asked] of exchanges.entries()) for (const { x } of asked ?? []) use(x, stage);
   for (const output of outputs) use(output, count);
+  const released = segments.map((): Tensor[] => []);
+  for (const [tensor, stage] of lastUse) released[stage]?.push(tensor);
 
   return {
     outputs,
     stages: segments.map((segment, stage) => ({
       segment: segment.keeping((tensor) => lastUse.has(tensor)),
       exchanges: exchanges[stage] ?? [],
-      released: [...lastUse].flatMap(([tensor, last]) => (last === stage ? [tensor] : [])),
+      released: released[stage] ?? [],
     })),
   };
 }

@@ -1,4 +1,5 @@
-import { afterAll, describe, expect, it } from 'vitest';
+import { Worker } from 'node:worker_threads';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { RunInputs } from '../../../../src-enclave/ml/engine/executor.ts';
 import { OnnxExecutor } from '../../../../src-enclave/ml/engine/onnx/onnx-executor.ts';
 import { WasmExecutor } from '../../../../src-enclave/ml/engine/wasm/wasm-executor.ts';
@@ -115,6 +116,22 @@ describe('a shielded step', () => {
       const given = { ...inputs, dropout: { seed: 4, step } };
       expect(await bare.run(given)).toEqual(await masked.run(given));
     }
+  });
+
+  it('does not clone all parameters for each stage if they are not in shared memory', async () => {
+    const { shielded, inputs, program } = engines('bert', lora, meanHead(), WasmExecutor);
+    const compiled = await shielded.compile(program);
+    const expected = await compiled.run(inputs);
+    const posted = vi.spyOn(Worker.prototype, 'postMessage');
+    onTestFinished(() => posted.mockRestore());
+    const parameters = inputs.parameters.slice();
+    expect(await compiled.run({ ...inputs, parameters })).toEqual(expected);
+    const sent = posted.mock.calls.flatMap(([message]) => {
+      const given: RunInputs = message.request.given;
+      return Array.from(given.inputs.values(), ({ buffer }) => buffer);
+    });
+    expect(sent.length).toBeGreaterThan(10);
+    expect(sent.includes(parameters.buffer)).toBe(false);
   });
 
   it('uses no mask that was prepared for a run which was broken off', async () => {
