@@ -24,8 +24,8 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Multiplies scattered values. The first rows and columns have the extremes of signed bytes, and so give the largest sums. */
-async function expectExact(ring: Multiplier, rows: number, inner: number, outer: number): Promise<void> {
+/** Counts wrong results. The first rows and columns have the extremes of signed bytes, and so give the largest sums. */
+async function wrongResults(ring: Multiplier, rows: number, inner: number, outer: number): Promise<number> {
   onTestFinished(async () => await ring.dispose());
   const scattered = (i: number): number => Math.imul(i + 1, 0x9e_37_79_b9);
   const values = new Int8Array(inner * outer).map((_, i) => [127, -127, -128][i % outer] ?? scattered(i) >> 24);
@@ -35,7 +35,7 @@ async function expectExact(ring: Multiplier, rows: number, inner: number, outer:
   const answer = new Uint8Array(4 * rows * outer).fill(7);
   await ring.multiply(3, new Uint8Array(x.buffer), answer);
   const expected = ringProduct(x, { values, inner, outer });
-  expect(wordsOf(answer).findIndex((word, i) => word !== expected[i])).toBe(-1);
+  return wordsOf(answer).filter((word, i) => word !== expected[i]).length;
 }
 
 /** Returns the losses and gradients of two training steps. */
@@ -72,7 +72,7 @@ describe.each([
     [5, 2 ** 14 + 16, 16],
     [33, 16, 2 ** 14 + 16],
   ])('is exact for %i rows and a matrix of %i by %i', { timeout: 120_000 }, async (rows, inner, outer) => {
-    await expectExact(new GpuProduct(provider, form), rows, inner, outer);
+    expect(await wrongResults(new GpuProduct(provider, form), rows, inner, outer)).toBe(0);
   });
 });
 
@@ -98,7 +98,7 @@ describe.skipIf(!hasGpu)('an accelerator on WebGPU', { timeout: 600_000 }, () =>
   });
 
   it('refuses an operator that the device lacks, instead of running it on the CPU', async () => {
-    await expect(expectExact(new GpuProduct('webgpu', 'int8'), 1, 16, 16)).rejects.toThrow(/fallback to CPU/);
+    await expect(wrongResults(new GpuProduct('webgpu', 'int8'), 1, 16, 16)).rejects.toThrow(/fallback to CPU/);
   });
 
   it('also runs in a process that a training starts', async () => {
@@ -106,7 +106,7 @@ describe.skipIf(!hasGpu)('an accelerator on WebGPU', { timeout: 600_000 }, () =>
     const { addresses, stop } = await startAccelerators(1, 1);
     onTestFinished(stop);
     const accelerator = new Accelerator(addresses[0] ?? '');
-    await expectExact(accelerator, 6, 48, 32);
+    expect(await wrongResults(accelerator, 6, 48, 32)).toBe(0);
     expect(accelerator.name).toMatch(/webgpu, float32 products$/);
   });
 });
