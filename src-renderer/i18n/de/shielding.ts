@@ -8,7 +8,7 @@ export const shielding: Texts<typeof english> = {
     'One-Time-Pads verbergen die Daten vor einem nicht vertrauenswürdigen Beschleuniger; um ein Mehrfaches langsamer.',
   inStudy:
     'Jedes Krankenhaus beginnt mit einem Beschleuniger auf dem eigenen Computer und kann einen anderen wählen. Der Server kann das nicht prüfen.',
-  slower: 'Langsamer als Training ohne Beschleuniger',
+  slower: 'Langsamer als Training ohne Beschleuniger.',
   whySlower:
     'Mit nur einem Beschleuniger multipliziert der Computer des Krankenhauses die One-Time-Pads selbst, was aufwendiger ist als das Training. Ein schnellerer Beschleuniger ändert daran nichts.',
   unknown:

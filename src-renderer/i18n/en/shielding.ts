@@ -6,7 +6,7 @@ export const shielding = defineTexts({
   methodHelp: 'One-time pads hide data from an untrusted accelerator; several times slower.',
   inStudy:
     'Each hospital starts with an accelerator on its own computer, and can choose another one. The server cannot check this.',
-  slower: 'Slower than training without an accelerator',
+  slower: 'Slower than training without an accelerator.',
   whySlower:
     'With one accelerator, the hospital’s computer still multiplies the one-time pads, which is more work than training itself. A faster accelerator does not change this.',
   unknown:
