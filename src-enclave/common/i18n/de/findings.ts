@@ -150,8 +150,6 @@ export const remarks = {
   'text-truncated_other': '{{count}} von {{all}} Texten sind länger als {{maxTokens}} Token und wurden gekürzt.',
   'engine-fallback':
     'Die GPU oder die bevorzugte Rechen-Engine ist ausgefallen, daher hat eine langsamere Engine auf der CPU übernommen.',
-  'shielding-slower':
-    'Es war zu erwarten, dass das abgeschirmte Training langsamer ist als Training ohne Beschleuniger.',
   'long-run': 'Die geschätzte Trainingsdauer lag über einer halben Stunde.',
   'comparisons-skipped':
     'Die Vergleiche mit lokalem und zentralem Training wurden übersprungen. Sie trainieren ohne Differential Privacy, und dieser Datensatz hat ein Privacy-Budget.',

@@ -143,7 +143,6 @@ export const remarks = {
   'text-truncated_one': '{{count}} of {{all}} texts is longer than {{maxTokens}} tokens and was truncated.',
   'text-truncated_other': '{{count}} of {{all}} texts are longer than {{maxTokens}} tokens and were truncated.',
   'engine-fallback': 'The GPU or the preferred compute engine failed, so a slower engine took over on the CPU.',
-  'shielding-slower': 'Shielded training was expected to be slower than training without an accelerator.',
   'long-run': 'The estimated training time was more than half an hour.',
   'comparisons-skipped':
     'The local-only and centralised comparisons were skipped. They train without differential privacy, and this dataset has a privacy budget.',
