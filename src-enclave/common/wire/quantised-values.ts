@@ -78,11 +78,13 @@ export function dequantiseValues(words: Uint32Array, count: number, bits: Quanti
   const distances = unpackBits(words.subarray(headerWords), blocks, scaleBits);
   const levels = unpackBits(words.subarray(startOfLevels(blocks)), blocks * blockLength, bits);
   const middle = 2 ** (bits - 1) - 0.5;
-  const rotated = new Float32Array(levels.length);
+  // Each value replaces its level.
+  const rotated = new Float32Array(levels.buffer);
   for (const [block, distance] of distances.entries()) {
     const scale = distance === zeroScale ? 0 : largest * 2 ** (-distance / stepsPerOctave);
     for (let at = block * blockLength; at < (block + 1) * blockLength; at++)
       rotated[at] = scale * ((levels[at] ?? 0) - middle);
   }
-  return flipSigns(rotateBlocks(rotated), words[0] ?? 0).slice(0, count);
+  flipSigns(rotateBlocks(rotated), words[0] ?? 0);
+  return count === rotated.length ? rotated : rotated.slice(0, count);
 }

@@ -53,8 +53,11 @@ export function narrowFixedPoint(values: Float32Array, weight: number, bits: num
 
 export function valuesOfNarrowFixedPoint(sum: Uint32Array, bits: number): Float32Array {
   // The shift discards the carries, and moves the sign to the top bit.
-  const shifted = sum.map((word) => word << (32 - bits));
-  return valuesOf(shifted, narrowLimit(sum) / 2 ** 30);
+  const shift = 32 - bits;
+  const unit = narrowLimit(sum) / 2 ** 30;
+  const values = new Float32Array(sum.length);
+  for (let i = 0; i < values.length; i++) values[i] = unit * ((sum[i] ?? 0) << shift);
+  return values;
 }
 
 /**
