@@ -127,7 +127,7 @@ const policy1: TuningPolicy = {
   selectsOnStandIn: false,
   keepsBest: ['train', 'synchronous', 'rounds'],
   adaptsLength: ['synchronous'],
-  entityDefaults: { batch: 4, epochs: 3, prefixRate: 0.01, mergedSteps: undefined },
+  entityDefaults: { batch: 4, epochs: 3, prefixRate: 0.01, secureSteps: undefined },
 };
 
 /** The policy of release 0.3.0. */
@@ -154,7 +154,13 @@ const policy3: TuningPolicy = {
 const policy4: TuningPolicy = {
   ...policy3,
   treatsModesAlike: true,
-  entityDefaults: { batch: 8, epochs: 6, prefixRate: 0.1, mergedSteps: { maxBatches: 5, minStepsPerLabel: 80 } },
+  entityDefaults: {
+    secureSteps: undefined,
+    batch: 8,
+    epochs: 6,
+    prefixRate: 0.1,
+    mergedSteps: { maxBatches: 5, minStepsPerLabel: 80 },
+  },
 };
 
 const policy5: TuningPolicy = { ...policy4, hasEqualEpochs: true, skipsSingleStepWarmup: true, entityDefaults: {} };

@@ -219,6 +219,28 @@ describe('entity recognition', () => {
     expect(steppingOf({ ...recipe, ...changed }, () => 1)?.lengthFor(400)).toMatchObject(length);
   });
 
+  describe('under secure aggregation', () => {
+    const secure = { ...inSteps, aggregation: { rule: 'mean', secure: true } } as const;
+    const lengthOf = (rows: number, changed = {}, chosen = {}) =>
+      steppingOf({ ...resolve(null, secure, { ...flags, ...chosen }).recipe, ...changed }, () => 1)?.lengthFor(rows);
+
+    it.each([
+      [1200, { batch: 16, passes: 6, steps: 150, rateShare: 1 }],
+      [2000, { batch: 24, passes: 6, steps: 167, rateShare: Math.cbrt(1.5) }],
+      [20_000, { batch: 64, passes: 6, steps: 625, rateShare: Math.cbrt(4) }],
+    ])('reads %i rows in steps of %j', (rows, length) => {
+      expect(lengthOf(rows)).toEqual(length);
+    });
+
+    it.each([
+      ['an earlier policy', { tuningPolicy: 4 }, {}],
+      ['P-tuning v2', {}, { adapter: 'prefix' }],
+      ['a chosen batch size', {}, { batch: '16' }],
+    ])('keeps 16 rows in a step with %s', (_, changed, chosen) => {
+      expect(lengthOf(20_000, changed, chosen)).toMatchObject({ batch: 16, rateShare: 1 });
+    });
+  });
+
   it.each([
     [100, 100, 100, 100],
     [320, 40, 40],

@@ -104,6 +104,8 @@ export type TaskSpec = {
     readonly prefixTokens?: number;
     /** If set, synchronous training saves traffic by merging up to `maxBatches` batches into a step, as long as enough steps remain. */
     readonly mergedSteps?: { readonly maxBatches: number; readonly minStepsPerLabel: number } | undefined;
+    /** If set, LoRA's steps under secure aggregation grow up to `maxRows` rows, so that a large dataset needs only `ampleSteps` of them. */
+    readonly secureSteps?: { readonly maxRows: number; readonly ampleSteps: number } | undefined;
   };
   readonly lacks: readonly Feature[];
   /** A one-line description for the terminal. */

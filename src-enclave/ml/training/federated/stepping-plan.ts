@@ -5,7 +5,7 @@ import type { AdapterKind, Task, TrainingNumber } from '../../../common/schemas/
 import { minRowsInSum } from '../../../common/wire/masked-steps.ts';
 import type { TuningPlan } from '../linear/tuning-plan.ts';
 import { trainingRecipe, withTuningPlan } from '../scale-to-dataset.ts';
-import { policyOf, mergedStepsOf, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
+import { policyOf, mergedStepsOf, taskDefaults, type RecordedPolicy } from '../../../common/options/tuning-policy.ts';
 import { roundUp } from '../../../common/base/round-up.ts';
 
 /** The minimum batch size of one hospital. A gradient of only one or two rows would reveal their content (docs/explanations/security.md). */
@@ -61,10 +61,16 @@ export function steppingPlan({
 }: ToTrain) {
   const minBatchRows = usesSecureAggregation ? minRowsInSum : minBatch;
   const merging = mergedStepsOf({ task, adapter, tuningPolicy }, usesSecureAggregation);
-  const batchesInStep = (batches: number): number => {
-    if (merging === undefined || !open.includes('batch')) return 1;
+  const growth =
+    usesSecureAggregation && adapter === 'lora' ? taskDefaults({ task, tuningPolicy }).secureSteps : undefined;
+  const rowsInStep = (rows: number, epochs: number, batch: number): number => {
+    if (!open.includes('batch')) return batch;
+    // Every hospital sends a whole gradient in each secure step, however few rows it contributes.
+    if (growth) return Math.max(batch, Math.min(growth.maxRows, Math.ceil((epochs * rows) / growth.ampleSteps)));
+    if (merging === undefined) return batch;
+    const batches = epochs * Math.ceil(rows / batch);
     const affordable = Math.floor(batches / (merging.minStepsPerLabel * Math.max(1, labels.length)));
-    return Math.max(1, Math.min(merging.maxBatches, affordable));
+    return batch * Math.max(1, Math.min(merging.maxBatches, affordable));
   };
   return {
     takesTurns: merging !== undefined,
@@ -82,8 +88,7 @@ export function steppingPlan({
       );
       const maxEpochs = open.includes('epochs') ? known.maxEpochs : undefined;
       const { epochs } = withTuningPlan(recipe, task, rows, { maxEpochs });
-      const merged = batchesInStep(epochs * Math.ceil(rows / recipe.batch));
-      const batch = merged * recipe.batch;
+      const batch = rowsInStep(rows, epochs, recipe.batch);
       // A hospital contributes at most half of its rows to a secure sum.
       const minStepsPerEpoch = usesSecureAggregation ? 2 : 1;
       // Every step has a full batch, so rounding each epoch up would read more rows than the other modes do.
@@ -92,7 +97,7 @@ export function steppingPlan({
         : roundUp(rows, batch);
       const steps = Math.ceil((epochs * rowsPerEpoch) / (batch * known.rounds));
       // The rates grow more slowly than by the usual square root, because a task with merged steps cannot restart after a collapse.
-      const rateShare = recipe.learningRate * (open.includes('learningRate') ? Math.cbrt(merged) : 1);
+      const rateShare = recipe.learningRate * (open.includes('learningRate') ? Math.cbrt(batch / recipe.batch) : 1);
       return { batch, passes: epochs, steps, rateShare };
     },
   };

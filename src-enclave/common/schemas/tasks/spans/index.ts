@@ -48,6 +48,7 @@ export const spans: TaskSpec = {
     targets: 'all',
     prefixRate: 0.1,
     prefixTokens: 32,
+    secureSteps: { maxRows: 64, ampleSteps: 500 },
   },
   lacks: ['labelling', 'head-first', 'folds', 'restarts', 'label-counts', 'published-classifier', 'mistakes'],
   summary: 'entity recognition: labelled spans of a text (drug names)',
