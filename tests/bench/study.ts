@@ -1,5 +1,5 @@
 // `npm run study` compares the paper's two methods with local-only, centralised and plain federated training (docs/reference/study/README.md).
-// Usage: npm run study -- DATA_FOLDER [--out docs/reference/study] [--writer MODEL] [--python PYTHON] [--tasks ade,ncbi] [--columns plain,split] [--seeds 1] [--threads 1]
+// Usage: npm run study -- DATA_FOLDER [--out docs/reference/study] [--writer MODEL] [--encoder MODEL] [--python PYTHON] [--tasks ade,ncbi] [--columns plain,split] [--seeds 1] [--threads 1]
 // It skips the runs that OUT/runs.jsonl already has, resumes an interrupted one, and rewrites OUT/table.md after every run.
 
 import { execFileSync } from 'node:child_process';
@@ -14,7 +14,7 @@ import { methodOptions, type ComparedMethod } from '../../src-enclave/common/opt
 import type { Metrics } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { isGenerative } from '../../src-enclave/common/schemas/tasks/index.ts';
 import { trafficOf } from '../../src-enclave/reports/comparison/method-results.ts';
-import { chooseRows, datasets, readRows } from './comparison/datasets.ts';
+import { chooseRows, datasets, readRows, type Dataset } from './comparison/datasets.ts';
 import { measuredRun } from './comparison/measured-run.ts';
 import { columns, readResults, scoresSchema, type Column, type Result } from './comparison/results.ts';
 import { scoreModel } from './comparison/score-model.ts';
@@ -31,6 +31,7 @@ function simulation(method: ComparedMethod, partition = 'iid'): string {
 function commandOf(column: Exclude<Column, 'words'>): string {
   if (column === 'centralised') return 'train';
   if (column === 'frozen') return `${simulation('plain')} --adapter head`;
+  if (column === 'secure-ten') return `${simulation('plain')} --hospitals 10 --secure-aggregation`;
   if (column === 'skewed') return simulation('plain', 'dirichlet:0.5');
   return column === 'local-skewed' ? simulation('local', 'dirichlet:0.5') : simulation(column);
 }
@@ -45,11 +46,12 @@ const { positionals, values } = parseArgs({
     out: { type: 'string', default: 'docs/reference/study' },
     seeds: { type: 'string', default: '1' },
     tasks: { type: 'string', default: 'ade,ncbi,notes,codiesp' },
-    columns: { type: 'string', default: columns.join() },
+    columns: { type: 'string', default: columns.filter((column) => column !== 'secure-ten').join() },
     threads: { type: 'string', default: '1' },
     even: { type: 'boolean' },
     python: { type: 'string' },
     writer: { type: 'string' },
+    encoder: { type: 'string' },
     ...Object.fromEntries(retiredFlags.map((name) => [name, { type: 'string' }] as const)),
   },
 });
@@ -68,6 +70,13 @@ function chosenNames<Name extends string>(flag: 'tasks' | 'columns', known: read
   });
 }
 
+function modelOf(name: string, { task, hasOwnEncoder }: Dataset): string {
+  if (isGenerative(task)) return expectDefined(values.writer, '--writer');
+  if (hasOwnEncoder !== true) return defaultModel(task);
+  if (values.encoder === undefined) throw new Error(`${name} needs --encoder with the folder of bert-base-cased.`);
+  return values.encoder;
+}
+
 /** Writes the chosen rows and their split, and returns the flags that train on them. */
 function prepare(dataFolder: string, name: string) {
   const dataset = expectDefined(datasets[name], name);
@@ -84,7 +93,7 @@ function prepare(dataFolder: string, name: string) {
     JSON.stringify({ train: places.splice(0, train.length), val: places.splice(0, validation.length), test: places }),
   );
   const { task, system } = dataset;
-  const model = isGenerative(task) ? expectDefined(values.writer, '--writer') : defaultModel(task);
+  const model = modelOf(name, dataset);
   // The table shows no generated responses.
   const ofWriter = isGenerative(task) && { answers: '0', ...(system && { system }) };
   const settings = { data, split, task, ...dataset.columns, model, threads: values.threads, ...ofWriter };

@@ -32,6 +32,8 @@ export type Dataset = {
   readonly storedSplit?: string;
   readonly sizes: Readonly<Record<Part, number>>;
   readonly isEligible?: (row: Row) => boolean;
+  /** True if the model is the one that `--encoder` names, instead of the built-in one. */
+  readonly hasOwnEncoder?: true;
   /** A published score on the same test set. docs/reference/study/README.md names its source. */
   readonly published?: string;
 };
@@ -118,10 +120,16 @@ export const largeDatasets: Readonly<Record<string, Dataset>> = {
   },
 };
 
+const wholeNcbi = { ...ncbi, sizes: { train: 5197, validation: 890, test: 891 }, published: '85.3' };
+const smallNcbi = { ...ncbi, sizes: { train: 400, validation: 60, test: 300 } };
+
 export const datasets: Readonly<Record<string, Dataset>> = {
   ...largeDatasets,
+  'ncbi-all': { ...wholeNcbi, title: 'All of NCBI' },
+  'ncbi-all-bert': { ...wholeNcbi, title: 'All of NCBI, with BERT', hasOwnEncoder: true },
   ade: { ...adverseEffects, title: 'Adverse drug effects, 400 sentences', sizes: shortTexts },
-  ncbi: { ...ncbi, title: 'NCBI, 400 sentences', sizes: { train: 400, validation: 60, test: 300 } },
+  ncbi: { ...smallNcbi, title: 'NCBI, 400 sentences' },
+  'ncbi-bert': { ...smallNcbi, title: 'NCBI, 400 sentences, with BERT', hasOwnEncoder: true },
   meddocan: {
     ...ncbi,
     title: 'MEDDOCAN, 400 sentences',

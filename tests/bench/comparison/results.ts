@@ -11,6 +11,7 @@ export const columnTitles = {
   centralised: 'centralised',
   skewed: 'plain federated, skewed',
   plain: 'plain federated',
+  'secure-ten': 'ten hospitals, secure aggregation',
   prefix: 'P-tuning v2, unshielded',
   shielded: 'method 1, LoRA',
   'shielded-prefix': 'method 1, P-tuning v2',
