@@ -10,31 +10,32 @@ import { parseArgs } from 'node:util';
 import { sha256OfJson } from '../../src-enclave/common/base/digest.ts';
 import { expectDefined } from '../../src-enclave/common/base/expect.ts';
 import { defaultModel } from '../../src-enclave/common/options/built-in-models.ts';
-import { methodOptions, type ComparedMethod } from '../../src-enclave/common/options/compared-methods.ts';
+import {
+  comparedMethods,
+  runOfMethod,
+  type ComparedMethod,
+} from '../../src-enclave/common/options/compared-methods.ts';
 import type { Metrics } from '../../src-enclave/common/schemas/results/run-events.ts';
 import { isGenerative } from '../../src-enclave/common/schemas/tasks/index.ts';
 import { trafficOf } from '../../src-enclave/reports/comparison/method-results.ts';
+import { readEvents } from '../../src-enclave/reports/read-events.ts';
 import { chooseRows, datasets, readRows, type Dataset } from './comparison/datasets.ts';
-import { measuredRun } from './comparison/measured-run.ts';
+import { measuredMethod, measuredRun, type MeasuredRun } from './comparison/measured-run.ts';
 import { columns, readResults, scoresSchema, type Column, type Result } from './comparison/results.ts';
 import { scoreModel } from './comparison/score-model.ts';
 import { comparisonPage } from './comparison/table.ts';
 
-/** Returns the simulation that `cloister compare` runs for a method. Everything else has its default. */
-function simulation(method: ComparedMethod, partition = 'iid'): string {
-  const own = Object.entries(methodOptions[method]).map(([name, value]) =>
-    value === true ? `--${name}` : `--${name} ${value}`,
-  );
-  return [`simulate --partition ${partition}`, ...(method === 'local' ? [] : ['--no-local']), ...own].join(' ');
-}
-
-function commandOf(column: Exclude<Column, 'words'>): string {
-  if (column === 'centralised') return 'train';
-  if (column === 'frozen') return `${simulation('plain')} --adapter head`;
-  if (column === 'secure-ten') return `${simulation('plain')} --hospitals 10 --secure-aggregation`;
-  if (column === 'skewed') return simulation('plain', 'dirichlet:0.5');
-  return column === 'local-skewed' ? simulation('local', 'dirichlet:0.5') : simulation(column);
-}
+const even = 'simulate --partition iid --no-local';
+const skewed = 'simulate --partition dirichlet:0.5';
+/** The commands of the columns that `cloister compare` does not have. Everything else has its default. */
+const otherCommands: Readonly<Record<Exclude<Column, ComparedMethod | 'words'>, string>> = {
+  frozen: `${even} --adapter head`,
+  'local-skewed': skewed,
+  centralised: 'train',
+  skewed: `${skewed} --no-local`,
+  'secure-ten': `${even} --hospitals 10 --secure-aggregation`,
+};
+const isCompared = (column: Column): column is ComparedMethod => comparedMethods.some((method) => method === column);
 
 /** The simulation that trains local-only models also fills this column. */
 const federatedColumns: Partial<Record<Column, Column>> = { local: 'plain', 'local-skewed': 'skewed' };
@@ -94,9 +95,7 @@ function prepare(dataFolder: string, name: string) {
   );
   const { task, system } = dataset;
   const model = modelOf(name, dataset);
-  // The table shows no generated responses.
-  const ofWriter = isGenerative(task) && { answers: '0', ...(system && { system }) };
-  const settings = { data, split, task, ...dataset.columns, model, threads: values.threads, ...ofWriter };
+  const settings = { data, split, task, ...dataset.columns, model, threads: values.threads, ...(system && { system }) };
   const flags = Object.entries(settings).flatMap(([flag, value]) => [`--${flag}`, value]);
   return { name, dataset, rows, test, model, flags };
 }
@@ -131,14 +130,14 @@ function figures(metrics: Metrics, cpuSeconds: number | undefined) {
   };
 }
 
-async function measureRun(prepared: Prepared, column: Exclude<Column, 'words'>, seed: number): Promise<void> {
-  const { name, dataset, flags } = prepared;
-  say(`Running ${name}, ${column}, seed ${seed}.`);
-  const folder = join(work, `${name}-${prepared.rows}-${column}-${seed}`);
-  const { events, cpu } = await measuredRun(
-    [...commandOf(column).split(' '), ...flags, '--seed', String(seed)],
-    folder,
-  );
+async function recordRun(
+  prepared: Prepared,
+  column: Column,
+  seed: number,
+  { folder, cpu }: MeasuredRun,
+): Promise<void> {
+  const { dataset } = prepared;
+  const events = await readEvents(join(folder, 'metrics.jsonl'));
   const { plan } = expectDefined(
     events.find((event) => event.kind === 'started'),
     'plan',
@@ -160,6 +159,29 @@ async function measureRun(prepared: Prepared, column: Exclude<Column, 'words'>, 
     const untrained = await scoreModel({ ...saved, isUntrained: true }, dataset, prepared.test);
     record(prepared, { ...run, column: 'frozen', test: {}, ...untrained });
   }
+}
+
+/** Runs `cloister compare` once for each method, so that each has its own CPU time. It needs the plain run, even if that is recorded. */
+async function measureMethods(prepared: Prepared, methods: readonly ComparedMethod[], seed: number): Promise<void> {
+  if (methods.length === 0) return;
+  const folder = join(work, `${prepared.name}-${prepared.rows}-${seed}`);
+  const flags = [...prepared.flags, '--seed', String(seed)];
+  const first = methods.includes('local') ? 'local' : 'plain';
+  for (const method of [first, ...methods.filter((other) => runOfMethod(other) !== 'plain')] as const) {
+    say(`Running ${prepared.name}, ${method}, seed ${seed}.`);
+    const run = await measuredMethod([first, method], flags, folder);
+    if (!isRecorded(prepared, method, seed)) await recordRun(prepared, method, seed, run);
+  }
+  rmSync(folder, { recursive: true });
+}
+
+async function measureOther(prepared: Prepared, column: keyof typeof otherCommands, seed: number): Promise<void> {
+  say(`Running ${prepared.name}, ${column}, seed ${seed}.`);
+  const folder = join(work, `${prepared.name}-${prepared.rows}-${column}-${seed}`);
+  // The table shows no generated responses.
+  const answers = isGenerative(prepared.dataset.task) ? ['--answers', '0'] : [];
+  const args = [...otherCommands[column].split(' '), ...prepared.flags, ...answers, '--seed', String(seed)];
+  await recordRun(prepared, column, seed, await measuredRun(args, folder));
   rmSync(folder, { recursive: true });
 }
 
@@ -170,13 +192,17 @@ function measureWords(prepared: Prepared, python: string): void {
   record(prepared, { column: 'words', seed: 1, model, test: scoresSchema.parse(JSON.parse(printed)) });
 }
 
-async function measure(prepared: Prepared, column: Column, seed: number): Promise<void> {
-  // Word counts cannot generate text, and the plain run measures the frozen generative model.
-  if (isGenerative(prepared.dataset.task) && ['words', 'frozen'].includes(column)) return;
-  if (isRecorded(prepared, column, column === 'words' ? 1 : seed)) return;
-  if (column !== 'words') await measureRun(prepared, column, seed);
-  else if (values.python !== undefined) measureWords(prepared, values.python);
-  else say(`The word counts of ${prepared.name} are skipped, because --python does not name an interpreter.`);
+async function measure(prepared: Prepared, wanted: readonly Column[], seed: number): Promise<void> {
+  const isMissing = (column: Column): boolean => !isRecorded(prepared, column, column === 'words' ? 1 : seed);
+  await measureMethods(prepared, wanted.filter(isMissing).filter(isCompared), seed);
+  for (const column of wanted) {
+    if (isCompared(column) || !isMissing(column)) continue;
+    // Word counts cannot generate text, and the plain run measures the frozen generative model.
+    if (isGenerative(prepared.dataset.task) && ['words', 'frozen'].includes(column)) continue;
+    if (column !== 'words') await measureOther(prepared, column, seed);
+    else if (values.python !== undefined) measureWords(prepared, values.python);
+    else say(`The word counts of ${prepared.name} are skipped, because --python does not name an interpreter.`);
+  }
 }
 
 async function compare(dataFolder: string | undefined): Promise<void> {
@@ -192,7 +218,7 @@ async function compare(dataFolder: string | undefined): Promise<void> {
   // All files are checked before the first run, which may take hours.
   const prepared = tasks.map((name) => prepare(dataFolder, name));
   for (const seed of values.seeds.split(',').map(Number))
-    for (const dataset of prepared) for (const column of wanted) await measure(dataset, column, seed);
+    for (const dataset of prepared) await measure(dataset, wanted, seed);
   writeTable();
   process.stdout.write(page());
 }

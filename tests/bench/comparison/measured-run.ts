@@ -2,13 +2,16 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { runEventSchema, type RunEvent } from '../../../src-enclave/common/schemas/results/run-events.ts';
+import { z } from 'zod';
+import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
+import type { ComparedMethod } from '../../../src-enclave/common/options/compared-methods.ts';
+import { runEventSchema } from '../../../src-enclave/common/schemas/results/run-events.ts';
 
 export type MeasuredRun = {
-  readonly events: readonly RunEvent[];
+  readonly folder: string;
   /** The CPU seconds until the main model was tested, and those of the local-only models after it. Null if unknown. */
   readonly cpu: { readonly main: number; readonly local: number } | null;
 };
@@ -30,26 +33,54 @@ function cpuSeconds(pid: number | undefined): number {
   }
 }
 
-export async function measuredRun([command = '', ...flags]: readonly string[], folder: string): Promise<MeasuredRun> {
-  const eventsFile = join(folder, 'metrics.jsonl');
-  const isResumed = existsSync(eventsFile);
-  if (!isResumed) rmSync(folder, { recursive: true, force: true });
+/** Runs a command that trains at most one federation, and returns its last line. The CPU time is known if it trained from the start. */
+async function runCommand(args: readonly string[], folder: string) {
   const main = join(import.meta.dirname, '../../../src-enclave/programs/cli/main.ts');
-  const args = [main, command, ...(isResumed ? ['--resume'] : flags), '--out', folder, '--json'];
   const before = cpuSeconds(process.pid);
-  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, [main, ...args, '--out', folder, '--json'], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   const closed = once(child, 'close');
-  let [atTest, lastLine] = [Number.NaN, ''];
+  let [atTest, lastLine, isWhole, hasLocal] = [Number.NaN, '', false, false];
   for await (lastLine of createInterface({ input: child.stdout })) {
     const event = runEventSchema.safeParse(JSON.parse(lastLine)).data;
-    if (event?.kind === 'evaluation' && event.setting === 'federated') atTest = cpuSeconds(child.pid);
+    if (event?.kind === 'started') isWhole = !event.resumed;
+    if (event?.kind !== 'evaluation') continue;
+    if (event.setting === 'federated') atTest = cpuSeconds(child.pid);
+    hasLocal ||= event.setting === 'localOnly';
   }
   await closed;
   if (child.exitCode !== 0)
     throw new Error(`The run in ${folder} did not finish. Repeat the command to resume it.\n${lastLine}`);
   const total = cpuSeconds(process.pid) - before;
-  const lines = readFileSync(eventsFile, 'utf8').trimEnd().split('\n');
-  const events = lines.map((line) => runEventSchema.parse(JSON.parse(line)));
-  const local = events.some((event) => event.kind === 'result' && event.localOnly) ? total - atTest : 0;
-  return { events, cpu: isResumed || Number.isNaN(total - local) ? null : { main: total - local, local } };
+  const local = hasLocal ? total - atTest : 0;
+  return { lastLine, cpu: isWhole && !Number.isNaN(total - local) ? { main: total - local, local } : null };
+}
+
+/** Runs `train` or `simulate`. */
+export async function measuredRun([command = '', ...flags]: readonly string[], folder: string): Promise<MeasuredRun> {
+  const isResumed = existsSync(join(folder, 'metrics.jsonl'));
+  if (!isResumed) rmSync(folder, { recursive: true, force: true });
+  const { cpu } = await runCommand([command, ...(isResumed ? ['--resume'] : flags)], folder);
+  return { folder, cpu };
+}
+
+const comparedSchema = z.object({
+  methods: z.array(z.object({ method: z.string(), out: z.string() })),
+  missing: z.array(z.object({ reason: z.string() })),
+});
+
+/** Runs `cloister compare`, and returns the run of the last of `methods`. The others must have finished in this folder. */
+export async function measuredMethod(
+  methods: readonly ComparedMethod[],
+  flags: readonly string[],
+  folder: string,
+): Promise<MeasuredRun> {
+  const resume = existsSync(join(folder, 'comparison.json')) ? ['--resume'] : [];
+  const { lastLine, cpu } = await runCommand(['compare', ...flags, '--methods', methods.join(), ...resume], folder);
+  const compared = comparedSchema.parse(JSON.parse(lastLine));
+  const [refused] = compared.missing;
+  if (refused !== undefined) throw new Error(refused.reason);
+  const run = compared.methods.find(({ method }) => method === methods.at(-1));
+  return { folder: expectDefined(run, 'run of the method').out, cpu };
 }
