@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { readEvents } from '../../../src-enclave/reports/read-events.ts';
 import { cliHere } from '../../support/cli-here.ts';
 import { dataFlags, tasks, writeEveryTask } from '../../support/combinations.ts';
+import { freePort } from '../../support/free-port.ts';
 import { patients, Site } from '../../support/restored-site.ts';
 import { writePassphrase } from '../../support/steward.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -94,6 +95,17 @@ it('applies protections to the methods that can have them', async () => {
   ).result();
   expect(methods).toMatchObject([{ serverSees: 'totals', model: 'fine-tuned' }, { serverSees: 'texts' }]);
   expect(missing).toMatchObject([{ method: 'split-spf' }]);
+});
+
+it('runs the other methods if one fails, and gives the reason', async () => {
+  const { compare } = await workplace();
+  const unreachable = `127.0.0.1:${await freePort()}`;
+  const { exitCode, result } = await compare(
+    `${classifier} --methods shielded,split --accelerator ${unreachable} --out all`,
+  );
+  expect(exitCode).toBe(2);
+  expect(result().methods.map(({ method }) => method)).toEqual(['plain', 'split']);
+  expect(result().missing).toEqual([{ method: 'shielded', reason: expect.stringContaining('accelerator') }]);
 });
 
 it.each([
