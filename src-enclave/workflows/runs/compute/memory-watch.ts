@@ -5,7 +5,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 
-const everyMs = 1000;
+/** Samples are a second apart, or further if they would take over this share of the time, as with many hospitals or a large model. */
+const [everyMs, maxTimeShare] = [1000, 0.02];
+const maxGapMs = 10_000;
 
 const summaryFile = (pid: number): string => `/proc/${pid}/smaps_rollup`;
 
@@ -44,6 +46,7 @@ function proportionalBytes(): number | null {
 export class MemoryWatch {
   #largest = proportionalBytes();
   readonly #timer: NodeJS.Timeout | null;
+  #nextSampleMs = 0;
   readonly #beforeBytes: number;
 
   /** @param beforeBytes The peak that a resumed run had reached before it was stopped. */
@@ -55,10 +58,13 @@ export class MemoryWatch {
 
   /** The kernel walks all pages of a process for its Pss, which would hold up the thread that feeds the engine. */
   async #sampleInBackground(): Promise<void> {
+    const startMs = performance.now();
+    if (startMs < this.#nextSampleMs) return;
     let bytes = 0;
     for (const pid of [process.pid, ...descendantsOf(process.pid)])
       bytes += bytesIn(await readFile(summaryFile(pid), 'utf8').catch(() => '')) ?? 0;
     this.#largest = Math.max(this.#largest ?? 0, bytes);
+    this.#nextSampleMs = startMs + Math.min(maxGapMs, (performance.now() - startMs) / maxTimeShare);
   }
 
   #sample(): void {
