@@ -90,6 +90,7 @@ export default defineConfig({
             'tests/common/notes/statements.test.ts',
             'tests/security/attestation/robustness.slow.test.ts',
             'tests/security/channel/{pad-marks,transfers}.test.ts',
+            'tests/security/channel/pad-faults.slow.test.ts',
             'tests/programs/cli/end-to-end-resume.release.test.ts',
             'tests/programs/desktop/large-run.study.test.ts',
             'tests/data/readers/annotation-forms.slow.test.ts',

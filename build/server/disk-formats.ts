@@ -22,7 +22,7 @@ import {
   studyFileOf,
 } from '../../src-enclave/programs/server/image/guest/machine-file.ts';
 import { blankMark } from '../../src-enclave/programs/server/image/guest/state-header.ts';
-import { listArchive } from '../../src-enclave/programs/server/image/guest/tar.ts';
+import { listArchive } from '../../src-enclave/common/base/tar-archive.ts';
 import { roundUp } from '../../src-enclave/programs/server/image/pe.ts';
 
 const [mebibyte, gibibyte] = [2 ** 20, 2 ** 30];

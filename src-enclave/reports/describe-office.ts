@@ -2,8 +2,9 @@
 
 import type { OfficeHospital, OfficeRound, OfficeView } from '../common/schemas/study/office.ts';
 import { reportedLoss } from '../common/schemas/dp/dp-plan.ts';
-import { plural } from './format.ts';
+import { formatBytes, plural } from './format.ts';
 import { localTime } from './local-time.ts';
+import type { PadShortage } from '../common/schemas/study/pad-use.ts';
 import type { StudyTerms } from '../common/schemas/study/study.ts';
 import { countLines } from './describe-counts.ts';
 import { pendingCount } from '../common/schemas/study/counts.ts';
@@ -58,6 +59,22 @@ const isLong = ({ waitingSince, hospitals }: OfficeView, nowMs: number): boolean
 const lateLines = ({ hospitals }: OfficeView): readonly string[] =>
   hospitals.flatMap(({ hospital, late }) => (late ? `${hospital}: ${renderMessage(latenessPhrase(late))}.` : []));
 
+const padProblems: Readonly<Record<PadShortage['kind'], (needed: string) => string>> = {
+  missing: () => 'The server has no pad book for this hospital.',
+  empty: () => 'Its pad books are used up.',
+  small: (needed) => `Its pad books hold less than the ${needed} that the study may need.`,
+};
+
+const padLines = ({ hospitals }: OfficeView): readonly string[] =>
+  hospitals.flatMap(({ hospital, pad }) =>
+    pad
+      ? `${hospital}: ${padProblems[pad.kind](formatBytes(pad.neededBytes))} To create one, run cloister pad issue.`
+      : [],
+  );
+
+/** The lines about single hospitals that `cloister office follow` prints whenever they are new. */
+const warningLines = (view: OfficeView): readonly string[] => [...lateLines(view), ...padLines(view)];
+
 /** Reports the notable changes between successive views of a study, rather than every step. */
 export class StudyNews {
   #last: OfficeView | null = null;
@@ -95,16 +112,16 @@ export class StudyNews {
       (last.trouble === null) !== (view.trouble === null);
     const isLongWait = isLong(view, nowMs) && this.#reportedWait !== view.waitingSince;
     if (isLongWait || isNews) this.#reportedWait = view.waitingSince;
-    if (last === null) return [view.sentence, ...lateLines(view)];
+    if (last === null) return [view.sentence, ...warningLines(view)];
     const known = new Map(last.hospitals.map(({ hospital, state }) => [hospital, state]));
-    const knownLate = new Set(lateLines(last));
+    const knownWarnings = new Set(warningLines(last));
     const [newest] = last.refusals;
     const seen = view.refusals.findIndex((refusal) => JSON.stringify(refusal) === JSON.stringify(newest));
     return [
       ...view.hospitals
         .filter(({ hospital, state }) => known.get(hospital) !== state)
         .map(({ hospital, state }) => `${hospital}: ${states[state]}.`),
-      ...lateLines(view).filter((line) => !knownLate.has(line)),
+      ...warningLines(view).filter((line) => !knownWarnings.has(line)),
       ...view.refusals
         .slice(0, seen === -1 ? undefined : seen)
         .toReversed()
@@ -121,6 +138,7 @@ export function describeView(view: OfficeView): readonly string[] {
     sentence,
     'Hospitals',
     ...hospitals.map(describeHospital),
+    ...padLines(view),
     ...(completed.length === 0 ? [] : ['Rounds', ...completed.map(describeRound)]),
     ...(refusals.length === 0
       ? []

@@ -118,7 +118,7 @@ describe('the server’s bundle', () => {
 
   it.each([
     [['join', 'ash.cloister-study'], /^error: This image can only run a server.*without --server/],
-    [['serve', 'small.cloister-server', '--pads=pads'], /^error: Unknown option '--pads'/],
+    [['serve', 'small.cloister-server', '--tls-key=key'], /^error: Unknown option '--tls-key'/],
     [['serve', 'missing.cloister-server'], /^error: .*missing\.cloister-server/],
   ])('refuses %j with the exit code that prevents a restart', (args, message) => {
     const { status, stderr } = spawnSync(process.execPath, [join(folder, 'cloister.js'), ...args], {

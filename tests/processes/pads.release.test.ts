@@ -1,11 +1,13 @@
 // A study under one-time pads, on real processes.
 
 import { execFile } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { z } from 'zod';
 import { expect, it, onTestFinished } from 'vitest';
+import { termsSchema } from '../../src-enclave/common/schemas/study/study.ts';
+import { readTerms, termsHash } from '../../src-enclave/security/channel/invitation.ts';
 import { createPadBook } from '../../src-enclave/security/channel/pad-book.ts';
 import { startHospital } from '../../src-enclave/workflows/host/hospital-host.ts';
 import { startServer } from '../support/federation/server-process.ts';
@@ -48,7 +50,7 @@ it('a study that asks for pads sends under them, and stops when a hospital has n
 
 it.each([
   ['of the stated size, a study has the linear stage', true],
-  ['too small for the linear stage, a study finishes without it', false],
+  ['too small for the linear stage, a study of release 0.4.0 finishes without it', false],
 ])('with a book %s', async (_, isLarge) => {
   const folder = temporaryFolder();
   const stop = new AbortController();
@@ -62,9 +64,11 @@ it.each([
   writeFileSync(join(folder, 'policy.json'), simulatedPolicy);
   const who = '--title Cough --office Office --purpose Test --hospitals ash,birch --simulated';
   const how = '--task classification --labels no,yes --rank 1 --rounds 2 --epochs 1';
-  const { termsHash, padBookBytes } = z
-    .object({ termsHash: z.string(), padBookBytes: z.int() })
+  const { terms: made, padBookBytes } = z
+    .object({ terms: termsSchema, padBookBytes: z.int() })
     .parse(JSON.parse(await run(`study study ${who} ${how} --channel pad`)));
+  const terms = isLarge ? made : { ...made, waitsForPads: undefined };
+  writeFileSync(join(folder, 'study/study.json'), JSON.stringify(terms));
   // The first sum about words alone would need more than the small book has.
   const size = isLarge ? padBookBytes : 3e6;
   const pads = join(folder, 'pads');
@@ -77,7 +81,7 @@ it.each([
     await createPadBook({ a: join(folder, name), b: join(pads, name) }, size, new Date());
     await run(`invite --study study --hospital ${name} --policy policy.json --server ws://127.0.0.1:${server.port}`);
   }
-  const data = `--approve ${termsHash} --data rows.csv --text text --label label --threads 1`;
+  const data = `--approve ${termsHash(readTerms(readFileSync(join(folder, 'study/study.json'))))} --data rows.csv --text text --label label --threads 1`;
   const joined = names.map((name) =>
     run(`join cough-${name}.cloister-study ${data} --pad ${name} --state ${name}-state`),
   );

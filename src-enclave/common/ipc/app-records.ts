@@ -187,6 +187,8 @@ export const padBookSchema = z.object({
   /** The source of the random bytes, as the book describes it. Null for the operating system's generator. */
   source: z.string().nullable(),
   halfBytes: count,
+  /** The study and the hospital for which the book was issued, if it names them. */
+  owner: z.object({ termsHash: z.string(), hospital: z.string() }).optional(),
   /** The unused pad bytes in each direction. Null while the book cannot be read. */
   leftToSend: count.nullable(),
   leftToReceive: count.nullable(),

@@ -168,6 +168,7 @@ export const enclaveContract = {
     approveSoftware: invoke(study.extend({ digest: z.string() }), z.void()),
     confirmMembers: invoke(study.extend({ code: membersCodeSchema }), z.void()),
     setHours: invoke(study.extend({ hours: trainingHoursSchema.nullable() }), studyRecordSchema),
+    setPadBook: invoke(z.object({ id: studyIdSchema, padBook: z.string() }), studyRecordSchema),
     setPaused: invoke(z.object({ id: studyIdSchema, isPaused: z.boolean() }), studyRecordSchema),
     /**
      * Sets the accelerator for the frozen layers from the next start of the study's process. If null, that process computes them itself.
@@ -286,6 +287,8 @@ export const enclaveContract = {
     list: invoke(z.void(), z.array(padBookSchema)),
     /** Registers the pad book in a folder that the user chose. The folder is not moved. */
     add: invoke(file, padIdSchema),
+    /** Creates the folder whose books are listed without being added, and returns its path. */
+    shelf: invoke(z.void(), z.string()),
     forget: invoke(padIdSchema, z.void()),
   },
 } as const;

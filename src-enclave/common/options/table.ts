@@ -328,9 +328,14 @@ export const simulationOptions = {
 /** The protections that simulations and studies share. */
 export const protectionOptions = {
   secureAggregation: toggle('use secure aggregation, so that the server sees only the total of all hospitals’ updates'),
-  channel: choice('<mode>', ['keystream', 'pad'], 'encryption of the connection: keystream, or pad for one-time pads', {
-    default: 'keystream',
-  }),
+  channel: choice(
+    '<mode>',
+    ['keystream', 'pad'],
+    'encryption of the connection: keystream for AES-256 alone, or pad to add one-time pads',
+    {
+      default: 'keystream',
+    },
+  ),
 };
 
 export const studyOptions = {

@@ -24,7 +24,7 @@ import {
 import type { DeltaFiles } from '../shared/sparse-deltas.ts';
 
 type OfficeDeskWork = {
-  readonly view: () => OfficeView;
+  readonly view: () => Promise<OfficeView>;
   /** Returns the adapter of a round, or null if the server has none. */
   readonly adapterOf: (round: number) => NamedTensors | null;
   readonly deltas: DeltaFiles;
@@ -45,7 +45,7 @@ export async function serveOffice(
   const transport = new TransferTransport(connection, { ...options, partials, largestBytes: maxRequestBytes });
   try {
     for (;;) {
-      const [answer, tensors] = answerTo(await transport.receive(), work);
+      const [answer, tensors] = await answerTo(await transport.receive(), work);
       await transport.send(encodeTensorFrame(answer, tensors, false, largestResultBytes));
     }
   } finally {
@@ -58,10 +58,10 @@ const refused = (reason: string, code: FailureCode = 'option-invalid'): [OfficeA
   null,
 ];
 
-function answerTo(
+async function answerTo(
   frame: Uint8Array,
   { view, adapterOf, deltas, applyOrder }: OfficeDeskWork,
-): [OfficeAnswer, NamedTensors | null] {
+): Promise<[OfficeAnswer, NamedTensors | null]> {
   try {
     const parsed = officeQuestionSchema.safeParse(decodeTensorFrame(frame).message);
     if (!parsed.success)
@@ -75,7 +75,7 @@ function answerTo(
       return [asked, asked.delta === undefined ? adapter : deltas.toSend(adapter, asked.delta)];
     }
     if (asked.kind === 'order') applyOrder(asked.order);
-    return [{ kind: 'view', view: view() }, null];
+    return [{ kind: 'view', view: await view() }, null];
   } catch (thrown) {
     const error = asFailure(thrown, 'saving the study’s state', 'try again');
     if (error instanceof Failure) return refused(error.message, error.code);

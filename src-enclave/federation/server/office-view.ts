@@ -4,6 +4,7 @@ import type { AnyCoordinator } from '../coordinators/open-coordinator.ts';
 import { deadlineOf, shortageOf } from '../coordinators/office-orders.ts';
 import { lateIn } from '../coordinators/response-times.ts';
 import type { OfficeHospital, OfficeView } from '../../common/schemas/study/office.ts';
+import type { PadShortage } from '../../common/schemas/study/pad-use.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
 import type { Presence } from './presence.ts';
 import type { SavingTrouble } from './saving.ts';
@@ -22,6 +23,7 @@ type OfficeViewParts = {
   /** All hospitals of the study, in order. `isTaken` is true if a device is enrolled for the hospital. */
   readonly places: readonly { readonly hospital: string; readonly isTaken: boolean; readonly hasLeft: boolean }[];
   readonly awaited: readonly string[];
+  readonly padShortages: ReadonlyMap<string, PadShortage>;
 };
 
 const timeOf = (milliseconds: number): string => new Date(milliseconds).toISOString();
@@ -59,11 +61,13 @@ export function officeView(parts: OfficeViewParts): OfficeView {
     hospitals: places.map((place) => {
       const heard = presence.heard(place.hospital);
       const late = place.hasLeft ? undefined : lateness.get(place.hospital);
+      const pad = place.hasLeft || isFinished ? undefined : parts.padShortages.get(place.hospital);
       return {
         hospital: place.hospital,
         state: stateOf(place),
         isAwaited: waited.has(place.hospital),
         ...(late && { late: { missed: late.missed, state: late.state } }),
+        ...(pad && { pad }),
         lastHeard: heard === undefined ? null : timeOf(heard.atMs),
         progress: heard?.progress ?? null,
       };

@@ -87,6 +87,17 @@ async function evidenceMaker({
   return async (reportData) => encodeEvidence(await provider.make(reportData));
 }
 
+/** Logs the hospitals that need a pad book. @throws Failure pad-unusable if no hospital could ever connect. */
+async function checkPads(server: StudyServer, { files, pads, log }: ServeOptions): Promise<void> {
+  if (server.isFinished) return;
+  if (files.terms.waitsForPads && pads === null)
+    throw new Failure(
+      'pad-unusable',
+      'This study needs pad books. Start the server from the operator’s folder that the study office creates with cloister pad issue, or pass the books’ folder with --pads.',
+    );
+  for (const [hospital, { kind }] of await server.padShortages()) log('pad-book-needed', { hospital, reason: kind });
+}
+
 /** @throws Failure for any problem that the operator can fix. */
 export async function serveStudy(options: ServeOptions): Promise<Serving> {
   expectPrimitives();
@@ -118,6 +129,10 @@ export async function serveStudy(options: ServeOptions): Promise<Serving> {
       clock: systemClock,
       log,
       serverLayers,
+    });
+    await checkPads(server, options).catch((error: unknown) => {
+      server.close();
+      throw error;
     });
     const listening = await listen({
       server,

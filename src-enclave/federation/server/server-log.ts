@@ -21,6 +21,7 @@ export const logLevels = {
   'connection-refused': 'warn',
   'hospital-withdrew': 'warn',
   'states-not-removed': 'warn',
+  'pad-book-needed': 'warn',
   'policy-expired': 'error',
   'state-not-saved': 'error',
   'training-failed': 'error',

@@ -35,7 +35,9 @@ export function readNamedFile(path: string, what: string): Buffer {
 
 /** Returns the server file in a folder, such as one mounted into a container. Returns null unless there is exactly one. */
 function serverFileIn(folder: string): string | null {
-  const [file, ...others] = readdirSync(folder).filter((name) => name.endsWith(serverFileSuffix));
+  const [file, ...others] = readdirSync(folder).filter(
+    (name) => name.endsWith(serverFileSuffix) && !name.startsWith('.'),
+  );
   return file === undefined || others.length > 0 ? null : join(folder, file);
 }
 

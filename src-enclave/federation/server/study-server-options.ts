@@ -17,7 +17,7 @@ export type StudyServerOptions = {
   readonly officeKey?: string | null;
   /** The state folder. It must exist and be used only by this server. */
   readonly folder: string;
-  /** The folder that holds the server's side of each hospital's pad book, by hospital name. Needed only if the terms require pads. */
+  /** The folder with the server's sides of the pad books (server-pads.ts). Needed only if the terms require pads. */
   readonly padsFolder: string | null;
   /** Produces an attestation evidence message that is bound to 64 bytes of report data. */
   readonly makeEvidence: (reportData: Uint8Array) => Promise<Uint8Array>;

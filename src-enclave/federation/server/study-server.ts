@@ -6,7 +6,8 @@ import { Failure } from '../../common/base/failure.ts';
 import { AttestedConnection, handshakeMs, runHandshake } from '../../security/channel/attested-connection.ts';
 import { officePolicyId, policyIdOf, ServerHandshake, type Session } from '../../security/channel/handshake.ts';
 import { termsHash, transferKeyOf } from '../../security/channel/invitation.ts';
-import type { PadBook } from '../../security/channel/pad-book.ts';
+import type { OpenPad } from '../../security/channel/pad-book.ts';
+import type { PadRequest } from '../../security/channel/pad-greeting.ts';
 import { answerRenewal } from '../../security/channel/policy-renewal.ts';
 import {
   directBytesOf,
@@ -17,10 +18,12 @@ import {
 } from '../../security/channel/transfers.ts';
 import type { Transport } from '../../security/channel/transport.ts';
 import { adapterHash } from '../shared/adapter-hash.ts';
+import { rowsOf } from '../coordinators/adaptive-schedule.ts';
 import { reportedRows } from '../coordinators/coordinator-snapshot.ts';
 import type { CoordinatorStep, OutgoingFrame } from '../coordinators/coordinator-step.ts';
 import { expectAllowedByTerms } from '../coordinators/office-orders.ts';
 import type { OfficeOrder, OfficeView } from '../../common/schemas/study/office.ts';
+import type { PadShortage } from '../../common/schemas/study/pad-use.ts';
 import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
 import { frameBytesUpperBound } from '../../common/wire/tensor-frame.ts';
 import { maxPartBytes } from '../../ml/training/activations/cut-parts.ts';
@@ -28,7 +31,7 @@ import { Admission, type Admitted } from './admission.ts';
 import { releaseCheck } from './release-check.ts';
 import { ServerLayers, serverLayersId } from './server-layers.ts';
 import { HiddenStates } from './hidden-states.ts';
-import { openPadOf } from './hospital-pad.ts';
+import { ServerPads } from './server-pads.ts';
 import { KeyRelay } from './key-relay.ts';
 import { DurableRounds } from './durable-rounds.ts';
 import { serveOffice } from './office-requests.ts';
@@ -60,6 +63,7 @@ export class StudyServer {
   readonly #rounds: DurableRounds;
   readonly #counts: StudyCounts;
   readonly #keys: KeyRelay;
+  readonly #pads: ServerPads;
   readonly #incoming = new Slots(transfersAtOnce);
   readonly #outgoing = new Slots(transfersAtOnce);
   readonly #partials = new Map<string, PartialTransfers>();
@@ -75,6 +79,7 @@ export class StudyServer {
     this.#admission = new Admission({ terms, studySecret, officeKey, clock, database });
     this.#policy = new StudyPolicy({ policyBytes, terms, officeKey, history: database.history });
     this.#presence = new Presence(clock);
+    this.#pads = new ServerPads(options);
     this.#tellParticipation = participationNotes(terms, database.history, this.#presence);
     this.#saving = new Saving({ folder, neededBytes: 2 * terms.adapterBytes + 1_000_000, clock, log });
     this.#rounds = new DurableRounds({
@@ -169,8 +174,16 @@ export class StudyServer {
     return known.map((one) => ({ ...one, hasLeft: left.has(one.hospital) }));
   }
 
-  view(): OfficeView {
+  /** Reads the pad books, and returns the hospitals that need one. */
+  async padShortages(): Promise<ReadonlyMap<string, PadShortage>> {
+    const { stepping } = this.#rounds.state;
+    const hospitals = this.#places().map(({ hospital }) => hospital);
+    return await this.#pads.shortages(hospitals, stepping === undefined || stepping.steps === 0 ? 0 : rowsOf(stepping));
+  }
+
+  view(padShortages: ReadonlyMap<string, PadShortage> = new Map()): OfficeView {
     const view = officeView({
+      padShortages,
       terms: this.#options.terms,
       sentence: this.status(),
       coordinator: this.#rounds.coordinator,
@@ -191,7 +204,7 @@ export class StudyServer {
    */
   async serve(given: Transport, onNamed: (hospital: string) => void = () => {}): Promise<void> {
     const { makeEvidence } = this.#options;
-    let pad: PadBook | null = null;
+    let pad: OpenPad | undefined;
     try {
       const withinMs = AbortSignal.timeout(handshakeMs);
       const pipe = await answerRenewal(given, this.#policy.renewal, withinMs);
@@ -215,13 +228,16 @@ export class StudyServer {
         this.#admit(hospital, session.peer);
         // Close any earlier connection, because a pad book can be open only once at a time.
         this.#presence.close(hospital);
-        pad = await openPadOf(hospital, this.#options);
       }
-      const options = { pad, reattest: null, makeEvidence };
+      const isPadded = hospital !== null && this.#options.terms.channel === 'pad';
+      const openPad = isPadded
+        ? async (request: PadRequest | null) => (pad = await this.#pads.open(hospital, request))
+        : null;
+      const options = { pad: openPad, reattest: null, makeEvidence };
       const connection = await AttestedConnection.open(pipe, session, options, AbortSignal.timeout(handshakeMs));
       if (hospital === null)
         await serveOffice(connection, this.#transferOptions(session.peer), {
-          view: () => this.view(),
+          view: async () => this.view(await this.padShortages()),
           adapterOf: (round) => this.#database.history.adapterOf(round),
           deltas: new DeltaFiles(this.#options.folder),
           applyOrder: (order) => this.#applyOrder(order),

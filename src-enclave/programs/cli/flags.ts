@@ -48,7 +48,8 @@ export const arithmeticFlag = flagFor('arithmetic', computeOptions.arithmetic);
 
 export const padFlag: Flag = [
   '--pad <dir>',
-  'this hospital’s side of the pad book, if the study requires one-time pads',
+  'this hospital’s pad book, or a folder of books, if the study requires one-time pads',
+  'pads beside the invitation, or in CLOISTER_HOME',
 ];
 export const officeKeyFlag: Flag = [
   '--office-key <hex>',
@@ -86,6 +87,15 @@ export const verifyFlags: readonly FlagGroup[] = [
     'Policy:',
     ['--policy <file>', 'attestation policy file', 'require debugging off and up-to-date firmware'],
     ['--policy-keys <file>', 'file with the keys that may sign the policy and the number of signatures required'],
+  ],
+  output,
+];
+
+export const padIssueFlags: readonly FlagGroup[] = [
+  [
+    'Options:',
+    ['--hospitals <a,b,…>', 'hospitals that get a book', 'all in the terms'],
+    ['--size <bytes>', 'amount of data that each side can send, such as 1GB', 'the most that the study may need'],
   ],
   output,
 ];

@@ -145,6 +145,8 @@ export const verifyExamples: Examples = [
 ];
 
 export const padExamples: Examples = [
+  ['pad issue pilot /media/stick', 'create the folders of all hospitals and of the server'],
+  ['pad issue pilot /media/stick --hospitals ash --size 2GB', 'give one hospital a further book'],
   ['pad create books/study --size 200MB', 'create books/study/a for this machine and books/study/b for the other'],
   ['pad split books/study /media/stick', 'move side b to a USB drive and overwrite the original'],
   ['pad inspect books/study/a'],

@@ -8,6 +8,7 @@ import { jobOfAgreement } from '../../workflows/runs/study-job.ts';
 import { allRoundsAreComplete, describeWaitNote } from '../../federation/coordinators/coordinator-status.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { confirmationCode } from '../../common/schemas/study/key-code.ts';
+import { padWantedCode } from '../../common/schemas/study/pad-use.ts';
 import { rowsUsed } from '../../common/schemas/study/rows-used.ts';
 import { decodeTerms, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { usualThreads } from '../../common/options/threads.ts';
@@ -98,6 +99,8 @@ export function describeHospitalEvent(event: HospitalEvent, terms?: StudyTerms):
     case 'offline':
       if (event.code === outsideHoursCode)
         return `${event.message} Training resumes on ${localTime(event.sinceMs + event.retryInMs)}; leave this command running.`;
+      if (event.code === padWantedCode)
+        return `Waiting for a pad book: ${event.message} Leave this command running; no progress is lost.`;
       return `Offline: ${event.message} Retrying in ${Math.round(event.retryInMs / 1000)} s; no progress is lost.`;
     case 'announced':
       return `Round ${event.round} of ${event.rounds} started${event.deadline === null ? '' : `; its deadline is ${localTime(event.deadline)}`}.`;

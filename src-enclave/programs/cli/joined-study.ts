@@ -1,7 +1,10 @@
 // Finds the study folder and the connection settings for an invitation, for `cloister join`, `leave` and `ask`.
 
+import { dataFolders } from '../../common/base/data-root.ts';
 import { Failure, hasCode } from '../../common/base/failure.ts';
-import { readInvitation } from '../../security/channel/invitation.ts';
+import { readInvitation, type CheckedInvitation } from '../../security/channel/invitation.ts';
+import { invitationFileIn } from '../../workflows/host/delivered-folder.ts';
+import { foldersOnShelf, shelfBeside } from '../../security/channel/pad-shelf.ts';
 import { StudyFolder, studyIdOf } from '../../workflows/runs/study-folder.ts';
 import { routeOf } from '../../workflows/runs/study-job.ts';
 import { isServerAddress } from '../../common/schemas/study/study.ts';
@@ -26,11 +29,19 @@ function movedServer(given: GivenFlags): string | null {
   throw new Failure('option-invalid', '--server must be an address such as wss://study.example.org.');
 }
 
+/** Returns the first of these folders that holds a pad book for the invitation, or null. */
+async function shelfWithBook(shelves: readonly (string | null)[], { invitation, termsHash }: CheckedInvitation) {
+  const owner = { termsHash, hospital: invitation.hospital };
+  for (const shelf of shelves) if (shelf !== null && (await foldersOnShelf(shelf, owner)).length > 0) return shelf;
+  return null;
+}
+
 /**
- * Reads this hospital's invitation. `stored` is its earlier agreement to the same terms, if there is one.
+ * Reads this hospital's invitation, from a file or from the folder that the study office delivered. `stored` is its earlier agreement to the same terms, if there is one.
  * @throws Failure invitation-invalid, option-invalid.
  */
-export async function joinedStudy(file: string, given: GivenFlags, { dataRoot }: Pick<CliContext, 'dataRoot'>) {
+export async function joinedStudy(named: string, given: GivenFlags, { dataRoot }: Pick<CliContext, 'dataRoot'>) {
+  const file = invitationFileIn(named);
   const unreadable = `Cannot read ${file}. Pass the invitation file from the study office.`;
   const text = readOr(file, unreadable, 'invitation-invalid');
   const officeKey = optionalText(given, 'officeKey');
@@ -54,7 +65,11 @@ export async function joinedStudy(file: string, given: GivenFlags, { dataRoot }:
       invitation: text.toString('utf8'),
       officeKey,
       folder: folder.path,
-      padFolder: optionalText(given, 'pad') ?? route.padFolder,
+      padFolder:
+        optionalText(given, 'pad') ??
+        (await shelfWithBook([shelfBeside(file)], checked)) ??
+        route.padFolder ??
+        (await shelfWithBook([dataFolders(dataRoot).pads], checked)),
       server: movedServer(given) ?? route.server,
       reattestEveryMs: reattestMs(given) ?? route.reattestEveryMs,
     },

@@ -22,6 +22,7 @@ import {
   modelAddFlags,
   output,
   padCreateFlags,
+  padIssueFlags,
   simulateFlags,
   trainFlags,
   verifyFlags,
@@ -153,10 +154,20 @@ const pad = async (request: PadRequest, asked: Invocation): Promise<void> =>
 const aSide = { '<side>': 'folder with one side of a pad book' };
 const padCommands: readonly CommandText[] = [
   {
+    name: 'issue',
+    arguments: { '<study>': 'folder created by cloister study', '<to>': 'destination, such as a drive' },
+    summary: 'create a folder with a pad book for each hospital, and one for the server',
+    description:
+      'Creates one folder for each hospital, with its invitation and a pad book, and one for the server’s operator, who cannot read the pads in it. Run it again to give a hospital a further book.',
+    flags: padIssueFlags,
+    run: async (asked, study = '', to = '') => await (await import('./pad-issue.ts')).issuePads(study, to, asked),
+  },
+  {
     name: 'create',
     arguments: { '<folder>': 'folder to create' },
-    summary: 'create a pad book',
-    description: 'Creates both sides (a and b) of a pad book.',
+    summary: 'create a pad book for a party with release 0.4.0 or earlier',
+    description:
+      'Creates both sides (a and b) of a pad book. Both are readable, so the server’s image does not accept them.',
     flags: padCreateFlags,
     run: async (asked, folder = '') => await pad({ action: 'create', folder }, asked),
   },

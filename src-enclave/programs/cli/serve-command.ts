@@ -5,6 +5,7 @@ import { pino } from 'pino';
 import { Failure } from '../../common/base/failure.ts';
 import { formatHostPort, type HostPort } from '../../common/base/host-port.ts';
 import { usualThreads } from '../../common/options/threads.ts';
+import { shelfBeside } from '../../security/channel/pad-shelf.ts';
 import { listeningAddress, serveStudy } from '../../federation/server/serve-study.ts';
 import { logLevels } from '../../federation/server/server-log.ts';
 import { readNamedFile, readStudyFiles, type StudyFiles } from '../../federation/server/study-files.ts';
@@ -63,7 +64,7 @@ export async function serve(
     address: addressOf(given, files),
     metricsAddress: optionalText(given, 'metrics') === null ? null : requiredAddress(given, 'metrics'),
     tls: cert === null || key === null ? null : { cert, key },
-    pads: optionalText(given, 'pads'),
+    pads: optionalText(given, 'pads') ?? shelfBeside(study),
     log: (event, fields) => logger[logLevels[event]](fields, event),
     openServerLayers: async (terms, folder) => {
       // Only the server of a split study needs to load the engines and the model code.

@@ -115,7 +115,7 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
       ...cost,
       ...(differences === null ? [] : ['', renderMessage(likeSentence(differences), 'en')]),
       ...secureAggregationHint(terms),
-      ...(terms.channel === 'pad' ? ['', ...padBookAdvice(terms)] : []),
+      ...(terms.channel === 'pad' ? ['', ...padBookAdvice(path, terms)] : []),
       ...(advice.length === 0 ? [] : ['', ...advice]),
       ...(aboutAdapter.length === 0
         ? []
@@ -132,10 +132,10 @@ export async function makeStudy(path: string, asked: Invocation): Promise<void> 
   );
 }
 
-function padBookAdvice(terms: StudyTerms): readonly string[] {
+function padBookAdvice(path: string, terms: StudyTerms): readonly string[] {
   const [usualRows, manyRows] = statedRows(terms);
   const [usual, large] = [usualRows, manyRows].map((rows) => `${padBytesNeeded(terms, rows) / 1e6}MB`);
-  const command = `Create a pad book for each hospital: cloister pad create FOLDER --size ${usual}`;
+  const command = `Create each party’s folder with its pad book: cloister pad issue ${shellWord(path)} DRIVE --size ${usual}`;
   if (decodeTerms(terms).mode === 'split')
     return [command, 'Add the size of that hospital’s hidden states, which cloister simulate --method split reports.'];
   const rows = `That covers up to ${formatCount(usualRows)} training rows at each hospital. For ${formatCount(manyRows)} rows, use ${large}.`;
@@ -152,20 +152,28 @@ function secureAggregationHint(terms: StudyTerms): readonly string[] {
   return ['', `${seen}. To reveal only the total of all hospitals, use ${flags}${when}.`];
 }
 
-const nextSteps = (path: string, terms: StudyTerms, { forOperator, invitations }: SentFiles): readonly string[] => [
-  '',
+const filesToSend = (terms: StudyTerms, { forOperator, invitations }: SentFiles): readonly string[] => [
   'Send each party its file privately, and read the confirmation code to each hospital (by phone, for example):',
   ...(forOperator === null ? [] : [`  ${forOperator}   the server’s operator runs: cloister serve FILE`]),
   ...invitations.map(
     (file, at) =>
       `  ${file}   ${terms.names ? hospitalNameIn(terms, everyoneIn(terms)[at] ?? '') : 'the hospital'} runs: cloister join FILE ${terms.isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"'}`,
   ),
+];
+
+const nextSteps = (path: string, terms: StudyTerms, files: SentFiles): readonly string[] => [
+  '',
+  ...(terms.channel === 'pad'
+    ? [
+        `Next, run cloister pad issue ${shellWord(path)} DRIVE, and read the confirmation code to each hospital (by phone, for example).`,
+      ]
+    : filesToSend(terms, files)),
   ...(terms.isSimulated
     ? []
     : [
         'Before joining, each hospital imports its data, with an ethics approval for a study of the same title: cloister import FILE',
       ]),
-  ...(forOperator === null
+  ...(files.forOperator === null
     ? []
     : [`To follow the study and download its results, run: cloister office follow ${shellWord(path)}`]),
 ];
@@ -183,7 +191,7 @@ function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }:
 }
 
 /** Returns the identifier of the hospital that `--hospital` gives by name or identifier. @throws Failure option-invalid. */
-function invitedHospital(terms: StudyTerms, typed: string): string {
+export function invitedHospital(terms: StudyTerms, typed: string): string {
   const name = tidyName(typed);
   const known = everyoneIn(terms).find((id) => name === id || name === hospitalNameIn(terms, id));
   if (known !== undefined) return known;

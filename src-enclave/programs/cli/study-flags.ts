@@ -59,7 +59,7 @@ export const serveFlags: readonly FlagGroup[] = [
     collateralFlag,
     tpmFlag,
     ['--nsm-helper <file>', 'helper program that accesses /dev/nsm'],
-    ['--pads <dir>', 'folder with the server’s side of each hospital’s pad book, named after the hospital'],
+    ['--pads <dir>', 'folder with the server’s sides of the pad books', 'pads beside the server file'],
     ['--tls-cert <file>', 'TLS certificate', 'no TLS, as behind a reverse proxy'],
     ['--tls-key <file>', 'TLS private key'],
     ['--metrics <host:port>', 'serve Prometheus metrics on this address at /metrics', 'none'],

@@ -32,6 +32,7 @@ import {
   type ProgressNote,
   type WaitNote,
 } from '../../common/schemas/study/study.ts';
+import { padWantedCode } from '../../common/schemas/study/pad-use.ts';
 import type { DisclosureGate } from './disclosure-gate.ts';
 import { clear } from './message-contents.ts';
 import { isNetworkFailure, type Connected } from './relay-pipe.ts';
@@ -50,7 +51,7 @@ export type HospitalConnectionOptions<Event, Result = NamedTensors> = {
   /** Checks that everything `takePart` sends is declared in the terms and permitted, and records it in the audit log. */
   readonly gate: DisclosureGate;
   readonly connect: Connect;
-  /** Opens this hospital's copy of the study's one-time pad book. Null if the channel uses a keystream instead of one-time pads. */
+  /** Opens this hospital's side of its current pad book. Null if the study does not use one-time pads. */
   readonly openPad: (() => Promise<PadBook>) | null;
   readonly lastPolicyVersion: number;
   /** Allows a newer policy from the server to be accepted if `officeKey` has signed it. If absent, only the invitation's policy is used. */
@@ -128,6 +129,12 @@ function isTransient(error: unknown): boolean {
   return error instanceof Error && error.name === 'TimeoutError';
 }
 
+/** True if another pad book, or the server's side of this one, would let the hospital continue. */
+const wantsPads = (error: unknown): boolean =>
+  error instanceof ChannelError
+    ? error.code === 'pad-empty'
+    : error instanceof Failure && (error.cause === 'pad-empty' || error.cause === 'pad-missing');
+
 /** True if the server failed the policy or uses a different one. In both cases the study office may have renewed the policy. */
 const isPolicyFailure = (error: unknown): boolean =>
   error instanceof Failure && (error.code === 'policy-refused' || error.code === 'attestation-refused');
@@ -204,11 +211,12 @@ export class HospitalConnection<Event, Result = NamedTensors> {
         }
         if (error instanceof ServerRefused) yield { kind: 'refused', code: error.reason, checks: error.checks };
         const isDoubtful = isUnauthenticatedRefusal(error) && ++refusals < maxRefusals;
-        if (!isDoubtful && !isTransient(error)) throw asRefusal(error);
+        const waitsForPads = invitation.terms.waitsForPads === true && wantsPads(error);
+        if (!isDoubtful && !waitsForPads && !isTransient(error)) throw asRefusal(error);
         sinceMs ??= clock.now();
         const retryInMs = Math.min(maxRetryMs, firstRetryMs * 2 ** Math.min(attempts++, 10));
         const { code, message } = described(error);
-        yield { kind: 'offline', code, message, sinceMs, retryInMs };
+        yield { kind: 'offline', code: waitsForPads ? padWantedCode : code, message, sinceMs, retryInMs };
         // An abort ends the pause. Its generic error is discarded, so that the next line throws the signal's own reason.
         await pause(retryInMs, undefined, { signal }).catch(() => {});
         signal.throwIfAborted();
@@ -246,6 +254,7 @@ export class HospitalConnection<Event, Result = NamedTensors> {
         session,
         {
           pad,
+          namesBook: invitation.terms.waitsForPads === true,
           makeEvidence: null,
           reattest: {
             everyMs: reattestEveryMs,

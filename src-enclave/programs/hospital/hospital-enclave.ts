@@ -118,7 +118,7 @@ class HospitalRun {
     }
     if (this.#job.evaluatesShared)
       for (const event of [...describeRows(this.#opened), ...this.#counts.warnings()]) await this.#emit(event);
-    for await (const event of checkPadSupply(this.#opened)) await this.#emit(event);
+    for await (const event of checkPadSupply(this.#opened, this.#surroundings.signal)) await this.#emit(event);
     if (validates) {
       const { round, tensors } = await this.#runWithReconnect(this.#receiveModel.bind(this));
       return await this.#finish(tensors, round);

@@ -5,7 +5,9 @@ import { systemClock } from '../../common/base/clock.ts';
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure } from '../../common/base/failure.ts';
 import { expectServerAllowed } from '../../security/channel/attestation-rule.ts';
-import { PadBook } from '../../security/channel/pad-book.ts';
+import { termsHash } from '../../security/channel/invitation.ts';
+import type { Owner } from '../../security/channel/pad-book.ts';
+import { openNextBook } from '../../security/channel/pad-shelf.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { HospitalJob, LeavingJob } from '../../common/schemas/study/hospital-job.ts';
 import type { InvitationBody } from '../../common/schemas/study/study.ts';
@@ -18,6 +20,8 @@ import type { VerifiedServer } from './server-check.ts';
 /** A hospital's way to its server. Only a study process supplies `loadFlower`, so that the app's enclave holds no HTTP code. */
 export type Route = { readonly connect: Connect; readonly loadFlower?: () => Promise<typeof FlowerLink> };
 
+export const ownerOf = ({ terms, hospital }: InvitationBody): Owner => ({ termsHash: termsHash(terms), hospital });
+
 /** @throws Failure pad-unusable if the study requires a pad book and the job names none. */
 export function hospitalLink(
   invitation: InvitationBody,
@@ -29,11 +33,12 @@ export function hospitalLink(
   folder: HospitalFolder,
   route: Route,
 ): Omit<HospitalConnectionOptions<never, never>, 'takePart' | 'gate' | 'connected'> & OverFlower {
-  const isPadded = invitation.terms.channel === 'pad';
+  const { channel, waitsForPads } = invitation.terms;
+  const isPadded = channel === 'pad';
   if (isPadded && padFolder === null)
     throw new Failure(
       'pad-unusable',
-      'This study encrypts its traffic with one-time pads from a pad book. Pass the folder of this hospital’s pad book with --pad.',
+      'This study encrypts its traffic with one-time pads from a pad book. Open the invitation in the folder that the study office delivered, or pass the folder of this hospital’s pad book with --pad.',
     );
   return {
     invitation: {
@@ -48,7 +53,10 @@ export function hospitalLink(
     expectApproved: async (policy) => await expectSoftwareApproved(folder.path, policy),
     device: folder.device,
     connect: route.connect,
-    openPad: isPadded && padFolder !== null ? async () => await PadBook.open(padFolder) : null,
+    openPad:
+      isPadded && padFolder !== null
+        ? async () => await openNextBook(padFolder, ownerOf(invitation), waitsForPads === true)
+        : null,
     lastPolicyVersion: folder.policyVersion,
     onChecked: async (seen) => await folder.keepEvidence(seen),
     reattestEveryMs,

@@ -1,26 +1,52 @@
-// Checks a hospital's pad book against the study's terms before any of it is used.
+// Checks a hospital's pad books against the study's terms before any of them is used.
 
-import { readPadBookStatus } from '../../security/channel/pad-book.ts';
+import { setTimeout as pause } from 'node:timers/promises';
+import { sumBy } from '../../common/base/sums.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
-import { padUseOf } from '../../common/schemas/study/pad-use.ts';
+import { padUseOf, padWantedCode } from '../../common/schemas/study/pad-use.ts';
 import { decodeTerms, summedStageOf } from '../../common/schemas/study/study.ts';
-import { padBytesNeeded } from '../../ml/recipe/pad-need.ts';
+import { padBytesNeeded, padBytesToBegin } from '../../ml/recipe/pad-need.ts';
 import { formatBytes, formatCount } from '../../reports/format.ts';
+import { booksIn } from '../../security/channel/pad-shelf.ts';
+import { ownerOf } from './hospital-link.ts';
 import type { Opened } from './open-study-resources.ts';
 
 /** A book of the stated size still counts as large enough after one connection, such as that for the feasibility counts. */
 const toleranceBytes = 2e6;
+const lookEveryMs = 2000;
+
+const sayShort = (left: number, needed: number, what: string): string =>
+  `The pad book has ${formatBytes(left)} left, but ${what} may need ${formatBytes(needed)}.`;
 
 /**
- * Reports how long the pad book will last. If it might not last for the whole study, the hospital declines the linear stage, which would
- * otherwise use up the pads that training needs.
+ * Reports how long the pads will last. Running out within the linear stage could make the whole study abandon it, so a hospital with too
+ * few waits for another book first. Under earlier terms it declines that stage instead.
+ * @throws As `booksIn` does, and the signal's reason.
  */
-export async function* checkPadSupply({ invitation, job, folder, model }: Opened): AsyncGenerator<HospitalEvent> {
-  const { terms, validates } = invitation;
+export async function* checkPadSupply(
+  { invitation, job, folder, model }: Opened,
+  signal: AbortSignal,
+): AsyncGenerator<HospitalEvent> {
+  const [{ terms, validates }, { padFolder }] = [invitation, job];
   // A virtual hospital, which is assigned its rows, gets a new book whenever it needs one.
-  if (terms.channel !== 'pad' || job.padFolder === null || job.data.rows !== null) return;
-  const { send, receive } = (await readPadBookStatus(job.padFolder)).left;
-  const left = Math.min(send, receive);
+  if (terms.channel !== 'pad' || padFolder === null || job.data.rows !== null) return;
+  const readLeft = async (): Promise<number> =>
+    sumBy(await booksIn(padFolder, ownerOf(invitation)), ({ left }) => Math.min(left.send, left.receive));
+  let left = await readLeft();
+  const hasStage = summedStageOf(terms) !== undefined;
+  const hasTrained = (await folder.earlierEvents()).some(({ event }) => event.kind === 'published');
+  const isBeginning = !validates && !hasTrained && (await folder.linear.read()) === null;
+
+  const toBegin = terms.waitsForPads && hasStage && isBeginning ? padBytesToBegin(terms, model.train.length) : 0;
+  if (left < toBegin) {
+    const message = `${sayShort(left, toBegin, 'the study’s first stage')} Ask the study office for another pad book.`;
+    yield { kind: 'offline', code: padWantedCode, message, sinceMs: Date.now(), retryInMs: lookEveryMs };
+    while ((left = await readLeft()) < toBegin) {
+      await pause(lookEveryMs, undefined, { signal }).catch(() => {});
+      signal.throwIfAborted();
+    }
+  }
+
   const { bytes, each } = padUseOf(terms);
   const count = Math.floor(left / bytes);
   if (decodeTerms(terms).mode !== 'split')
@@ -28,18 +54,13 @@ export async function* checkPadSupply({ invitation, job, folder, model }: Opened
       kind: 'status',
       message: `The pad book has enough one-time pads for about ${formatCount(count)} ${each}${count === 1 ? '' : 's'} at ${formatBytes(bytes)} in each direction. Each new connection uses about 1 MB more.`,
     };
-  if (validates || summedStageOf(terms) === undefined || (await folder.linear.read()) !== null) return;
   const needed = padBytesNeeded(terms, model.train.length);
-  if (left + toleranceBytes >= needed) return;
+  if (!isBeginning || left + toleranceBytes >= needed) return;
   // Nothing can replace the linear extractor, so its stage is attempted anyway.
-  const declines = terms.recipe.form === undefined;
+  const declines = !terms.waitsForPads && hasStage && terms.recipe.form === undefined;
   if (declines) folder.declineLinearStage();
   const outcome = declines
     ? 'This hospital therefore declines the linear stage. If that stage is still to come, the whole study trains without it and may be much less accurate.'
-    : 'If it runs out, join again with a new pad book.';
-  yield {
-    kind: 'warning',
-    code: 'pad-book-small',
-    message: `The pad book has ${formatBytes(left)} left, but this study may need ${formatBytes(needed)}. ${outcome}`,
-  };
+    : 'Most studies use far less. If it runs out, this hospital needs another pad book from the study office.';
+  yield { kind: 'warning', code: 'pad-book-small', message: `${sayShort(left, needed, 'this study')} ${outcome}` };
 }

@@ -64,13 +64,25 @@ const refusals: Readonly<Record<string, readonly [FailureCode, string]>> = {
     'The server reports that it has no usable pad book for this hospital. Contact the study office.',
   ],
   'pad-empty': ['pad-unusable', 'The server’s pad book is used up. Ask the study office for a new pad book.'],
+  'pad-missing': [
+    'pad-unusable',
+    'The server reports that it does not have its side of this pad book. Tell the study office.',
+  ],
+  'pad-damaged': [
+    'pad-unusable',
+    'The server reports that its side of the pad book is damaged, or does not match this one. Tell the study office, and resume when it has been replaced.',
+  ],
+  'pad-forged': [
+    'pad-unusable',
+    'The server reports that the two sides of the pad book differ, so one of them is damaged. Ask the study office for another pad book.',
+  ],
   'pad-other-book': ['pad-unusable', 'The server has a different pad book. Use the two halves of the same pad book.'],
 };
 
-/** Converts the reason why a connection was closed to the failure that the hospital reports. */
+/** Converts the reason why a connection was closed to the failure that the hospital reports. A refusal has that reason as its cause. */
 export function failureOf(code: string, message: string): Failure {
   const refusal = Object.hasOwn(refusals, code) ? refusals[code] : undefined;
-  if (refusal !== undefined) return new Failure(...refusal);
+  if (refusal !== undefined) return new Failure(...refusal, { cause: code });
   return new Failure(networkFailureCodes.find((known) => known === code) ?? 'transport-closed', message);
 }
 

@@ -28,8 +28,9 @@ import {
 import { listeningAddress, serveStudy, type Serving } from '../../federation/server/serve-study.ts';
 import { logLevels } from '../../federation/server/server-log.ts';
 import { readStudyFiles } from '../../federation/server/study-files.ts';
+import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
 import { createStudy } from '../../workflows/studies/create-study.ts';
-import { issuePadBook, moveServerPads } from '../../workflows/studies/office-pads.ts';
+import { issuePadFolders, moveServerPads } from '../../workflows/studies/office-pads.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
 import { fastServerEngine } from '../../workflows/runs/compute/server-engine.ts';
 import { planForm } from './plan-form.ts';
@@ -67,7 +68,8 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
         throw error;
       },
     );
-  return { terms, ...(like && { differences: differencesFrom(like, terms) }) };
+  const pads = terms.channel === 'pad' && { padBytes: padBytesNeeded(terms, statedRows(terms)[0]) };
+  return { terms, ...(like && { differences: differencesFrom(like, terms) }), ...pads };
 }
 
 async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
@@ -112,11 +114,15 @@ async function stop(): Promise<void> {
 async function work(asked: OfficeWork): Promise<void> {
   if (asked.kind === 'stop') return await stop();
   if (asked.kind === 'make') return tell({ kind: 'made', draft: await make(asked) });
-  if (asked.kind !== 'serve') {
-    await (asked.kind === 'make-pad' ? issuePadBook(asked) : moveServerPads(asked)).catch((error: unknown) => {
-      throw asFailure(error, 'saving the pad book', 'try again');
+  if (asked.kind === 'make-pads') {
+    const { hospitals, forOperator } = await issuePadFolders(asked);
+    return tell({ kind: 'saved', folders: [...hospitals.map(({ folder }) => folder), forOperator ?? []].flat() });
+  }
+  if (asked.kind === 'move-pads') {
+    const folder = await moveServerPads(asked.folder, asked.target).catch((error: unknown) => {
+      throw asFailure(error, 'moving the pad books', 'try again');
     });
-    return tell({ kind: 'saved' });
+    return tell({ kind: 'saved', folders: [folder] });
   }
   await (serving = serve(asked));
   tell({ kind: 'listening' });

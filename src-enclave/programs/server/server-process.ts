@@ -20,7 +20,14 @@ function readArguments(): { readonly file: string; readonly given: ServeInvocati
       'This image can only run a server. To join a study, use an image that was built without --server.',
     );
   const text = { type: 'string' } as const;
-  const options = { listen: text, metrics: text, state: text, evidence: text, collateral: { ...text, multiple: true } };
+  const options = {
+    listen: text,
+    metrics: text,
+    pads: text,
+    state: text,
+    evidence: text,
+    collateral: { ...text, multiple: true },
+  };
   try {
     return { file, given: parseArgs({ args, options }).values };
   } catch (error) {

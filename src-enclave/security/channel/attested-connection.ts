@@ -1,22 +1,21 @@
 // A mutually authenticated connection over any transport of whole messages: a handshake, followed by encrypted records whose first byte
 // gives their type. The client periodically requests fresh attestation evidence, and disconnects if it is late or invalid.
 
-import { randomBytes, timingSafeEqual } from 'node:crypto';
-import { z } from 'zod';
+import { randomBytes } from 'node:crypto';
 import { Arrivals } from '../../common/base/message-queue.ts';
 import { asError } from '../../common/base/failure.ts';
 import { createSerialQueue } from '../../common/base/serial-queue.ts';
 import { ChannelError, expectPeer } from './errors.ts';
 import type { ClientHandshake, ServerHandshake, Session } from './handshake.ts';
 import { freshReportData } from './key-schedule.ts';
-import type { PadBook } from './pad-book.ts';
-import { readMarksMessage } from './pad-marks.ts';
+import type { OpenPad } from './pad-book.ts';
+import { agreeOnPad, type PadMessage, type PadSource } from './pad-greeting.ts';
 import { PadReader, PadWriter, padOverheadBytes } from './pad-records.ts';
 import { chunkPayloadBytes } from './records.ts';
 import type { Transport } from './transport.ts';
 import type { SealedClass } from '../../common/schemas/study/hospital-events.ts';
 
-const kind = { data: 1, reattest: 2, evidence: 3, marks: 4, grant: 5, alive: 6 } as const;
+const kind = { data: 1, reattest: 2, evidence: 3, marks: 4, grant: 5, alive: 6, padRequest: 7 } as const;
 /**
  * The keep-alive interval. A message that was withheld in transit is noticed only when the next one arrives, so one is sent at least this
  * often.
@@ -40,8 +39,10 @@ type Reattestation = {
 };
 
 export type ConnectionOptions = {
-  /** The open pad book for this connection. If null, records are encrypted with the session keys only. */
-  readonly pad: PadBook | null;
+  /** The pad book for this connection. If null, records are encrypted with the session keys only. */
+  readonly pad: PadSource | null;
+  /** True if the server lets a hospital name any book before it spends pads (pad-greeting.ts). */
+  readonly namesBook?: boolean;
   /** How the client re-attests its peer. Null on a side that does not request fresh evidence. */
   readonly reattest: Reattestation | null;
   readonly makeEvidence: ((reportData: Uint8Array) => Promise<Uint8Array>) | null;
@@ -76,12 +77,12 @@ export class AttestedConnection<Peer> {
   readonly #session: Session<Peer>;
   readonly #options: ConnectionOptions;
   readonly #sending = createSerialQueue();
-  readonly #padWriter: PadWriter | null;
-  readonly #padReader: PadReader | null;
+  #pad: { readonly book: OpenPad; readonly writer: PadWriter; readonly reader: PadReader } | null = null;
   readonly #arrived = new Arrivals<Uint8Array>();
   #arrivedBytes = 0;
-  #onMarks: ((bytes: Uint8Array) => void) | null = null;
-  #rejectMarks: ((fault: Error) => void) | null = null;
+  /** The peer's messages about the pad book. Its marks are the last, and at most a request precedes them. */
+  readonly #padMessages = new Arrivals<PadMessage>();
+  #lastPadMessage: PadMessage['kind'] | null = null;
   /** The senders that are waiting for the peer to grant more of the pad. */
   readonly #grantWaiters: (() => void)[] = [];
   #challenge: Uint8Array | null = null;
@@ -95,9 +96,6 @@ export class AttestedConnection<Peer> {
     this.#session = session;
     this.#options = options;
     this.peer = session.peer;
-    const { pad } = options;
-    this.#padWriter = pad && new PadWriter(pad, { seal: (inner) => inner });
-    this.#padReader = pad && new PadReader(pad, { open: (inner) => inner });
   }
 
   /** Opens the connection and starts reading. With a pad book, both sides first exchange their positions in it. */
@@ -108,11 +106,8 @@ export class AttestedConnection<Peer> {
     signal: AbortSignal,
   ): Promise<AttestedConnection<Peer>> {
     const connection = new AttestedConnection(pipe, session, options);
-    const marks = options.pad === null ? null : connection.#nextMarks(signal);
-    // The promise is awaited below. This handler only stops an earlier rejection from being reported as unhandled.
-    marks?.catch(() => {});
     void connection.#pump();
-    if (marks !== null) await connection.#agreeOnPad(marks);
+    if (options.pad !== null) await connection.#agreeOnPad(options.pad, signal);
     connection.#alive = setInterval(() => {
       connection.#control(kind.alive, new Uint8Array()).catch((error: unknown) => connection.close(error));
     }, keepAliveIntervalMs).unref();
@@ -129,7 +124,7 @@ export class AttestedConnection<Peer> {
   async send(payload: Uint8Array, use: SealedClass = 'adapters'): Promise<void> {
     await this.#sending(async () => {
       this.#expectOpen();
-      const content = this.#padWriter === null ? payload : await this.#padded(this.#padWriter, payload);
+      const content = this.#pad === null ? payload : await this.#padded(this.#pad.writer, payload);
       // Encrypt and send without a pause in between, so that no control message overtakes a record that already has its sequence number.
       await this.#pipe.send(this.#seal(kind.data, content), use);
     });
@@ -159,7 +154,7 @@ export class AttestedConnection<Peer> {
     if (this.#evidenceTimeout !== null) clearTimeout(this.#evidenceTimeout);
     this.#pipe.close();
     this.#arrived.end(this.#fault);
-    this.#rejectMarks?.(this.#fault);
+    this.#padMessages.end(this.#fault);
     this.#wakeGranted();
   }
 
@@ -215,7 +210,8 @@ export class AttestedConnection<Peer> {
     const content = inner.subarray(1);
     switch (inner[0]) {
       case kind.data: {
-        const payload = this.#padReader === null ? content : await this.#padReader.open(content);
+        expectPeer(this.#options.pad === null || this.#pad !== null, 'message-unexpected');
+        const payload = this.#pad === null ? content : await this.#pad.reader.open(content);
         await this.#grant();
         this.#arrivedBytes += payload.length;
         expectPeer(this.#arrivedBytes <= maxQueuedBytes, 'message-too-large');
@@ -240,15 +236,16 @@ export class AttestedConnection<Peer> {
       }
       case kind.alive:
         return;
+      case kind.padRequest:
+        expectPeer(typeof this.#options.pad === 'function' && this.#lastPadMessage === null, 'message-unexpected');
+        return this.#takePadMessage({ kind: 'padRequest', content });
       case kind.marks:
-        expectPeer(this.#onMarks !== null, 'message-unexpected');
-        this.#onMarks(content);
-        this.#onMarks = null;
-        return;
+        expectPeer(this.#options.pad !== null && this.#lastPadMessage !== 'marks', 'message-unexpected');
+        return this.#takePadMessage({ kind: 'marks', content });
       case kind.grant: {
-        expectPeer(this.#options.pad !== null && content.length === 8, 'message-malformed');
+        expectPeer(this.#pad !== null && content.length === 8, 'message-malformed');
         const limit = new DataView(content.buffer, content.byteOffset).getBigUint64(0);
-        this.#options.pad.marks.extend(Number(limit));
+        this.#pad.book.marks.extend(Number(limit));
         this.#wakeGranted();
         return;
       }
@@ -259,7 +256,7 @@ export class AttestedConnection<Peer> {
 
   /** Grants the peer more of the pad once it has used half of its allowance. */
   async #grant(): Promise<void> {
-    const granted = await this.#options.pad?.marks.grantMore();
+    const granted = await this.#pad?.book.marks.grantMore();
     if (granted == null) return;
     const content = Buffer.alloc(8);
     content.writeBigUInt64BE(BigInt(granted));
@@ -277,44 +274,27 @@ export class AttestedConnection<Peer> {
     }
   }
 
-  async #nextMarks(signal: AbortSignal): Promise<Uint8Array> {
-    return await new Promise<Uint8Array>((resolve, reject) => {
-      this.#onMarks = resolve;
-      this.#rejectMarks = reject;
-      signal.addEventListener('abort', () => reject(asError(signal.reason)), { once: true });
-    });
+  #takePadMessage(message: PadMessage): void {
+    this.#lastPadMessage = message.kind;
+    this.#padMessages.push(message);
   }
 
-  async #agreeOnPad(theirs: Promise<Uint8Array>): Promise<void> {
-    const { pad } = this.#options;
-    if (pad === null) return;
-    const { book, marks } = pad;
-    const own = { book: book.id, side: book.side, ...(await marks.announce()) };
-    await this.#control(kind.marks, Buffer.from(JSON.stringify(own)));
-    const message = readPadGreeting(await theirs);
-    const isOtherHalf =
-      timingSafeEqual(Buffer.from(message.book, 'hex'), Buffer.from(book.id, 'hex')) && message.side !== book.side;
-    if (!isOtherHalf) {
-      const fault = new ChannelError('pad-other-book');
-      this.close(fault);
-      throw fault;
+  async #agreeOnPad(source: PadSource, signal: AbortSignal): Promise<void> {
+    const link = {
+      send: async (message: PadMessage) => await this.#control(kind[message.kind], message.content),
+      receive: async () => await this.#padMessages.next(signal),
+      onOpened: (book: OpenPad) => {
+        const writer = new PadWriter(book, { seal: (inner) => inner });
+        this.#pad = { book, writer, reader: new PadReader(book, { open: (inner) => inner }) };
+      },
+    };
+    try {
+      this.hadForgottenPad = await agreeOnPad(source, link, this.#options.namesBook === true);
+      // If this side's marks were far out of date, the peer is already beyond the range that was just granted to it.
+      await this.#grant();
+    } catch (error) {
+      this.close(error);
+      throw error;
     }
-    this.hadForgottenPad = await marks.adopt(message.marks);
-    await pad.eraseSkipped();
-    // If this side's saved pad offsets were far out of date, the peer is already beyond the range of the one-time pad that was just granted
-    // to it, and needs a new grant.
-    await this.#grant();
-  }
-}
-
-const greetingSchema = z.looseObject({ book: z.string().regex(/^[0-9a-f]{32}$/), side: z.enum(['a', 'b']) });
-
-function readPadGreeting(bytes: Uint8Array) {
-  try {
-    const value: unknown = JSON.parse(Buffer.from(bytes).toString('utf8'));
-    const { book, side } = greetingSchema.parse(value);
-    return { book, side, marks: readMarksMessage(value) };
-  } catch (error) {
-    throw new ChannelError('message-malformed', { cause: error });
   }
 }

@@ -22,7 +22,11 @@ const errorMessages = {
   'record-missing': 'An encrypted packet is missing. The connection was closed.',
   'record-reflected': 'An encrypted packet was reflected back to its sender. The connection was closed.',
   'pad-empty':
-    'The pad book (the supply of one-time pads) is used up, so sending has stopped. Create a new pad book and take its other half to the other computer.',
+    'The pad book (the supply of one-time pads) is used up, so sending has stopped. Ask the study office for another pad book.',
+  'pad-missing':
+    'The server does not have its side of this pad book. Its operator must add that file to the other pad books.',
+  'pad-damaged':
+    'The server’s side of the pad book is damaged or truncated, or does not match this side’s key. Its operator must copy that file again, or the study office must issue another pad book.',
   'pad-not-granted':
     'The other computer has not yet granted enough of the pad book to send this data. Wait until it grants more.',
   'pad-reused': 'An encrypted packet reuses one-time pads from the pad book. The connection was closed.',

@@ -1,6 +1,6 @@
 // Manages pad books: one-time pad bytes that only two machines share, generated on one and carried to the other by hand. A book is a folder
 // with book.json, pad.bin (one half for each direction) and a journal of its marks. Only one process may use it at a time, and bytes are
-// overwritten once they are used.
+// overwritten once they are used. A book that was issued for a study also holds the key of the server's side (sealed-pad.ts).
 
 import { randomBytes, randomFillSync } from 'node:crypto';
 import { mkdir, open, readFile, rm, stat, type FileHandle } from 'node:fs/promises';
@@ -14,18 +14,26 @@ import { writeAll } from '../../common/base/write-all.ts';
 import { ChannelError } from './errors.ts';
 import { PadMarks, type Marks, type MarksStore, type PadSizes } from './pad-marks.ts';
 
-const bookFile = 'book.json';
-const padFile = 'pad.bin';
+export const bookFile = 'book.json';
+export const padFile = 'pad.bin';
+export const serverKeyFile = 'server.key';
+export const serverKeyBytes = 32;
 const journalName = 'marks';
 const marksBytes = 16;
 const maxReadAttempts = 5;
 const pieceBytes = 1 << 20;
 const maxHalfBytes = 2 ** 40;
+export const usualSizes: Omit<PadSizes, 'half'> = { block: 1 << 16, window: 1 << 22 };
 /** The source of randomness that is recorded in books created by this program. */
 export const systemSource = 'the operating system’s random number generator';
 
+/** The study and the hospital for which a book was issued. */
+export const ownerSchema = z.object({ termsHash: z.hex().length(64), hospital: z.string().max(128) });
+export type Owner = z.infer<typeof ownerSchema>;
+
 export const bookSchema = z.object({
-  schema: z.literal(1),
+  /** Schema 2 has an owner and a sealed server's side. Release 0.4.0 refuses it. */
+  schema: z.literal([1, 2]),
   /** The book's ID, which is the same on both sides. */
   id: z.string().regex(/^[0-9a-f]{32}$/),
   /** Side `a` sends with the first half of the pad, and side `b` with the second. */
@@ -34,9 +42,17 @@ export const bookSchema = z.object({
   /** Where the random bytes came from. */
   source: z.string().max(200),
   halfBytes: z.int().positive().max(maxHalfBytes),
+  owner: ownerSchema.optional(),
 });
 export type Book = z.infer<typeof bookSchema>;
 export type Side = Book['side'];
+
+/** One side of a book, as a connection uses it. */
+export type OpenPad = Pick<PadBook, 'marks' | 'take' | 'eraseSkipped' | 'close'> & {
+  readonly book: Pick<Book, 'id' | 'side'>;
+  /** The key of the server's side, if that is sealed and this is the hospital's. */
+  readonly serverKey?: Uint8Array | undefined;
+};
 
 function damaged(): Failure {
   return new Failure(
@@ -80,18 +96,22 @@ export async function createPadBook(
   }
 }
 
+/** Yields new pad bytes with their offset. Each piece is overwritten by the next, and the last is erased. */
+export function* randomPieces(total: number): Generator<{ readonly at: number; readonly bytes: Uint8Array }> {
+  const piece = Buffer.allocUnsafe(Math.min(pieceBytes, total));
+  try {
+    for (let at = 0; at < total; at += piece.length) yield { at, bytes: randomFillSync(piece.subarray(0, total - at)) };
+  } finally {
+    piece.fill(0);
+  }
+}
+
 async function fillBoth(folders: Readonly<Record<Side, string>>, total: number): Promise<void> {
   const files = await Promise.all(
     [folders.a, folders.b].map(async (folder) => await open(join(folder, padFile), 'wx', 0o600)),
   );
   try {
-    const piece = Buffer.allocUnsafe(Math.min(pieceBytes, total));
-    for (let at = 0; at < total; at += piece.length) {
-      const part = piece.subarray(0, Math.min(piece.length, total - at));
-      randomFillSync(part);
-      for (const file of files) await writeAll(file, part, at);
-    }
-    piece.fill(0);
+    for (const { at, bytes } of randomPieces(total)) for (const file of files) await writeAll(file, bytes, at);
     for (const file of files) await file.sync();
   } finally {
     for (const file of files) await file.close();
@@ -125,7 +145,8 @@ export async function readBook(folder: string): Promise<Book> {
 export async function inspectPadBook(folder: string): Promise<Book> {
   const book = await readBook(folder);
   try {
-    if ((await stat(join(folder, padFile))).size === 2 * book.halfBytes) return book;
+    const hasKey = book.owner === undefined || (await stat(join(folder, serverKeyFile))).size === serverKeyBytes;
+    if (hasKey && (await stat(join(folder, padFile))).size === 2 * book.halfBytes) return book;
   } catch (error) {
     throw new Failure('run-invalid', damaged().message, { cause: error });
   }
@@ -145,7 +166,7 @@ function decodeMarks({ bytes }: JournalEntry): Marks {
 }
 
 /** Stores the send and receive offsets into the one-time pad (16 bytes) in a crash-safe journal. */
-async function journalledMarks(folder: string): Promise<MarksStore> {
+export async function journalledMarks(folder: string): Promise<MarksStore> {
   const journal = await openJournal(folder, journalName);
   return {
     read: async () => {
@@ -158,7 +179,7 @@ async function journalledMarks(folder: string): Promise<MarksStore> {
   };
 }
 
-type PadStatus = {
+export type PadStatus = {
   readonly book: Book;
   /** The number of bytes in each direction that are not yet used, reserved or discarded. */
   readonly left: Marks;
@@ -172,9 +193,13 @@ type PadStatus = {
 export async function readPadBookStatus(folder: string): Promise<PadStatus> {
   const book = await inspectPadBook(folder);
   const isInUse = await isFolderTaken(folder);
+  return { book, left: await readLeft(folder, book.halfBytes), isInUse };
+}
+
+/** Returns the unused bytes of each direction, by the marks in this folder. It takes no lock and writes nothing. */
+export async function readLeft(folder: string, halfBytes: number): Promise<Marks> {
   const { send, receive } = await peekMarks(folder);
-  const left = (mark: number): number => Math.max(0, book.halfBytes - mark);
-  return { book, left: { send: left(send), receive: left(receive) }, isInUse };
+  return { send: Math.max(0, halfBytes - send), receive: Math.max(0, halfBytes - receive) };
 }
 
 /**
@@ -194,6 +219,7 @@ async function peekMarks(folder: string): Promise<Marks> {
 export class PadBook {
   readonly book: Book;
   readonly marks: PadMarks;
+  serverKey: Uint8Array | undefined;
   readonly #file: FileHandle;
   readonly #lock: FolderLock;
   /** The offset below which the receiving half has been erased. */
@@ -211,10 +237,7 @@ export class PadBook {
    * Opens a book for exclusive use by this process.
    * @throws Failure run-missing, run-invalid, data-folder-in-use.
    */
-  static async open(
-    folder: string,
-    sizes: Omit<PadSizes, 'half'> = { block: 1 << 16, window: 1 << 22 },
-  ): Promise<PadBook> {
+  static async open(folder: string, sizes: Omit<PadSizes, 'half'> = usualSizes): Promise<PadBook> {
     const book = await inspectPadBook(folder);
     const lock = await takeFolder(folder, 'Another program is using this pad book. Close that program first.');
     try {
@@ -222,6 +245,7 @@ export class PadBook {
       const file = await open(join(folder, padFile), 'r+');
       // The previous process let the peer use at most `sizes.window` pad bytes ahead, so only that range can still need erasing.
       const opened = new PadBook(book, marks, file, lock, Math.max(0, marks.receivedBelow - sizes.window));
+      if (book.owner) opened.serverKey = await readFile(join(folder, serverKeyFile));
       await opened.eraseSkipped();
       return opened;
     } catch (error) {
@@ -273,23 +297,27 @@ export class PadBook {
   }
 }
 
+async function overwrite(path: string, length: number): Promise<void> {
+  const file = await open(path, 'r+');
+  try {
+    const zeros = Buffer.alloc(pieceBytes);
+    for (let at = 0; at < length; at += zeros.length) await writeAll(file, zeros.subarray(0, length - at), at);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+}
+
 /**
  * Overwrites a whole book and deletes it. Flash drives relocate writes and may keep old copies, so the disk should be encrypted.
  * @throws Failure run-missing, data-folder-in-use, no-permission.
  */
 export async function burnPadBook(folder: string): Promise<void> {
-  const { halfBytes } = await inspectPadBook(folder);
+  const { halfBytes, owner } = await inspectPadBook(folder);
   const lock = await takeFolder(folder, 'Another program is using this pad book. Close that program first.');
   try {
-    const file = await open(join(folder, padFile), 'r+');
-    try {
-      const zeros = Buffer.alloc(pieceBytes);
-      for (let at = 0; at < 2 * halfBytes; at += zeros.length)
-        await writeAll(file, zeros.subarray(0, 2 * halfBytes - at), at);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
+    await overwrite(join(folder, padFile), 2 * halfBytes);
+    if (owner) await overwrite(join(folder, serverKeyFile), serverKeyBytes);
     await rm(folder, { recursive: true, force: true });
   } catch (error) {
     throw asFailure(error, 'destroying the pad book', 'try again');

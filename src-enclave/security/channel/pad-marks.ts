@@ -21,17 +21,9 @@ export type MarksStore = {
   readonly write: (marks: Marks) => Promise<void>;
 };
 
-type MarksMessage = Marks & {
-  readonly granted: number;
-};
-
-/**
- * Validates the one-time pad offsets that the peer sent as JSON: its send and receive positions and the limit that it grants. Throws if
- * they are malformed.
- */
-export function readMarksMessage(value: unknown): MarksMessage {
-  return marksSchema.extend({ granted: count }).parse(value);
-}
+/** What a side tells its peer: its send and receive offsets, and the limit that it grants. */
+export const marksMessageSchema = marksSchema.extend({ granted: count });
+type MarksMessage = z.infer<typeof marksMessageSchema>;
 
 export type PadSizes = {
   /** The number of pad bytes in each direction. */
@@ -47,6 +39,12 @@ export type PadSizes = {
 
 /** The size of the largest message, a record of one mebibyte. At least this much is always granted, or the peer could wait for ever. */
 const maxMessageBytes = 1 << 20;
+
+/** Returns the bytes that a book can still carry in both directions. A remainder that might not hold the next message counts as none. */
+export function usableBytes({ send, receive }: Marks): number {
+  const left = Math.min(send, receive);
+  return left > maxMessageBytes + 1024 ? left : 0;
+}
 
 export class PadMarks {
   readonly #store: MarksStore;

@@ -5,7 +5,7 @@
 import { poly1305 } from '@noble/ciphers/_poly1305.js';
 import { timingSafeEqual } from 'node:crypto';
 import { ChannelError, expectPeer } from './errors.ts';
-import type { PadBook } from './pad-book.ts';
+import type { OpenPad } from './pad-book.ts';
 import type { RecordReader, RecordWriter } from './records.ts';
 
 const offsetBytes = 8;
@@ -38,10 +38,10 @@ const tagOf = (header: Uint8Array, ciphertext: Uint8Array, key: Uint8Array): Uin
   poly1305.create(key).update(header).update(ciphertext).digest();
 
 export class PadWriter {
-  readonly #book: PadBook;
+  readonly #book: OpenPad;
   readonly #writer: Pick<RecordWriter, 'seal'>;
 
-  constructor(book: PadBook, writer: Pick<RecordWriter, 'seal'>) {
+  constructor(book: OpenPad, writer: Pick<RecordWriter, 'seal'>) {
     this.#book = book;
     this.#writer = writer;
   }
@@ -59,11 +59,11 @@ export class PadWriter {
 }
 
 export class PadReader {
-  readonly #book: PadBook;
+  readonly #book: OpenPad;
   readonly #reader: Pick<RecordReader, 'open'>;
   #isClosed = false;
 
-  constructor(book: PadBook, reader: Pick<RecordReader, 'open'>) {
+  constructor(book: OpenPad, reader: Pick<RecordReader, 'open'>) {
     this.#book = book;
     this.#reader = reader;
   }

@@ -126,6 +126,7 @@ export async function createStudy(
         ...(from && { from }),
       },
       ...(steps && { steps: { ...steps, ...(startSeconds !== undefined && { startSeconds }) } }),
+      ...(others.channel === 'pad' && { waitsForPads: true }),
       ...(unattested && { unattested: { serverKey: serverKeyOf(secret) } }),
       // Simulated rounds stay open to PyTorch clients that have no invitation.
       ...(others.flower && (steps !== undefined || !others.isSimulated) && { flower: { ...others.flower, officeKey } }),

@@ -1,63 +1,161 @@
-// Creates the pad books of a study in the app. A hospital's side is written straight to its destination. The server's sides stay in the
-// study's folder, in the layout of `cloister serve --pads`, until they are moved to the operator.
+// Creates the folders that a study office delivers by hand: one for each hospital, with its invitation and pad book, and one for the server's
+// operator. Both sides of a book are written straight into them. Only a server on the office's computer has its sides in the study's folder.
 
-import { existsSync } from 'node:fs';
-import { mkdir, rm, statfs, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
-import { Failure } from '../../common/base/failure.ts';
-import { rename } from '../../common/base/rename.ts';
-import { movePadBook } from '../../security/channel/move-pad-book.ts';
-import { burnPadBook, createPadBook } from '../../security/channel/pad-book.ts';
-import { movedPadSuffix, officeFolders, type OfficeWork } from '../../common/schemas/study/office-work.ts';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { copyFile, mkdir, statfs, writeFile } from 'node:fs/promises';
+import { basename, join, resolve } from 'node:path';
+import { writeFileAtomically } from '../../common/base/atomic-file.ts';
+import { asFailure, Failure } from '../../common/base/failure.ts';
+import { move } from '../../common/base/move.ts';
+import { movedPadSuffix, officeFolders, sealedSideName } from '../../common/schemas/study/office-work.ts';
+import {
+  expectInvitable,
+  invitationOf,
+  invitedValidators,
+  readOfficeFolder,
+  type OfficeFolder,
+} from '../../federation/server/office-folder.ts';
+import { readServerFile, serverFileSuffix } from '../../federation/server/server-file.ts';
 import { formatBytes } from '../../reports/format.ts';
+import { readInvitation, termsHash } from '../../security/channel/invitation.ts';
+import { issuePadBook } from '../../security/channel/issue-pad-book.ts';
+import { movePadBook } from '../../security/channel/move-pad-book.ts';
+import { shelfName } from '../../security/channel/pad-shelf.ts';
+import { isUnder } from '../../security/confinement/allowed-paths.ts';
 
-type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
+type PadOrder = {
+  /** The study's folder. */
+  readonly folder: string;
+  readonly hospitals: readonly string[];
+  readonly halfBytes: number;
+  /** The folder that receives the parties' folders. If they exist, the books are added to them. */
+  readonly target: string;
+  /** The shelf for a hospital that joins on this computer, and therefore needs no folder. */
+  readonly ownShelf?: string | undefined;
+  /** True if this computer runs the server. */
+  readonly servesHere?: boolean | undefined;
+};
 
-/** Creates a hospital's book, and only then destroys the server's side of its previous one. @throws Failure disk-full, data-folder-in-use. */
-export async function issuePadBook({ folder, hospital, halfBytes, target }: Work<'make-pad'>): Promise<void> {
-  const current = join(folder, officeFolders.pads, hospital);
-  const sides = { a: target, b: `${current}.new` };
-  await rm(sides.b, { recursive: true, force: true });
-  for (const side of Object.values(sides)) {
-    await mkdir(dirname(side), { recursive: true, mode: 0o700 });
-    const { bavail, bsize } = await statfs(dirname(side));
-    if (bavail * bsize < 2 * halfBytes)
-      throw new Failure(
-        'disk-full',
-        `Each side of this pad book takes ${formatBytes(2 * halfBytes)}, but only ${formatBytes(bavail * bsize)} are free. Choose a smaller size, or free some space.`,
-      );
-  }
-  await createPadBook(sides, halfBytes, new Date());
+export type PadFolders = {
+  readonly hospitals: readonly { readonly hospital: string; readonly folder: string; readonly book: string }[];
+  /** Null if this computer runs the server. */
+  readonly forOperator: string | null;
+};
+
+const invitedDays = 14;
+
+/** Returns the path of the operator's file. @throws Failure option-invalid unless the study uses pads and has a server. */
+function expectPadStudy({ path, terms }: OfficeFolder): string {
+  if (terms.channel !== 'pad')
+    throw new Failure('option-invalid', 'This study does not use one-time pads, so it needs no pad books.');
+  const file = join(path, officeFolders.send, terms.id + serverFileSuffix);
+  if (existsSync(file)) return file;
+  throw new Failure(
+    'option-invalid',
+    'This study has no server address yet. Invite a hospital first with cloister invite.',
+  );
+}
+
+const ofOtherStudy = (folder: string): Failure =>
+  new Failure('run-exists', `${folder} belongs to another study with the same title. Choose another destination.`);
+
+function operatorNotes({ terms }: OfficeFolder, name: string): string {
+  const isAttested = !terms.isSimulated && terms.unattested === undefined;
+  const start = isAttested
+    ? `Add machine.json to this folder (docs/guides/server.md), and attach it to the image as its study disk:\n\n  tar --format=ustar -cf study.tar -C ${name} .`
+    : `Start the server beside this folder:\n\n  cloister serve ${name}`;
+  return `${start}\n\nThe files in ${shelfName} are encrypted, and the server finds further ones there while it runs.\nTreat ${terms.id}${serverFileSuffix} like a password.\n`;
+}
+
+/** Creates the operator's folder unless it exists, and returns it. */
+async function operatorFolder(office: OfficeFolder, target: string): Promise<string> {
+  const source = expectPadStudy(office);
+  const folder = join(target, `${office.terms.id}-operator`);
+  const file = join(folder, basename(source));
+  if (existsSync(file) && termsHash(readServerFile(file).terms) !== termsHash(office.terms)) throw ofOtherStudy(folder);
+  await mkdir(join(folder, shelfName), { recursive: true, mode: 0o700 });
+  // The image derives the key of its state from this file, so a server that already runs must keep its copy.
+  if (!existsSync(file)) await copyFile(source, file);
+  await writeFile(join(folder, 'README.txt'), operatorNotes(office, basename(folder)));
+  return folder;
+}
+
+/** Returns the hospital's latest invitation, or a new one if the office keeps none. */
+function invitationFor(office: OfficeFolder, hospital: string): string {
+  const kept = join(office.path, officeFolders.send, `${hospital}.cloister-study`);
+  if (existsSync(kept)) return readFileSync(kept, 'utf8');
+  const validates = hospital in invitedValidators(office) && ({ validates: true } as const);
+  const place = { server: office.server ?? '', policy: office.policy ?? '', days: invitedDays };
+  return invitationOf(office, { ...place, hospital, ...validates }).text;
+}
+
+async function hospitalFolder(office: OfficeFolder, hospital: string, target: string): Promise<string> {
+  const folder = join(target, `${office.terms.id}-for-${hospital}`);
+  const file = join(folder, `${hospital}.cloister-study`);
+  if (existsSync(file) && readInvitation(readFileSync(file)).termsHash !== termsHash(office.terms))
+    throw ofOtherStudy(folder);
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  await writeFileAtomically(file, invitationFor(office, hospital), 0o600);
+  return folder;
+}
+
+/** @throws Failure disk-full. */
+async function expectRoom(folder: string, sides: number, halfBytes: number): Promise<void> {
+  const { bavail, bsize } = await statfs(folder);
+  const [needed, free] = [sides * 2 * halfBytes, bavail * bsize];
+  if (needed <= free) return;
+  throw new Failure(
+    'disk-full',
+    `These pad books take ${formatBytes(needed)}, but only ${formatBytes(free)} are free. Choose a smaller size, fewer hospitals or another drive.`,
+  );
+}
+
+/** Gives each hospital a further book. Its earlier ones stay valid. @throws Failure option-invalid, run-exists, disk-full, no-permission. */
+export async function issuePadFolders(order: PadOrder): Promise<PadFolders> {
+  const { hospitals, halfBytes, target, ownShelf, servesHere } = order;
+  const office = readOfficeFolder(order.folder);
+  expectPadStudy(office);
+  for (const hospital of hospitals) expectInvitable(office.terms, hospital);
+  if (isUnder(resolve(target), (place) => place === resolve(office.path)))
+    throw new Failure(
+      'option-invalid',
+      'Choose a destination outside the study’s folder. That folder is backed up, and a hospital’s pad book must never be.',
+    );
   try {
-    if (existsSync(current)) await destroy(current);
-    await rename(sides.b, current);
+    const kept = join(office.path, officeFolders.pads);
+    for (const folder of [kept, target]) await mkdir(folder, { recursive: true, mode: 0o700 });
+    await expectRoom(target, hospitals.length * (Number(!ownShelf) + Number(!servesHere)), halfBytes);
+    const forOperator = servesHere ? null : await operatorFolder(office, target);
+    const server = forOperator === null ? kept : join(forOperator, shelfName);
+    const made = [];
+    for (const hospital of hospitals) {
+      const folder = ownShelf ?? (await hospitalFolder(office, hospital, target));
+      const shelf = ownShelf ?? join(folder, shelfName);
+      await mkdir(shelf, { recursive: true, mode: 0o700 });
+      const owner = { termsHash: termsHash(office.terms), hospital };
+      const { id } = await issuePadBook({ hospital: shelf, server }, owner, halfBytes, new Date());
+      if (forOperator !== null) await writeFile(join(kept, hospital + movedPadSuffix), '');
+      made.push({ hospital, folder, book: id });
+    }
+    return { hospitals: made, forOperator };
   } catch (error) {
-    for (const side of Object.values(sides)) await rm(side, { recursive: true, force: true });
-    throw error;
+    throw asFailure(error, 'creating the folders', 'try again');
   }
-  await rm(current + movedPadSuffix, { force: true });
 }
 
-/** A damaged side cannot be overwritten, so it is only deleted. */
-async function destroy(side: string): Promise<void> {
-  await burnPadBook(side).catch(async (error: unknown) => {
-    const code = error instanceof Failure ? error.code : null;
-    if (code === 'data-folder-in-use')
-      throw new Failure(
-        'pad-unusable',
-        'The hospital is connected with its current pad book. Ask it to pause the study first.',
-      );
-    if (code !== 'run-invalid' && code !== 'run-missing') throw error;
-    await rm(side, { recursive: true });
-  });
-}
-
-/** @throws The failures of `movePadBook`. */
-export async function moveServerPads({ folder, hospitals, target }: Work<'move-pads'>): Promise<void> {
-  await mkdir(target, { mode: 0o700 });
-  for (const hospital of hospitals) {
-    const side = join(folder, officeFolders.pads, hospital);
-    await movePadBook(side, join(target, hospital));
-    await writeFile(side + movedPadSuffix, '');
+/**
+ * Moves the server's sides from the study's folder into the operator's, and returns that folder. Earlier releases kept readable sides there,
+ * each in a folder with its hospital's name.
+ * @throws The failures of `movePadBook`.
+ */
+export async function moveServerPads(studyFolder: string, target: string): Promise<string> {
+  const folder = await operatorFolder(readOfficeFolder(studyFolder), target);
+  const kept = join(studyFolder, officeFolders.pads);
+  for (const name of readdirSync(kept)) {
+    const sealedFor = sealedSideName.exec(name)?.[1];
+    if (sealedFor === undefined && name.includes('.')) continue;
+    await (sealedFor === undefined ? movePadBook : move)(join(kept, name), join(folder, shelfName, name));
+    await writeFile(join(kept, (sealedFor ?? name) + movedPadSuffix), '');
   }
+  return folder;
 }

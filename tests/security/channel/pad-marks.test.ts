@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { ChannelError } from '../../../src-enclave/security/channel/errors.ts';
 import {
   PadMarks,
-  readMarksMessage,
+  marksMessageSchema,
   type Marks,
   type MarksStore,
 } from '../../../src-enclave/security/channel/pad-marks.ts';
@@ -105,8 +105,8 @@ class World {
     const { marks: two } = this.#second;
     if (one === null || two === null) return;
     const [fromOne, fromTwo] = [await one.announce(), await two.announce()];
-    await one.adopt(readMarksMessage(fromTwo));
-    await two.adopt(readMarksMessage(fromOne));
+    await one.adopt(marksMessageSchema.parse(fromTwo));
+    await two.adopt(marksMessageSchema.parse(fromOne));
     this.#connected = first;
   }
 

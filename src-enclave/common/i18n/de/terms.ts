@@ -106,9 +106,10 @@ export const terms = {
   staysSplit: 'Ihre Datei, alle übrigen Spalten und Ihre Schlüssel',
   channels: {
     flower: 'TLS bis zum Server von Flower (SuperLink), der das Empfangene lesen kann',
-    keystream: 'verschlüsselt mit einem Einmal-Schlüsselstrom (rechnerische Sicherheit: so stark wie AES-256)',
-    pad: 'verschlüsselt mit einem vorab geteilten One-Time-Pad, innerhalb eines Einmal-Schlüsselstroms; jedes Byte des Pads wird einmal benutzt und dann gelöscht',
+    keystream: 'verschlüsselt mit AES-256-GCM',
+    pad: 'verschlüsselt mit einem vorab geteilten One-Time-Pad und zusätzlich mit AES-256-GCM; jedes Byte des Pads wird nur einmal benutzt',
   },
+  waitsForPads: 'ist Ihr Schlüsselbuch zu klein oder aufgebraucht, wartet Ihr Computer auf ein weiteres',
   flowerApp:
     'die Flower-App {{app}} führt die Updates auf ihrem Server zusammen, der nicht attestiert ist; auf Ihrem Computer läuft kein Code der App',
   flowerSees: 'Der Betreiber des Servers sieht Ihren Adapter, der Informationen über Ihre Patienten preisgeben kann',

@@ -102,9 +102,10 @@ export const terms = {
   staysSplit: 'your data file, all other columns, and your keys',
   channels: {
     flower: 'TLS to Flower’s server (SuperLink), which can read what it receives',
-    keystream: 'encrypted with a one-time keystream (computational security: as strong as AES-256)',
-    pad: 'encrypted with a pre-shared one-time pad, inside a one-time keystream; each byte of the pad is used once and then erased',
+    keystream: 'encrypted with AES-256-GCM',
+    pad: 'encrypted with a pre-shared one-time pad, and again with AES-256-GCM; each byte of the pad is used only once',
   },
+  waitsForPads: 'if your pad book is too small or is used up, your computer waits for another one',
   flowerApp:
     'the Flower app {{app}} combines the updates on its server, which is not attested; none of the app’s code runs on your computer',
   flowerSees: 'The server’s operator sees your adapter, which may reveal information about your patients',

@@ -16,28 +16,26 @@ export const officeWorkSchema = z.discriminatedUnion('kind', [
   }),
   /** Runs the study's server until a `stop` request arrives. */
   z.object({ kind: z.literal('serve'), folder: z.string(), storeRoot: z.string() }),
-  /** Creates a hospital's pad book, with the hospital's side in the new folder `target`. */
+  /** Gives each hospital a further pad book (`issuePadFolders`). */
   z.object({
-    kind: z.literal('make-pad'),
-    folder: z.string(),
-    hospital: nameInStudySchema,
-    halfBytes: z.int().positive(),
-    target: z.string(),
-  }),
-  /** Moves the server's sides of these hospitals' pad books into the new folder `target`. */
-  z.object({
-    kind: z.literal('move-pads'),
+    kind: z.literal('make-pads'),
     folder: z.string(),
     hospitals: z.array(nameInStudySchema),
+    halfBytes: z.int().positive(),
     target: z.string(),
+    ownShelf: z.string().optional(),
+    servesHere: z.boolean(),
   }),
+  /** Moves the server's sides of the pad books into the operator's folder in `target`. */
+  z.object({ kind: z.literal('move-pads'), folder: z.string(), target: z.string() }),
   z.object({ kind: z.literal('stop') }),
 ]);
 export type OfficeWork = z.infer<typeof officeWorkSchema>;
 
 export const officeReplySchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('made'), draft: studyDraftSchema }),
-  z.object({ kind: z.enum(['listening', 'saved']) }),
+  z.object({ kind: z.literal('listening') }),
+  z.object({ kind: z.literal('saved'), folders: z.array(z.string()) }),
   z.object({ kind: z.literal('failed'), failure: failureSchema }),
 ]);
 export type OfficeReply = z.infer<typeof officeReplySchema>;
@@ -45,5 +43,8 @@ export type OfficeReply = z.infer<typeof officeReplySchema>;
 /** The names of the subfolders in a study's folder. */
 export const officeFolders = { send: 'send', results: 'results', server: 'server', pads: 'pads' } as const;
 
-/** An empty file with this ending replaces the server's side of a pad book that was moved to the operator. */
+/** Matches the file of a sealed server's side, and captures its hospital. */
+export const sealedSideName = /^(.+)-[0-9a-f]{8}\.cloister-pad$/;
+
+/** An empty file with this ending stands for a hospital whose server's sides are with the operator. */
 export const movedPadSuffix = '.moved';

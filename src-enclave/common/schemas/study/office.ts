@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { failureCodes } from '../../base/failure.ts';
 import { countViewSchema } from './counts.ts';
 import { latenessSchema } from './lateness.ts';
+import { padShortageSchema } from './pad-use.ts';
 import { shortageSchema } from './shortage.ts';
 import { progressNoteSchema, termsSchema } from './study.ts';
 import { fineTuningSchema, keptRoundSchema } from '../results/kept-model.ts';
@@ -62,6 +63,8 @@ const officeHospitalSchema = z.object({
   /** Present if the study has continued without this hospital at a deadline. */
   late: latenessSchema.optional(),
   validates: z.literal(true).optional(),
+  /** Present if the hospital needs a pad book. */
+  pad: padShortageSchema.optional(),
   lastHeard: time.nullable(),
   progress: progressNoteSchema.nullable(),
 });

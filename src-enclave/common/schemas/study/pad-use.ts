@@ -1,10 +1,22 @@
-// Estimates how many bytes of a pad book a study uses in each direction, per round or per step.
+// Estimates how many bytes of a pad book a study uses in each direction, per round or per step, and describes a lack of pads.
 
+import { z } from 'zod';
 import { stepBytes } from '../../wire/step-compression.ts';
 import { decodeTerms, type DecodedTerms } from './decode-terms.ts';
 import type { StudyTerms } from './stored-terms.ts';
 
 export type PadUse = { readonly bytes: number; readonly each: 'round' | 'step' };
+
+/** The code of the `offline` event of a hospital that waits for a pad book. */
+export const padWantedCode = 'pad-wanted';
+
+/** What the server lacks for a hospital. Books are `small` if together they hold less than the study may need. */
+export const padShortageSchema = z.object({
+  kind: z.enum(['missing', 'empty', 'small']),
+  leftBytes: z.number(),
+  neededBytes: z.number(),
+});
+export type PadShortage = z.infer<typeof padShortageSchema>;
 
 /** Returns the overhead on top of the tensor values: the message with its tensor names, and the keys of its authentication tags. */
 const overheadBytes = (terms: Pick<StudyTerms, 'adapterBytes'>): number => 1000 + Math.ceil(terms.adapterBytes / 50);

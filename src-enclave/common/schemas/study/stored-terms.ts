@@ -169,6 +169,11 @@ export const termFieldsSchema = z.strictObject({
   aggregation: aggregationSchema,
   channel: z.enum(['keystream', 'pad']),
   /**
+   * True if a hospital without enough pads waits for another book. If absent, it declines the linear stage, and stops when its book is used
+   * up. Release 0.4.0 refuses terms that have this field.
+   */
+  waitsForPads: z.literal(true).optional(),
+  /**
    * Present if the study runs on a Flower SuperLink, which is not attested. `app` is the SHA-256 of the app bundle that its server runs.
    * `officeKey` is the key that certifies the hospitals' member keys. If it is absent, nodes do not prove which hospital they are.
    */

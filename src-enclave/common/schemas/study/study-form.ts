@@ -125,8 +125,8 @@ export type FormProblem = z.infer<typeof formProblemSchema>;
 
 /** The terms that a form would produce, or a problem that can only be detected on this computer. */
 export const studyDraftSchema = z.union([
-  /** `differences` is present if the study is based on a simulation. */
-  z.object({ terms: termsSchema, differences: z.array(likeTopicSchema).optional() }),
+  /** `differences` is present if the study is based on a simulation, and `padBytes` if its hospitals need pad books of that size. */
+  z.object({ terms: termsSchema, differences: z.array(likeTopicSchema).optional(), padBytes: z.number().optional() }),
   z.object({ problem: formProblemSchema }),
 ]);
 export type StudyDraft = z.infer<typeof studyDraftSchema>;

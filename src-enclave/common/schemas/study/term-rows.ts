@@ -119,6 +119,7 @@ export function termRows(
     ...countRows(terms, reader),
     ['stays', sentence(mode === 'split' ? 'terms.staysSplit' : 'terms.stays')],
     ['channel', sentence(`terms.channels.${flower ? 'flower' : terms.channel}`)],
+    ['channel', terms.waitsForPads && sentence('terms.waitsForPads')],
     ...(mode === 'split' ? splitRows(decoded) : aggregationRows(decoded)),
     [
       'office',

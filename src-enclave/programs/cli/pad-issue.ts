@@ -1,0 +1,41 @@
+// Implements `cloister pad issue`, with which the study office creates the folders that it delivers by hand.
+
+import { basename } from 'node:path';
+import { hospitalNameIn } from '../../common/i18n/hospital-names.ts';
+import { everyoneIn } from '../../common/schemas/study/count-terms.ts';
+import { decodeTerms } from '../../common/schemas/study/study.ts';
+import { readOfficeFolder } from '../../federation/server/office-folder.ts';
+import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
+import { formatBytes } from '../../reports/format.ts';
+import { issuePadFolders } from '../../workflows/studies/office-pads.ts';
+import type { Invocation } from './invocation.ts';
+import { parseSize } from './pad-commands.ts';
+import { optionalText } from './read-flags.ts';
+import { invitedHospital } from './study-commands.ts';
+
+/** @throws Failure. */
+export async function issuePads(study: string, target: string, { given, print }: Invocation): Promise<void> {
+  const { path: folder, terms } = readOfficeFolder(study);
+  const [named, size] = [optionalText(given, 'hospitals'), optionalText(given, 'size')];
+  const hospitals = [...new Set(named?.split(',').map((name) => invitedHospital(terms, name)) ?? everyoneIn(terms))];
+  const halfBytes = size === null ? padBytesNeeded(terms, statedRows(terms)[0]) : parseSize(size);
+  const made = await issuePadFolders({ folder, hospitals, halfBytes, target });
+  const data = terms.isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"';
+  const warnings = [
+    size === null &&
+      decodeTerms(terms).mode === 'split' &&
+      'This size does not include hidden states. If a hospital runs out, it waits for a further book.',
+    !terms.waitsForPads &&
+      'An earlier release created this study. Its server and these hospitals must upgrade to use the books.',
+  ].filter((warning) => warning !== false);
+  print({ ...made, halfBytes, ...(warnings.length > 0 && { warnings }) }, [
+    `Each new pad book holds ${formatBytes(halfBytes)} for each direction. Deliver these folders by hand:`,
+    ...made.hospitals.map(
+      (one) =>
+        `  ${one.folder}   ${hospitalNameIn(terms, one.hospital)} opens it in the app, or runs: cloister join ${basename(one.folder)} ${data}`,
+    ),
+    `  ${made.forOperator}   the server’s operator follows its README.txt`,
+    'Move each hospital’s folder instead of copying it, and never back it up: a one-time pad must not be reused.',
+    ...warnings.map((warning) => `warning: ${warning}`),
+  ]);
+}
