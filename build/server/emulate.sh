@@ -6,12 +6,13 @@
 #   emulate.sh MACHINE join IMAGE PORT     starts it; its 10.0.2.100:7443 leads to 127.0.0.1:PORT
 #
 # MACHINE is a folder. What MACHINE/study holds becomes its study disk; the TPM and state.img (vdc) are made there.
-# A hospital's home.img is its vdd. The guest reaches nothing but that one port. Ctrl-C is a power cut.
+# A hospital's home.img is its vdd. The guest reaches nothing but the given ports. Ctrl-C is a power cut.
 #
 # These variables emulate other hardware, on which the disks have other names. IMAGE and STUDY_DISK may be .vhd, .vhdx, .vmdk or .qcow2.
 #   CARD             QEMU's name of the network card, such as e1000e or vmxnet3
 #   BOOT_BUS, BUS    the controller of the boot disk and of the other disks: virtio, virtio-scsi, pvscsi, nvme or ahci
 #   STUDY_DISK       a disk made by disk.ts, instead of MACHINE/study
+#   ACCELERATOR      a port on 127.0.0.1, to which a hospital's 10.0.2.101:7443 leads
 set -euo pipefail
 case "${2:-} $#" in
   'key 2') ;;
@@ -19,7 +20,8 @@ case "${2:-} $#" in
   'join 4') forward="guestfwd=tcp:10.0.2.100:7443-cmd:nc 127.0.0.1 $4" ;;
   *) sed -n '4,6s/^# *//p' "$0" >&2 && exit 2 ;;
 esac
-[[ ${4:-0} =~ ^[0-9]+$ ]] || { echo 'error: PORT must be a number.' >&2 && exit 2; }
+[[ ${4:-0}${ACCELERATOR:-} =~ ^[0-9]+$ ]] || { echo 'error: PORT and ACCELERATOR must be numbers.' >&2 && exit 2; }
+[ -z "${ACCELERATOR:-}" ] || forward+=",guestfwd=tcp:10.0.2.101:7443-cmd:nc 127.0.0.1 $ACCELERATOR"
 root=$(realpath "$(dirname "$0")/../..")
 image=$(realpath -e "${3:-.}")
 study=${STUDY_DISK:+$(realpath -e "$STUDY_DISK")}

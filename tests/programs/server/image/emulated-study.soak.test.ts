@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { sha256OfFile } from '../../../../src-enclave/common/base/digest.ts';
 import { ownRelease } from '../../../../src-enclave/common/base/release.ts';
+import { readPadBookStatus } from '../../../../src-enclave/security/channel/pad-book.ts';
 import { freePort } from '../../../support/free-port.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -41,7 +42,10 @@ const section = (from: string, to: string): string => commandsOf(page.slice(page
 async function follow(more: string): Promise<{ folder: string; text: (name: string) => string }> {
   const folder = temporaryFolder();
   const commands = section('# Running a server', '**6. ') + more;
-  await run(commands.replaceAll(/(?<!10\.0\.2\.100:)7443/g, String(await freePort())), folder);
+  const onFreePorts = commands
+    .replaceAll(/(?<!10\.0\.2\.10[01]:)7443/g, String(await freePort()))
+    .replaceAll('7500', String(await freePort()));
+  await run(onFreePorts, folder);
   return { folder, text: (name) => readFileSync(join(folder, name), 'utf8') };
 }
 
@@ -78,12 +82,34 @@ it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study
   expect(await sha256OfFile(join(elsewhere, 'again/cloister.img'))).toBe(image.sha256);
 });
 
-it.skipIf(!hasTools)('a hospital in the image is admitted, and trains', async () => {
-  const { folder, text } = await follow(section('## A hospital in the image', '## The image'));
-  expect(text('attested.log')).toContain('state is kept in memory only');
-  expect(text('ward.log')).toMatch(/no enclave is attested: tpm2.*was used in 1 of 1 rounds/s);
-  expect(existsSync(join(folder, 'elm-result/elm/adapter_model.safetensors'))).toBe(true);
-});
+it.skipIf(!hasTools)(
+  'a hospital in the image trains with method 1, under pads that end in the server’s image',
+  async () => {
+    const { folder, text } = await follow(
+      section('## A hospital in the image', '## The image').replace(
+        'kill $accelerator',
+        'cat /proc/$accelerator/io > accelerator.io\n$&',
+      ),
+    );
+    expect(text('attested.log')).toContain('state is kept in memory only');
+    expect(text('ward.log')).toMatch(/no enclave is attested: tpm2.*was used in 1 of 1 rounds/s);
+    expect(existsSync(join(folder, 'elm-result/elm/adapter_model.safetensors'))).toBe(true);
+    expect(text('attested.log')).toContain('vdb holds pad books');
+    // An idle accelerator writes only its greeting, so these bytes are its products.
+    expect(Number(/wchar: (\d+)/.exec(text('accelerator.io'))?.[1])).toBeGreaterThan(10_000_000);
+
+    await run(`debugfs -R 'rdump pads .' ward/home.img`, folder);
+    const [book = ''] = globSync(join(folder, 'pads/elm-*'));
+    const {
+      book: { halfBytes },
+      left,
+    } = await readPadBookStatus(book);
+    expect(left.send).toBeLessThan(halfBytes - JSON.parse(text('attested.json')).terms.adapterBytes);
+    const secrets = [readFileSync(join(book, 'server.key')), readFileSync(join(book, 'pad.bin')).subarray(-32)];
+    const studyDisk = readFileSync(join(folder, 'server/study.tar'));
+    expect(secrets.filter((secret) => studyDisk.includes(secret))).toEqual([]);
+  },
+);
 
 const platforms = [
   { format: 'tar.gz', bootBus: 'virtio-scsi', bus: 'virtio-scsi', card: 'virtio-net-pci', address: 'dhcp' },

@@ -1,12 +1,14 @@
 // What the image takes from its operator.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { padDisks } from '../../../../src-enclave/programs/server/image/guest/disks.ts';
 import { commandOf, readMachineFile } from '../../../../src-enclave/programs/server/image/guest/machine-file.ts';
 import { claimDisk, writeHeader } from '../../../../src-enclave/programs/server/image/guest/state-header.ts';
-import { listArchive, unpack } from '../../../../src-enclave/programs/server/image/guest/tar.ts';
+import { listArchive } from '../../../../src-enclave/common/base/tar-archive.ts';
+import { unpack } from '../../../../src-enclave/programs/server/image/guest/tar.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { hasGnuTar } from '../../../support/capabilities.ts';
 
@@ -29,6 +31,16 @@ describe.runIf(hasGnuTar())('the archive', () => {
       'w'.repeat(513),
       '',
     ]);
+  });
+
+  it('leaves sealed pad books on the disk, and is refused with a readable one', () => {
+    const folder = temporaryFolder();
+    const withFile = (name: string): string => archive((inside) => writeFileSync(join(inside, name), 'pad'));
+    const [withBook, withoutBook] = [withFile('ash-0a1b2c3d.cloister-pad'), archive()];
+    unpack(withBook, folder);
+    expect(readdirSync(folder).toSorted()).toEqual(['Würzburg.json', 'models']);
+    expect(padDisks({ list: () => [withoutBook, withBook], wait: async () => {} }, 'auto')).toEqual([withBook]);
+    expect(() => unpack(withFile('pad.bin'), folder)).toThrow(/readable pad book/);
   });
 
   it('is refused with a link, with a name outside, and cut off', () => {
@@ -69,14 +81,23 @@ describe('machine.json', () => {
 
   it('becomes a command, in which values stay values', () => {
     expect(command({ ...server, evidence: 'tsm', collateral: ['a.crl'], metricsPort: 7444 })).toBe(
-      'serve a.cloister-server --listen=0.0.0.0:7443 --metrics=0.0.0.0:7444 --state=/state --evidence=tsm --collateral=a.crl',
+      'serve a.cloister-server --listen=0.0.0.0:7443 --metrics=0.0.0.0:7444 --pads=/dev/pads --state=/state --evidence=tsm --collateral=a.crl',
     );
     expect(command({ ...hospital, flags: { dataset: '--state', epsilon: 3 }, withoutWithdrawn: true })).toBe(
       'join ash.cloister-study --dataset=--state --epsilon=3 --passphrase-file=pass --state=/state --evidence=tpm --without-withdrawn',
     );
   });
 
+  it('lets a hospital name its pad book on the home disk, and its accelerators', () => {
+    const flags = { pad: 'books', accelerator: '10.0.2.9:7300' };
+    expect(command({ ...hospital, flags })).toMatch(
+      /--pad=\/home\/books --accelerator=10\.0\.2\.9:7300 .* --shielded$/,
+    );
+  });
+
   it.each([
+    [{ ...hospital, flags: { pad: '../state' } }, /folder on the home disk/],
+    [{ ...hospital, flags: { accelerator: '/state/socket' } }, /accelerator must be/],
     [{ ...server, nsmHelper: 'program' }, /nsmHelper/],
     [{ ...server, evidence: 'simulated' }, /evidence/],
     [{ ...server, serve: '--help' }, /serve must be the name of a file/],

@@ -1,13 +1,14 @@
-// Finds the study, state and home disks. The names of SCSI and NVMe disks can change from one boot to the next, so a disk can also be
+// Finds the study, state, home and pad disks. The names of SCSI and NVMe disks can change from one boot to the next, so a disk can also be
 // recognised by its content. If several disks match, none is chosen.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Failure, hasCode } from '../../../../common/base/failure.ts';
+import { sealedPadSuffix } from '../../../../security/channel/sealed-pad.ts';
 import { machineFileName } from './machine-file.ts';
 import { hasHeader, isBlank } from './state-header.ts';
-import { listArchive, readAt } from './tar.ts';
+import { listArchive, readAt } from '../../../../common/base/tar-archive.ts';
 
 export const sectorBytes = 512;
 /** Drivers detect their disks in the background, and a RAID controller can take most of a minute. */
@@ -72,6 +73,19 @@ export const findStudyDisk = (disks: Disks): Promise<string> =>
   findDisk(disks, 'study', `a tar archive that contains ${machineFileName}`, (disk) =>
     listArchive(disk).some(({ name }) => name === machineFileName),
   );
+
+/** Returns the attached disks that hold a sealed pad book. @param name A disk's name, or `auto` for all. */
+export function padDisks(disks: Disks, name: string): readonly string[] {
+  const hasBook = (disk: string): boolean => {
+    try {
+      return listArchive(disk).some((entry) => entry.name.endsWith(sealedPadSuffix));
+    } catch {
+      // A damaged disk must not stop a running study. The server reports the books that it lacks.
+      return false;
+    }
+  };
+  return disks.list().filter((disk) => (name === 'auto' || basename(disk) === name) && hasBook(disk));
+}
 
 /** @param name A disk's name, or `auto` for the disk that already holds a state, and otherwise the blank one. */
 export function findStateDisk(disks: Disks, name: string): Promise<string> {

@@ -2,17 +2,37 @@
 // or `cloister join` as the user nobody, and powers the machine off. Nothing reads input from the console.
 
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, lchownSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  lchownSync,
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, join, parse } from 'node:path';
 import { asError, orFail } from '../../../../common/base/failure.ts';
 import { ownRelease } from '../../../../common/base/release.ts';
 import { defaultTpm } from '../../../../federation/server/evidence/provider.ts';
 import { tpmKeyOf } from '../../../../federation/server/evidence/tpm.ts';
+import { decodeTerms } from '../../../../common/schemas/study/study.ts';
+import { readInvitation } from '../../../../security/channel/invitation.ts';
 import { describeBootEvents } from '../boot-events.ts';
-import { attachedDisks, findHomeDisk, findStateDisk, findStudyDisk } from './disks.ts';
+import { attachedDisks, findHomeDisk, findStateDisk, findStudyDisk, padDisks } from './disks.ts';
 import { dependenciesFileName, loadDrivers, type Dependencies } from './drivers.ts';
 import { inheritDacOverride, loadModule, mount, mountFlags, powerOff, unmount } from './linux.ts';
-import { commandOf, machineFileName, readMachineFile, studyFileOf, type Machine } from './machine-file.ts';
+import {
+  commandOf,
+  homeFolder,
+  machineFileName,
+  padDisksFolder,
+  readMachineFile,
+  studyFileOf,
+  type Machine,
+} from './machine-file.ts';
 import { connect } from './network.ts';
 import { openStateDisk } from './state-disk.ts';
 import { unpack } from './tar.ts';
@@ -24,6 +44,7 @@ const state = '/state/study';
 /** The exit code of `cloister` for invalid input (`exitCodes.badInput`), after which restarting would not help. */
 const noRestartExitCode = 2;
 const maxStarts = 5;
+const padDisksEveryMs = 10_000;
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -79,6 +100,19 @@ async function openState(machine: Machine): Promise<void> {
   chownToNobody('/state');
 }
 
+/** Lets the server read the disks with pad books. A confidential VM loses its state when it stops, so a later disk is added while it runs. */
+function offerPadDisks(name: string): void {
+  mkdirSync(padDisksFolder, { recursive: true });
+  for (const disk of padDisks(attachedDisks, name)) {
+    const link = join(padDisksFolder, basename(disk));
+    if (existsSync(link)) continue;
+    lchownSync(disk, nobody, nobody);
+    chmodSync(disk, 0o400);
+    linkSync(disk, link);
+    say(`${basename(disk)} holds pad books.`);
+  }
+}
+
 /**
  * Runs `cloister` as the user nobody.
  * @returns Its exit code, or null if it was killed.
@@ -95,24 +129,29 @@ async function cloister(args: readonly string[], home: string): Promise<number |
   return await new Promise((resolve, reject) => child.once('exit', resolve).once('error', reject));
 }
 
+function exportAdapter(invitationFile: string): void {
+  const { terms } = readInvitation(readFileSync(join('/study', invitationFile))).invitation;
+  if (decodeTerms(terms).modelFor !== 'everyone')
+    return say('The terms do not let hospitals take the model, so no adapter leaves this machine.');
+  const exported = join('exports', parse(invitationFile).name);
+  cpSync(join(state, 'adapter'), join(homeFolder, exported), { recursive: true });
+  say(`The adapter was saved to ${exported} on the home disk.`);
+}
+
 /**
- * Joins a study as a hospital. Only the adapter is exported from the state; the device key and everything else computed from records stay
- * inside.
+ * Joins a study as a hospital. Only the adapter is exported from the state, and only if the terms let hospitals take it. The device key and
+ * everything else computed from records stay inside.
  */
 async function joinStudy(machine: Extract<Machine, { join: string }>): Promise<void> {
   const { nameserver } = machine;
   const disk = await findHomeDisk(attachedDisks, machine.homeDisk);
   orFail('option-invalid', `The home disk ${basename(disk)} has no ext4 file system.`, () =>
-    mount(disk, '/home', 'ext4', forData),
+    mount(disk, homeFolder, 'ext4', forData),
   );
-  chownToNobody('/home');
+  chownToNobody(homeFolder);
   if (nameserver !== undefined) writeFileSync('/tmp/resolv.conf', `nameserver ${nameserver}\n`);
-  if ((await cloister(commandOf(machine, state), '/home')) === 0) {
-    const exported = join('exports', parse(machine.join).name);
-    cpSync(join(state, 'adapter'), join('/home', exported), { recursive: true });
-    say(`The adapter was saved to ${exported} on the home disk.`);
-  }
-  unmount('/home');
+  if ((await cloister(commandOf(machine, state), homeFolder)) === 0) exportAdapter(machine.join);
+  unmount(homeFolder);
 }
 
 /** Prints what the study office needs for its policy. A study can run without the event log, so a failure to read it is only reported. */
@@ -142,6 +181,16 @@ async function run(): Promise<void> {
   // This lets the user nobody listen on a port such as 443 without a capability (Linux, networking/ip-sysctl).
   if (machine.port !== undefined && machine.port < 1024)
     writeFileSync('/proc/sys/net/ipv4/ip_unprivileged_port_start', String(machine.port));
+  const offer = (): void => offerPadDisks(machine.pads ?? 'auto');
+  offer();
+  // A disk can be detached while it is examined.
+  setInterval(
+    () =>
+      void Promise.resolve()
+        .then(offer)
+        .catch(() => {}),
+    padDisksEveryMs,
+  ).unref();
   for (let start = 0; start < maxStarts; start++)
     if ((await cloister(commandOf(machine, state), '/study')) === noRestartExitCode) return;
 }

@@ -1,7 +1,8 @@
 // Defines machine.json, which holds everything that an operator can configure in the image. The file is not measured, so it allows only a
-// fixed set of options. None of them can start a program, name a path outside the study disk, or put state where the operator can read it.
+// fixed set of options. None of them can start a program, name a path outside the study and home disks, or put state where the operator can read it.
 
 import { z } from 'zod';
+import { isNetworkAccelerator } from '../../../../common/base/accelerator-address.ts';
 import { Failure, orFail } from '../../../../common/base/failure.ts';
 import { parseJsonBytes } from '../../../../common/base/json.ts';
 import { flagOf } from '../../../../common/options/option.ts';
@@ -28,6 +29,8 @@ const serverSchema = z.strictObject({
   serve: file,
   port: z.int().min(1).max(65_535).optional(),
   metricsPort: z.int().min(1024).max(65_535).optional(),
+  /** The disk with the sealed pad books. By default, every tar archive is searched, including the study disk. */
+  pads: disk.optional(),
 });
 
 const joinFlags = z.enum([
@@ -43,6 +46,9 @@ const joinFlags = z.enum([
   'delta',
   'threads',
   'arithmetic',
+  'pad',
+  'accelerator',
+  'masks',
 ]);
 const hospitalSchema = z.strictObject({
   ...common,
@@ -78,25 +84,49 @@ export function readMachineFile(bytes: Uint8Array): Machine {
     throw new Failure('option-invalid', 'With DHCP, the gateway comes from the lease. Remove gateway.');
   if ('serve' in machine && machine.metricsPort === (machine.port ?? defaultPort))
     throw new Failure('option-invalid', 'The server and its metrics cannot share a port. Change metricsPort.');
+  if ('join' in machine) expectUsableFlags(machine.flags);
   return machine;
+}
+
+/** @throws Failure option-invalid. */
+function expectUsableFlags({ pad, accelerator }: z.infer<typeof hospitalSchema>['flags']): void {
+  if (pad !== undefined && !file.safeParse(pad).success)
+    throw new Failure('option-invalid', `${machineFileName}: pad must be the name of a folder on the home disk.`);
+  if (accelerator !== undefined && !String(accelerator).split(',').every(isNetworkAccelerator))
+    throw new Failure(
+      'option-invalid',
+      `${machineFileName}: accelerator must be one or two addresses such as 10.0.2.9:7300.`,
+    );
 }
 
 /** Returns the name of the study office's file that identifies the study. */
 export const studyFileOf = (machine: Machine): string => ('join' in machine ? machine.join : machine.serve);
 
 const defaultPort = 7443;
+/** The folder in which the server finds the disks with pad books. */
+export const padDisksFolder = '/dev/pads';
+/** Where a hospital's home disk is mounted. */
+export const homeFolder = '/home';
 
 /** Builds the arguments for `cloister`, which runs in the study disk's folder. */
 export function commandOf(machine: Machine, state: string): readonly string[] {
   const { evidence, collateral = [] } = machine;
   const [command, own] =
     'join' in machine
-      ? ['join', { ...machine.flags, passphraseFile: machine.passphraseFile }]
+      ? [
+          'join',
+          {
+            ...machine.flags,
+            pad: machine.flags.pad && `${homeFolder}/${machine.flags.pad}`,
+            passphraseFile: machine.passphraseFile,
+          },
+        ]
       : [
           'serve',
           {
             listen: `0.0.0.0:${machine.port ?? defaultPort}`,
             metrics: machine.metricsPort && `0.0.0.0:${machine.metricsPort}`,
+            pads: padDisksFolder,
           },
         ];
   const flags = Object.entries({ ...own, state, evidence }).filter(([, given]) => given !== undefined);
@@ -105,6 +135,7 @@ export function commandOf(machine: Machine, state: string): readonly string[] {
     studyFileOf(machine),
     ...flags.map(([name, given]) => `${flagOf(name)}=${given}`),
     ...collateral.map((name) => `--collateral=${name}`),
+    ...('join' in machine && machine.flags.accelerator !== undefined ? ['--shielded'] : []),
     ...('join' in machine && machine.withoutWithdrawn === true ? ['--without-withdrawn'] : []),
   ];
 }
