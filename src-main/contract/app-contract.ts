@@ -337,6 +337,8 @@ export const appContract = {
     /** Opens the system's folder dialog. Returns null if the user cancels or the shell has no dialogs; a pad book is never uploaded. */
     choose: invoke(z.void(), chosenFileSchema.nullable()),
     add: invoke(z.object({ ticket: z.string().max(100) }), padIdSchema),
+    /** Returns the folder into which a browser's user moves pad books. */
+    shelf: invoke(z.void(), z.string()),
     /** Removes a pad book from the list without touching its files. */
     forget: invoke(padIdSchema, z.void()),
   },

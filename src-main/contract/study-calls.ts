@@ -40,6 +40,7 @@ export const studyCalls = {
    * instead.
    */
   choose: invoke(z.object({ what: z.enum(['invitation', 'data']) }), chosenFileSchema.nullable()),
+  /** Opens an invitation, or the delivered folder that holds it. Pad books beside it are added to this computer's. */
   open: invoke(z.object({ ticket }), studyViewSchema),
   cost: costCall,
   /** Returns the column names of a chosen table. The file's handle (`ticket`) is not used up by this call. */
@@ -122,9 +123,16 @@ export const officeCalls = {
   ),
   /** Lists the invited hospitals, and where the server's side of each one's pad book is. */
   pads: invoke(office, z.array(z.object({ hospital: z.string(), state: z.enum(['none', 'here', 'moved']) }))),
-  /** Creates or replaces a hospital's pad book, for this computer or in a folder that the user chooses. Returns null if the user cancels. */
-  makePad: invoke(
-    office.extend({ hospital: z.string().max(128), megabytes: z.int().min(1).max(1e6), isOwn: z.boolean() }),
+  /**
+   * Gives each of these hospitals a further pad book, in its own folder on a drive that the user chooses, or on this computer if `isOwn`.
+   * Returns null if the user cancels.
+   */
+  makePads: invoke(
+    office.extend({
+      hospitals: z.array(z.string().max(128)).min(1).max(1000),
+      megabytes: z.int().min(2).max(1e6),
+      isOwn: z.boolean(),
+    }),
     savedSchema.nullable(),
   ),
   /** Moves the server's sides of the pad books to a folder that the user chooses. Returns null if the user cancels. */

@@ -22,6 +22,7 @@ import { copySample } from './sample-file.ts';
 import type { SettingsStore } from './settings-store.ts';
 import type { Shell } from './shell.ts';
 import type { AppUpdates } from './updates/app-updates.ts';
+import { openWithPads } from './studies/delivered-study.ts';
 import type { OfficeRuns } from './studies/office-runs.ts';
 import type { StudyRuns } from './studies/study-runs.ts';
 import type { Tickets } from './tickets.ts';
@@ -82,6 +83,10 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       if (isOwned) await rm(path, { force: true }).catch(() => {});
     }
   };
+  const openDelivered = async (path: string) =>
+    await openWithPads(path, studies, (book) =>
+      recorded('pad-added', basename(book), enclave.pads.add({ path: book })),
+    );
   const startRun: typeof enclave.runs.start = async (choice) => {
     await parts.probeGpu();
     return await enclave.runs.start(choice);
@@ -239,7 +244,8 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       damaged: () => studies.damaged(),
       cost: enclave.studies.cost,
       choose: ({ what }) => picked(what === 'invitation' ? shell.chooseInvitation() : shell.chooseTable()),
-      open: ({ ticket }) => readOnce(ticket, (path) => studies.open(path)),
+      open: ({ ticket }) =>
+        readOnce(ticket, tickets.peek(ticket).isOwned ? (path) => studies.open(path) : openDelivered),
       columns: ({ ticket }) => enclave.studies.columns({ path: tickets.peek(ticket).path }),
       labels: ({ ticket, ...asked }) => enclave.studies.labels({ ...asked, path: tickets.peek(ticket).path }),
       agree: async ({ data, ...rest }) => {
@@ -296,7 +302,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     },
     office: {
       ...offices.padCalls,
-      makePad: (input) => recorded('pad-created', input.hospital, offices.padCalls.makePad(input)),
+      makePads: (input) => recorded('pad-created', input.hospitals.join(', '), offices.padCalls.makePads(input)),
       list: () => offices.list(),
       choose: () => picked(shell.chooseStudyFolder()),
       open: async ({ ticket }) => {

@@ -3,6 +3,7 @@
 
 import {
   outsideHoursCode,
+  padWantedCode,
   type OfficeRecord,
   type RunSummary,
   type StudyState,
@@ -25,6 +26,7 @@ export const isTrainingHere = ({ isRunning, isComparing, progress, validates }: 
   isRunning &&
   !validates &&
   progress.link.failure?.code !== outsideHoursCode &&
+  progress.link.failure?.code !== padWantedCode &&
   (isComparing || progress.work !== undefined || trainingPhases.has(progress.phase));
 
 /**

@@ -125,6 +125,7 @@ export function enclaveHandlers(parts: EnclaveParts): Handlers<EnclaveContract> 
     pads: {
       list: async () => [...(await pads.list())],
       add: async ({ path }) => await pads.add(path),
+      shelf: pads.shelf,
       forget: async ({ id }) => await pads.forget(id),
     },
   };

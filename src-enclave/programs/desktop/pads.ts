@@ -2,7 +2,7 @@
 // folder. A book is never copied, because a copy could reuse one-time pad bytes, and inspecting it neither locks nor changes it. A folder
 // that cannot be identified as a book is not listed.
 
-import { readdir, readFile, realpath } from 'node:fs/promises';
+import { mkdir, readdir, readFile, realpath } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
@@ -18,6 +18,7 @@ import {
   systemSource,
   type Book,
 } from '../../security/channel/pad-book.ts';
+import { shelfName } from '../../security/channel/pad-shelf.ts';
 import type { PadBookRecord } from '../../common/ipc/app-records.ts';
 
 const lowShare = 0.1;
@@ -40,7 +41,12 @@ export type Pads = {
   readonly add: (path: string) => Promise<{ readonly id: string }>;
   /** Removes a book from the list without touching the book itself. @throws Failure pad-unusable, disk-full, no-permission. */
   readonly forget: (id: string) => Promise<void>;
-  /** Returns a book's folder. The path never leaves this process. @throws Failure pad-unusable if the book cannot be used for sending. */
+  /** Creates the data folder's shelf, and returns its path. */
+  readonly shelf: () => Promise<string>;
+  /**
+   * Returns a book's folder, or its shelf if the book was issued for a study, so that the study continues with that shelf's other books.
+   * The path never leaves this process. @throws Failure pad-unusable if the book cannot be used for sending.
+   */
   readonly folderOf: (id: string) => Promise<string>;
 };
 
@@ -90,7 +96,8 @@ export function openPads(root: string): Pads {
     add: async (given) =>
       await inTurn(async () => {
         const path = resolve(given);
-        const { id, side, createdAt, source, halfBytes } = await expectBook(path);
+        const { schema: _schema, ...book } = await expectBook(path);
+        const { id } = book;
         const real = await realpath(path);
         for (const other of await places())
           if (other.record.id === id && other.record.state !== 'missing' && (await realOf(other.path)) !== real)
@@ -98,7 +105,7 @@ export function openPads(root: string): Pads {
         if (dirname(real) === (await realOf(shelf))) return { id };
         const others = (await readRegister()).filter((known) => known.id !== id);
         if (others.length >= maxBooks) throw unusable(phrase('padListFull', { limit: maxBooks }));
-        await writeRegister([...others, { id, side, createdAt, source, halfBytes, path }]);
+        await writeRegister([...others, { ...book, path }]);
         return { id };
       }),
 
@@ -114,11 +121,17 @@ export function openPads(root: string): Pads {
         throw unusable(phrase('padListed'));
       }),
 
+    shelf: async () => {
+      await mkdir(shelf, { recursive: true, mode: 0o700 });
+      return resolve(shelf);
+    },
+
     folderOf: async (id) => {
       const { path, record } = await find(id);
       const reason = reasons[record.state];
-      if (reason !== null) throw unusable(reason);
-      return path;
+      const isOnShelf = record.owner !== undefined && basename(dirname(path)) === shelfName;
+      if (reason !== null && !(isOnShelf && record.state === 'empty')) throw unusable(reason);
+      return isOnShelf ? dirname(path) : path;
     },
   };
 }
@@ -169,9 +182,9 @@ async function booksOn(shelf: string): Promise<readonly (readonly [string, Book]
 
 /** @param known The book's metadata, either current or from when it was added. */
 async function recordAt(path: string, known: Omit<Book, 'schema'>, canForget: boolean): Promise<PadBookRecord> {
-  const { id, side, createdAt, halfBytes } = known;
+  const { id, side, createdAt, halfBytes, owner } = known;
   const source = known.source === systemSource ? null : known.source;
-  const facts = { id, name: basename(path), side, createdAt, source, halfBytes, canForget };
+  const facts = { id, name: basename(path), side, createdAt, source, halfBytes, canForget, ...(owner && { owner }) };
   try {
     const { book, left, isInUse } = await readPadBookStatus(path);
     // A different book is at this path, for example on another drive.

@@ -146,6 +146,15 @@ export class StudyRuns {
     this.restart(id);
   }
 
+  /** Continues with another pad book. A study that failed because of the previous one resumes. */
+  async setPadBook(id: string, padBook: string): Promise<StudyView> {
+    const study = this.#find(id);
+    study.record = await this.#options.enclave.setPadBook({ id, padBook });
+    if (study.failure?.code === 'pad-unusable') await this.resume(id);
+    else this.restart(id);
+    return viewOf(study);
+  }
+
   async setHours(id: string, hours: TrainingHours | null): Promise<void> {
     const study = this.#find(id);
     study.record = await this.#options.enclave.setHours({ id, hours });

@@ -14,7 +14,7 @@ import {
   uncopiedFiles,
   type FailureRecord,
   type FormProblem,
-  type LikeTopic,
+  type StudyDraft,
   type StudyForm,
   type StudyTerms,
 } from '../../../src-main/contract/index.ts';
@@ -90,10 +90,9 @@ function NewStudy({
   readonly first: StudyForm;
   readonly dataset: string | undefined;
 }): ReactElement {
-  const { t, language } = useTexts();
+  const { t, format, language } = useTexts();
   const [changed, setChanged] = useState<Partial<StudyForm>>({});
-  const [terms, setTerms] = useState<StudyTerms | null>(null);
-  const [differences, setDifferences] = useState<readonly LikeTopic[] | null>(null);
+  const [drafted, setDrafted] = useState<Extract<StudyDraft, { terms: unknown }> | null>(null);
   /** The problems that the office process found in addition to the form's own. Null until the user first asks for the terms. */
   const [found, setFound] = useState<readonly FormProblem[] | null>(null);
   const [failure, setFailure] = useState<FailureRecord | null>(null);
@@ -118,8 +117,7 @@ function NewStudy({
     if (problemsOfForm(form).length > 0 || blockedReason !== undefined) return;
     const draft = await api.office.draft(form);
     if ('problem' in draft) return setFound([draft.problem]);
-    setTerms(draft.terms);
-    setDifferences(draft.differences ?? null);
+    setDrafted(draft);
   };
   const make = async (): Promise<void> => {
     const { id } = await api.office.make(form);
@@ -134,7 +132,8 @@ function NewStudy({
       </Note>
     </BroughtIntoView>
   );
-  if (terms !== null) {
+  if (drafted !== null) {
+    const { terms, differences, padBytes } = drafted;
     const study = { terms, hidingEpsilon: decodeTerms(terms).privacy?.epsilon ?? null };
     return (
       <div className="page">
@@ -142,7 +141,10 @@ function NewStudy({
         <BroughtIntoView>
           <PageHeader title={terms.title} help={t('newStudy.termsHelp')} breadcrumb={breadcrumb} />
         </BroughtIntoView>
-        {differences === null ? null : <Note tone="info">{renderMessage(likeSentence(differences), language)}</Note>}
+        {differences && <Note tone="info">{renderMessage(likeSentence(differences), language)}</Note>}
+        {padBytes !== undefined && (
+          <Note tone="info">{t('newStudy.padSize', { size: format.bytes(2 * padBytes) })}</Note>
+        )}
         {earlier && <TermDifferences earlier={earlier} terms={terms} />}
         <PlainTerms study={study} />
         <CostCard terms={terms} />
@@ -152,7 +154,7 @@ function NewStudy({
           <Button variant="primary" isPending={isPending} onPress={() => void act(make)} autoFocus>
             {t('newStudy.make')}
           </Button>
-          <Button onPress={() => setTerms(null)}>{t('newStudy.back')}</Button>
+          <Button onPress={() => setDrafted(null)}>{t('newStudy.back')}</Button>
         </div>
       </div>
     );

@@ -291,9 +291,9 @@ export function ProtectionCard({ form, onChange, errorOf }: FieldsProps): ReactE
         )}
         <RadioGroup
           label={t('newStudy.fields.channel')}
+          layout="cards"
           value={form.channel}
           onChange={(channel) => onChange({ channel })}
-          help={form.channel === 'pad' && form.serving === 'attested' ? t('newStudy.padNotInImage') : undefined}
           options={(['keystream', 'pad'] as const).map((id) => ({
             id,
             title: t(`newStudy.${id}`),

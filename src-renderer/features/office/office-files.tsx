@@ -23,8 +23,8 @@ const keyOf = (file: string): string => file;
 export function OfficeFiles({ record }: { readonly record: OfficeRecord }): ReactElement {
   return (
     <>
-      <UnusedFiles record={record} />
       {record.study?.padSizes && record.state !== 'over' && <OfficePads record={record} key={record.id} />}
+      <UnusedFiles record={record} />
     </>
   );
 }
@@ -37,7 +37,8 @@ function UnusedFiles({ record }: { readonly record: OfficeRecord }): ReactElemen
   const joined = new Set(view?.hospitals.flatMap(({ hospital, state }) => (state === 'invited' ? [] : [hospital])));
   const files = record.files.filter((file) => {
     const hospital = hospitalOf(file);
-    return hospital === null ? serving === null && view === null : !joined.has(hospital);
+    // In a study with pads, the operator gets this file in a folder with the server's sides.
+    return hospital === null ? serving === null && view === null && !study?.padSizes : !joined.has(hospital);
   });
   if (study === null || files.length === 0) return null;
   return (

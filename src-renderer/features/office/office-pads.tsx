@@ -1,4 +1,4 @@
-// The study office's card for creating each hospital's pad book, and for handing the server's sides to the operator.
+// The study office's card for creating the folders with each hospital's pad book, and for seeing who needs another.
 
 import { useState, type ReactElement } from 'react';
 import { decodeTerms, hospitalNameIn, type OfficeRecord, type Saved } from '../../../src-main/contract/index.ts';
@@ -21,18 +21,18 @@ type Book = Awaited<ReturnType<typeof api.office.pads>>[number];
 
 export function OfficePads({ record }: { readonly record: OfficeRecord }): ReactElement {
   const { t, format } = useTexts();
-  const { id, study, files, serving } = record;
+  const { id, study, files, serving, view } = record;
   const sizes = study?.padSizes ?? [];
   const isBrowser = useApp(({ info }) => info?.shell === 'browser');
-  const [asked, setAsked] = useState<Book | null>(null);
+  const [asked, setAsked] = useState<readonly Book[] | null>(null);
   const [megabytes, setMegabytes] = useState(sizes[0] ? sizes[0].bytes / 1e6 : null);
   const [isOwn, setOwn] = useState(false);
   const [isPending, setPending] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const books =
     useCallResult(async () => await api.office.pads({ id }), [id, files.length, isPending].join(), true).answer ?? [];
-  const ask = (book: Book | null): void => {
-    setAsked(book);
+  const ask = (some: readonly Book[] | null): void => {
+    setAsked(some);
     setOwn(false);
     setProblem(null);
   };
@@ -52,6 +52,17 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
     </Note>
   );
   const nameOf = ({ hospital }: Book): string => hospitalNameIn(record, hospital);
+  const without = books.filter(({ state }) => state === 'none');
+  const stateOf = ({ hospital, state }: Book): ReactElement => {
+    const shortage = state === 'none' ? undefined : view?.hospitals.find((one) => one.hospital === hospital)?.pad;
+    return (
+      <Tag tone={state === 'none' || shortage ? 'caution' : 'neutral'}>
+        {shortage
+          ? t(`office.pads.shortages.${shortage.kind}`, { size: format.count(shortage.neededBytes / 1e6) })
+          : t(`office.pads.states.${state}`)}
+      </Tag>
+    );
+  };
   const sizeHelp =
     study && decodeTerms(study.terms).mode === 'split'
       ? t('office.pads.addStates')
@@ -66,12 +77,18 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
       help={t('office.pads.help')}
       padding="none"
       end={
-        serving === null &&
-        books.some(({ state }) => state === 'here') && (
-          <Button size="sm" isPending={isPending} onPress={() => void save(api.office.movePads({ id }))}>
-            {t('office.pads.move')}
-          </Button>
-        )
+        <span className="row wrap">
+          {serving === null && books.some(({ state }) => state === 'here') && (
+            <Button size="sm" isPending={isPending} onPress={() => void save(api.office.movePads({ id }))}>
+              {t('office.pads.move')}
+            </Button>
+          )}
+          {without.length > 0 && (
+            <Button size="sm" variant="primary" onPress={() => ask(without)}>
+              {t('office.pads.createAll')}
+            </Button>
+          )}
+        </span>
       }
       foot={
         serving === null || isBrowser ? (
@@ -87,21 +104,15 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
         rowKey={({ hospital }) => hospital}
         columns={[
           { id: 'for', header: t('office.files.for'), isRowHeader: true, isWrapping: true, cell: nameOf },
-          {
-            id: 'state',
-            header: t('common.state'),
-            cell: ({ state }) => (
-              <Tag tone={state === 'none' ? 'caution' : 'neutral'}>{t(`office.pads.states.${state}`)}</Tag>
-            ),
-          },
+          { id: 'state', header: t('common.state'), cell: stateOf },
           {
             id: 'act',
             header: t('common.actions'),
             isHeaderHidden: true,
             align: 'end',
             cell: (book) => (
-              <Button size="sm" onPress={() => ask(book)}>
-                {t(book.state === 'none' ? 'office.pads.create' : 'office.pads.replace')}
+              <Button size="sm" onPress={() => ask([book])}>
+                {t(book.state === 'none' ? 'office.pads.create' : 'office.pads.another')}
               </Button>
             ),
           },
@@ -111,7 +122,7 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
         failed
       ) : (
         <Dialog
-          title={t('office.pads.for', { hospital: nameOf(asked) })}
+          title={t('office.pads.for', { hospital: asked.map(nameOf).join(', ') })}
           onClose={() => ask(null)}
           actions={
             <Button
@@ -119,7 +130,10 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
               isPending={isPending}
               blockedReason={megabytes === null ? t('office.pads.noSize') : undefined}
               onPress={() =>
-                void (megabytes && save(api.office.makePad({ id, hospital: asked.hospital, megabytes, isOwn })))
+                void (
+                  megabytes &&
+                  save(api.office.makePads({ id, hospitals: asked.map(({ hospital }) => hospital), megabytes, isOwn }))
+                )
               }
             >
               {t('office.pads.make')}
@@ -127,19 +141,22 @@ export function OfficePads({ record }: { readonly record: OfficeRecord }): React
           }
         >
           <div className="stack loose">
-            {asked.state !== 'none' && <Note tone="caution">{t('office.pads.replaces')}</Note>}
+            {asked.some(({ state }) => state !== 'none') && <Note tone="info">{t('office.pads.continues')}</Note>}
+            {study?.terms.waitsForPads === undefined && <Note tone="caution">{t('office.pads.upgrade')}</Note>}
             <NumberField
               label={t('office.pads.size')}
               help={`${sizeHelp} ${t('office.pads.onDisk')}`}
-              min={1}
+              min={2}
               max={1e6}
               step={1}
               value={megabytes}
               onChange={setMegabytes}
             />
-            <Checkbox isSelected={isOwn} onChange={setOwn} help={isBrowser ? undefined : t('office.pads.ownHelp')}>
-              {t('office.pads.own')}
-            </Checkbox>
+            {asked.length === 1 && (
+              <Checkbox isSelected={isOwn} onChange={setOwn} help={isBrowser ? undefined : t('office.pads.ownHelp')}>
+                {t('office.pads.own')}
+              </Checkbox>
+            )}
             {failed}
           </div>
         </Dialog>

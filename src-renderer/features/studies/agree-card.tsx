@@ -14,17 +14,16 @@ import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
 import { Note } from '../../components/note.tsx';
-import { Select } from '../../components/select.tsx';
 import { toasts } from '../../components/toast.tsx';
 import { attempt } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { EpsilonChoice } from '../privacy/epsilon-choice.tsx';
-import { pads, usePads } from '../trust/use-pads.ts';
 import { OwnEpsilonNote } from './contributor-notes.tsx';
 import { CostCard } from './cost-card.tsx';
 import { changeDraft, useDraft } from './joining-draft.ts';
+import { PadPick } from './pad-pick.tsx';
 import { RowsFields, useRows } from './rows-fields.tsx';
 
 export function AgreeCard({ study }: { readonly study: StudyView }): ReactElement {
@@ -72,6 +71,7 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
     setMayAgree(true);
     changeDraft(id, { signedSource: undefined });
     if (blockedReason === undefined) void agree();
+    else toasts.show({ message: blockedReason, tone: 'caution' });
   }, [isSigned]);
   if (study.isForbidden)
     return (
@@ -99,7 +99,7 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
       <div className="stack loose">
         <RowsFields study={study} rows={rows} />
         {terms.channel === 'pad' ? (
-          <PadPick value={padBook} onChange={(value) => changeDraft(id, { padBook: value })} />
+          <PadPick study={study} value={padBook} onChange={(value) => changeDraft(id, { padBook: value })} />
         ) : null}
         {decodeTerms(terms).mode === 'rounds' && !study.validates ? (
           <Disclosure title={t('studies.agree.moreNoise')}>
@@ -164,39 +164,6 @@ export function AgreeCard({ study }: { readonly study: StudyView }): ReactElemen
 function useHasModel({ name, sha256 }: StudyView['terms']['model']): boolean {
   const models = useApp((state) => state.models);
   return models === null || /[\\/]/.test(name) || models.some((one) => one.name === name && one.sha256 === sha256);
-}
-
-export function PadPick({
-  value,
-  onChange,
-}: {
-  readonly value: string | null;
-  readonly onChange: (id: string) => void;
-}): ReactElement {
-  const { t } = useTexts();
-  const books = usePads((state) => state.books);
-  useEffect(() => {
-    void pads.check();
-  }, []);
-  const usable = (books ?? []).filter(({ id, state }) => id === value || state === 'ready' || state === 'low');
-  if (books !== null && usable.length === 0)
-    return (
-      <div className="stack">
-        <p>{t('studies.agree.noPads')}</p>
-        <div>
-          <Button onPress={() => go({ kind: 'trust', tab: 'pad' })}>{t('trust.tabs.pad')}</Button>
-        </div>
-      </div>
-    );
-  return (
-    <Select
-      label={t('studies.agree.pad')}
-      help={t('studies.agree.padHelp')}
-      options={usable.map(({ id, name }) => ({ id, label: `${id.slice(0, 8)} · ${name}` }))}
-      value={value}
-      onChange={onChange}
-    />
-  );
 }
 
 /** The key needs no confirmation if it is this computer's own, or if the user confirmed it when joining as another hospital. */

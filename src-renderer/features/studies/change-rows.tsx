@@ -8,7 +8,7 @@ import { Checkbox } from '../../components/checkbox.tsx';
 import { toasts } from '../../components/toast.tsx';
 import { attempt } from '../../app/attempt.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { PadPick } from './agree-card.tsx';
+import { PadPick } from './pad-pick.tsx';
 import { RowsFields, useRows } from './rows-fields.tsx';
 
 export function ChangeRows({ study }: { readonly study: StudyView }): ReactElement | null {
@@ -55,7 +55,7 @@ function Fields({ study, onClose }: { readonly study: StudyView; readonly onClos
   return (
     <div className="stack loose">
       <RowsFields study={study} rows={rows} />
-      {study.terms.channel === 'pad' && <PadPick value={padBook} onChange={setPadBook} />}
+      {study.terms.channel === 'pad' && <PadPick study={study} value={padBook} onChange={setPadBook} />}
       {rows.signing === null ? null : (
         <Checkbox isSelected={mayAgree} onChange={setMayAgree}>
           {t('studies.agree.mayAgree')}

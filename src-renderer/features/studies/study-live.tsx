@@ -64,7 +64,7 @@ export function StudyLive({ roles, isOnHome = false }: StudyLiveProps): ReactEle
       <StatusCard roles={roles} isOnHome={isOnHome} />
       {study && !isOnHome && awaitsComparison(study) && <MembersCard study={study} />}
       {study && <HospitalWarnings study={study} />}
-      {study && <DataWarnings warnings={study.progress.warnings} />}
+      {study && <DataWarnings study={study} />}
       {study?.state !== 'running' || study.progress.states === null ? null : (
         <StatesLine
           doing={study.progress.phase === 'sending-states' ? 'send' : 'compute'}

@@ -1,7 +1,12 @@
 // A study's status line. It is the only part of the page that re-renders every second.
 
 import type { ReactElement, ReactNode } from 'react';
-import { outsideHoursCode, withHospitalNames, type StudyView } from '../../../src-main/contract/index.ts';
+import {
+  outsideHoursCode,
+  padWantedCode,
+  withHospitalNames,
+  type StudyView,
+} from '../../../src-main/contract/index.ts';
 import { StatusLine, type StatusTone } from '../../components/status-line.tsx';
 import { useNow } from '../../app/use-now.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -28,6 +33,8 @@ export function useStudyStatusMessages(study: StudyView, nowMs: number): StatusW
       firstLine: t('unattended.hours.outside'),
       secondLine: t('unattended.hours.resumes', { time: format.dateTime(retryAtMs ?? nowMs) }),
     };
+  if (study.state === 'running' && failure?.code === padWantedCode)
+    return { tone: 'paused', firstLine: t('joining.padWanted'), secondLine: t('joining.padWantedNext') };
   if (awaitsComparison(study)) return { tone: 'paused', firstLine: t('studies.members.waits') };
   if (counting !== null) return { tone: study.state === 'finished' ? tone : 'onTime', firstLine: counting };
   // A hospital that only validates takes no part in the rounds.

@@ -15,6 +15,7 @@ import { FailurePanel } from '../frame/failure-panel.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { PadBooks } from './pad-books.tsx';
 import { lastLoss, padName } from './pad-facts.ts';
+import { ShelfNote } from './shelf-note.tsx';
 import { pads, usePads } from './use-pads.ts';
 
 type PadTabProps = {
@@ -54,7 +55,7 @@ export function PadTab({ padUse = null }: PadTabProps): ReactElement {
           {t('trust.pad.refusedText')}
         </Note>
       )}
-      {shell === 'browser' ? <Note tone="info">{t('trust.pad.browser')}</Note> : null}
+      {shell === 'browser' ? <ShelfNote /> : null}
       {failure !== null ? (
         <FailurePanel failure={failure} onRetry={() => void pads.check()} />
       ) : books === null ? (

@@ -32,7 +32,7 @@ export const live: Texts<typeof english> = {
     'Dieser Lauf verzichtet auf das Netzwerkprotokoll einer Studie, also auf Attestierung und Verschlüsselung. {{bytes}} im Speicher ausgetauscht.',
   channel: {
     pad: 'Der Datenverkehr ist mit vorab geteilten One-Time-Pads verschlüsselt.',
-    keystream: 'Der Datenverkehr ist mit einem Schlüsselstrom verschlüsselt, ohne One-Time-Pads.',
+    keystream: 'Der Datenverkehr ist mit AES-256 verschlüsselt, ohne One-Time-Pads.',
     flower: 'Der Datenverkehr geht an einen Flower-Server.',
   },
   partners: 'An der Studie nehmen auch {{names}} teil.',

@@ -111,12 +111,13 @@ export const newStudy: Texts<typeof english> = {
     'Sichere Aggregation: Der Server sieht nur die Summe aller Krankenhäuser. Dafür sind mindestens drei nötig.',
   sealed: 'Das Update jedes Krankenhauses',
   sealedHelp: 'Updates werden verschlüsselt übertragen; der Server kann sie lesen.',
-  keystream: 'Einmal-Schlüsselstrom',
+  keystream: 'AES-256',
   keystreamHelp: 'Jede Nachricht erhält einen neuen Schlüssel. Es ist nichts vorzubereiten.',
   pad: 'One-Time-Pad (vorab geteilt)',
   padHelp:
     'Hält auch, wenn die Chiffre gebrochen wird. Sie erstellen je Krankenhaus ein Schlüsselbuch und überbringen es persönlich.',
-  padNotInImage: 'Das Server-Image von Cloister unterstützt keine Schlüsselbücher. Fragen Sie zuerst den Betreiber.',
+  padSize:
+    'Das Schlüsselbuch jedes Krankenhauses belegt {{size}} auf einem Laufwerk und ebenso viel auf dem Server. Sie erstellen die Bücher auf der nächsten Seite.',
   attested: 'Echte Studie, attestierter Server',
   attestedHelp: 'Die Hardware des Servers weist nach, welche Software er ausführt.',
   recommended: 'Empfohlen',

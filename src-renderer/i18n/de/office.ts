@@ -118,12 +118,20 @@ export const office: Texts<typeof english> = {
   refusals: { title: 'Vom Server abgelehnt', why: 'Grund', somebody: 'Unbekannter Absender' },
   pads: {
     title: 'Schlüsselbücher',
-    help: 'Überbringen Sie jedes persönlich. Kopieren oder sichern Sie ein Schlüsselbuch nie.',
-    states: { none: 'Nicht erstellt', here: 'Erstellt', moved: 'Serverseite verschoben' },
+    help: 'Jedes Krankenhaus erhält einen Ordner mit Einladung und Schlüsselbuch. Überbringen Sie ihn persönlich, und kopieren oder sichern Sie ihn nie.',
+    states: { none: 'Nicht erstellt', here: 'Erstellt', moved: 'Erstellt, auch für den Betreiber' },
+    shortages: {
+      missing: 'Noch nicht auf dem Server',
+      empty: 'Aufgebraucht',
+      small: 'Zu klein: Bis zu {{size}} MB können nötig sein',
+    },
     create: 'Erstellen …',
-    replace: 'Ersetzen …',
+    createAll: 'Ordner erstellen …',
+    another: 'Buch hinzufügen …',
     for: 'Schlüsselbuch für {{hospital}}',
-    replaces: 'Krankenhaus und Server müssen danach das neue Schlüsselbuch verwenden.',
+    continues: 'Die Studie läuft mit diesem Buch weiter, und das Krankenhaus muss nicht erneut beitreten.',
+    upgrade:
+      'Eine frühere Version hat diese Studie erstellt. Ihr Server und dieses Krankenhaus müssen aktualisiert werden, um das Buch zu nutzen.',
     size: 'Größe je Richtung (MB)',
     noSize: 'Geben Sie die Größe ein.',
     lasts: '{{size}} MB reichen für {{rows}} Zeilen je Krankenhaus.',
@@ -134,7 +142,8 @@ export const office: Texts<typeof english> = {
     make: 'Schlüsselbuch erstellen',
     failed: 'Das Schlüsselbuch wurde nicht gespeichert',
     move: 'Serverseiten verschieben …',
-    operator: 'Der Betreiber übergibt den Ordner mit den Serverseiten mit --pads an cloister serve.',
+    operator:
+      'Auch der Betreiber erhält einen Ordner, dessen README.txt den vollständigen Befehl enthält. Die Pads darin sind verschlüsselt.',
     browser: 'Schlüsselbücher für andere Computer liegen unter „exports“ im Datenordner. Verschieben Sie sie von dort.',
   },
   files: {

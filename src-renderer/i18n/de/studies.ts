@@ -162,7 +162,7 @@ export const studies: Texts<typeof english> = {
     padHelp:
       'Diese Studie verschlüsselt Nachrichten mit einem One-Time-Pad. Vertrauen › Schlüsselbuch zeigt die Schlüsselbücher dieses Krankenhauses.',
     noPads:
-      'Auf diesem Computer ist noch kein Schlüsselbuch. Fügen Sie das von der Studienleitung erhaltene unter Vertrauen › Schlüsselbuch hinzu.',
+      'Dieser Computer hat kein Schlüsselbuch für diese Studie. Schließen Sie das Laufwerk der Studienleitung an, und öffnen Sie die Einladung darauf.',
     keyCompared: 'Ich habe diesen Bestätigungscode mit der Studienleitung abgeglichen, etwa telefonisch.',
     mayAgree: 'Ich bin befugt, diese Erlaubnis zu erteilen. Ich kann sie jederzeit unter „Widerrufen“ zurücknehmen.',
     button: 'Zustimmen und teilnehmen',

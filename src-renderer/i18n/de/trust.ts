@@ -144,11 +144,11 @@ export const trust: Texts<typeof english> = {
     added: 'Schlüsselbuch {{name}} wurde hinzugefügt. Sein Ordner wurde weder verschoben noch kopiert.',
     again: 'Erneut prüfen',
     checkedAt: 'Geprüft {{time}}.',
-    noneTitle: 'Es gibt kein Schlüsselbuch; Nachrichten werden daher mit dem Einmal-Schlüsselstrom verschlüsselt.',
+    noneTitle: 'Es gibt kein Schlüsselbuch; Nachrichten werden daher nur mit AES-256 verschlüsselt.',
     noneText:
       'Sie brauchen ein Schlüsselbuch nur für eine Studie, die ein vorab geteiltes One-Time-Pad verlangt. Die Studienleitung erstellt es auf der Seite der Studie.',
     browser:
-      'Ein Browser kann keine Ordner des Computers öffnen, auf dem Cloister läuft. Verschieben Sie dort den Ordner des Schlüsselbuchs (mit book.json und pad.bin) in den Ordner „pads“ im Datenordner. Wählen Sie dann „Erneut prüfen“.',
+      'Ein Browser kann keine Ordner des Computers öffnen, auf dem Cloister läuft. Verschieben Sie dort den Ordner des Schlüsselbuchs (mit book.json und pad.bin) in diesen Ordner, und wählen Sie dann „Erneut prüfen“:',
     refusedTitle: '„{{folder}}“ wurde nicht hinzugefügt.',
     refusedText:
       'Wählen Sie den Ordner, der book.json und pad.bin Ihrer Seite des Schlüsselbuchs enthält. Cloister lehnt beschädigte Bücher ab, ebenso eine Kopie oder die Gegenseite eines Buchs aus der Liste.',
@@ -188,7 +188,7 @@ export const trust: Texts<typeof english> = {
     },
     notes: {
       empty:
-        'Schlüsselbuch {{name}} ist aufgebraucht; es wird nichts mehr gesendet. Cloister wechselt nicht automatisch zum Einmal-Schlüsselstrom.',
+        'Schlüsselbuch {{name}} ist aufgebraucht; es wird nichts mehr gesendet. Cloister sendet nicht mit AES-256 allein weiter.',
       'in-use':
         'Ein Programm auf diesem Computer verwendet Schlüsselbuch {{name}}; das kann immer nur ein Programm gleichzeitig. Von ihm reservierte Bytes gelten als verbraucht.',
       missing:
@@ -223,8 +223,9 @@ export const trust: Texts<typeof english> = {
     forgotten: 'Schlüsselbuch {{name}} wurde aus der Liste entfernt. Sein Ordner wurde nicht verändert.',
     channels: 'Verschlüsselungsverfahren',
     padChannel: 'One-Time-Pad (vorab geteilt)',
-    padChannelText: 'jedes Byte wird einmal benutzt und dann gelöscht; so zufällig wie die Quelle des Schlüsselbuchs',
-    streamChannel: 'Einmal-Schlüsselstrom',
+    padChannelText:
+      'jedes Byte wird einmal benutzt und dann auf diesem Computer gelöscht; so zufällig wie die Quelle des Schlüsselbuchs',
+    streamChannel: 'AES-256',
     streamChannelText: 'rechnerische Sicherheit: so stark wie AES-256',
   },
   checkup: {

@@ -4,6 +4,10 @@ import { defineTexts } from '../texts.ts';
 
 export const joining = defineTexts({
   changePad: 'Change data or pad book…',
+  padWanted: 'This hospital is waiting for a pad book.',
+  padWantedNext:
+    'Its book is too small, used up, or not on the server yet. Ask the study office, and open the invitation in any new folder that it delivers.',
+  padSmall: 'This hospital’s pad book may not last for the whole study. Ask the study office for another one in time.',
   signAndJoin: 'Sign and join',
   permits: 'I am authorised to permit this dataset’s use under the terms of “{{title}}”, and can withdraw at any time.',
   online: 'All hospitals must be online at the same time.',

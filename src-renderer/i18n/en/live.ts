@@ -31,7 +31,7 @@ export const live = defineTexts({
   direct: 'This run skips the study protocol, with its attestation and encryption. {{bytes}} exchanged in memory.',
   channel: {
     pad: 'Traffic is encrypted with pre-shared one-time pads.',
-    keystream: 'Traffic is encrypted with a keystream, without a pad book.',
+    keystream: 'Traffic is encrypted with AES-256, without a pad book.',
     flower: 'Traffic goes to a Flower server.',
   },
   partners: 'The study also includes {{names}}.',

@@ -152,7 +152,8 @@ export const studies = defineTexts({
     pad: 'Pad book',
     padHelp:
       'This study encrypts messages with a one-time pad (pre-shared). Trust › Pad book lists this hospital’s pad books.',
-    noPads: 'This computer has no pad book yet. Under Trust › Pad book, add the one that the study office gave you.',
+    noPads:
+      'This computer has no pad book for this study. Connect the drive from the study office, and open the invitation on it.',
     keyCompared: 'I have confirmed this code with the study office, for example by phone.',
     mayAgree: 'I am authorised to give this permission. I can withdraw it at any time on the Withdraw tab.',
     button: 'Agree and join',

@@ -133,11 +133,11 @@ export const trust = defineTexts({
     added: 'Pad book {{name}} has been added. Its folder was not moved or copied.',
     again: 'Check again',
     checkedAt: 'Checked {{time}}.',
-    noneTitle: 'There is no pad book, so messages are encrypted with the one-time keystream.',
+    noneTitle: 'There is no pad book, so messages are encrypted with AES-256 only.',
     noneText:
       'You need a pad book only for a study that requires a one-time pad (pre-shared). The study office creates it on the study’s page.',
     browser:
-      'A browser cannot open folders on the computer that runs Cloister. On that computer, move the pad book’s folder (with book.json and pad.bin) into the “pads” folder inside the data folder. Then press “Check again”.',
+      'A browser cannot open folders on the computer that runs Cloister. On that computer, move the pad book’s folder (with book.json and pad.bin) into this folder, and then press “Check again”:',
     refusedTitle: '“{{folder}}” was not added.',
     refusedText:
       'Choose the folder that contains book.json and pad.bin for your side of the pad book. Cloister refuses a damaged book, a copy of a listed book, and the other side of a listed book.',
@@ -176,8 +176,7 @@ export const trust = defineTexts({
         'Only {{left}} remain for receiving, enough for about {{lasts}}. Ask the study office for a new pad book; delivery in person takes days.',
     },
     notes: {
-      empty:
-        'Pad book {{name}} is used up, so sending has stopped. Cloister does not switch to the one-time keystream automatically.',
+      empty: 'Pad book {{name}} is used up, so sending has stopped. Cloister does not continue with AES-256 alone.',
       'in-use':
         'A program on this computer is using pad book {{name}}, and only one program can use it at a time. Bytes that the program has reserved count as used.',
       missing:
@@ -210,8 +209,8 @@ export const trust = defineTexts({
     forgotten: 'Pad book {{name}} has been removed from the list. Its folder was not changed.',
     channels: 'Encryption methods',
     padChannel: 'One-time pad (pre-shared)',
-    padChannelText: 'each byte is used once, then erased; as random as the source of the pad book',
-    streamChannel: 'One-time keystream',
+    padChannelText: 'each byte is used once, then erased on this computer; as random as the source of the pad book',
+    streamChannel: 'AES-256',
     streamChannelText: 'computational security: as strong as AES-256',
   },
   checkup: {

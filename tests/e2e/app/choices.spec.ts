@@ -52,7 +52,7 @@ async function runStudy({ page, api, home, pick }: RunningApp, hasPads: boolean)
     await visit(page, `#/studies/${id}/terms`);
     await select(page, 'Your own file');
     await pick(file, async () => await press(page, 'Choose file…'));
-    if (hasPads) await choose(page, /Pad book/, new RegExp(hospital));
+    if (hasPads) await expect(page.getByRole('button', { name: new RegExp(`· ${hospital}-.*Pad book`) })).toBeVisible();
     await page.getByText('I am authorised to give this permission').click();
     await press(page, 'Agree and join');
     await expect(page).toHaveURL(/(?<!terms)$/);

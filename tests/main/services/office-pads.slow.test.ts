@@ -1,39 +1,56 @@
-// The pad books that a study office creates in the app, for a server elsewhere.
+// The pad books that a study office creates in the app, and that a hospital opens there.
 
-import { readdir, readFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { PadBook } from '../../../src-enclave/security/channel/pad-book.ts';
+import { createPadBook } from '../../../src-enclave/security/channel/pad-book.ts';
 import { freePort } from '../../support/free-port.ts';
 import { openApp } from '../../support/open-app.ts';
 import { studyForm } from '../../support/study-form.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const padIn = async (...path: string[]): Promise<Buffer> => await readFile(join(...path, 'pad.bin'));
-
-it('creates, replaces and moves a pad book without leaving a copy', async () => {
-  const { api, home, exportsFolder } = await openApp();
+async function padStudy() {
+  const app = await openApp();
   const labels = ['chest', 'skin'].map((name) => ({ name, meaning: '' }));
-  const { id } = await api.office.make(
-    studyForm({ labels, channel: 'pad', serving: 'simulated', server: `ws://127.0.0.1:${await freePort()}` }),
-  );
-  const kept = join(home, 'offices/wards/pads');
-  const book = { id, hospital: 'koln', megabytes: 1, isOwn: false };
-  await expect(api.office.makePad({ ...book, hospital: '../send' })).rejects.toThrow('needs no pad book');
+  const form = studyForm({
+    labels,
+    channel: 'pad',
+    serving: 'simulated',
+    server: `ws://127.0.0.1:${await freePort()}`,
+  });
+  const { id } = await app.api.office.make(form);
+  return { ...app, id, kept: join(app.home, 'offices/wards/pads'), order: { id, megabytes: 2, isOwn: false } };
+}
+
+it('creates each party’s folder without keeping a pad, and a hospital only has to open its own', async () => {
+  const { api, id, order, kept, exportsFolder, ticket } = await padStudy();
+  await expect(api.office.makePads({ ...order, hospitals: ['../send'] })).rejects.toThrow('needs no pad book');
   await expect(api.office.movePads({ id })).rejects.toThrow('Create one first');
-  expect(await api.office.makePad(book)).not.toHaveProperty('download');
-  const first = await padIn(exportsFolder, 'wards-pad-koln');
-
-  const inUse = await PadBook.open(join(kept, 'koln'));
-  await expect(api.office.makePad(book)).rejects.toThrow('pause the study');
-  await inUse.close();
-  expect([await readdir(exportsFolder), await readdir(kept)]).toEqual([['wards-pad-koln'], ['koln']]);
-
-  const second = await padIn(exportsFolder, (await api.office.makePad(book))?.fileName ?? '');
-  await api.office.movePads({ id });
-  const ofServer = await padIn(exportsFolder, 'wards-server-pads/koln');
-  expect([ofServer.length, ofServer.equals(first), ofServer.equals(second)]).toEqual([2e6, false, true]);
+  const saved = await api.office.makePads({ ...order, hospitals: ['koln'] });
+  expect(saved).toEqual({ folderName: 'exports', fileName: 'wards-for-koln, wards-operator', checkedAccuracy: null });
   expect(await readdir(kept)).toEqual(['koln.moved']);
   expect((await api.office.pads({ id })).map(({ state }) => state)).toEqual(['none', 'none', 'moved']);
+
+  const { termsHash } = await api.studies.open({ ticket: await ticket(join(exportsFolder, 'wards-for-koln')) });
+  const book = { owner: { termsHash, hospital: 'koln' }, halfBytes: 2e6, state: 'ready' };
+  expect(await api.pads.list()).toMatchObject([book]);
+
+  await api.office.makePads({ ...order, hospitals: ['koln'] });
+  await api.studies.open({ ticket: await ticket(join(exportsFolder, 'wards-for-koln/koln.cloister-study')) });
+  expect(await api.pads.list()).toMatchObject([book, book]);
+  expect(await readdir(join(exportsFolder, 'wards-operator/pads'))).toHaveLength(2);
   const logged = (await api.app.activity()).filter(({ kind, outcome }) => kind === 'pad-created' && outcome === 'done');
   expect(logged.map(({ object }) => object)).toEqual(['koln', 'koln']);
+});
+
+it('moves the readable sides that release 0.4.0 kept into the operator’s folder', async () => {
+  const { api, id, kept, exportsFolder } = await padStudy();
+  await mkdir(kept);
+  const sides = { a: join(temporaryFolder(), 'a'), b: join(kept, 'koln') };
+  await createPadBook(sides, 1000, new Date());
+  await api.office.movePads({ id });
+  expect(await readFile(join(exportsFolder, 'wards-operator/pads/koln/pad.bin'))).toEqual(
+    await readFile(join(sides.a, 'pad.bin')),
+  );
+  expect(await readdir(kept)).toEqual(['koln.moved']);
 });

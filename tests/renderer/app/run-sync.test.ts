@@ -154,7 +154,7 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
     data: { list: () => [] },
     ...dataDouble(emptyData(), nothing),
     papers: { get: () => other('papers.get'), edit: nothing, export: () => null },
-    pads: { list: () => [], choose: () => null, add: () => ({ id: '0'.repeat(32) }), forget: nothing },
+    pads: { list: () => [], choose: () => null, add: () => ({ id: '0'.repeat(32) }), shelf: () => '', forget: nothing },
   };
   const { bridge, emit } = createDouble(appContract, handlers, () => ({
     code: 'run-missing',

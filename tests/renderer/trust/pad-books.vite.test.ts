@@ -112,7 +112,7 @@ describe('a pad book', () => {
   it('that is used up says that sending has stopped, and offers the next where folders can be chosen', () => {
     const empty = padBook({ state: 'empty', leftToSend: 0 });
     expect(words(render(empty))).toContain(
-      'Pad book PB-3f9c01ab is used up, so sending has stopped. Cloister does not switch to the one-time keystream automatically.',
+      'Pad book PB-3f9c01ab is used up, so sending has stopped. Cloister does not continue with AES-256 alone.',
     );
     expect(words(render(empty))).toContain('Add pad book…');
     expect(words(render(empty, { hasDialog: false }))).not.toContain('Add pad book…');
@@ -150,7 +150,7 @@ it('channels have the names and the properties that they have', () => {
   expect(en.trust.pad.padChannelText).toBe(
     'each byte is used once, then erased; as random as the source of the pad book',
   );
-  expect(en.trust.pad.streamChannel).toBe('One-time keystream');
+  expect(en.trust.pad.streamChannel).toBe('AES-256');
   expect(en.trust.pad.streamChannelText).toBe('computational security: as strong as AES-256');
   for (const { trust } of [en, de]) expect(trust.pad.streamChannelText).toContain('AES-256');
 });

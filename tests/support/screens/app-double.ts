@@ -365,6 +365,7 @@ export function appDouble(state: AppState): AppDouble & {
     papers: paperDouble(state),
     pads: {
       list: () => state.pads,
+      shelf: () => '/home/steward/.local/share/cloister/pads',
       choose: () => ({ ticket: 'ticket', fileName: 'study-a', kind: 'folder', sizeBytes: null }),
       add: () => ({ id: state.pads[0]?.id ?? '0'.repeat(32) }),
       forget: ({ id }) => {

@@ -29,6 +29,6 @@ export const officePadsDouble = {
     { hospital: 'birch', state: 'moved' } as const,
     { hospital: 'cedar', state: 'none' } as const,
   ],
-  makePad: () => null,
+  makePads: () => null,
   movePads: () => null,
 };

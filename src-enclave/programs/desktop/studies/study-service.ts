@@ -224,6 +224,12 @@ export function createStudyService(options: StudyServiceOptions): StudyService {
       await folder.keepAgreement({ ...agreement, membersCode: code });
     },
 
+    async setPadBook({ id, padBook }) {
+      const { folder, agreement } = await agreed(id);
+      await folder.keepAgreement({ ...agreement, pad: { book: padBook, folder: await padFolder(padBook) } });
+      return await recordOf(id);
+    },
+
     async setPaused({ id, isPaused }) {
       const { folder, agreement } = await agreed(id);
       await folder.keepAgreement({ ...agreement, isPaused });
