@@ -11,5 +11,5 @@ serveJobs({
   redact: async () => (await import('../../data/rows/redact-job.ts')).redactJob,
   terms: async () => (await texts()).termsJob,
   candidates: async () => (await texts()).candidatesJob,
-  profile: async () => (await import('../../ml/training/fields/profile.ts')).profileJob,
+  profile: async () => (await import('../../ml/training/fields/profile-job.ts')).profileJob,
 } satisfies Jobs);

@@ -148,7 +148,7 @@ it('a unit is said once where it is the same', () => {
 it('channels have the names and the properties that they have', () => {
   expect(en.trust.pad.padChannel).toBe('One-time pad (pre-shared)');
   expect(en.trust.pad.padChannelText).toBe(
-    'each byte is used once, then erased; as random as the source of the pad book',
+    'each byte is used once, then erased on this computer; as random as the source of the pad book',
   );
   expect(en.trust.pad.streamChannel).toBe('AES-256');
   expect(en.trust.pad.streamChannelText).toBe('computational security: as strong as AES-256');

@@ -36,11 +36,14 @@ export function feature(role: string, word: string | number = ''): number {
 export const positionFeatures = (role: string, place: number): number[] =>
   Array.from({ length: 1 + Math.floor(Math.log2(place + 1)) }, (_, step) => feature(role, step));
 
+/** Returns the words of these lines. A call that is marked as pure lets an unused module stay out of the server's bundle. */
+export function wordSet(...lines: readonly string[]): ReadonlySet<string> {
+  return new Set(lines.flatMap((line) => line.split(' ')));
+}
+
 const stemLength = 6;
-const fillers = new Set(
-  'a an the of is was were are at to on in and with level levels value der die das des von vom am bei mit und ist war lag betrug wert'.split(
-    ' ',
-  ),
+const fillers = wordSet(
+  'a an the of is was were are at to on in and with level levels value der die das des von vom am bei mit und ist war lag betrug wert',
 );
 
 function tokensOf({ text, isSentenceEnd }: Layout, hidden: readonly TextRange[]): readonly Token[] {

@@ -9,26 +9,9 @@ import { numberReader, type NumberMention } from '../../../common/schemas/tasks/
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import type { Candidate } from './candidates.ts';
 import { nameOf, type Letter, type Token } from './letter.ts';
+import { checks, familiarity, type Check } from './review-checks.ts';
 import { anySize, sizeBin } from './sizes.ts';
 import * as around from './surroundings.ts';
-
-/** The checks with their reasons. Models store a bit for each, so the order must not change. */
-export const checks = [
-  ['unit', 'unit'],
-  ['size', 'size'],
-  ['adjoining', 'partial'],
-  ['rivalInSentence', 'rival'],
-  ['rivalInLetter', 'rival'],
-  ['unnamed', 'context'],
-  ['modifier', 'context'],
-  ['clause', 'context'],
-  ['sentence', 'context'],
-  ['otherSentences', 'context'],
-  ['mentionWithDigits', 'unread'],
-  ['mention', 'unread'],
-  ['fittingNumber', 'unread'],
-] as const satisfies readonly (readonly [string, Doubt])[];
-type Check = (typeof checks)[number][0];
 
 /** These checks apply to every field, however often its training values fail them. */
 const constantChecks: ReadonlySet<Check> = new Set(['unit', 'size', 'rivalInSentence', 'mentionWithDigits']);
@@ -36,9 +19,6 @@ const constantChecks: ReadonlySet<Check> = new Set(['unit', 'size', 'rivalInSent
 /** Where training values often fail these checks, they still apply below a confidence that was chosen by cross-validation. */
 const weakChecks: ReadonlySet<Check> = new Set(['rivalInLetter', 'mention']);
 const overridingConfidence = 0.98;
-
-/** A trait is `familiar` if enough people have it beside the field's value, and `naming` if it also seldom occurs elsewhere. */
-export const familiarity = { familiar: 1, naming: 2 } as const;
 
 export type Offer = Pick<Candidate, 'value' | 'quote' | 'doubt'>;
 /** A value, and the other candidates that could take its place. */

@@ -19,7 +19,7 @@ import { probabilitiesOf, weightsByField, widthOf } from './extractor.ts';
 import { FieldSums } from './field-sums.ts';
 import type { ExtractorTerms } from './fit-extractor.ts';
 import { layoutOf } from './layout.ts';
-import { profileJob } from './profile.ts';
+import { profileJob } from './profile-job.ts';
 import { tallyLength } from './rare-values.ts';
 import { countAssertions } from './usual-assertions.ts';
 

@@ -2,18 +2,14 @@
 
 import type { NumberMention } from '../../../common/schemas/tasks/fields/numbers.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
-import { feature, type Letter, type Token } from './letter.ts';
+import { feature, wordSet, type Letter, type Token } from './letter.ts';
 
 /** These words do not change what a value means. A word that is missing here can cause a needless review, but never an unmarked error. */
-const plainWords = new Set([
-  ...'. , ; : = ( ) • 。 ， \n'.split(' '),
-  ...'a an the of is was are were has at on in and with he she his her patient known today now current currently level value concentration measured'.split(
-    ' ',
-  ),
-  ...'der die das ein eine von am bei mit und ist war hat lag beträgt betrug er sie patientin bekannt bekannter heute aktuell wert'.split(
-    ' ',
-  ),
-]);
+const plainWords = /* @__PURE__ */ wordSet(
+  '. , ; : = ( ) • 。 ， \n',
+  'a an the of is was are were has at on in and with he she his her patient known today now current currently level value concentration measured',
+  'der die das ein eine von am bei mit und ist war hat lag beträgt betrug er sie patientin bekannt bekannter heute aktuell wert',
+);
 
 export const isPlain = ({ word }: Token): boolean => plainWords.has(word);
 export const traitOf = ({ stem }: Token): number => feature('near', stem);
