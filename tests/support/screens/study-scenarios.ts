@@ -1,7 +1,7 @@
 // The screens of studies, and those of Trust and Home that show one, each in a state that is made up.
 
 import { nextOpeningMs, outsideHoursCode } from '../../../src-enclave/common/schemas/study/training-hours.ts';
-import type { DatasetEntry, Permission, StudyView } from '../../../src-main/contract/index.ts';
+import { padWantedCode, type DatasetEntry, type Permission, type StudyView } from '../../../src-main/contract/index.ts';
 import { emptyState, pictureNowMs, type AppState, type Scenario } from './app-double.ts';
 import { countScenarios } from './count-scenarios.ts';
 import { findingScenarios } from './finding-scenarios.ts';
@@ -98,6 +98,22 @@ export const studyScenarios: readonly Scenario[] = [
     state: () => ({ ...withStudies(studyView()), damagedStudies: ['triage-ash-1a2b3c4d'] }),
   },
   { name: 'study-invited', place: `#/studies/${studyView().id}`, state: () => withStudies(invitedStudy()) },
+  {
+    name: 'study-invited-pads',
+    place: `#/studies/${id}`,
+    state: () => withStudies({ ...invitedStudy(), terms: { ...terms, channel: 'pad' } }),
+  },
+  {
+    name: 'study-needs-pads',
+    place: `#/studies/${id}`,
+    state: () => {
+      const failure = { code: padWantedCode, detail: '' };
+      const link = { state: 'offline', sinceMs: pictureNowMs, failure, retryAtMs: pictureNowMs + 5000 } as const;
+      const warnings = [{ code: 'pad-book-small', atMs: pictureNowMs }];
+      const progress = { ...studyView().progress, link, warnings };
+      return withStudies(studyView({ terms: { ...terms, channel: 'pad' }, progress }));
+    },
+  },
   {
     name: 'study-invited-datasets',
     place: `#/studies/${id}`,
