@@ -26,7 +26,7 @@ import { probeGpu } from '../../workflows/host/probes.ts';
 import { describeEgress } from './egress-command.ts';
 import { describeTerms } from './describe-terms.ts';
 import { hospitalEvidence } from './evidence-flags.ts';
-import { takePart } from './run-hospital-process.ts';
+import { sentInStudy, takePart } from './run-hospital-process.ts';
 import { optionalText } from './read-flags.ts';
 import { agreementOfFlags, agreementText, resumedAgreement, shieldingOf } from './join-agreement.ts';
 import { describeHours } from './join-hours.ts';
@@ -289,6 +289,6 @@ async function join(file: string, { flags: given, open, store }: WithDatasets, a
       bytesUp: up,
       bytesDown: down,
     },
-    `${took}${terms.isSimulated ? 'SIMULATED. ' : ''}Sent from this computer: ${describeEgress(up, sealed, mode === 'split')}`,
+    `${took}${terms.isSimulated ? 'SIMULATED. ' : ''}Sent from this computer: ${describeEgress(await sentInStudy(terms.id, up, context), sealed, mode === 'split')}`,
   );
 }

@@ -8,7 +8,7 @@ import { startAccelerators } from '../../workflows/host/accelerator-host.ts';
 import { startHospital, type HospitalProcessOptions } from '../../workflows/host/hospital-host.ts';
 import { PermittedHospital, type Permit } from '../../workflows/host/permitted-hospital.ts';
 import { openAuditLog, type AuditLog } from '../../security/ledger/audit-log.ts';
-import { EgressLog, type CountedBytes } from '../../security/ledger/egress.ts';
+import { EgressLog, egressOf, type CountedBytes } from '../../security/ledger/egress.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import { leavingJobSchema } from '../../common/schemas/study/hospital-job.ts';
 import type { AcceleratorChoice } from '../../workflows/runs/compute/shielded-engine.ts';
@@ -100,6 +100,15 @@ export async function takePart(
   }
   if (watch.signal.aborted)
     throw new Failure('cancelled', 'Stopped. Progress is saved; run the same command to resume.');
+}
+
+/**
+ * Returns the bytes that this computer has sent in a study, including those before it resumed.
+ * @param sentNow The bytes of this invocation, which stand in if the audit log cannot be read.
+ */
+export async function sentInStudy(study: string, sentNow: number, { dataRoot }: Pick<CliContext, 'dataRoot'>): Promise<number> {
+  const logged = await egressOf(dataFolders(dataRoot).ledger).catch(() => []);
+  return Math.max(sentNow, logged.find((one) => one.study === study)?.relayTotal ?? 0);
 }
 
 type Egress = {
