@@ -101,6 +101,7 @@ export const publicCodes = {
   'study-invalid': 'CL-STU-105',
   'state-newer': 'CL-STU-106',
   'folder-copied': 'CL-STU-107',
+  'office-locked': 'CL-STU-108',
   'machine-refused': 'CL-STU-120',
 } as const;
 export type ErrorCode = keyof typeof publicCodes;

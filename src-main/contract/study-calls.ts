@@ -147,6 +147,10 @@ export const officeCalls = {
     office.extend({ hospital: z.string().trim().min(1).max(128), validates: z.boolean().optional() }),
     savedSchema,
   ),
+  /** Unlocks the office's key until the app closes. */
+  unlock: invoke(office.extend({ passphrase: z.string().max(1024) }), z.void()),
+  /** Gives the unlocked key a new passphrase, or none. */
+  protect: invoke(office.extend({ passphrase: z.string().max(1024).nullable() }), z.void()),
   tryAgain: invoke(office, z.void()),
   /** Removes the study from the list without deleting its folder. */
   remove: invoke(office, z.void()),

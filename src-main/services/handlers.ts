@@ -302,6 +302,7 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
     },
     office: {
       ...offices.padCalls,
+      ...offices.passphraseCalls,
       makePads: (input) => recorded('pad-created', input.hospitals.join(', '), offices.padCalls.makePads(input)),
       list: () => offices.list(),
       choose: () => picked(shell.chooseStudyFolder()),

@@ -50,6 +50,7 @@ export const failureCodes = [
   'not-approved',
   'not-confined',
   'not-permitted',
+  'office-locked',
   'option-invalid',
   'pad-unusable',
   'passphrase-wrong',

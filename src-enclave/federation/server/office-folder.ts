@@ -1,7 +1,7 @@
 // Reads and writes the study office's folder of a study. It holds the files that stay at the office, and in `send` one file for the
 // server's operator and one invitation for each hospital.
 
-import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
+import type { KeyObject } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -19,6 +19,7 @@ import {
   type InvitationBody,
   type StudyTerms,
 } from '../../common/schemas/study/study.ts';
+import { officeLocked, readOfficeKey, unlockOfficeKey } from './office-key.ts';
 import { serverFileSuffix, writeServerFile } from './server-file.ts';
 import { readStudyFiles } from './study-files.ts';
 import { policyFacts } from './study-policy.ts';
@@ -33,13 +34,16 @@ export type OfficeFolder = {
   readonly path: string;
   readonly terms: StudyTerms;
   readonly studySecret: Uint8Array;
-  readonly office: KeyObject;
+  /** The office's private key. Null if it has a passphrase and was not unlocked. */
+  readonly office: KeyObject | null;
   /** The office's public key, as 64 hexadecimal digits. */
   readonly officeKey: string;
   /** The server address and the policy that the latest invitations were made with. Null before the first invitation. */
   readonly server: string | null;
   readonly policy: string | null;
 };
+
+export type UnlockedFolder = OfficeFolder & { readonly office: KeyObject };
 
 function readText(path: string): string | null {
   return existsSync(path) ? readFileSync(path, 'utf8') : null;
@@ -58,16 +62,21 @@ export function readOfficeFolder(named: string): OfficeFolder {
   const path = existsSync(join(named, studyFiles.terms)) ? named : dirname(named);
   if (!existsSync(join(path, studyFiles.terms)))
     throw new Failure('study-invalid', `There is no study in ${named}. Use the folder created by cloister study.`);
-  const office = createPrivateKey(readBeside(path, studyFiles.officeKey));
+  const { publicKey, privateKey } = readOfficeKey(path);
   return {
     path,
     terms: readTerms(readBeside(path, studyFiles.terms)),
     studySecret: parseStudySecret(readBeside(path, studyFiles.secret)),
-    office,
-    officeKey: Buffer.from(devicePublicBytes(createPublicKey(office))).toString('hex'),
+    office: privateKey,
+    officeKey: Buffer.from(devicePublicBytes(publicKey)).toString('hex'),
     server: readText(join(path, studyFiles.server))?.trim() ?? null,
     policy: readText(join(path, studyFiles.policy)),
   };
+}
+
+/** @param readings As for `unlockOfficeKey`. @throws Failure office-locked, passphrase-wrong, study-invalid. */
+export async function unlocked(folder: OfficeFolder, readings: readonly string[]): Promise<UnlockedFolder> {
+  return { ...folder, office: await unlockOfficeKey(folder.path, readings) };
 }
 
 /** Returns a policy for testing, valid for a year, that accepts a simulated server, which is not attested. */
@@ -151,6 +160,7 @@ export function invitationOf(
   { terms, studySecret, office }: OfficeFolder,
   given: Pick<InvitationBody, 'hospital' | 'server' | 'policy' | 'authority' | 'validates'> & { readonly days: number },
 ): { readonly text: string; readonly expiresAt: string } {
+  if (office === null) throw officeLocked();
   const { days, ...invitation } = given;
   const expiresAt = new Date(Date.now() + days * dayMs).toISOString();
   return { text: makeInvitation({ ...invitation, terms, expiresAt }, studySecret, office), expiresAt };

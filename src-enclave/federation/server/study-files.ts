@@ -1,6 +1,6 @@
 // Reads what a server starts from: either the single file that the study office made for the operator, or the study's own folder.
 
-import { createPrivateKey, createPublicKey } from 'node:crypto';
+import { createPublicKey } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Failure, hasCode, orFail } from '../../common/base/failure.ts';
@@ -94,11 +94,11 @@ function initialAdapterOf(path: string): NamedTensors {
   );
 }
 
-/** Derives the office's public key from its private key, which is present if the office runs the server itself. Null if it is not. */
+/** Reads the office's public key from its key file, which is present if the office runs the server itself. Null if it is not. */
 function officeKeyOf(path: string): string | null {
   if (!existsSync(path)) return null;
   try {
-    return Buffer.from(devicePublicBytes(createPublicKey(createPrivateKey(readFileSync(path))))).toString('hex');
+    return Buffer.from(devicePublicBytes(createPublicKey(readFileSync(path)))).toString('hex');
   } catch {
     return null;
   }

@@ -13,6 +13,11 @@ export const passphraseFlag: Flag = [
   'file whose first line is the stored data’s passphrase, if no keystore is used',
 ];
 
+export const officeKeyGroup: FlagGroup = [
+  'A protected key:',
+  ['--office-passphrase-file <file>', 'file whose first line is the passphrase of the study office’s key'],
+];
+
 function flagFor(name: string, { kind, value, help, otherwise, default: usual }: Option): Flag {
   const flag =
     kind !== 'toggle' ? `${flagOf(name)} ${value}` : usual === true ? `--no-${flagOf(name).slice(2)}` : flagOf(name);
@@ -97,6 +102,7 @@ export const padIssueFlags: readonly FlagGroup[] = [
     ['--hospitals <a,b,…>', 'hospitals that get a book', 'all in the terms'],
     ['--size <bytes>', 'amount of data that each side can send, such as 1GB', 'the most that the study may need'],
   ],
+  officeKeyGroup,
   output,
 ];
 

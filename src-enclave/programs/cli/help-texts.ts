@@ -279,6 +279,7 @@ export const officeExamples: Examples = [
   ['office end pilots/pairs'],
   ['office free pilots/pairs --hospital ash'],
   ['office policy pilots/pairs --policy newer.json'],
+  ['office passphrase pilots/pairs'],
 ];
 
 export const flowerStepsExamples: Examples = [

@@ -7,6 +7,7 @@ import { describeStudy, describeView, StudyNews } from '../../reports/describe-o
 import type { Invocation, GivenFlags } from './invocation.ts';
 import { requiredText, optionalText, readPolicy } from './read-flags.ts';
 import type { OfficeAction } from './office-flags.ts';
+import { changeOfficePassphrase, officePassphrase } from './office-passphrase.ts';
 import { runHospital } from './run-hospital-process.ts';
 import { pendingCount, resultsFirst } from '../../common/schemas/study/counts.ts';
 import type { StudyTerms } from '../../common/schemas/study/study.ts';
@@ -19,7 +20,7 @@ import { resultOfOffice } from '../../common/schemas/results/result-model.ts';
 import { sayStages } from '../../common/i18n/stage-messages.ts';
 
 /** @throws Failure option-invalid. */
-function orderOf(action: OfficeAction, given: GivenFlags, nowMs: number): OfficeOrder | null {
+function orderOf(action: Exclude<OfficeAction, 'passphrase'>, given: GivenFlags, nowMs: number): OfficeOrder | null {
   switch (action) {
     case 'show':
     case 'follow':
@@ -57,6 +58,7 @@ const done: Readonly<Record<OfficeOrder['kind'], string>> = {
 
 /** @throws Failure. */
 export async function runOfficeCommand(action: OfficeAction, folder: string, asked: Invocation): Promise<void> {
+  if (action === 'passphrase') return await changeOfficePassphrase(folder, asked);
   const { given, isJson, context, say, tell, print } = asked;
   const order = orderOf(action, given, context.nowMs());
   const known: { view?: OfficeView; terms?: StudyTerms; report?: string } = {};
@@ -100,6 +102,7 @@ export async function runOfficeCommand(action: OfficeAction, folder: string, ask
         savesResults: action === 'follow' || action === 'result',
         results: optionalText(given, 'out'),
         order,
+        passphrase: await officePassphrase(folder, asked),
       },
       onOffice: take,
     },

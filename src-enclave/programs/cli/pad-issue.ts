@@ -9,17 +9,20 @@ import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
 import { formatBytes } from '../../reports/format.ts';
 import { issuePadFolders } from '../../workflows/studies/office-pads.ts';
 import type { Invocation } from './invocation.ts';
+import { officePassphrase } from './office-passphrase.ts';
 import { parseSize } from './pad-commands.ts';
 import { optionalText } from './read-flags.ts';
 import { invitedHospital } from './study-commands.ts';
 
 /** @throws Failure. */
-export async function issuePads(study: string, target: string, { given, print }: Invocation): Promise<void> {
+export async function issuePads(study: string, target: string, asked: Invocation): Promise<void> {
+  const { given, print } = asked;
   const { path: folder, terms } = readOfficeFolder(study);
   const [named, size] = [optionalText(given, 'hospitals'), optionalText(given, 'size')];
   const hospitals = [...new Set(named?.split(',').map((name) => invitedHospital(terms, name)) ?? everyoneIn(terms))];
   const halfBytes = size === null ? padBytesNeeded(terms, statedRows(terms)[0]) : parseSize(size);
-  const made = await issuePadFolders({ folder, hospitals, halfBytes, target });
+  const passphrase = await officePassphrase(study, asked);
+  const made = await issuePadFolders({ folder, hospitals, halfBytes, target, passphrase });
   const data = terms.isSimulated ? '--data …' : '--dataset NAME --sign "STEWARD"';
   const warnings = [
     size === null &&

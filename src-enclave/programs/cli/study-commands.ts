@@ -12,6 +12,7 @@ import {
   impliedPolicy,
   invitationOf,
   readOfficeFolder,
+  unlocked,
   writeForOperator,
   writeFilesToSend,
   type OfficeFolder,
@@ -24,6 +25,7 @@ import type { Invocation, GivenFlags } from './invocation.ts';
 import { describeTerms } from './describe-terms.ts';
 import { optionalText, readPolicy, requiredText, wholeNumber } from './read-flags.ts';
 import { localRecords } from './local-records.ts';
+import { officePassphrase } from './office-passphrase.ts';
 import { planStudy } from './study-choices.ts';
 import { costOfRounds, describeTrainingMode } from '../../reports/describe-training-mode.ts';
 import { confirmationCode } from '../../common/schemas/study/key-code.ts';
@@ -201,8 +203,10 @@ export function invitedHospital(terms: StudyTerms, typed: string): string {
 }
 
 /** @throws Failure. */
-export async function invite({ given, print }: Invocation): Promise<void> {
-  const folder = readOfficeFolder(requiredText(given, 'study').trim());
+export async function invite(asked: Invocation): Promise<void> {
+  const { given, print } = asked;
+  const named = requiredText(given, 'study').trim();
+  const folder = await unlocked(readOfficeFolder(named), await officePassphrase(named, asked));
   const { terms } = folder;
   const hospital = invitedHospital(terms, requiredText(given, 'hospital'));
   const isNamed = everyoneIn(terms).includes(hospital);

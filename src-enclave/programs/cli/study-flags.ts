@@ -9,6 +9,7 @@ import {
   type Flag,
   type FlagGroup,
   flagsOf,
+  officeKeyGroup,
   passphraseFlag,
 } from './flags.ts';
 import { tpmFlag } from './image-flags.ts';
@@ -45,6 +46,7 @@ export const inviteFlags: readonly FlagGroup[] = [
     ['--days <n>', 'number of days until an unused invitation expires', '14'],
     ['--out <file>', 'file to write', 'STUDY-HOSPITAL.cloister-study'],
   ],
+  officeKeyGroup,
   output,
 ];
 

@@ -23,7 +23,7 @@ import {
   type OfficeView,
 } from '../../common/schemas/study/office.ts';
 import { decodeTensorFrame, encodeTensorFrame, largestResultBytes } from '../../common/wire/tensor-frame.ts';
-import type { OfficeFolder } from '../../federation/server/office-folder.ts';
+import type { UnlockedFolder } from '../../federation/server/office-folder.ts';
 import type { Connect } from '../hospital/hospital-connection.ts';
 import { serverCheck, type VerifiedServer } from '../hospital/server-check.ts';
 
@@ -46,7 +46,7 @@ function claimOf(study: string, office: KeyObject, reportData: Uint8Array): Uint
 
 /** @throws Failure server-unreachable, attestation-refused, policy-refused, enrolment-refused, transport-closed; ChannelError. */
 export async function openOfficeLink(
-  { terms, studySecret, office }: OfficeFolder,
+  { terms, studySecret, office }: UnlockedFolder,
   { server, policy }: { readonly server: string; readonly policy: string },
   connect: Connect,
   signal: AbortSignal,

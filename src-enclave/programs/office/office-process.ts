@@ -25,6 +25,7 @@ import {
   readOfficeFolder,
   writeFilesToSend,
 } from '../../federation/server/office-folder.ts';
+import { protectOfficeKey, unlockOfficeKey } from '../../federation/server/office-key.ts';
 import { listeningAddress, serveStudy, type Serving } from '../../federation/server/serve-study.ts';
 import { logLevels } from '../../federation/server/server-log.ts';
 import { readStudyFiles } from '../../federation/server/study-files.ts';
@@ -123,6 +124,14 @@ async function work(asked: OfficeWork): Promise<void> {
       throw asFailure(error, 'moving the pad books', 'try again');
     });
     return tell({ kind: 'saved', folders: [folder] });
+  }
+  if (asked.kind === 'check-passphrase') {
+    await unlockOfficeKey(asked.folder, asked.passphrase);
+    return tell({ kind: 'unlocked' });
+  }
+  if (asked.kind === 'protect-key') {
+    await protectOfficeKey(asked.folder, asked.passphrase, asked.next);
+    return tell({ kind: 'unlocked' });
   }
   await (serving = serve(asked));
   tell({ kind: 'listening' });

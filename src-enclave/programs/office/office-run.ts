@@ -15,9 +15,11 @@ import {
   expectInvitable,
   expectUsable,
   readOfficeFolder,
+  unlocked,
   writeForOperator,
   writeInvitation,
   type OfficeFolder,
+  type UnlockedFolder,
 } from '../../federation/server/office-folder.ts';
 import type { Connect } from '../hospital/hospital-connection.ts';
 import { isNetworkFailure } from '../hospital/relay-pipe.ts';
@@ -46,8 +48,8 @@ type OfficeSurroundings = {
 
 /** @throws Failure if the user must decide something; the signal's reason if it is stopped. */
 export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings): Promise<void> {
-  const folder = readOfficeFolder(job.folder);
-  const { server, policy, terms } = folder;
+  const stored = readOfficeFolder(job.folder);
+  const { server, policy, terms } = stored;
   if (terms.flower !== undefined)
     throw new Failure(
       'option-invalid',
@@ -59,11 +61,13 @@ export async function runOffice(job: OfficeJob, surroundings: OfficeSurroundings
       'This study has no server address yet. Invite its hospitals first with cloister invite.',
     );
   const { order } = job;
+  // The app needs the study to show its page, on which it asks for the passphrase.
+  if (order?.kind !== 'invite') surroundings.tell({ kind: 'study', study: studyOf(stored, server) });
+  const folder = await unlocked(stored, job.passphrase ?? []);
   if (order?.kind === 'invite') {
     const { kind: _kind, ...invited } = order;
     return await invite(folder, { server, policy, ...invited }, surroundings.tell);
   }
-  surroundings.tell({ kind: 'study', study: studyOf(folder, server) });
   const results = job.savesResults ? await OfficeResults.open(folder, job) : null;
   if (order !== null) surroundings.orders.push(order);
   let attempts = 0;
@@ -129,13 +133,14 @@ function withInvited(view: OfficeView, folder: OfficeFolder): OfficeView {
 
 const isOver = ({ state, counts }: OfficeView): boolean => state === 'finished' && pendingCount(counts) === undefined;
 
-function studyOf({ terms, officeKey }: OfficeFolder, server: string): OfficeStudy {
+function studyOf({ terms, officeKey, office: key }: OfficeFolder, server: string): OfficeStudy {
   const { id: study, title, office, isSimulated, hospitals, mayAddHospitals = false } = terms;
   const canServe = isSimulated && server.startsWith('ws:');
   const pads = terms.channel === 'pad' && {
     padSizes: statedRows(terms).map((rows) => ({ rows, bytes: padBytesNeeded(terms, rows) })),
   };
-  return { study, title, office, isSimulated, hospitals, mayAddHospitals, terms, server, canServe, officeKey, ...pads };
+  const ofKey = { officeKey, ...(key === null && { hasPassphrase: true }) };
+  return { study, title, office, isSimulated, hospitals, mayAddHospitals, terms, server, canServe, ...ofKey, ...pads };
 }
 
 async function invite(
@@ -149,7 +154,7 @@ async function invite(
 }
 
 class Conversation {
-  readonly #folder: OfficeFolder;
+  readonly #folder: UnlockedFolder;
   readonly #link: OfficeLink;
   readonly #results: OfficeResults | null;
   readonly #job: OfficeJob;
@@ -158,7 +163,7 @@ class Conversation {
   #shownAtMs = -Infinity;
 
   constructor(
-    folder: OfficeFolder,
+    folder: UnlockedFolder,
     link: OfficeLink,
     results: OfficeResults | null,
     job: OfficeJob,

@@ -109,12 +109,21 @@ export async function openDataKey(path: string, { passphrase, otherReadings = []
     return unsealed(protection.key, wrapping) ?? damagedVault();
   }
   if (passphrase === null) throw new Failure('vault-locked', 'The stored data is locked. Enter its passphrase.');
-  const { N, r, p, salt } = protection.scrypt;
-  for (const reading of [passphrase, ...otherReadings]) {
-    const dataKey = unsealed(protection.key, await derive(reading, Buffer.from(salt, 'base64'), { N, r, p }));
-    if (dataKey !== null) return dataKey;
+  const dataKey = await unwrapped(protection, [passphrase, ...otherReadings]);
+  if (dataKey === null) throw new Failure('passphrase-wrong', prompts.passphraseWrong);
+  return dataKey;
+}
+
+/** Returns the wrapped key, or null if none of the secrets opens it. */
+export async function unwrapped(
+  { scrypt: { salt, ...cost }, key }: NonNullable<VaultFile['recovery']>,
+  secrets: readonly string[],
+): Promise<Buffer | null> {
+  for (const secret of secrets) {
+    const opened = unsealed(key, await derive(secret, Buffer.from(salt, 'base64'), cost));
+    if (opened !== null) return opened;
   }
-  throw new Failure('passphrase-wrong', prompts.passphraseWrong);
+  return null;
 }
 
 /** The alphabet of recovery codes, which omits letters and digits that are easily confused. */
@@ -144,9 +153,7 @@ export async function makeRecoveryCode(path: string, dataKey: Uint8Array): Promi
 
 async function openByCode({ recovery }: VaultFile, typed: string): Promise<Buffer | null> {
   const code = plainCode(typed);
-  if (recovery === undefined || code === null) return null;
-  const { N, r, p, salt } = recovery.scrypt;
-  return unsealed(recovery.key, await derive(code, Buffer.from(salt, 'base64'), { N, r, p }));
+  return recovery === undefined || code === null ? null : await unwrapped(recovery, [code]);
 }
 
 async function byKeystore(dataKey: Uint8Array, keystore: Keystore): Promise<VaultFile['protection']> {

@@ -13,6 +13,7 @@ import {
   invitationOf,
   invitedValidators,
   readOfficeFolder,
+  unlocked,
   type OfficeFolder,
 } from '../../federation/server/office-folder.ts';
 import { readServerFile, serverFileSuffix } from '../../federation/server/server-file.ts';
@@ -34,6 +35,8 @@ type PadOrder = {
   readonly ownShelf?: string | undefined;
   /** True if this computer runs the server. */
   readonly servesHere?: boolean | undefined;
+  /** The readings of the office's passphrase. Only a hospital whose invitation the office does not keep needs it. */
+  readonly passphrase?: readonly string[];
 };
 
 export type PadFolders = {
@@ -112,8 +115,9 @@ async function expectRoom(folder: string, sides: number, halfBytes: number): Pro
 
 /** Gives each hospital a further book. Its earlier ones stay valid. @throws Failure option-invalid, run-exists, disk-full, no-permission. */
 export async function issuePadFolders(order: PadOrder): Promise<PadFolders> {
-  const { hospitals, halfBytes, target, ownShelf, servesHere } = order;
-  const office = readOfficeFolder(order.folder);
+  const { hospitals, halfBytes, target, ownShelf, servesHere, passphrase = [] } = order;
+  const stored = readOfficeFolder(order.folder);
+  const office = passphrase.length === 0 ? stored : await unlocked(stored, passphrase);
   expectPadStudy(office);
   for (const hospital of hospitals) expectInvitable(office.terms, hospital);
   if (isUnder(resolve(target), (place) => place === resolve(office.path)))

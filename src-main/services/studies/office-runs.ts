@@ -26,6 +26,7 @@ import { freeName } from '../../../src-enclave/workflows/host/save-place.ts';
 import type { Shell } from '../shell.ts';
 import { invitedHospital, readNames, writeNames } from './added-hospitals.ts';
 import { padCalls, type PadCalls } from './office-pads.ts';
+import { passphraseCalls, type PassphraseCalls } from './office-passphrase.ts';
 import { OfficeServer } from './office-server.ts';
 
 type OfficeRunsOptions = {
@@ -44,6 +45,8 @@ type Office = {
   readonly folder: string;
   readonly server: OfficeServer;
   record: OfficeRecord;
+  /** Empty unless the key has a passphrase and was unlocked. */
+  passphrase: string[];
   process: HospitalProcess | null;
   /** The pending promises of commands that the server has not answered yet, oldest first. */
   asked: PendingOrder[];
@@ -54,6 +57,7 @@ const invitedDays = 14;
 
 export class OfficeRuns {
   readonly padCalls: PadCalls;
+  readonly passphraseCalls: PassphraseCalls;
   readonly #options: OfficeRunsOptions;
   readonly #offices = new Map<string, Office>();
   readonly #unwatch: () => void;
@@ -62,7 +66,9 @@ export class OfficeRuns {
 
   constructor(options: OfficeRunsOptions) {
     this.#options = options;
-    this.padCalls = padCalls(options, async (id) => await this.#find(id));
+    const find = async (id: string): Promise<Office> => await this.#find(id);
+    this.padCalls = padCalls(options, find);
+    this.passphraseCalls = passphraseCalls(options, find, async (office) => await this.#restart(office));
     this.#loaded = this.#load();
     // `cloister study` also adds studies to this list, so it is watched for changes.
     this.#unwatch = watchOffices(options.dataRoot, () => {
@@ -112,8 +118,7 @@ export class OfficeRuns {
     await office.server.setWanted(isOn);
     if (!isOn || office.record.state === 'over') return;
     // The office process is restarted so that it connects now rather than at its next retry.
-    await this.#stop(office);
-    this.#start(office);
+    await this.#restart(office);
   }
 
   /**
@@ -212,7 +217,7 @@ export class OfficeRuns {
     const { hospital, newName } = invitedHospital(office.record, typed);
     let file: string | null = null;
     await this.#run(
-      folder,
+      office,
       { kind: 'invite', hospital, days: invitedDays, ...(validates && { validates }) },
       (news) => {
         if (news.kind === 'invited') ({ file } = news);
@@ -276,6 +281,7 @@ export class OfficeRuns {
         describe,
       }),
       record: { ...record, files: [], state: 'connecting', sinceMs: Date.now() },
+      passphrase: [],
       process: null,
       asked: [],
     };
@@ -290,9 +296,14 @@ export class OfficeRuns {
     throw new Failure('study-invalid', 'This study is no longer in the list. Open its folder again.');
   }
 
+  async #restart(office: Office): Promise<void> {
+    await this.#stop(office);
+    this.#start(office);
+  }
+
   #start(office: Office): void {
     this.#change(office, { state: 'connecting', failure: null });
-    const running = this.#run(office.folder, null, (news) => this.#handleEvent(office, news));
+    const running = this.#run(office, null, (news) => this.#handleEvent(office, news));
     office.process = running;
     running.ended
       .then(
@@ -309,7 +320,11 @@ export class OfficeRuns {
   }
 
   /** Starts an office process that performs `order` or, if that is null, follows the study to its end. */
-  #run(folder: string, order: OfficeTask | null, onOffice: (news: OfficeNews) => void): HospitalProcess {
+  #run(
+    { folder, passphrase }: Office,
+    order: OfficeTask | null,
+    onOffice: (news: OfficeNews) => void,
+  ): HospitalProcess {
     const { shell, dataRoot, onTraffic, onConnect, onOutput } = this.#options;
     let host = '';
     return startHospital({
@@ -322,6 +337,7 @@ export class OfficeRuns {
         savesResults: order === null,
         results: null,
         order,
+        passphrase,
       },
       fork: shell.fork,
       ...(shell.proxyOf === null ? {} : { proxyOf: shell.proxyOf }),

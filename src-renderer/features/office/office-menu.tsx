@@ -9,8 +9,10 @@ import { MenuButton } from '../../components/menu-button.tsx';
 import { NumberField } from '../../components/number-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { give, removeOffice, renewPolicy, save } from './office-commands.ts';
+import { PassphraseDialog } from './office-passphrase.tsx';
+import { isLocked } from './office-status.ts';
 
-type Asked = 'end' | 'wait' | null;
+type Asked = 'end' | 'wait' | 'passphrase' | null;
 
 export function OfficeMenu({ record }: { readonly record: OfficeRecord }): ReactElement {
   const { t } = useTexts();
@@ -22,7 +24,7 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
   const awaitsCounts = state === 'connected' && record.study?.terms.unattested && pendingCount(view?.counts);
   const hasResult = (view?.completed.length ?? 0) > 0;
   const act = (action: string): void => {
-    if (action === 'end' || action === 'wait') setAsked(action);
+    if (action === 'end' || action === 'wait' || action === 'passphrase') setAsked(action);
     else if (action === 'policy') policy.current?.click();
     else if (action === 'pause') void give(id, { kind: 'pause' });
     else if (action === 'results') void save(id, 'results');
@@ -44,6 +46,11 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
           ...(record.study?.terms.unattested
             ? []
             : [{ id: 'policy', label: t('office.actions.policy'), isDisabled: state !== 'connected' }]),
+          {
+            id: 'passphrase',
+            label: t('office.actions.passphrase'),
+            isDisabled: record.study === null || isLocked(record),
+          },
           { separator: true },
           { id: 'remove', label: t('common.removeFromTheList') },
         ]}
@@ -63,6 +70,7 @@ export function OfficeMenu({ record }: { readonly record: OfficeRecord }): React
       />
       {asked === 'end' ? <EndDialog record={record} onClose={() => setAsked(null)} /> : null}
       {asked === 'wait' ? <WaitDialog record={record} onClose={() => setAsked(null)} /> : null}
+      {asked === 'passphrase' ? <PassphraseDialog record={record} onClose={() => setAsked(null)} /> : null}
     </>
   );
 }

@@ -14,7 +14,8 @@ import { CountStatus, leadingCount } from '../counts/office-counts.tsx';
 import { FailurePanel } from '../frame/failure-panel.tsx';
 import { ShortageLine } from '../studies/contributor-notes.tsx';
 import { tryAgain } from './office-commands.ts';
-import { officeStatus, type OfficeSentence } from './office-status.ts';
+import { OfficeUnlock } from './office-passphrase.tsx';
+import { isLocked, officeStatus, type OfficeSentence } from './office-status.ts';
 
 /** The Hospitals tab shows all late hospitals. */
 const maxLateShown = 3;
@@ -51,6 +52,7 @@ export function OfficeStatusLine({ record, action }: OfficeStatusProps): ReactEl
     }
   };
   const { state, failure, view } = record;
+  if (isLocked(record)) return <OfficeUnlock id={record.id} />;
   if (state === 'failed' && failure !== null)
     return <FailurePanel failure={failure} onRetry={() => void tryAgain(record.id)} />;
   const count = leadingCount(record);

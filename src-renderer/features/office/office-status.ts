@@ -30,6 +30,10 @@ type OfficeStatus = {
   readonly second: readonly OfficeSentence[];
 };
 
+/** Returns true if the office's key needs its passphrase, which may also have been changed on the command line. */
+export const isLocked = ({ state, failure }: Pick<OfficeRecord, 'state' | 'failure'>): boolean =>
+  state === 'failed' && (failure?.code === 'office-locked' || failure?.code === 'passphrase-wrong');
+
 /** Returns the one-word state shown in the list of studies and in the page header. */
 export function officeState({ state, view }: Pick<OfficeRecord, 'state' | 'view'>) {
   if (state === 'connected' && view?.state === 'finished' && pendingCount(view.counts)) return 'running';

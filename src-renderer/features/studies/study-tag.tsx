@@ -4,7 +4,7 @@ import type { ReactElement } from 'react';
 import { Tag, type TagTone } from '../../components/tag.tsx';
 import type { StudyRoles } from '../../app/study-roles.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { officeState } from '../office/office-status.ts';
+import { isLocked, officeState } from '../office/office-status.ts';
 import { leadingOffice } from '../study-page/next-steps.ts';
 
 /** Returns the i18n key of the study's state. */
@@ -13,7 +13,7 @@ export function stateKey(roles: StudyRoles) {
   if (office === null && roles.study?.state === 'paused' && roles.study.isElsewhere)
     return 'unattended.elsewhere.tag' as const;
   if (office === null && roles.study !== null) return `studies.states.${roles.study.state}` as const;
-  const state = office === null ? 'connecting' : officeState(office);
+  const state = office === null ? 'connecting' : isLocked(office) ? 'locked' : officeState(office);
   return `office.states.${state === 'connected' ? 'connecting' : state}` as const;
 }
 
@@ -25,6 +25,7 @@ const tones: Readonly<Partial<Record<ReturnType<typeof stateKey>, TagTone>>> = {
   'office.states.offline': 'caution',
   'office.states.stopped': 'caution',
   'office.states.paused': 'caution',
+  'office.states.locked': 'caution',
   'office.states.failed': 'danger',
 };
 

@@ -244,6 +244,10 @@ export const errors: Texts<typeof english> = {
     title: 'Die auf diesem Computer gespeicherten Daten sind gesperrt.',
     todo: 'Geben Sie zum Entsperren die Passphrase ein.',
   },
+  'office-locked': {
+    title: 'Der Schlüssel der Studienleitung ist gesperrt.',
+    todo: 'Geben Sie seine Passphrase auf der Seite der Studie ein.',
+  },
   'passphrase-wrong': {
     title: 'Die Passphrase ist falsch.',
     todo: 'Geben Sie die Passphrase erneut ein. Ohne sie oder ein Wiederherstellungsblatt kann niemand die gespeicherten Daten lesen.',

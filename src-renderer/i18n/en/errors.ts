@@ -244,6 +244,10 @@ export const errors = defineTexts({
     title: 'The data stored on this computer is locked.',
     todo: 'Enter the passphrase to unlock it.',
   },
+  'office-locked': {
+    title: 'The study office’s key is locked.',
+    todo: 'Enter its passphrase on the study’s page.',
+  },
   'passphrase-wrong': {
     title: 'The passphrase is incorrect.',
     todo: 'Enter the passphrase again. Without it or a recovery sheet, nobody can read the stored data.',

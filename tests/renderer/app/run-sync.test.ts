@@ -148,6 +148,8 @@ function openWindow(runs: Partial<Runs> = {}, initial: readonly RunRecord[] = []
       order: nothing,
       renewPolicy: nothing,
       invite: () => other('office.invite'),
+      unlock: nothing,
+      protect: nothing,
       tryAgain: nothing,
       remove: nothing,
     },

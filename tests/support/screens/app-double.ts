@@ -346,6 +346,8 @@ export function appDouble(state: AppState): AppDouble & {
         fileName: `${hospital}.cloister-study`,
         checkedAccuracy: null,
       }),
+      unlock: () => {},
+      protect: () => {},
       tryAgain: () => {},
       remove: ({ id }) => {
         state.offices = state.offices.filter((record_) => record_.id !== id);

@@ -186,6 +186,11 @@ export const officeScenarios: readonly Scenario[] = [
     },
   },
   {
+    name: 'office-locked',
+    place,
+    state: () => withOffice({ state: 'failed', failure: { code: 'office-locked', detail: '' }, view: null }),
+  },
+  {
     name: 'office-late',
     place,
     state: () => {

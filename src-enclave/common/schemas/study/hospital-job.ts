@@ -194,6 +194,8 @@ export const officeJobSchema = z.strictObject({
   /** The folder for the results. Null means `results` in the study's folder. */
   results: text.nullable(),
   order: officeTaskSchema.nullable(),
+  /** The readings of the key's passphrase, if it has one. */
+  passphrase: z.array(z.string()).optional(),
 });
 export type OfficeJob = z.infer<typeof officeJobSchema>;
 

@@ -28,6 +28,14 @@ export const officeWorkSchema = z.discriminatedUnion('kind', [
   }),
   /** Moves the server's sides of the pad books into the operator's folder in `target`. */
   z.object({ kind: z.literal('move-pads'), folder: z.string(), target: z.string() }),
+  z.object({ kind: z.literal('check-passphrase'), folder: z.string(), passphrase: z.array(z.string()) }),
+  /** Gives the office's key the passphrase `next`, or none if that is null. */
+  z.object({
+    kind: z.literal('protect-key'),
+    folder: z.string(),
+    passphrase: z.array(z.string()),
+    next: z.string().nullable(),
+  }),
   z.object({ kind: z.literal('stop') }),
 ]);
 export type OfficeWork = z.infer<typeof officeWorkSchema>;
@@ -35,6 +43,7 @@ export type OfficeWork = z.infer<typeof officeWorkSchema>;
 export const officeReplySchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('made'), draft: studyDraftSchema }),
   z.object({ kind: z.literal('listening') }),
+  z.object({ kind: z.literal('unlocked') }),
   z.object({ kind: z.literal('saved'), folders: z.array(z.string()) }),
   z.object({ kind: z.literal('failed'), failure: failureSchema }),
 ]);

@@ -166,6 +166,7 @@ export const officeStudySchema = z.object({
   padSizes: z.array(z.object({ rows: z.int(), bytes: z.number() })).optional(),
   /** The study office's public key as 64 hexadecimal digits. Hospitals compare it with the key in their invitation. */
   officeKey: z.string(),
+  hasPassphrase: z.boolean().optional(),
 });
 export type OfficeStudy = z.infer<typeof officeStudySchema>;
 
