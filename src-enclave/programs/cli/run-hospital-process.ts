@@ -106,7 +106,11 @@ export async function takePart(
  * Returns the bytes that this computer has sent in a study, including those before it resumed.
  * @param sentNow The bytes of this invocation, which stand in if the audit log cannot be read.
  */
-export async function sentInStudy(study: string, sentNow: number, { dataRoot }: Pick<CliContext, 'dataRoot'>): Promise<number> {
+export async function sentInStudy(
+  study: string,
+  sentNow: number,
+  { dataRoot }: Pick<CliContext, 'dataRoot'>,
+): Promise<number> {
   const logged = await egressOf(dataFolders(dataRoot).ledger).catch(() => []);
   return Math.max(sentNow, logged.find((one) => one.study === study)?.relayTotal ?? 0);
 }
