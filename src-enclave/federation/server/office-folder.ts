@@ -58,10 +58,15 @@ function readBeside(folder: string, name: string): Buffer {
 }
 
 /** @param named The study's folder, or its study.json. @throws Failure study-invalid. */
-export function readOfficeFolder(named: string): OfficeFolder {
+export function officePath(named: string): string {
   const path = existsSync(join(named, studyFiles.terms)) ? named : dirname(named);
-  if (!existsSync(join(path, studyFiles.terms)))
-    throw new Failure('study-invalid', `There is no study in ${named}. Use the folder created by cloister study.`);
+  if (existsSync(join(path, studyFiles.terms))) return path;
+  throw new Failure('study-invalid', `There is no study in ${named}. Use the folder created by cloister study.`);
+}
+
+/** @param named As for `officePath`. @throws Failure study-invalid. */
+export function readOfficeFolder(named: string): OfficeFolder {
+  const path = officePath(named);
   const { publicKey, privateKey } = readOfficeKey(path);
   return {
     path,

@@ -2,7 +2,7 @@
 // key, which a server can still read, and then the private key's seed, wrapped in the same way as the key of the stored data.
 
 import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { Failure, orFail } from '../../common/base/failure.ts';
@@ -21,6 +21,10 @@ const wrappedBlock = new RegExp(`-----BEGIN ${label}-----([^-]*)-----END ${label
 const damaged = `${studyFiles.officeKey} is missing from the study’s folder, or damaged. Restore the folder from a backup.`;
 
 const keyFile = (folder: string): string => join(folder, studyFiles.officeKey);
+
+/** Parses no key, so a process that only relays the passphrase may call it. `readOfficeKey` reports a missing file. */
+export const hasPassphrase = (folder: string): boolean =>
+  existsSync(keyFile(folder)) && wrappedBlock.test(readFileSync(keyFile(folder), 'utf8'));
 
 /** @throws Failure study-invalid. */
 export function readOfficeKey(folder: string): OfficeKey {

@@ -1,8 +1,8 @@
 // Asks for the passphrase of the study office's key, and implements `cloister office passphrase`.
 
 import { Failure } from '../../common/base/failure.ts';
-import { readOfficeFolder } from '../../federation/server/office-folder.ts';
-import { protectOfficeKey } from '../../federation/server/office-key.ts';
+import { officePath } from '../../federation/server/office-folder.ts';
+import { hasPassphrase, protectOfficeKey } from '../../federation/server/office-key.ts';
 import type { Invocation } from './invocation.ts';
 import { askPassphrase, newPassphrase, readPassphrase } from './open-hospital.ts';
 import { terminalPrompter } from './prompter.ts';
@@ -14,7 +14,7 @@ import { optionalText } from './read-flags.ts';
  * @throws Failure study-invalid, option-invalid.
  */
 export async function officePassphrase(study: string, asked: Invocation): Promise<string[]> {
-  if (readOfficeFolder(study).office !== null) return [];
+  if (!hasPassphrase(officePath(study))) return [];
   const file = optionalText(asked.given, 'officePassphraseFile');
   const typed = await (file === null
     ? askPassphrase(terminalPrompter(asked), 'study office’s key')
@@ -37,7 +37,7 @@ async function nextPassphrase(asked: Invocation): Promise<string | null> {
 export async function changeOfficePassphrase(study: string, asked: Invocation): Promise<void> {
   const readings = await officePassphrase(study, asked);
   const next = await nextPassphrase(asked);
-  await protectOfficeKey(readOfficeFolder(study).path, readings, next);
+  await protectOfficeKey(officePath(study), readings, next);
   asked.print(
     { hasPassphrase: next !== null },
     next === null
