@@ -2,6 +2,7 @@
 // one command takes are defined here.
 
 import { assumedSize, maxExpected } from '../schemas/study/expected-size.ts';
+import { invitedDays } from '../schemas/study/study.ts';
 import { choice, parsed, real, text, toggle, whole } from './option.ts';
 import {
   adapterOptions,
@@ -147,7 +148,7 @@ export const commandOptions = {
       policy: text('<file>', 'attestation policy that hospitals check the server against', {
         otherwise: 'with --simulated, any server is accepted',
       }),
-      days: whole(1, 36_500, 'number of days within which an invitation must first be used', { default: 14 }),
+      days: whole(1, 36_500, 'number of days within which an invitation must first be used', { default: invitedDays }),
     },
     'Model and adapter:': adapterOptions,
     'Training:': { ...trainingOptions, words },

@@ -29,7 +29,13 @@ import { officePassphrase } from './office-passphrase.ts';
 import { planStudy } from './study-choices.ts';
 import { costOfRounds, describeTrainingMode } from '../../reports/describe-training-mode.ts';
 import { confirmationCode } from '../../common/schemas/study/key-code.ts';
-import { decodeTerms, studyFiles, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
+import {
+  decodeTerms,
+  invitedDays,
+  studyFiles,
+  type InvitationBody,
+  type StudyTerms,
+} from '../../common/schemas/study/study.ts';
 import { noPolicy, unattestedCautions } from '../../common/schemas/study/unattested.ts';
 import { minHospitalsInSum } from '../../common/wire/aggregation-rule.ts';
 import { estimateCost } from '../../workflows/studies/estimate-cost.ts';
@@ -54,7 +60,7 @@ type Place = Pick<InvitationBody, 'server' | 'policy' | 'authority'> & { readonl
 function placeFlags(given: GivenFlags, terms: ServerTerms & Pick<StudyTerms, 'flower'>): Place | null {
   const server = optionalText(given, 'server');
   if (server === null) return null;
-  const days = wholeNumber(given, 'days') ?? 14;
+  const days = wholeNumber(given, 'days') ?? invitedDays;
   if (terms.flower !== undefined) return { ...superLinkFlags(given, server), days };
   const named = optionalText(given, 'policy');
   const policy = named === null ? impliedPolicy(terms) : readPolicy(named);
@@ -183,7 +189,7 @@ const nextSteps = (path: string, terms: StudyTerms, files: SentFiles): readonly 
 /** Returns the server's address and policy for an invitation. Without flags, the values last stored with the study are used. */
 function invitedPlace(given: GivenFlags, { terms, server: known, policy: kept }: OfficeFolder): Place {
   const server = (optionalText(given, 'server') ?? known ?? requiredText(given, 'server')).trim();
-  const days = wholeNumber(given, 'days') ?? 14;
+  const days = wholeNumber(given, 'days') ?? invitedDays;
   if (terms.flower !== undefined) return { ...superLinkFlags(given, server), days };
   const named = optionalText(given, 'policy');
   const policy = named !== null ? readPolicy(named) : terms.unattested ? noPolicy : kept;

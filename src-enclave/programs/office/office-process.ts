@@ -16,6 +16,7 @@ import {
   type OfficeReply,
   type OfficeWork,
 } from '../../common/schemas/study/office-work.ts';
+import { invitedDays } from '../../common/schemas/study/study.ts';
 import { problemsOfForm, type StudyDraft } from '../../common/schemas/study/study-form.ts';
 import { openServerLayers } from '../../workflows/runs/split/server-layers-training.ts';
 import { defaultTsmFolder } from '../../federation/server/evidence/provider.ts';
@@ -40,7 +41,6 @@ type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
 
 guardRows();
 
-const invitedDays = 14;
 const cores = availableParallelism();
 
 async function canListen(server: string): Promise<boolean> {

@@ -47,3 +47,9 @@ export function startOfficeWork(work: OfficeWork, fork: Fork, onOutput: (line: s
   };
   return { done, ended, stop };
 }
+
+/** Does one piece of work in a process of its own, which then stops. @throws Failure. */
+export async function runOfficeWork(...args: Parameters<typeof startOfficeWork>): OfficeProcess['done'] {
+  const { done, stop } = startOfficeWork(...args);
+  return await done.finally(() => void stop());
+}

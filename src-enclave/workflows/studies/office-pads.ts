@@ -8,6 +8,7 @@ import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { asFailure, Failure } from '../../common/base/failure.ts';
 import { move } from '../../common/base/move.ts';
 import { movedPadSuffix, officeFolders, sealedSideName } from '../../common/schemas/study/office-work.ts';
+import { invitedDays } from '../../common/schemas/study/study.ts';
 import {
   expectInvitable,
   invitationOf,
@@ -44,8 +45,6 @@ export type PadFolders = {
   /** Null if this computer runs the server. */
   readonly forOperator: string | null;
 };
-
-const invitedDays = 14;
 
 /** Returns the path of the operator's file. @throws Failure option-invalid unless the study uses pads and has a server. */
 function expectPadStudy({ path, terms }: OfficeFolder): string {

@@ -6,7 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { dataFolders } from '../../../src-enclave/common/base/data-root.ts';
 import { Failure } from '../../../src-enclave/common/base/failure.ts';
 import { createSerialQueue } from '../../../src-enclave/common/base/serial-queue.ts';
-import { startOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
+import { runOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
 import type { OfficeRecord } from '../../../src-enclave/common/schemas/study/office-record.ts';
 import {
   movedPadSuffix,
@@ -41,8 +41,7 @@ export function padCalls({ shell, dataRoot, onOutput }: Surroundings, find: (id:
   const inTurn = createSerialQueue();
   const save = async (work: OfficeWork): Promise<Saved> =>
     await inTurn(async () => {
-      const working = startOfficeWork(work, shell.fork, onOutput);
-      const done = await working.done.finally(() => void working.stop());
+      const done = await runOfficeWork(work, shell.fork, onOutput);
       if (done.kind !== 'saved') throw new TypeError('the office process saved no pad book');
       const fileName = done.folders.map((folder) => basename(folder)).join(', ');
       return { folderName: basename(dirname(done.folders.at(-1) ?? '')), fileName, checkedAccuracy: null };

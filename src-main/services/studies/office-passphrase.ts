@@ -1,7 +1,7 @@
 // The study office's calls for the passphrase of its key. The main process remembers the passphrase until the app closes, but only the
 // office's own processes see the key.
 
-import { startOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
+import { runOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
 import type { AppContract, Client } from '../../contract/index.ts';
 import type { Shell } from '../shell.ts';
 
@@ -15,20 +15,24 @@ export function passphraseCalls<Office extends { readonly folder: string; passph
   find: (id: string) => Promise<Office>,
   restart: (office: Office) => Promise<void>,
 ): PassphraseCalls {
-  const run = async (work: Parameters<typeof startOfficeWork>[0]): Promise<void> => {
-    const working = startOfficeWork(work, shell.fork, onOutput);
-    await working.done.finally(() => void working.stop());
-  };
   return {
     unlock: async ({ id, passphrase }) => {
       const office = await find(id);
-      await run({ kind: 'check-passphrase', folder: office.folder, passphrase: [passphrase] });
+      await runOfficeWork(
+        { kind: 'check-passphrase', folder: office.folder, passphrase: [passphrase] },
+        shell.fork,
+        onOutput,
+      );
       office.passphrase = [passphrase];
       await restart(office);
     },
     protect: async ({ id, passphrase }) => {
       const office = await find(id);
-      await run({ kind: 'protect-key', folder: office.folder, passphrase: office.passphrase, next: passphrase });
+      await runOfficeWork(
+        { kind: 'protect-key', folder: office.folder, passphrase: office.passphrase, next: passphrase },
+        shell.fork,
+        onOutput,
+      );
       office.passphrase = passphrase === null ? [] : [passphrase];
       await restart(office);
     },

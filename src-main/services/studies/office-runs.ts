@@ -17,9 +17,10 @@ import {
   rememberOffice,
   watchOffices,
 } from '../../../src-enclave/workflows/host/known-offices.ts';
-import { startOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
+import { runOfficeWork, startOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
 import { slugOf } from '../../../src-enclave/common/schemas/datasets/record-ids.ts';
 import { officeFolders } from '../../../src-enclave/common/schemas/study/office-work.ts';
+import { invitedDays } from '../../../src-enclave/common/schemas/study/study.ts';
 import type { StudyDraft, StudyForm } from '../../../src-enclave/common/schemas/study/study-form.ts';
 import type { Saved } from '../../contract/index.ts';
 import { freeName } from '../../../src-enclave/workflows/host/save-place.ts';
@@ -53,7 +54,6 @@ type Office = {
 };
 
 const maxPolicyBytes = 1_000_000;
-const invitedDays = 14;
 
 export class OfficeRuns {
   readonly padCalls: PadCalls;
@@ -91,8 +91,7 @@ export class OfficeRuns {
     const { shell, dataRoot, onOutput } = this.#options;
     const { models: storeRoot, runs: runsRoot } = dataFolders(dataRoot);
     const work = { kind: 'make', form, folder, storeRoot, runsRoot } as const;
-    const making = startOfficeWork(work, shell.fork, onOutput);
-    const done = await making.done.finally(() => void making.stop());
+    const done = await runOfficeWork(work, shell.fork, onOutput);
     if (done.kind !== 'made') throw new TypeError('the office process returned no study draft');
     return done.draft;
   }

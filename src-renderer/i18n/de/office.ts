@@ -153,7 +153,7 @@ export const office: Texts<typeof english> = {
     ownHelp: 'Andernfalls wählen Sie als Nächstes ein Laufwerk.',
     make: 'Schlüsselbuch erstellen',
     failed: 'Das Schlüsselbuch wurde nicht gespeichert',
-    move: 'Serverseiten verschieben …',
+    move: 'Ordner für den Betreiber erstellen …',
     operator:
       'Auch der Betreiber erhält einen Ordner, dessen README.txt den vollständigen Befehl enthält. Die Pads darin sind verschlüsselt.',
     browser: 'Schlüsselbücher für andere Computer liegen unter „exports“ im Datenordner. Verschieben Sie sie von dort.',

@@ -147,7 +147,7 @@ export const office = defineTexts({
     ownHelp: 'Otherwise you choose a drive next.',
     make: 'Create pad book',
     failed: 'The pad book was not saved',
-    move: 'Move the server’s sides…',
+    move: 'Create the operator’s folder…',
     operator: 'The operator also gets a folder, whose README.txt has the complete command. Its pads are encrypted.',
     browser: 'Pad books for other computers are saved under “exports” in the data folder. Move them from there.',
   },

@@ -30,8 +30,7 @@ async function sentencesWithNumbers(page: Page): Promise<readonly string[]> {
     const found = new Set<string>();
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
-      // The cipher's name is not a figure from a record.
-      if (!/\d/.test(node.textContent?.replaceAll('AES-256', '') ?? '')) continue;
+      if (!/\d/.test(node.textContent ?? '')) continue;
       let element = node.parentElement;
       while (element?.parentElement != null && getComputedStyle(element).display.startsWith('inline'))
         element = element.parentElement;
@@ -59,6 +58,10 @@ const fixed = new Set([
   'SHA-256',
   'Enter the ID as it appears in your export. For a folder of letters, enter the file’s path, such as “Ward 3/Letter 12.docx”. The ID is stored only as a keyed hash.',
   'Select 2 to 4 runs in the list to compare them.',
+  'AES-256',
+  'computational security: as strong as AES-256',
+  'Traffic is encrypted with AES-256, without a pad book.',
+  'There is no pad book, so messages are encrypted with AES-256 only.',
   'Someone with physical access to the server and special hardware could forge this report (TEE.fail, 2025). Against that, you rely on the operator and on your list of enrolled chips.',
 ]);
 
