@@ -108,7 +108,7 @@ export function hospitalConfig(folder: string): InlineConfig {
 export function imageConfig(kind: 'server' | 'full', folder: string): InlineConfig {
   const init = 'src-enclave/programs/server/image/guest/init.ts';
   const server = {
-    ...entriesOf('onnx-worker'),
+    ...entriesOf('onnx-worker', 'wasm-worker', 'wasm-helper'),
     'row-worker': 'src-enclave/programs/server/row-worker.ts',
     cloister: 'src-enclave/programs/server/server-process.ts',
     init,
@@ -119,6 +119,8 @@ export function imageConfig(kind: 'server' | 'full', folder: string): InlineConf
     experimental: { attachDebugInfo: 'none' },
     // A server imports statically what the command line loads on demand.
     checks: { ineffectiveDynamicImport: false },
+    // Only our programs act when they are loaded, so a module whose exports are unused stays out of the measured code.
+    treeshake: { moduleSideEffects: (id: string) => (id.includes('src-enclave') ? false : undefined) },
   };
   return mergeConfig(config, { resolve: { preserveSymlinks: true }, build: { outDir: folder, rolldownOptions } });
 }

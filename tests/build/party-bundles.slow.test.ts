@@ -46,6 +46,7 @@ const permitted = {
     paths: names(
       'federation/coordinators/ federation/server/ programs/server/ data/rows/conversation.ts reports/format.ts reports/local-time.ts',
       'workflows/runs/split/ workflows/runs/run-model.ts workflows/runs/plan/memory-need.ts',
+      'workflows/runs/compute/server-engine.ts workflows/runs/compute/model-computing.ts',
       'federation/local/split-trainer.ts federation/local/linear-course.ts federation/local/linear-task.ts',
       ...names(
         'serve-command evidence-flags read-flags invocation interrupts keep-awake report-error exit-codes own-process',
@@ -104,7 +105,7 @@ describe('the server’s bundle', () => {
   it('contains only permitted code, within its size limits', () => {
     expect(notPermitted(contents, permitted.server)).toEqual([]);
     expect(contents.files.filter((file) => /\/i18n\/(de\/|en\/index)/.test(file))).toEqual([]);
-    expect(contents.lines).toBeLessThanOrEqual(62_000);
+    expect(contents.lines).toBeLessThanOrEqual(66_500);
     expect(contents.packages.length).toBeLessThanOrEqual(30);
   });
 

@@ -15,6 +15,8 @@ export const logLevels = {
   'hospital-added': 'info',
   'office-order': 'info',
   'state-saved-again': 'info',
+  'layers-opened': 'info',
+  'engine-fallback': 'warn',
   'contribution-stands-out': 'warn',
   'linear-stage-abandoned': 'warn',
   'message-refused': 'warn',

@@ -7,27 +7,21 @@ import { z } from 'zod';
 import { asFailure, Failure, hasCode } from '../../common/base/failure.ts';
 import { isTfjsNodeRequested } from '../../common/base/tfjs-node.ts';
 import { gpuProvidersOn } from '../../common/options/gpu-providers.ts';
-import type { Arithmetic, PreciseArithmetic } from '../../common/schemas/results/run-events.ts';
+import type { Arithmetic } from '../../common/schemas/results/run-events.ts';
 import type { Executor, WeightSource } from './executor.ts';
 import { FallbackExecutor } from './fallback-executor.ts';
 import { knownGpu, type GpuProvider } from './gpu-probe-result.ts';
 import { writeProbeCache, readProbeCache } from './probe-cache.ts';
 import { OnnxExecutor } from './onnx/onnx-executor.ts';
-import { cpuExecutor } from './processor-executor.ts';
+import { cpuRunExecutor, type Arithmetics } from './processor-executor.ts';
 import { agreesWithReference, noWeights } from './self-test.ts';
 import { TfjsExecutor } from './tfjs/tfjs-executor.ts';
-import { MixedExecutor } from './mixed-executor.ts';
 
 /** The engines that `auto` tries, in order. */
 const automatic = ['onnx', 'tfjs'] as const;
 type EngineKind = (typeof automatic)[number] | GpuProvider;
 
-export type Computing = {
-  readonly engine: EngineKind;
-  readonly arithmetic: Arithmetic;
-  /** If given, `arithmetic` computes only the gradients, and this arithmetic computes everything else. */
-  readonly inferenceArithmetic?: PreciseArithmetic | undefined;
-};
+export type Computing = Arithmetics & { readonly engine: EngineKind };
 
 /** The setting for computations that must give the same result on every computer. */
 export const plainComputing: Computing = { engine: 'onnx', arithmetic: 'float32' };
@@ -37,21 +31,15 @@ export const plainComputing: Computing = { engine: 'onnx', arithmetic: 'float32'
  * @param stepBytes The memory that an int16 training step should stay within.
  */
 export function createExecutor(
-  { engine, arithmetic, inferenceArithmetic }: Computing,
+  { engine, ...arithmetics }: Computing,
   weights: WeightSource,
   threads: number,
   stepBytes?: number,
 ): Executor {
-  if (inferenceArithmetic !== undefined) {
-    const open = (one: Arithmetic): Executor =>
-      createExecutor({ engine, arithmetic: one }, weights, threads, stepBytes);
-    return new MixedExecutor(open(inferenceArithmetic), () => open(arithmetic));
-  }
+  if (engine === 'onnx') return cpuRunExecutor(arithmetics, weights, { threads, stepBytes });
   if (engine === 'tfjs') return new TfjsExecutor(weights, { threads });
-  const plain = (): Executor => new OnnxExecutor(weights, { threads });
-  if (engine !== 'onnx') return new FallbackExecutor(new OnnxExecutor(weights, { threads, provider: engine }), plain);
-  const executor = cpuExecutor(arithmetic, weights, { threads, stepBytes });
-  return arithmetic === 'int16' ? new FallbackExecutor(executor, plain) : executor;
+  const onGpu = new OnnxExecutor(weights, { threads, provider: engine });
+  return new FallbackExecutor(onGpu, () => new OnnxExecutor(weights, { threads }));
 }
 
 /** Returns whether an engine loads and passes the self-test, with the error if it threw one. */

@@ -7,7 +7,7 @@ import { formatHostPort, type HostPort } from '../../common/base/host-port.ts';
 import { usualThreads } from '../../common/options/threads.ts';
 import { shelfBeside } from '../../security/channel/pad-shelf.ts';
 import { listeningAddress, serveStudy } from '../../federation/server/serve-study.ts';
-import { logLevels } from '../../federation/server/server-log.ts';
+import { logLevels, type ServerLog } from '../../federation/server/server-log.ts';
 import { readNamedFile, readStudyFiles, type StudyFiles } from '../../federation/server/study-files.ts';
 import type { CliContext } from './cli-context.ts';
 import type { Invocation, GivenFlags } from './invocation.ts';
@@ -16,7 +16,6 @@ import { requiredAddress, requiredText, optionalText } from './read-flags.ts';
 import { watchInterrupts } from './interrupts.ts';
 import { keepAwake } from './keep-awake.ts';
 import { withLocalTimes } from '../../reports/local-time.ts';
-import type { ChooseServerEngine } from '../../workflows/runs/split/server-layers-training.ts';
 import { sealFolder } from '../../common/base/sealed-folders.ts';
 import { folderKeySchema } from '../../common/base/sealed-bytes.ts';
 import { stateKeyVariable } from '../../federation/server/stored-tensors.ts';
@@ -36,11 +35,7 @@ function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
  * @param file The file that the study office made for the operator. If null, `--study` names that file or the study's folder.
  * @throws Failure.
  */
-export async function serve(
-  file: string | null,
-  { given, context, tell, print }: ServeInvocation,
-  chooseEngine?: ChooseServerEngine,
-): Promise<void> {
+export async function serve(file: string | null, { given, context, tell, print }: ServeInvocation): Promise<void> {
   const study = file ?? requiredText(given, 'study');
   const files = readStudyFiles(study);
   const policy = optionalText(given, 'policy');
@@ -51,6 +46,7 @@ export async function serve(
   if ((cert === null) !== (key === null))
     throw new Failure('option-invalid', '--tls-cert and --tls-key must be used together.');
   const logger = pino({ base: { product: 'cloister' }, timestamp: pino.stdTimeFunctions.isoTime }, context.stderr);
+  const log: ServerLog = (event, fields) => logger[logLevels[event]](fields, event);
   const state =
     optionalText(given, 'state') ?? (file === null ? requiredText(given, 'state') : `${files.terms.id}-server`);
   sealFolder(state, folderKeySchema.nullable().parse(jsonOrNull(process.env[stateKeyVariable] ?? '')), isPlainAtServer);
@@ -65,12 +61,12 @@ export async function serve(
     metricsAddress: optionalText(given, 'metrics') === null ? null : requiredAddress(given, 'metrics'),
     tls: cert === null || key === null ? null : { cert, key },
     pads: optionalText(given, 'pads') ?? shelfBeside(study),
-    log: (event, fields) => logger[logLevels[event]](fields, event),
+    log,
     openServerLayers: async (terms, folder) => {
       // Only the server of a split study needs to load the engines and the model code.
       const { openServerLayers } = await import('../../workflows/runs/split/server-layers-training.ts');
       const threads = usualThreads(context.cores);
-      return await openServerLayers(terms, { storeRoot: context.storeRoot, threads, folder, chooseEngine });
+      return await openServerLayers(terms, { storeRoot: context.storeRoot, threads, folder, log });
     },
   });
   const { terms, address } = serving;

@@ -54,10 +54,7 @@ export const studyCommands: readonly TopCommand[] = [
     examples: serveExamples,
     run: async (asked, file) => {
       const { serve } = await import('./serve-command.ts');
-      await serve(file ?? null, asked, async (...model) => {
-        const { fastServerEngine } = await import('../../workflows/runs/compute/server-engine.ts');
-        return await fastServerEngine(...model);
-      });
+      await serve(file ?? null, asked);
     },
   },
   {

@@ -34,7 +34,6 @@ import { padBytesNeeded, statedRows } from '../../ml/recipe/pad-need.ts';
 import { createStudy } from '../../workflows/studies/create-study.ts';
 import { issuePadFolders, moveServerPads } from '../../workflows/studies/office-pads.ts';
 import { differencesFrom } from '../../workflows/studies/like-run.ts';
-import { fastServerEngine } from '../../workflows/runs/compute/server-engine.ts';
 import { planForm } from './plan-form.ts';
 
 type Work<Kind> = Extract<OfficeWork, { kind: Kind }>;
@@ -93,12 +92,7 @@ async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
       if (logLevels[event] === 'error') process.stderr.write(`${event}\n`);
     },
     openServerLayers: async (terms, state) =>
-      await openServerLayers(terms, {
-        storeRoot,
-        threads: usualThreads(cores),
-        folder: state,
-        chooseEngine: fastServerEngine,
-      }),
+      await openServerLayers(terms, { storeRoot, threads: usualThreads(cores), folder: state }),
   });
 }
 

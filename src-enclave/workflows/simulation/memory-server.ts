@@ -13,7 +13,6 @@ import { readStudyFiles } from '../../federation/server/study-files.ts';
 import { StudyServer } from '../../federation/server/study-server.ts';
 import type { StudyServerOptions } from '../../federation/server/study-server-options.ts';
 import type { SimulatedStudy } from './simulated-study.ts';
-import { fastServerEngine } from '../runs/compute/server-engine.ts';
 import type { ThreadChoice } from '../../common/options/threads.ts';
 
 type MemoryServerOptions = Pick<StudyServerOptions, 'makeEvidence'> &
@@ -55,10 +54,7 @@ export async function openMemoryServer(
 ): Promise<MemoryServer> {
   const { terms, serverState: folder } = study;
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  const layers =
-    decodeTerms(terms).mode === 'split'
-      ? await openServerLayers(terms, { ...computer, folder, chooseEngine: fastServerEngine })
-      : null;
+  const layers = decodeTerms(terms).mode === 'split' ? await openServerLayers(terms, { ...computer, folder }) : null;
   let server: StudyServer;
   try {
     server = StudyServer.open({

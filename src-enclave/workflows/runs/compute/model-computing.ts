@@ -21,7 +21,7 @@ import {
 import { maxStepBytes, programBytes } from '../../../ml/training/batching/step-memory.ts';
 import { ModelSession } from '../../../ml/training/model-session.ts';
 import { initialParameters } from '../run-model.ts';
-import { encodeExamples } from '../../../ml/tasks/index.ts';
+import { singleLabel } from '../../../ml/tasks/single-label/index.ts';
 import { embeddedModels } from '../../../ml/model/built-in.ts';
 import { needsSecondByte } from '../../../ml/engine/onnx/integer-products.ts';
 import { declaredCpuFeature, detectCpuFeature } from '../../../common/base/cpu-features.ts';
@@ -48,7 +48,7 @@ export async function quantisationError(checkpoint: Checkpoint, threads: number)
   const parameters = initialParameters(definition, 0, checkpoint);
   const examples = texts.map((first, row) => ({ row, first, second: null, label: 0, answer: null }));
   const given = { task: 'classification', maxTokens: Math.min(32, config.maxPositions) } as const;
-  const encoded = encodeExamples(examples, checkpoint.tokenizer(), config, given).texts;
+  const encoded = examples.map((example) => singleLabel.encode(example, checkpoint.tokenizer(), config, given));
   const seen: Float32Array[] = [];
   for (const arithmetic of ['float32', 'int8'] as const) {
     const executor = new OnnxExecutor(weightSource(weights), { threads, arithmetic, memory: 'low' });

@@ -1,19 +1,18 @@
-// Chooses the engine of a split study's server. The minimal server image does not import this module, so that its measured code stays small.
+// Chooses the arithmetic of a split study's server, which always computes on the CPU.
 
-import { createExecutor } from '../../../ml/engine/choose-engine.ts';
-import type { ChooseServerEngine } from '../split/server-layers-training.ts';
+import type { Arithmetics } from '../../../ml/engine/processor-executor.ts';
+import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import { chooseArithmetic, chooseInferenceArithmetic } from './model-computing.ts';
 
-/** Smaller models take float32, as they do in the minimal image. */
+/** Smaller models take float32. The server stores no arithmetic, so a lower limit would change the results of interrupted studies. */
 const minIntegerParameters = 1e8;
 
-export const fastServerEngine: ChooseServerEngine = async (checkpoint, storeRoot) => {
+export async function fastServerEngine(checkpoint: Checkpoint, storeRoot: string): Promise<Arithmetics> {
   const isLarge = checkpoint.parameters >= minIntegerParameters;
   const arithmetic = isLarge ? await chooseArithmetic(checkpoint, { storeRoot }) : 'float32';
-  const inferenceArithmetic =
-    arithmetic === 'int8' ? await chooseInferenceArithmetic(checkpoint, { storeRoot, engine: 'auto' }) : undefined;
+  if (arithmetic !== 'int8') return { arithmetic };
   return {
     arithmetic,
-    open: (weights, threads) => createExecutor({ engine: 'onnx', arithmetic, inferenceArithmetic }, weights, threads),
+    inferenceArithmetic: await chooseInferenceArithmetic(checkpoint, { storeRoot, engine: 'auto' }),
   };
-};
+}

@@ -26,9 +26,11 @@ import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import { initialSafeguards } from '../../../ml/training/safeguards.ts';
 import { memoryShortage, splitHolding } from '../plan/memory-need.ts';
 import { formatBytes } from '../../../reports/format.ts';
-import { scheduleOfSplit, type Arithmetic } from '../../../common/schemas/results/run-events.ts';
-import type { Executor, WeightSource } from '../../../ml/engine/executor.ts';
-import { OnnxExecutor } from '../../../ml/engine/onnx/onnx-executor.ts';
+import { scheduleOfSplit } from '../../../common/schemas/results/run-events.ts';
+import { hasFallenBack } from '../../../ml/engine/fallback-executor.ts';
+import { cpuRunExecutor } from '../../../ml/engine/processor-executor.ts';
+import type { ServerLog } from '../../../federation/server/server-log.ts';
+import { fastServerEngine } from '../compute/server-engine.ts';
 import { forQuestion } from '../../../ml/model/asked-model.ts';
 import { roundedAnswer } from '../../../ml/training/activations/rounded-answer.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
@@ -37,29 +39,17 @@ import type { ThreadChoice } from '../../../common/options/threads.ts';
 
 export const serverLayersJournal = 'back-half';
 
-type ServerEngine = {
-  readonly arithmetic: Arithmetic;
-  readonly open: (weights: WeightSource, threads: number) => Executor;
-};
-export type ChooseServerEngine = (checkpoint: Checkpoint, storeRoot: string) => Promise<ServerEngine>;
-
-const float32Engine: ServerEngine = {
-  arithmetic: 'float32',
-  open: (weights, threads) => new OnnxExecutor(weights, { threads }),
-};
-
 type BackSurroundings = ThreadChoice & {
   readonly storeRoot: string;
   readonly folder: string;
-  /** The default is ONNX Runtime in float32. */
-  readonly chooseEngine?: ChooseServerEngine | undefined;
+  readonly log?: ServerLog;
 };
 
 /** The engine reads only the weights that its programs use, which are those after the cut. */
 async function openUpperLayers(
   checkpoint: Checkpoint,
   terms: StudyTerms,
-  { storeRoot, chooseEngine, ...choice }: Omit<BackSurroundings, 'folder'>,
+  { storeRoot, log, ...choice }: Omit<BackSurroundings, 'folder'>,
 ) {
   const { recipe, model } = terms;
   if (checkpoint.sha256() !== model.sha256)
@@ -68,7 +58,8 @@ async function openUpperLayers(
       `The model ${model.name} on this server differs from the base model in the study’s terms. Add the correct model with cloister model add.`,
     );
   const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });
-  const { arithmetic, open } = (await chooseEngine?.(checkpoint, storeRoot)) ?? float32Engine;
+  const arithmetics = await fastServerEngine(checkpoint, storeRoot);
+  const { arithmetic } = arithmetics;
   const holding = splitHolding('server', checkpoint.config, decodeTerms(terms).split?.cut ?? 0);
   const shortage = memoryShortage(checkpoint, definition, [], arithmetic, {
     holding,
@@ -80,7 +71,9 @@ async function openUpperLayers(
       'option-invalid',
       `The layers after the cut need at least ${formatBytes(shortage.needed)} of memory, but this server has ${formatBytes(shortage.memory)}. They would fit with ${shortage.ways}.`,
     );
-  return { definition, executor: open(weightSource(checkpoint.weights), engineThreads(choice, checkpoint.config)) };
+  const threads = engineThreads(choice, checkpoint.config);
+  log?.('layers-opened', { arithmetic, threads });
+  return { definition, executor: cpuRunExecutor(arithmetics, weightSource(checkpoint.weights), { threads }) };
 }
 
 /**
@@ -162,6 +155,7 @@ export async function openServerLayers(
         { signal },
       );
       afterRound = written;
+      if (hasFallenBack(executor)) computer.log?.('engine-fallback', { round });
       const adapter = terms.deltaBytes === undefined ? result.adapter : await deltas.detach(result.adapter);
       return { ...result, adapter, evaluation: await trainer.evaluate(result.adapter, { signal }) };
     },
