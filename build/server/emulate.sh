@@ -9,6 +9,7 @@
 # A hospital's home.img is its vdd. The guest reaches nothing but the given ports. Ctrl-C is a power cut.
 #
 # These variables emulate other hardware, on which the disks have other names. IMAGE and STUDY_DISK may be .vhd, .vhdx, .vmdk or .qcow2.
+#   CPU              QEMU's name of the processor. The default, Westmere, has no AVX2, whose emulation is slow; Haswell has it.
 #   CARD             QEMU's name of the network card, such as e1000e or vmxnet3
 #   BOOT_BUS, BUS    the controller of the boot disk and of the other disks: virtio, virtio-scsi, pvscsi, nvme or ahci
 #   STUDY_DISK       a disk made by disk.ts, instead of MACHINE/study
@@ -69,7 +70,7 @@ attach state "${BUS:-virtio}" state.img ''
 [ ! -e home.img ] || attach home "${BUS:-virtio}" home.img ''
 start_tpm --ctrl type=unixio,path=tpm.sock
 # romfile= leaves out the network card's option ROM, which PCR 2 would show.
-qemu-system-x86_64 -machine q35 -accel tcg -cpu Westmere -m 2G -nodefaults -display none -no-reboot -serial stdio \
+qemu-system-x86_64 -machine q35 -accel tcg -cpu "${CPU:-Westmere}" -m 2G -nodefaults -display none -no-reboot -serial stdio \
   -bios /usr/share/ovmf/OVMF.fd \
   -chardev socket,id=tpm,path=tpm.sock -tpmdev emulator,id=tpm,chardev=tpm -device tpm-tis,tpmdev=tpm \
   "${disks[@]}" \

@@ -7,6 +7,7 @@ import { productVersion } from '../../common/base/assets.ts';
 import { systemClock } from '../../common/base/clock.ts';
 import { asFailure, Failure } from '../../common/base/failure.ts';
 import { takeFolder } from '../../common/base/folder-lock.ts';
+import { approvesSoftware } from '../../security/attestation/context.ts';
 import { encodeEvidence } from '../../security/channel/evidence-message.ts';
 import { expectPrimitives } from '../../security/channel/self-test.ts';
 import { serverSigner } from '../../security/channel/server-identity.ts';
@@ -17,6 +18,7 @@ import { type ProviderOptions } from './evidence/provider.ts';
 import { listen, type Address } from './listen.ts';
 import type { ServerLog } from './server-log.ts';
 import { readNamedFile, type StudyFiles } from './study-files.ts';
+import { policyFacts } from './study-policy.ts';
 import { StudyServer } from './study-server.ts';
 import type { StudyServerOptions } from './study-server-options.ts';
 import { statusFileName, statusFileText } from '../../common/ipc/status-file.ts';
@@ -76,12 +78,16 @@ async function evidenceMaker({
     throw new Failure('option-invalid', 'This study’s server is not attested. Remove --evidence and --policy.');
   }
   if (evidence === null) throw new Failure('option-invalid', '--evidence is required.');
-  if (terms.isSimulated !== (evidence === 'simulated'))
+  if (!terms.isSimulated && evidence === 'simulated')
     throw new Failure(
       'option-invalid',
-      terms.isSimulated
-        ? 'This study uses simulated attestation. Start its server with --evidence simulated.'
-        : 'This study requires hardware attestation, so --evidence simulated is not allowed.',
+      'This study requires hardware attestation, so --evidence simulated is not allowed.',
+    );
+  // A simulated study can rehearse with the image, if its policy lists that image.
+  if (terms.isSimulated && evidence !== 'simulated' && !approvesSoftware(policyFacts(policyBytes).policy))
+    throw new Failure(
+      'option-invalid',
+      'This study uses simulated attestation. Start its server with --evidence simulated.',
     );
   const provider = await openProvider(evidence, providerOptions);
   return async (reportData) => encodeEvidence(await provider.make(reportData));

@@ -3,13 +3,14 @@
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, globSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, globSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { sha256OfFile } from '../../../../src-enclave/common/base/digest.ts';
 import { ownRelease } from '../../../../src-enclave/common/base/release.ts';
 import { readPadBookStatus } from '../../../../src-enclave/security/channel/pad-book.ts';
 import { freePort } from '../../../support/free-port.ts';
+import { writtenBytes } from '../../../support/state-disk.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const root = join(import.meta.dirname, '../../../..');
@@ -50,7 +51,7 @@ async function follow(more: string): Promise<{ folder: string; text: (name: stri
 }
 
 it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study with the true one', async () => {
-  const { folder, text } = await follow(section('**6. ', '## A hospital in the image'));
+  const { folder, text } = await follow(section('**6. ', '## Method 2 in the image'));
   const image = JSON.parse(text('image/image.json'));
 
   expect(text('server.log')).toContain(`release ${ownRelease().digest}`);
@@ -82,6 +83,56 @@ it.skipIf(!hasTools)('three hospitals refuse a changed image, and finish a study
   expect(await sha256OfFile(join(elsewhere, 'again/cloister.img'))).toBe(image.sha256);
 });
 
+/** Only the header of a state disk is readable, and it holds no data of the study. */
+function expectEncrypted(stateDisk: string, atLeastBytes: number): void {
+  const { random, plain } = writtenBytes(stateDisk);
+  expect(plain).toBe(0);
+  expect(random).toBeGreaterThan(atLeastBytes);
+}
+
+/** Checks that a book was used, and that the operator's study disk holds neither its key nor its pad. */
+async function expectSealedPad(book: string, studyDisk: string, atLeastBytes: number): Promise<void> {
+  const { book: facts, left } = await readPadBookStatus(book);
+  expect(facts.halfBytes - left.send).toBeGreaterThan(atLeastBytes);
+  // The end of the pad is unused, so it has not been erased.
+  const secrets = [readFileSync(join(book, 'server.key')), readFileSync(join(book, 'pad.bin')).subarray(-32)];
+  const disk = readFileSync(studyDisk);
+  expect(secrets.filter((secret) => disk.includes(secret))).toEqual([]);
+}
+
+const smollm2 = process.env['CLOISTER_SMOLLM2'];
+const splitModels = [
+  { model: 'the built-in encoder', arithmetic: 'float32', isThere: true, change: (commands: string) => commands },
+  {
+    model: 'SmolLM2, when CLOISTER_SMOLLM2 names its file,',
+    arithmetic: 'int16',
+    isThere: smollm2 !== undefined,
+    change: (commands: string) =>
+      `export CPU=Haswell
+      for home in office ash birch; do CLOISTER_HOME="$PWD/$home" cloister model add "$CLOISTER_SMOLLM2" --name large; done
+      ${commands}`
+        .replace('--cut 5', '--model large --licence Apache-2.0 --cut 29 --learning-rate 0.001')
+        .replace(
+          'start image',
+          'CLOISTER_HOME="$PWD/server/study" cloister model add "$CLOISTER_SMOLLM2" --name large\n$&',
+        ),
+  },
+];
+
+for (const { model, arithmetic, isThere, change } of splitModels)
+  it.skipIf(!hasTools || !isThere)(`the image trains ${model} with method 2 and SPF, in ${arithmetic}`, async () => {
+    const { folder, text } = await follow(change(section('## Method 2 in the image', '## A hospital in the image')));
+    expect(text('split.log')).toContain(`"arithmetic":"${arithmetic}"`);
+    expect(text('split.log')).not.toContain('engine-fallback');
+    expect(text('ash-split.log')).toMatch(/tpm2.*SIMULATED/s);
+    const [deltas = ''] = globSync(join(folder, 'split/results/*round-2/sparse_deltas.safetensors'));
+    const values = readFileSync(deltas).subarray(-4096);
+    expect(values.some((byte) => byte !== 0)).toBe(true);
+    expectEncrypted(join(folder, 'server/state.img'), statSync(deltas).size);
+    const [book = ''] = globSync(join(folder, 'split-drive/pairs-for-ash/pads/ash-*'));
+    await expectSealedPad(book, join(folder, 'server/study.tar'), 100_000);
+  });
+
 it.skipIf(!hasTools)(
   'a hospital in the image trains with method 1, under pads that end in the server’s image',
   async () => {
@@ -91,23 +142,18 @@ it.skipIf(!hasTools)(
         'cat /proc/$accelerator/io > accelerator.io\n$&',
       ),
     );
-    expect(text('attested.log')).toContain('state is kept in memory only');
-    expect(text('ward.log')).toMatch(/no enclave is attested: tpm2.*was used in 1 of 1 rounds/s);
-    expect(existsSync(join(folder, 'elm-result/elm/adapter_model.safetensors'))).toBe(true);
+    expect(text('ward.log')).toMatch(/no enclave is attested: tpm2.*was used in 1 of 1 rounds.*no adapter leaves/s);
+    expect(globSync('attested/results/*/adapter_model.safetensors', { cwd: folder })).toHaveLength(1);
     expect(text('attested.log')).toContain('vdb holds pad books');
     // An idle accelerator writes only its greeting, so these bytes are its products.
     expect(Number(/wchar: (\d+)/.exec(text('accelerator.io'))?.[1])).toBeGreaterThan(10_000_000);
 
-    await run(`debugfs -R 'rdump pads .' ward/home.img`, folder);
-    const [book = ''] = globSync(join(folder, 'pads/elm-*'));
-    const {
-      book: { halfBytes },
-      left,
-    } = await readPadBookStatus(book);
-    expect(left.send).toBeLessThan(halfBytes - JSON.parse(text('attested.json')).terms.adapterBytes);
-    const secrets = [readFileSync(join(book, 'server.key')), readFileSync(join(book, 'pad.bin')).subarray(-32)];
-    const studyDisk = readFileSync(join(folder, 'server/study.tar'));
-    expect(secrets.filter((secret) => studyDisk.includes(secret))).toEqual([]);
+    const { adapterBytes } = JSON.parse(text('attested.json')).terms;
+    for (const machine of ['server', 'ward']) expectEncrypted(join(folder, machine, 'state.img'), adapterBytes);
+    await run(`mkdir home && debugfs -R 'rdump / home' ward/home.img`, folder);
+    expect(globSync('home/**/*.safetensors', { cwd: folder })).toEqual([]);
+    const [book = ''] = globSync(join(folder, 'home/pads/elm-*'));
+    await expectSealedPad(book, join(folder, 'server/study.tar'), adapterBytes);
   },
 );
 

@@ -4,7 +4,6 @@
 import { spawn } from 'node:child_process';
 import {
   chmodSync,
-  cpSync,
   existsSync,
   lchownSync,
   linkSync,
@@ -13,16 +12,15 @@ import {
   readFileSync,
   writeFileSync,
 } from 'node:fs';
-import { basename, join, parse } from 'node:path';
+import { basename, join } from 'node:path';
 import { asError, orFail } from '../../../../common/base/failure.ts';
 import { ownRelease } from '../../../../common/base/release.ts';
 import { defaultTpm } from '../../../../federation/server/evidence/provider.ts';
 import { tpmKeyOf } from '../../../../federation/server/evidence/tpm.ts';
-import { decodeTerms } from '../../../../common/schemas/study/study.ts';
-import { readInvitation } from '../../../../security/channel/invitation.ts';
 import { describeBootEvents } from '../boot-events.ts';
 import { attachedDisks, findHomeDisk, findStateDisk, findStudyDisk, padDisks } from './disks.ts';
 import { dependenciesFileName, loadDrivers, type Dependencies } from './drivers.ts';
+import { exportAdapter } from './export-adapter.ts';
 import { inheritDacOverride, loadModule, mount, mountFlags, powerOff, unmount } from './linux.ts';
 import {
   commandOf,
@@ -129,15 +127,6 @@ async function cloister(args: readonly string[], home: string): Promise<number |
   return await new Promise((resolve, reject) => child.once('exit', resolve).once('error', reject));
 }
 
-function exportAdapter(invitationFile: string): void {
-  const { terms } = readInvitation(readFileSync(join('/study', invitationFile))).invitation;
-  if (decodeTerms(terms).modelFor !== 'everyone')
-    return say('The terms do not let hospitals take the model, so no adapter leaves this machine.');
-  const exported = join('exports', parse(invitationFile).name);
-  cpSync(join(state, 'adapter'), join(homeFolder, exported), { recursive: true });
-  say(`The adapter was saved to ${exported} on the home disk.`);
-}
-
 /**
  * Joins a study as a hospital. Only the adapter is exported from the state, and only if the terms let hospitals take it. The device key and
  * everything else computed from records stay inside.
@@ -150,7 +139,8 @@ async function joinStudy(machine: Extract<Machine, { join: string }>): Promise<v
   );
   chownToNobody(homeFolder);
   if (nameserver !== undefined) writeFileSync('/tmp/resolv.conf', `nameserver ${nameserver}\n`);
-  if ((await cloister(commandOf(machine, state), homeFolder)) === 0) exportAdapter(machine.join);
+  if ((await cloister(commandOf(machine, state), homeFolder)) === 0)
+    say(exportAdapter(join('/study', machine.join), state, homeFolder));
   unmount(homeFolder);
 }
 
