@@ -82,6 +82,7 @@ export function PlainTerms({
     ...(recipe.patientLevel ? [t('studies.plain.patientLevel')] : []),
     ...counted,
     ...(modelFor === 'everyone' ? [] : [`${renderMessage(modelOwnerSentence(terms), language)}.`]),
+    ...(terms.channel === 'pad' ? [t('live.channel.pad')] : []),
     // A simulated study's banner and the note above these sentences already say that the server is not attested.
     ...(isSimulated || isUnattested(terms) ? [] : [t('studies.plain.proves')]),
     ...(isSimulated || software === undefined
@@ -93,12 +94,12 @@ export function PlainTerms({
   return (
     <Card title={t(study.validates ? 'studies.plain.asksValidator' : 'studies.plain.asks', { office: terms.office })}>
       <div className="stack loose">
-        <p>
-          {terms.purpose}{' '}
-          {recipe.labels.length > 0 && meanings.length < recipe.labels.length
-            ? t('studies.agree.answers', { answers })
-            : null}
-        </p>
+        <div>
+          <p>{terms.purpose}</p>
+          {recipe.labels.length > 0 && meanings.length < recipe.labels.length ? (
+            <p>{t('studies.agree.answers', { answers })}</p>
+          ) : null}
+        </div>
         {meanings.length === 0 ? null : (
           <KeyValues
             items={meanings.slice(0, meaningsShown).map(({ label, meaning }) => ({ term: label, value: meaning }))}

@@ -95,9 +95,10 @@ export function useServerMessages(study: StudyView | null): ServerMessages {
   if (study.terms.unattested)
     return { look: 'unattested', name: t('common.server'), detail: t('studies.unattested.tag'), more };
   const isSimulated = classOf(proof) === 'simulated';
+  const hasEnclave = !['device', 'transparency'].includes(classOf(proof));
   return {
     look: isSimulated ? 'simulated' : 'proved',
-    name: t('trust.server.outsideEnclave'),
+    name: t(hasEnclave ? 'trust.server.outsideEnclave' : 'common.server'),
     detail: isSimulated
       ? t('trust.server.outsideSimulated')
       : t('trust.server.outsideProved', {

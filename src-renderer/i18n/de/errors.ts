@@ -335,7 +335,7 @@ export const errors: Texts<typeof english> = {
     todo: 'Es wurden keine Daten gesendet. Versuchen Sie es erneut. Bleibt der Fehler bestehen, melden Sie der IT, dass jemand die Verbindung abfangen könnte.',
   },
   'server-machine': {
-    title: 'Der Server ist eine echte Enklave, aber Ihre Richtlinie führt diesen Rechner nicht auf.',
+    title: 'Die Attestierung des Servers stammt von einem Rechner, den Ihre Richtlinie nicht aufführt.',
     todo: 'Es wurden keine Daten gesendet. Fragen Sie die Studienleitung, ob der Server auf einen anderen Rechner umgezogen ist.',
   },
   'server-simulated': {

@@ -333,7 +333,7 @@ export const errors = defineTexts({
     todo: 'No data was sent. Try again. If the error persists, tell IT that someone may be intercepting the connection.',
   },
   'server-machine': {
-    title: 'The server is a genuine enclave, but your policy does not list this machine.',
+    title: 'The server’s attestation comes from a machine that your policy does not list.',
     todo: 'No data was sent. Ask the study office whether the server has moved to another machine.',
   },
   'server-simulated': {
