@@ -95,7 +95,7 @@ install_packages() { npx --yes npm@10.9.11 ci --loglevel error; }
 install_debian_package() {
   local sudo=()
   [ "$(id -u)" -eq 0 ] || sudo=(sudo -n)
-  "${sudo[@]}" apt-get update -qq && DEBIAN_FRONTEND=noninteractive "${sudo[@]}" apt-get install -y -qq "$1" >/dev/null
+  "${sudo[@]}" apt-get update -qq && DEBIAN_FRONTEND=noninteractive "${sudo[@]}" apt-get install -y -qq "$@" >/dev/null
 }
 
 install_chromium() {
@@ -130,10 +130,10 @@ chromium_step() {
   "$1" "$2" env CLOISTER_TEST_REPORT="$results/chromium.json" npm run test:e2e -- "${@:3}"
 }
 
-# Runs Playwright in Electron as an unprivileged user without a network. It works in the temporary folder given first.
+# Runs Playwright in Electron as an unprivileged user without a network. Its arguments begin with a temporary folder and the report's path.
 test_in_electron() {
-  local folder=$1 outcome
-  shift
+  local folder=$1 report=$2 outcome
+  shift 2
   chmod 755 "$folder"
   mkdir -m 777 "$folder/out"
   export ELECTRON_OVERRIDE_DIST_PATH=$electron_runtime
@@ -151,7 +151,8 @@ test_in_electron() {
   E2E_OUT=$folder/out/run CLOISTER_TEST_REPORT=$folder/out/electron.json CLOISTER_E2E=electron \
     .ci/tools/isolate xvfb-run -a node bin/run.js playwright test "$@"
   outcome=$?
-  cp "$folder/out/electron.json" "$results/electron.json"
+  cp "$folder/out/electron.json" "$report"
+  if [ -d "$folder/out/run/pictures" ]; then cp -r "$folder/out/run/pictures" "$results"; fi
   # Playwright's output for failed tests is kept.
   if [ "$outcome" -ne 0 ]; then cp -r "$folder/out/run" "$results/electron-output"; fi
   return "$outcome"
@@ -162,8 +163,8 @@ electron_step() {
   local folder
   folder=$(mktemp -d)
   temporary_folders+=("$folder")
-  reports+=("$results/electron.json")
-  step "$1" test_in_electron "$folder" "${@:2}"
+  reports+=("$results/electron-${#reports[@]}.json")
+  step "$1" test_in_electron "$folder" "${reports[-1]}" "${@:2}"
 }
 
 # Prints the summary and exits. The last line is the test total. A runner that wrote no report counts as a failure.

@@ -46,9 +46,11 @@ export function ownEnvironment(more: Readonly<Record<string, string>> = {}): Rec
 /** Waits until the window shows the page. */
 export async function launchElectronApp(options: ElectronAppOptions = {}): Promise<ElectronApp> {
   const home = options.home ?? (await mkdtemp(join(tmpdir(), 'cloister-home-')));
+  // This names a program from .ci/tools/unpack-app, which has its own copy of the app.
+  const packaged = process.env['CLOISTER_PACKAGED_APP'];
   const electron = await _electron.launch({
-    executablePath: electronProgram(),
-    args: [options.appPath ?? builtMain, ...(options.arguments ?? [])],
+    executablePath: packaged ?? electronProgram(),
+    args: [...(packaged === undefined ? [options.appPath ?? builtMain] : []), ...(options.arguments ?? [])],
     env: { ...ownEnvironment(), CLOISTER_HOME: home, ...options.environment },
     cwd: tmpdir(),
     chromiumSandbox: true,
