@@ -44,7 +44,7 @@ const partners = ['birch', 'cedar'];
 /** A learning rate that is set turns the linear stage off, so every gain comes from the adapter and its head. */
 const adapters = {
   lora: '--mode steps --learning-rate 0.0005 --head-learning-rate 0.001',
-  prefix: '--mode rounds --learning-rate 0.003 --head-learning-rate 0.001',
+  prefix: '--mode rounds --learning-rate 0.006 --head-learning-rate 0.0015 --warmup 0.6',
 };
 
 let folder = '';
@@ -208,13 +208,18 @@ function tensorsOf(path: string): ReadonlyMap<string, Float32Array> {
 
 /** Checks that training has changed every tensor of the adapter, and not only the head. */
 function expectTrained(home: string, { adapter }: Study): void {
-  const initial = tensorsOf(at(adapter, 'initial-adapter.safetensors'));
-  const saved = globSync(join(home, 'studies/*/adapter/adapter_model.safetensors')).map(tensorsOf);
-  const names = [...initial.keys()].filter((name) => !/classifier|score/.test(name));
-  const trained = saved.find((tensors) => names.every((name) => tensors.has(name)));
-  expect(names.length).toBeGreaterThan(0);
-  expect(trained).toBeDefined();
-  for (const name of names) expect(trained?.get(name)).not.toEqual(initial.get(name));
+  const initial = [...tensorsOf(at(adapter, 'initial-adapter.safetensors'))]
+    .filter(([name]) => !name.includes('classifier'))
+    .map(([name, values]) => ({ name: name.replace('prompt_encoder.embedding.weight', 'prompt_embeddings'), values }));
+  const saved = globSync(join(home, 'studies/*/adapter/adapter_model.safetensors'))
+    .map(tensorsOf)
+    .find((tensors) => initial.every(({ name }) => tensors.has(name)));
+  expect(initial.length).toBeGreaterThan(0);
+  // A saved LoRA adapter also holds the built-in model's own, so its values are compared regardless of their places.
+  for (const { name, values } of initial) {
+    const before = new Set(values);
+    expect(saved?.get(name)?.filter((value) => before.has(value)).length, name).toBeLessThan(values.length / 2);
+  }
 }
 
 test('the packaged app trains under one-time pads with the attested image, and refuses an altered one', async () => {
@@ -240,6 +245,7 @@ test('the packaged app trains under one-time pads with the attested image, and r
       // The first message is the hello of the handshake. A pad's key and updates could only follow it.
       expect(new Set(messages)).toEqual(new Set([1]));
     });
+    await see(page, 'The server is running software your hospital has not approved.');
     await see(page, 'Evidence refused');
     await photograph(page, '3-altered-image');
     expect((await readPadBookStatus(bookOf(lora))).left).toEqual(unused.left);

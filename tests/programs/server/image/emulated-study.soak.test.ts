@@ -3,7 +3,7 @@
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, globSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { sha256OfFile } from '../../../../src-enclave/common/base/digest.ts';
@@ -143,7 +143,7 @@ it.skipIf(!hasTools)(
       ),
     );
     expect(text('ward.log')).toMatch(/no enclave is attested: tpm2.*was used in 1 of 1 rounds.*no adapter leaves/s);
-    expect(globSync('attested/results/*/adapter_model.safetensors', { cwd: folder })).toHaveLength(1);
+    expect(globSync('attested/results/final/adapter_model.safetensors', { cwd: folder })).toHaveLength(1);
     expect(text('attested.log')).toContain('vdb holds pad books');
     // An idle accelerator writes only its greeting, so these bytes are its products.
     expect(Number(/wchar: (\d+)/.exec(text('accelerator.io'))?.[1])).toBeGreaterThan(10_000_000);
