@@ -60,7 +60,7 @@ const fixed = new Set([
   'Select 2 to 4 runs in the list to compare them.',
   'AES-256',
   'computational security: as strong as AES-256',
-  'Traffic is encrypted with AES-256, without a pad book.',
+  'Traffic is encrypted with AES-256, without a pad book. The study also includes birch, cedar, and elm. Other computers do not share their figures.',
   'There is no pad book, so messages are encrypted with AES-256 only.',
   'Someone with physical access to the server and special hardware could forge this report (TEE.fail, 2025). Against that, you rely on the operator and on your list of enrolled chips.',
 ]);
