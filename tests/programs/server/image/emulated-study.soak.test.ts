@@ -1,5 +1,5 @@
 // docs/guides/server.md, command by command: the image under QEMU's software emulation with OVMF and swtpm, on loopback, and then on the devices
-// and disk formats of docs/guides/server-platforms.md. It takes about fifteen minutes of one core, and the packages that the page names.
+// and disk formats of docs/guides/server-platforms.md. It takes over an hour of one core, and the packages that the page names.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
