@@ -2,7 +2,7 @@
 // one command takes are defined here.
 
 import { assumedSize, maxExpected } from '../schemas/study/expected-size.ts';
-import { invitedDays } from '../schemas/study/study.ts';
+import { invitedDays } from '../schemas/study/invited-days.ts';
 import { choice, parsed, real, text, toggle, whole } from './option.ts';
 import {
   adapterOptions,

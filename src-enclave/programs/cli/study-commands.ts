@@ -29,13 +29,8 @@ import { officePassphrase } from './office-passphrase.ts';
 import { planStudy } from './study-choices.ts';
 import { costOfRounds, describeTrainingMode } from '../../reports/describe-training-mode.ts';
 import { confirmationCode } from '../../common/schemas/study/key-code.ts';
-import {
-  decodeTerms,
-  invitedDays,
-  studyFiles,
-  type InvitationBody,
-  type StudyTerms,
-} from '../../common/schemas/study/study.ts';
+import { invitedDays } from '../../common/schemas/study/invited-days.ts';
+import { decodeTerms, studyFiles, type InvitationBody, type StudyTerms } from '../../common/schemas/study/study.ts';
 import { noPolicy, unattestedCautions } from '../../common/schemas/study/unattested.ts';
 import { minHospitalsInSum } from '../../common/wire/aggregation-rule.ts';
 import { estimateCost } from '../../workflows/studies/estimate-cost.ts';

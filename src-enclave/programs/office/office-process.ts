@@ -16,7 +16,7 @@ import {
   type OfficeReply,
   type OfficeWork,
 } from '../../common/schemas/study/office-work.ts';
-import { invitedDays } from '../../common/schemas/study/study.ts';
+import { invitedDays } from '../../common/schemas/study/invited-days.ts';
 import { problemsOfForm, type StudyDraft } from '../../common/schemas/study/study-form.ts';
 import { openServerLayers } from '../../workflows/runs/split/server-layers-training.ts';
 import { defaultTsmFolder } from '../../federation/server/evidence/provider.ts';

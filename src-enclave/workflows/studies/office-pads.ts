@@ -8,7 +8,7 @@ import { writeFileAtomically } from '../../common/base/atomic-file.ts';
 import { asFailure, Failure } from '../../common/base/failure.ts';
 import { move } from '../../common/base/move.ts';
 import { movedPadSuffix, officeFolders, sealedSideName } from '../../common/schemas/study/office-work.ts';
-import { invitedDays } from '../../common/schemas/study/study.ts';
+import { invitedDays } from '../../common/schemas/study/invited-days.ts';
 import {
   expectInvitable,
   invitationOf,

@@ -20,7 +20,7 @@ import {
 import { runOfficeWork, startOfficeWork } from '../../../src-enclave/workflows/host/office-host.ts';
 import { slugOf } from '../../../src-enclave/common/schemas/datasets/record-ids.ts';
 import { officeFolders } from '../../../src-enclave/common/schemas/study/office-work.ts';
-import { invitedDays } from '../../../src-enclave/common/schemas/study/study.ts';
+import { invitedDays } from '../../../src-enclave/common/schemas/study/invited-days.ts';
 import type { StudyDraft, StudyForm } from '../../../src-enclave/common/schemas/study/study-form.ts';
 import type { Saved } from '../../contract/index.ts';
 import { freeName } from '../../../src-enclave/workflows/host/save-place.ts';

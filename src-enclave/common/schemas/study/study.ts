@@ -19,9 +19,6 @@ export { nameInStudySchema };
 export { decodeTerms, summedStageOf, type DecodedTerms, type TermsIn } from './decode-terms.ts';
 export { expectedSizeSchema, type StudyRecipe, type StudyTerms } from './stored-terms.ts';
 
-/** The default number of days within which an invitation must first be used. */
-export const invitedDays = 14;
-
 export const studyFiles = {
   terms: 'study.json',
   initialAdapter: 'initial-adapter.safetensors',
