@@ -25,7 +25,7 @@ import { isOnCpu } from './bench-report.ts';
 import { letterReader } from './reading-case.ts';
 
 /** The executor's memory setting. If it is absent, the default for training applies. */
-const memory = z.enum(['speed', 'low']).optional();
+const memory = z.enum(['speed', 'medium', 'low']).optional();
 const request = z.discriminatedUnion('op', [
   z.object({
     op: z.literal('load'),

@@ -11,7 +11,7 @@ export const benchFlags: readonly FlagGroup[] = [
     ['--runs <n>', 'number of timed steps per case', '10'],
     ['--arithmetic <kind>', 'benchmark only float32, int16 or int8', 'all'],
     ['--threads <n>', 'number of CPU threads for each implementation', '2'],
-    ['--memory <setting>', 'memory mode: low or speed', 'same as training'],
+    ['--memory <setting>', 'memory mode: low, medium or speed', 'same as training'],
     ['--gpu', 'also benchmark on the GPU'],
     ['--accuracy', 'also train on the built-in sample in each mode and report accuracy'],
     ['--case <text>', 'run only the cases whose name contains this text', 'all'],

@@ -19,7 +19,7 @@ const flagsSchema = z.object({
   python: z.string().default('python3'),
   runs: z.coerce.number().int().min(1).max(1000).default(10),
   threads: z.coerce.number().int().min(1).max(256).optional(),
-  memory: z.enum(['low', 'speed']).nullable().default(null),
+  memory: z.enum(['low', 'medium', 'speed']).nullable().default(null),
   arithmetic: arithmeticSchema.nullable().default(null),
   compile: z.boolean().default(false),
   gpu: z.boolean().default(false),
@@ -33,7 +33,7 @@ export async function benchSteps({ given, context, print }: Invocation): Promise
   if (!parsed.success)
     throw new Failure(
       'option-invalid',
-      '--runs and --threads must be positive whole numbers, --memory must be low or speed, and --arithmetic must be float32, int16 or int8. See cloister bench --help.',
+      '--runs and --threads must be positive whole numbers, --memory must be low, medium or speed, and --arithmetic must be float32, int16 or int8. See cloister bench --help.',
     );
   const { model, python, runs, threads = Math.min(context.cores, 2), memory, gpu, accuracy, case: only } = parsed.data;
   const report = await runBench(

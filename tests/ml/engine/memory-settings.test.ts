@@ -48,10 +48,16 @@ async function twoRuns(memory: MemorySetting): Promise<readonly RunOutputs[]> {
 }
 
 describe('memory settings', () => {
-  it.each(['speed', 'low'] as const)('%s gives the same bits twice', async (memory) => {
+  it.each(['speed', 'medium', 'low'] as const)('%s gives the same bits twice', async (memory) => {
     const [first, second] = await twoRuns(memory);
     expect(first?.gradients).toEqual(second?.gradients);
     expect(first?.outputs).toEqual(second?.outputs);
+  });
+
+  it('medium gives the bits of low, with which earlier releases began their runs', async () => {
+    const [[medium], [low]] = [await twoRuns('medium'), await twoRuns('low')];
+    expect(medium?.gradients).toEqual(low?.gradients);
+    expect(medium?.outputs).toEqual(low?.outputs);
   });
 
   it('agree with each other', async () => {

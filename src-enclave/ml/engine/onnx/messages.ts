@@ -57,10 +57,11 @@ export type WorkerOptions = {
 export type Provider = 'cpu' | GpuProvider;
 
 /**
- * With `speed`, each session keeps a memory arena and its own pre-packed weights, which suits a few long-running sessions. With `low`,
- * sessions share one copy of the weights and release memory, which suits many sessions. Results may differ in the last bits.
+ * With `speed`, one session serves all batch shapes, and keeps a memory arena and its own pre-packed weights. `medium` is the same, but all
+ * sessions share one copy of the weights. With `low`, each shape has its own session, which releases its memory after every run. Results
+ * with `speed` may differ from the others in the last bits.
  */
-export type MemorySetting = 'speed' | 'low';
+export type MemorySetting = 'speed' | 'medium' | 'low';
 
 /** Returns a session's `executionProviders`. The CPU runs any operators that the GPU provider lacks. */
 export function executionProvidersOf(provider: Provider) {

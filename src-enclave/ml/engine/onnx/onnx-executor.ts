@@ -5,6 +5,7 @@ import { basename, dirname } from 'node:path';
 import { expectDefined, expectPositiveInteger } from '../../../common/base/expect.ts';
 import { elementCount } from '../../../common/base/named-tensors.ts';
 import { ownModule } from '../../../common/base/source-program.ts';
+import { sumOf } from '../../../common/base/sums.ts';
 import type { Graph } from '../../tensor/graph.ts';
 import { isDirectMl } from '../../../common/options/gpu-providers.ts';
 import type { Arithmetic } from '../../../common/schemas/results/run-events.ts';
@@ -57,6 +58,8 @@ export type OnnxExecutorOptions = {
 const minQuantisedValues = 750_000;
 /** Up to this number of frozen values, pre-packed copies of the weights are cheap enough for the `speed` setting. */
 const maxPackedValues = 50_000_000;
+/** Up to this number of frozen values, an arena is cheap enough for the `medium` setting. That covers BERT-base and SmolLM2-135M. */
+const maxArenaValues = 200_000_000;
 
 const workerFile = ownModule(import.meta.url, './worker.ts', 'onnx-worker');
 
@@ -116,11 +119,12 @@ export class OnnxExecutor implements Executor {
 
   #memoryFor({ graph }: Program): MemorySetting {
     if (this.#memory !== null) return this.#memory;
-    const values = graph.nodes.reduce(
-      (sum, { operation }) => sum + (operation.kind === 'weight' ? elementCount(operation.shape) : 0),
-      0,
-    );
-    return values <= maxPackedValues ? 'speed' : 'low';
+    const weights = graph.nodes.flatMap(({ operation }) => (operation.kind === 'weight' ? [operation] : []));
+    const values = sumOf(weights.map(({ shape }) => elementCount(shape)));
+    if (values <= maxPackedValues) return 'speed';
+    // Whoever chooses rounded weights wants to save memory.
+    const isRounded = weights.some(({ name }) => this.#weights.isRounded?.(name));
+    return values <= maxArenaValues && !isRounded && this.#provider === 'cpu' ? 'medium' : 'low';
   }
 
   #quantisedFormat(name: string, shape: readonly number[]): QuantisedFormat | null {
@@ -253,7 +257,14 @@ export class OnnxExecutor implements Executor {
       }),
       gradientLength: program.gradients.length > 0 ? layout.length : 0,
     });
-    const inputs = emitted.leaves.filter((leaf) => leaf.kind === 'input');
+    return this.#compiled(
+      id,
+      emitted.leaves.filter((leaf) => leaf.kind === 'input'),
+    );
+  }
+
+  /** This is a separate method so that its closures do not keep the graph in memory, which would slow down every garbage collection. */
+  #compiled(id: number, inputs: Parameters<typeof expectInputs>[1]): CompiledProgram {
     return {
       run: async (values: RunInputs, signal?: AbortSignal): Promise<RunOutputs> => {
         expectInputs(values.inputs, inputs);

@@ -102,7 +102,7 @@ async function createSession(request: CompileRequest): Promise<InferenceSession>
     interOpNumThreads: 1,
     executionMode: 'sequential',
     graphOptimizationLevel: 'disabled',
-    enableCpuMemArena: request.memory === 'speed',
+    enableCpuMemArena: request.memory !== 'low',
     // Memory patterns would allocate one block for each batch size.
     enableMemPattern: false,
     logSeverityLevel: 3,
