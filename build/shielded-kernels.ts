@@ -52,7 +52,8 @@ const kernelSource = (isShared: boolean): string => `
 (module
   (import "given" "memory" (memory 1 65536${isShared ? ' shared' : ''}))
 
-  ;; Quantises and masks; returns 0, or 1 + the row that has a value that is not finite.
+  ;; Quantises and masks; returns 0, or 1 + the row that has a value that is not finite. The bound keeps every value within
+  ;; int32, where the relaxed truncation has the same result on every processor.
   (func (export "mask") (param $x i32) (param $rows i32) (param $width i32) (param $factors i32) (param $bound f64)
       (param $masks i32) (param $checks i32) (param $to i32) (param $sums i32) (param $scales i32) (result i32)
     (local $row i32) (local $i i32) (local $p i32) (local $f i32) (local $k i32)
@@ -101,7 +102,7 @@ const kernelSource = (isShared: boolean): string => `
       (loop $next
         ${each(
           (n) => `
-        (local.set $v${n} (i32x4.trunc_sat_f32x4_s (f32x4.nearest (f32x4.mul (local.get $scale) (f32x4.mul
+        (local.set $v${n} (i32x4.relaxed_trunc_f32x4_s (f32x4.nearest (f32x4.mul (local.get $scale) (f32x4.mul
           (v128.load offset=${16 * n} (local.get $x)) (v128.load offset=${16 * n} (local.get $f)))))))
         ${addProducts(`$v${n}`, '$k', 16)}
         ${vectors
@@ -129,6 +130,31 @@ const kernelSource = (isShared: boolean): string => `
       ${advance('$sums', 16)}
       (br_if $nextRow (i32.lt_u (local.tee $row (i32.add (local.get $row) (i32.const 1))) (local.get $rows))))
     (i32.const 0))
+
+  ;; Multiplies rows of int8 by the check vectors, and adds the squares of each column's values.
+  (func (export "summarise") (param $values i32) (param $rows i32) (param $width i32) (param $checks i32) (param $sums i32)
+      (param $squares i32)
+    (local $i i32) (local $k i32) (local $q i32) (local $v v128) (local $t v128) (local $s0 v128) (local $s1 v128)
+    (loop $nextRow
+      (local.set $s0 (i64x2.splat (i64.const 0)))
+      (local.set $s1 (i64x2.splat (i64.const 0)))
+      (local.set $k (local.get $checks))
+      (local.set $q (local.get $squares))
+      (local.set $i (local.get $width))
+      (loop $next
+        (local.set $v (i32x4.extend_low_i16x8_s (i16x8.extend_low_i8x16_s (v128.load32_zero (local.get $values)))))
+        ${addProducts('$v', '$k', 16)}
+        (v128.store (local.get $q) (i32x4.add (v128.load (local.get $q)) (i32x4.mul (local.get $v) (local.get $v))))
+        ${advance('$values', 4)}
+        ${advance('$k', 32)}
+        ${advance('$q', 16)}
+        (br_if $next (local.tee $i (i32.sub (local.get $i) (i32.const 4)))))
+      ${vectors.map((check) => `(i64.store offset=${8 * check} (local.get $sums) ${laneSum(`$s${check}`)})`).join('\n')}
+      ${advance('$sums', 16)}
+      (br_if $nextRow (local.tee $rows (i32.sub (local.get $rows) (i32.const 1))))))
+
+  (func (export "erase") (param $at i32) (param $bytes i32)
+    (memory.fill (local.get $at) (i32.const 0) (local.get $bytes)))
 
   ;; Rows of int32 as byte planes.
   (func (export "split") (param $x i32) (param $rows i32) (param $width i32) (param $to i32)
@@ -213,7 +239,7 @@ const kernelSource = (isShared: boolean): string => `
       (br_if $nextRow (local.tee $rows (i32.sub (local.get $rows) (i32.const 1)))))))
 `;
 
-const features = { simd: true, threads: true };
+const features = { simd: true, threads: true, relaxed_simd: true, bulk_memory: true };
 
 /** The module's bytes. */
 export async function compileKernels(isShared: boolean): Promise<Uint8Array> {

@@ -1,23 +1,14 @@
-// Copies, erases and frees large arrays. `set`, `fill` and `Buffer.copy` write shared memory one atomic word at a time (`Relaxed_Memmove`
+// Copies and frees large arrays. `set`, `fill` and `Buffer.copy` write shared memory one atomic word at a time (`Relaxed_Memmove`
 // in V8's src/base/atomicops.h). `Buffer.fill` with a buffer as its value uses memcpy (`Fill` in Node's src/node_buffer.cc), which is
 // several times faster. No other thread may use the arrays meanwhile.
 
 import { collectGarbage } from '../../common/base/collect-garbage.ts';
 
-const zeros = new Uint8Array(4096);
-
-function repeatInto({ buffer, byteOffset }: ArrayBufferView, byteLength: number, pattern: Uint8Array): void {
-  if (byteLength > 0) Buffer.from(buffer, byteOffset, byteLength).fill(pattern);
-}
-
 /** Copies `source` to the start of `target`, which must not overlap it. @throws RangeError if `target` is too short. */
 export function copyBytes({ buffer, byteOffset, byteLength }: ArrayBufferView, target: ArrayBufferView): void {
   if (byteLength > target.byteLength) throw new RangeError('the target of a copy is too short');
-  repeatInto(target, byteLength, new Uint8Array(buffer, byteOffset, byteLength));
-}
-
-export function eraseBytes(target: ArrayBufferView): void {
-  repeatInto(target, target.byteLength, zeros);
+  if (byteLength > 0)
+    Buffer.from(target.buffer, target.byteOffset, byteLength).fill(new Uint8Array(buffer, byteOffset, byteLength));
 }
 
 const largeBytes = 2 ** 28;

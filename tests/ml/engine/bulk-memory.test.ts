@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { copyBytes, eraseBytes } from '../../../src-enclave/ml/engine/bulk-memory.ts';
+import { copyBytes } from '../../../src-enclave/ml/engine/bulk-memory.ts';
 import { freeWhole } from '../../../src-enclave/common/base/collect-garbage.ts';
 
 const sevens = (length: number): Int32Array => new Int32Array(new SharedArrayBuffer(4 * length)).fill(7);
@@ -10,12 +10,6 @@ it('copies a view once, and leaves the rest of the target unchanged', () => {
   copyBytes(new Int32Array(), target);
   expect([...target]).toEqual([7, -2, 3, 7, 7, 7]);
   expect(() => copyBytes(sevens(3), target.subarray(0, 2))).toThrow('too short');
-});
-
-it.each([0, 1, 1024, 5001])('erases exactly a view of %i values', (length) => {
-  const all = sevens(length + 2);
-  eraseBytes(all.subarray(1, -1));
-  expect([...all]).toEqual([7, ...new Int32Array(length), 7]);
 });
 
 it('frees only an array that covers its buffer', () => {

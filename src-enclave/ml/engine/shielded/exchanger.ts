@@ -3,7 +3,6 @@
 
 import { Failure } from '../../../common/base/failure.ts';
 import type { Block } from '../block-heap.ts';
-import { eraseBytes } from '../bulk-memory.ts';
 import type { Kernels } from './kernels.ts';
 import { drawPads } from './mask-stream.ts';
 import type { Multiplier, RingMatrix } from './multiplier.ts';
@@ -117,7 +116,7 @@ export class Exchanger {
   /** Zeroes and frees a one-time pad R and its product R·W, once that product has been computed. */
   burn({ masks, products }: PadPage): void {
     const burn = (...blocks: readonly Block[]): void => {
-      for (const block of blocks) eraseBytes(this.#kernels.bytes(block, block.byteLength));
+      this.#kernels.erase(...blocks);
       this.#kernels.give(...blocks);
     };
     products.then(

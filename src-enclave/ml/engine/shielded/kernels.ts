@@ -5,13 +5,8 @@ import { Failure } from '../../../common/base/failure.ts';
 import { BlockHeap, type Block } from '../block-heap.ts';
 import { ownKernelBytes, sharedKernelBytes } from './kernel-bytes.ts';
 
-type Functions = {
-  readonly mask: (...values: readonly number[]) => number;
-  readonly split: (...values: readonly number[]) => void;
-  readonly combine: (...values: readonly number[]) => void;
-  readonly unmask: (...values: readonly number[]) => void;
-  readonly wrap: (...values: readonly number[]) => void;
-};
+type KernelName = 'mask' | 'unmask' | 'summarise' | 'erase' | 'split' | 'combine' | 'wrap';
+type Functions = Readonly<Record<KernelName, (...values: readonly number[]) => number>>;
 
 const PAGE_BYTES = 65_536;
 /** One page less than the maximum, because a view of 2³² bytes arrives as empty when it is sent to another thread. */
@@ -26,7 +21,7 @@ function moduleOf(bytes: string): WebAssembly.Module {
 
 function functionsOf(exports: WebAssembly.Exports): Functions {
   const find =
-    (name: string) =>
+    (name: KernelName) =>
     (...values: readonly number[]): number => {
       const found = exports[name];
       if (typeof found !== 'function') throw new TypeError(`no kernel ${name}`);
@@ -34,6 +29,8 @@ function functionsOf(exports: WebAssembly.Exports): Functions {
     };
   return {
     mask: find('mask'),
+    summarise: find('summarise'),
+    erase: find('erase'),
     split: find('split'),
     combine: find('combine'),
     unmask: find('unmask'),
@@ -130,6 +127,19 @@ export class Kernels {
       scales.address,
     );
     return failed === 0 ? null : failed - 1;
+  }
+
+  /** Overwrites blocks with zeros. From JavaScript, that takes several times as long in shared memory. */
+  erase(...blocks: readonly Block[]): void {
+    for (const { address, byteLength } of blocks) this.#functions.erase(address, byteLength);
+  }
+
+  /**
+   * Writes the dot products of int8 `values` [rows, width] with the two check vectors to `sums` (int64 [rows, 2]), and adds the squares of
+   * each column to `squares` (int32 [width]). `checks` is as in `unmask`.
+   */
+  summarise(rows: number, width: number, at: Readonly<Record<'values' | 'checks' | 'sums' | 'squares', Block>>): void {
+    this.#functions.summarise(at.values.address, rows, width, at.checks.address, at.sums.address, at.squares.address);
   }
 
   /** Adds float64 integers [count] below 2⁵¹ in magnitude to the int32 target [count], mod 2³². `count` must be a multiple of 4. */

@@ -6,8 +6,10 @@ import { expectDefined } from '../../../common/base/expect.ts';
 import type { WeightSource } from '../executor.ts';
 import { transposeRows, type Int8Rows } from '../int8-rows.ts';
 import type { Block } from '../block-heap.ts';
+import { copyBytes } from '../bulk-memory.ts';
 import type { Kernels } from './kernels.ts';
 import type { RingMatrix } from './multiplier.ts';
+import { pieces } from './tiles.ts';
 import { padded } from './unfrozen.ts';
 import { freeWhole } from '../../../common/base/collect-garbage.ts';
 
@@ -64,32 +66,37 @@ function byFours(vectors: readonly Int32Array[]): Int32Array {
   return target;
 }
 
-type Checks = readonly [Int32Array, Int32Array];
-
-/** Returns a row's products with both check vectors, and adds the squares of its values to `squares`. */
-function readRow(row: Int8Array, [first, second]: Checks, squares: Float64Array): readonly number[] {
-  let one = 0;
-  let other = 0;
-  for (let column = 0; column < row.length; column++) {
-    const value = row[column] ?? 0;
-    // Each term is below 2³⁸, so the sums are exact in float64. If one were ever rounded, correct results would be rejected.
-    one += value * (first[column] ?? 0);
-    other += value * (second[column] ?? 0);
-    squares[column] = (squares[column] ?? 0) + value * value;
-  }
-  return [one, other];
-}
+/** A matrix is summarised in bands of about this many values, whose sums of squares fit into int32. */
+const bandValues = 2 ** 20;
 
 /** Computes the largest column norm, and W·v for both check vectors as the signed 32-bit low halves followed by the high halves. */
-function summarise({ values, inner, outer }: RingMatrix, checks: Checks) {
+function summarise(kernels: Kernels, { values, inner, outer }: RingMatrix, checks: Block) {
+  const bandRows = Math.max(16, Math.floor(bandValues / outer));
+  const band = {
+    values: kernels.take(bandRows * outer),
+    sums: kernels.take(16 * bandRows),
+    squares: kernels.take(4 * outer),
+  };
+  const words = new Int32Array(4 * inner);
   const squares = new Float64Array(outer);
-  const sums = Array.from({ length: inner }, (_, row) =>
-    readRow(values.subarray(row * outer, (row + 1) * outer), checks, squares),
-  );
-  const halves = [(sum: number) => sum | 0, (sum: number) => Math.round(sum / 2 ** 32)].flatMap((half) =>
-    [0, 1].map((check) => Int32Array.from(sums, (both) => half(both[check] ?? 0))),
-  );
-  return { halves, largestNorm: Math.sqrt(squares.reduce((largest, square) => Math.max(largest, square), 1)) };
+  for (const { from, length: rows } of pieces(inner, bandRows)) {
+    copyBytes(values.subarray(from * outer, (from + rows) * outer), kernels.bytes(band.values, rows * outer));
+    kernels.erase(band.squares);
+    kernels.summarise(rows, outer, { ...band, checks });
+    words.set(kernels.integers(band.sums, 4 * rows), 4 * from);
+    const added = kernels.integers(band.squares, outer);
+    for (let column = 0; column < outer; column++) squares[column] = (squares[column] ?? 0) + (added[column] ?? 0);
+  }
+  kernels.give(band.values, band.sums, band.squares);
+  const column = (word: number): Int32Array =>
+    Int32Array.from({ length: inner }, (_, row) => words[4 * row + word] ?? 0);
+  const lows = [column(0), column(2)];
+  // A negative low half has borrowed 2³² from the high half.
+  const highs = lows.map((low, check) => column(2 * check + 1).map((high, row) => high + Number((low[row] ?? 0) < 0)));
+  return {
+    halves: [...lows, ...highs],
+    largestNorm: Math.sqrt(squares.reduce((largest, square) => Math.max(largest, square), 1)),
+  };
 }
 
 /** @throws TypeError if the weights are not stored as int8 rows. */
@@ -104,8 +111,8 @@ export function prepareMatrix(
   const { scales, ...ring } = sideBySide(parts, transposed);
   for (const { values } of parts) freeWhole(values);
   const { inner, outer } = ring;
-  const checks: Checks = [randomFillSync(new Int32Array(outer)), randomFillSync(new Int32Array(outer))];
-  const { halves, largestNorm } = summarise(ring, checks);
+  const resultChecks = kernels.keep(randomFillSync(new Int32Array(2 * outer)));
+  const { halves, largestNorm } = summarise(kernels, ring, resultChecks);
   const ones = (length: number): Float32Array => new Float32Array(length).fill(1);
   // Leave a margin: rounding moves a row by at most √inner / 2, and its norm is computed in float64.
   const bound = ((2 ** 31 - 1) / largestNorm - Math.sqrt(inner) / 2) * (1 - 2 ** -20);
@@ -120,7 +127,7 @@ export function prepareMatrix(
       bound,
       operandFactors: kernels.keep(transposed ? scales : ones(inner)),
       resultFactors: kernels.keep(transposed ? ones(outer) : scales),
-      resultChecks: kernels.keep(byFours(checks)),
+      resultChecks,
       operandChecks: kernels.keep(byFours(halves)),
     },
   };

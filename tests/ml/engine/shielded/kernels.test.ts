@@ -4,6 +4,8 @@ import { createRandom } from '../../../../src-enclave/common/base/random.ts';
 import { BlockHeap, type Block } from '../../../../src-enclave/ml/engine/block-heap.ts';
 import { ownKernelBytes, sharedKernelBytes } from '../../../../src-enclave/ml/engine/shielded/kernel-bytes.ts';
 import { Kernels } from '../../../../src-enclave/ml/engine/shielded/kernels.ts';
+import { prepareMatrix } from '../../../../src-enclave/ml/engine/shielded/shielded-matrix.ts';
+import { noWeights } from '../../../../src-enclave/ml/engine/self-test.ts';
 
 const kernels = new Kernels();
 const random = createRandom(5, 'kernels');
@@ -75,6 +77,33 @@ describe('the inner loops of shielding', () => {
       // All of the room is used, but where there is nothing to scale.
       expect(Math.sqrt(square) > bound / 2.1 || row === 1 || row === 2).toBe(true);
     }
+  });
+
+  it('erase exactly the given blocks', () => {
+    const all = kernels.keep(new Int32Array(48).fill(7));
+    kernels.erase({ address: all.address + 64, byteLength: 64 });
+    expect([...kernels.integers(all, 48)]).toEqual([7, 0, 7].flatMap((value) => Array<number>(16).fill(value)));
+  });
+
+  it('prepare the norm bound and the checks of a matrix that has several bands', () => {
+    const [inner, outer] = [48, 2 ** 16];
+    const values = Int8Array.from({ length: inner * outer }, (_, i) => (i % outer === 5 ? -127 : (i % 199) - 99));
+    const int8Rows = () => ({ values: values.slice(), scales: new Float32Array(inner).fill(1) });
+    const { matrix } = prepareMatrix(kernels, { ...noWeights, int8Rows }, 0, ['matrix'], true);
+    expect(matrix.bound).toBeCloseTo(
+      ((2 ** 31 - 1) / (127 * Math.sqrt(inner)) - Math.sqrt(inner) / 2) * (1 - 2 ** -20),
+    );
+    const checks = kernels.integers(matrix.resultChecks, 2 * outer);
+    const products = [0, 4].map((place) =>
+      Array.from({ length: inner }, (_, row) =>
+        values
+          .subarray(row * outer, (row + 1) * outer)
+          .reduce((sum, value, i) => sum + value * (checks[8 * (i >> 2) + place + (i % 4)] ?? 0), 0),
+      ),
+    );
+    const lows = products.map((sums) => Int32Array.from(sums));
+    const highs = products.map((sums) => Int32Array.from(sums, (sum) => Math.round(sum / 2 ** 32)));
+    expect(kernels.integers(matrix.operandChecks, 4 * inner).slice()).toEqual(interleave(...lows, ...highs));
   });
 
   it('name the row that is not finite', () => {
