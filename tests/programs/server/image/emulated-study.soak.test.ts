@@ -102,11 +102,19 @@ async function expectSealedPad(book: string, studyDisk: string, atLeastBytes: nu
 
 const smollm2 = process.env['CLOISTER_SMOLLM2'];
 const splitModels = [
-  { model: 'the built-in encoder', arithmetic: 'float32', isThere: true, change: (commands: string) => commands },
+  {
+    model: 'the built-in encoder',
+    arithmetic: 'float32',
+    isThere: true,
+    // A confidential VM has no state disk.
+    hasStateDisk: false,
+    change: (commands: string) => commands.replace(', "stateDisk": "vdc"', ''),
+  },
   {
     model: 'SmolLM2, when CLOISTER_SMOLLM2 names its file,',
     arithmetic: 'int16',
     isThere: smollm2 !== undefined,
+    hasStateDisk: true,
     change: (commands: string) =>
       `export CPU=Haswell
       for home in office ash birch; do CLOISTER_HOME="$PWD/$home" cloister model add "$CLOISTER_SMOLLM2" --name large; done
@@ -119,7 +127,7 @@ const splitModels = [
   },
 ];
 
-for (const { model, arithmetic, isThere, change } of splitModels)
+for (const { model, arithmetic, isThere, hasStateDisk, change } of splitModels)
   it.skipIf(!hasTools || !isThere)(`the image trains ${model} with method 2 and SPF, in ${arithmetic}`, async () => {
     const { folder, text } = await follow(change(section('## Method 2 in the image', '## A hospital in the image')));
     expect(text('split.log')).toContain(`"arithmetic":"${arithmetic}"`);
@@ -128,7 +136,10 @@ for (const { model, arithmetic, isThere, change } of splitModels)
     const [deltas = ''] = globSync(join(folder, 'split/results/*round-2/sparse_deltas.safetensors'));
     const values = readFileSync(deltas).subarray(-4096);
     expect(values.some((byte) => byte !== 0)).toBe(true);
-    expectEncrypted(join(folder, 'server/state.img'), statSync(deltas).size);
+    const stateDisk = join(folder, 'server/state.img');
+    expect(text('split.log').includes('state is kept in memory only')).toBe(!hasStateDisk);
+    if (hasStateDisk) expectEncrypted(stateDisk, statSync(deltas).size);
+    else expect(writtenBytes(stateDisk)).toEqual({ random: 0, plain: 0 });
     const [book = ''] = globSync(join(folder, 'split-drive/pairs-for-ash/pads/ash-*'));
     await expectSealedPad(book, join(folder, 'server/study.tar'), 100_000);
   });
