@@ -34,7 +34,7 @@ export async function whileServing(
   image: string,
   port: number,
   work: () => Promise<void>,
-): Promise<string> {
+): Promise<void> {
   const emulator = spawn(emulate, [machine, 'serve', image, String(port)], {
     env,
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -50,7 +50,6 @@ export async function whileServing(
       emulator.once('exit', () => reject(new Error(`The image did not serve:\n${output}`)));
     });
     await work();
-    return output;
   } finally {
     emulator.kill();
     await ended;

@@ -47,17 +47,20 @@ const adapters = {
   prefix: '--mode rounds --learning-rate 0.006 --head-learning-rate 0.0015 --warmup 0.6',
 };
 
-let folder = '';
+let [folder, passphraseFile] = ['', ''];
 const at = (...names: readonly string[]): string => join(folder, ...names);
 const stopped = new AbortController();
-test.beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'design-'))));
+test.beforeAll(() => {
+  folder = mkdtempSync(join(tmpdir(), 'design-'));
+  passphraseFile = writePassphrase(folder);
+});
 test.afterAll(() => {
   stopped.abort();
   rmSync(folder, { recursive: true, force: true });
 });
 
 async function cloister(party: string, line: string): Promise<string> {
-  const env = { ...process.env, CLOISTER_HOME: at(party), CLOISTER_PASSPHRASE_FILE: writePassphrase(folder) };
+  const env = { ...process.env, CLOISTER_HOME: at(party), CLOISTER_PASSPHRASE_FILE: passphraseFile };
   const args = [builtProgram('cloister'), ...line.split(' ')];
   return (await promisify(execFile)(process.execPath, args, { cwd: folder, env, signal: stopped.signal })).stdout;
 }
