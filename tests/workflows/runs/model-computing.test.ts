@@ -13,7 +13,7 @@ import {
 import { openNamedModel } from '../../../src-enclave/workflows/runs/run-model.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { openGolden } from '../../support/golden-models.ts';
-import { fastServerEngine } from '../../../src-enclave/workflows/runs/compute/server-engine.ts';
+import { serverArithmetics } from '../../../src-enclave/workflows/runs/compute/server-engine.ts';
 
 it('8 bits are for models that bear to be rounded, and not for one with a few huge numbers in each row', async () => {
   const storeRoot = temporaryFolder();
@@ -102,5 +102,5 @@ it('trains a wide model in int8 only with AMX, also on the server of a split stu
   vi.stubEnv('CLOISTER_CPU_FEATURES', 'avx2,vnni,amx');
   expect(await chooseArithmetic(narrow, choice)).toBe('int16');
   expect(await trainingComputing(wide, choice)).toMatchObject({ arithmetic: 'int8', inferenceArithmetic: 'int16' });
-  expect(await fastServerEngine(wide, choice.storeRoot)).toMatchObject({ arithmetic: 'int8' });
+  expect(await serverArithmetics(wide, choice.storeRoot)).toMatchObject({ arithmetic: 'int8' });
 });

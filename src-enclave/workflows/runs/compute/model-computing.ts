@@ -153,6 +153,16 @@ export async function chooseInferenceArithmetic(
   return fitsTwice(checkpoint, arithmetic, memory) ? arithmetic : undefined;
 }
 
+/** Adds the arithmetic for inference if the gradients are computed in int8. */
+export async function withInferenceArithmetic<Chosen extends Pick<Computing, 'arithmetic'>>(
+  checkpoint: Checkpoint,
+  choice: Pick<ComputingChoice, 'storeRoot' | 'engine'>,
+  chosen: Chosen,
+): Promise<Chosen & Pick<Computing, 'inferenceArithmetic'>> {
+  if (chosen.arithmetic !== 'int8') return chosen;
+  return { ...chosen, inferenceArithmetic: await chooseInferenceArithmetic(checkpoint, choice) };
+}
+
 /**
  * Returns the engine and the arithmetics of a training run.
  * @param resumed The plan of a run that has already begun. Such a run keeps its arithmetics, even if its GPU is gone.
@@ -167,7 +177,5 @@ export async function trainingComputing(
     const { arithmetic = 'float32', inferenceArithmetic } = resumed;
     return await resolveComputing({ ...choice, inferenceArithmetic }, async () => arithmetic);
   }
-  const computing = await computingFor(checkpoint, choice);
-  if (computing.arithmetic !== 'int8') return computing;
-  return { ...computing, inferenceArithmetic: await chooseInferenceArithmetic(checkpoint, choice) };
+  return await withInferenceArithmetic(checkpoint, choice, await computingFor(checkpoint, choice));
 }

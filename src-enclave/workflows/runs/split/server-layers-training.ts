@@ -27,10 +27,10 @@ import { initialSafeguards } from '../../../ml/training/safeguards.ts';
 import { memoryShortage, splitHolding } from '../plan/memory-need.ts';
 import { formatBytes } from '../../../reports/format.ts';
 import { scheduleOfSplit } from '../../../common/schemas/results/run-events.ts';
-import { hasFallenBack } from '../../../ml/engine/fallback-executor.ts';
+import { FallbackWatch } from '../compute/fallback-warning.ts';
 import { cpuRunExecutor } from '../../../ml/engine/processor-executor.ts';
 import type { ServerLog } from '../../../federation/server/server-log.ts';
-import { fastServerEngine } from '../compute/server-engine.ts';
+import { serverArithmetics } from '../compute/server-engine.ts';
 import { forQuestion } from '../../../ml/model/asked-model.ts';
 import { roundedAnswer } from '../../../ml/training/activations/rounded-answer.ts';
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
@@ -58,7 +58,7 @@ async function openUpperLayers(
       `The model ${model.name} on this server differs from the base model in the study’s terms. Add the correct model with cloister model add.`,
     );
   const definition = defineModel(checkpoint, recipe, { ...recipe, classes: recipe.labels.length });
-  const arithmetics = await fastServerEngine(checkpoint, storeRoot);
+  const arithmetics = await serverArithmetics(checkpoint, storeRoot);
   const { arithmetic } = arithmetics;
   const holding = splitHolding('server', checkpoint.config, decodeTerms(terms).split?.cut ?? 0);
   const shortage = memoryShortage(checkpoint, definition, [], arithmetic, {
@@ -102,6 +102,7 @@ export async function openServerLayers(
   let open: { readonly examples: CutExamples; readonly trainer: SplitTrainer; readonly inputs: string } | null = null;
 
   /** The journal's last entry, kept between two rounds because it may take gigabytes to read. */
+  const fallback = new FallbackWatch();
   let afterRound: TrainingPosition | null = null;
   const takePosition = async (): Promise<TrainingPosition | null> => {
     const kept = afterRound;
@@ -155,7 +156,7 @@ export async function openServerLayers(
         { signal },
       );
       afterRound = written;
-      if (hasFallenBack(executor)) computer.log?.('engine-fallback', { round });
+      if (fallback.check(executor, 'onnx')) computer.log?.('engine-fallback', { round });
       const adapter = terms.deltaBytes === undefined ? result.adapter : await deltas.detach(result.adapter);
       return { ...result, adapter, evaluation: await trainer.evaluate(result.adapter, { signal }) };
     },
