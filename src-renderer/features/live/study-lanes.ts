@@ -2,22 +2,14 @@
 
 import type { PadBookRecord, StudyView } from '../../../src-main/contract/index.ts';
 import { padWays } from '../trust/pad-facts.ts';
-import { classOf } from '../trust/server-chain.ts';
+import { strengthOf } from '../trust/server-chain.ts';
 import type { Lane } from './live-panel.tsx';
-
-const byClass = {
-  hardware: 'hardware',
-  delegated: 'hardware',
-  device: 'partial',
-  transparency: 'partial',
-  simulated: 'simulated',
-} as const;
 
 function attestationOf({ terms, progress: { proof, refusal } }: StudyView, nowMs: number): Lane['attestation'] {
   if (refusal !== null) return 'refused';
   if (terms.unattested || terms.flower) return 'unattested';
   if (proof === null) return undefined;
-  return (proof.validUntilMs ?? Infinity) < nowMs ? 'expired' : byClass[classOf(proof)];
+  return (proof.validUntilMs ?? Infinity) < nowMs ? 'expired' : strengthOf(proof);
 }
 
 export function ownLink(

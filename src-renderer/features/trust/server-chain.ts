@@ -72,3 +72,14 @@ export function factLines(
     return [{ term, value: typeof value === 'string' ? value : JSON.stringify(value) }];
   });
 }
+
+const strengths = {
+  hardware: 'hardware',
+  delegated: 'hardware',
+  device: 'partial',
+  transparency: 'partial',
+  simulated: 'simulated',
+} as const;
+
+/** A partial proof shows which software runs, but not that it runs in an enclave. */
+export const strengthOf = (proof: Pick<ServerProof, 'class'>) => strengths[classOf(proof)];

@@ -5,7 +5,7 @@ import { countsAlone, decodeTerms, type StudyView } from '../../../src-main/cont
 import { classNames } from '../../components/class-names.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { classOf, kindOf } from './server-chain.ts';
+import { classOf, kindOf, strengthOf } from './server-chain.ts';
 
 export function TwoSides({ study }: { readonly study: StudyView | null }): ReactElement {
   const { t } = useTexts();
@@ -95,7 +95,7 @@ export function useServerMessages(study: StudyView | null): ServerMessages {
   if (study.terms.unattested)
     return { look: 'unattested', name: t('common.server'), detail: t('studies.unattested.tag'), more };
   const isSimulated = classOf(proof) === 'simulated';
-  const hasEnclave = !['device', 'transparency'].includes(classOf(proof));
+  const hasEnclave = strengthOf(proof) !== 'partial';
   return {
     look: isSimulated ? 'simulated' : 'proved',
     name: t(hasEnclave ? 'trust.server.outsideEnclave' : 'common.server'),
