@@ -37,4 +37,11 @@ export const chatTemplates = {
   otherTags: chatMl('{% if m.thinking %}[THINK]{{ m.thinking }}[/THINK]{% endif %}{{ m.content }}'),
   /** Like Llama 3.1, it writes the date that a server gives it. */
   dated: `{% if not date_string is defined %}{% set date_string = '26 Jul 2024' %}{% endif %}{{ date_string }}${chatMl('{{ m.content }}')}`,
+  /** Like Granite 3.3, it asks for today's date without testing for a clock. */
+  needsDate: `{{ 'Ward round of ' + strftime_now('%B %d, %Y') }}${chatMl('{{ m.content }}')}`,
+  /** Like SmolLM3, it also has a reasoning mode, which is on by default and changes the text before the question. */
+  hasModes:
+    `{% if enable_thinking is not defined %}{% set enable_thinking = true %}{% endif %}` +
+    `{{ strftime_now("%d %b %y") }}, {{ 'slow' if enable_thinking else 'fast' }}:` +
+    chatMl("{% if not enable_thinking %}{{ '<think></think>' }}{% endif %}{{ m.content }}"),
 };

@@ -28,7 +28,7 @@ export function alterImage(image: string, target: string): void {
   writeFileSync(target, bytes);
 }
 
-/** Boots the image, does the work once it serves, and cuts the power. Returns the console's output. */
+/** Boots the image, does the work once it serves, and cuts the power. */
 export async function whileServing(
   machine: string,
   image: string,

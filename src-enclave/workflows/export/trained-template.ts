@@ -9,8 +9,8 @@ import { templateOf } from '../../ml/model/tokenizer/chat-conversation.ts';
 import type { ChatFormat, ChatSource } from '../../ml/model/tokenizer/chat-format.ts';
 import { readChatSource } from '../../ml/model/tokenizer/chat-source.ts';
 import { renderChat, TemplateRefusal } from '../../ml/model/tokenizer/chat-template.ts';
+import { withFixedTemplate } from '../../ml/model/tokenizer/fixed-template.ts';
 import { ggufChatSource } from '../../ml/model/tokenizer/gguf-tokenizer.ts';
-import { withOpenReasoning } from '../../ml/model/tokenizer/reasoning-format.ts';
 import { specOf } from '../../common/schemas/tasks/index.ts';
 import { askedText } from '../runs/predict/encode-prompt.ts';
 import { ggufMetadata } from './base-files.ts';
@@ -36,7 +36,8 @@ const literal = (text: string): string => (text === '' ? '' : `{{ ${JSON.stringi
 export function trainedTemplate({ checkpoint, sidecar }: Pick<Trained, 'checkpoint' | 'sidecar'>): TrainedTemplate {
   const tokenizer = checkpoint.tokenizer();
   const metadata = ggufMetadata(checkpoint);
-  const source = metadata === null ? readChatSource(checkpoint.path) : ggufChatSource(metadata);
+  const stored = metadata === null ? readChatSource(checkpoint.path) : ggufChatSource(metadata);
+  const source = withFixedTemplate(stored, sidecar?.thinking === true);
   const render = (template: string, roles: readonly string[], content = mark): string =>
     renderChat(template, {
       messages: roles.map((role) => ({ role, content })),
@@ -66,7 +67,7 @@ export function trainedTemplate({ checkpoint, sidecar }: Pick<Trained, 'checkpoi
     const whole = render(upToResponse(own, ''), ['user']);
     for (let end = whole.length; end >= whole.lastIndexOf(mark) + mark.length; end--)
       if (isTrained(whole.slice(0, end))) return upToResponse(own, whole.slice(end));
-    const rebuilt = templateFromFormat(trained.thinking ? withOpenReasoning(format, format.reasoning) : format);
+    const rebuilt = templateFromFormat(trained.thinking ? format.reasoning.format : format);
     if (isTrained(render(rebuilt, ['user']))) return rebuilt;
     throw new Failure(
       'model-unsupported',

@@ -72,6 +72,19 @@ it.each([...Object.entries(chatTemplates), ['none', null] as const])(
 );
 
 it.each([
+  ['needsDate', false, 'Ward round of January 01, 2026', ''],
+  ['hasModes', false, '01 Jan 26, fast:', '<think></think>'],
+  ['hasModes', true, '01 Jan 26, slow:', ''],
+] as const)('the template %s gets a fixed date, with reasoning set to %s', async (name, thinking, start, end) => {
+  const sidecar = { task: 'chat', ...(thinking && { thinking }) } as const;
+  const trained = await opened({ adapter: await trainedModel('qwen3', { template: chatTemplates[name], sidecar }) });
+  onTestFinished(() => trained.checkpoint.close());
+  expect(renderChat(trainedTemplate(trained).jinja, { messages: question, add_generation_prompt: true })).toBe(
+    `${start}<|im_start|>user\nWhy?<|im_end|><|im_start|>assistant\n${end}`,
+  );
+});
+
+it.each([
   [{}, 'assistant\n<think>\n\n</think>\n\n'],
   [{ thinking: true }, 'assistant\n'],
 ])('every format ends the prompt of an adapter saved with %j in %j', async (setting, ending) => {

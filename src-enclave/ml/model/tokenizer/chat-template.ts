@@ -32,7 +32,7 @@ export class TemplateRefusal extends Failure {
 const parsed = new Map<string, ReturnType<typeof parse>>();
 
 /**
- * Renders a conversation with a template. `strftime_now` is not provided, so the result never depends on the date.
+ * Renders a conversation with a template. `strftime_now` is not provided, so the result never depends on the date (fixed-template.ts).
  * @throws Failure model-unsupported if the template cannot be parsed or rejects the conversation.
  */
 export function renderChat(template: string, variables: TemplateVariables): string {

@@ -10,6 +10,8 @@ export type ReasoningFormat = {
   readonly isNative: boolean;
   /** The number of characters at the end of the usual prompt that the reasoning block replaces. */
   readonly replaces: number;
+  /** The chat format of a model that is trained to reason, whose prompt ends before the reasoning block. */
+  readonly format: ChatFormat;
   readonly opening: string;
   readonly closing: string;
 };
@@ -39,13 +41,8 @@ export function reasoningFormat({ template, bosToken, eosToken }: ChatSource, fo
   return {
     isNative: written !== undefined || /<\/?think>/.test(template ?? ''),
     replaces: usual.length - kept,
+    format: { ...format, between: usual.slice(0, kept), lead: '' },
     opening: before.slice(kept),
     closing,
   };
-}
-
-/** Returns the chat format of a model that is trained to reason, whose prompt ends before the reasoning block. */
-export function withOpenReasoning(format: ChatFormat, { replaces }: ReasoningFormat): ChatFormat {
-  const usual = format.between + format.lead;
-  return { ...format, between: usual.slice(0, usual.length - replaces), lead: '' };
 }

@@ -5,6 +5,7 @@ import { Failure } from '../../../common/base/failure.ts';
 import type { Message } from '../../../data/rows/conversation.ts';
 import { templateOf, renderConversation, type ReasoningBlock, type RenderedConversation } from './chat-conversation.ts';
 import { chatFormat, type ChatFormat, type ChatSource } from './chat-format.ts';
+import { withFixedTemplate } from './fixed-template.ts';
 import { reasoningFormat, type ReasoningFormat } from './reasoning-format.ts';
 import { specialCount, type SpecialTemplate, type TemplatePiece } from './template.ts';
 
@@ -74,11 +75,12 @@ export function makeTextTokenizer(core: TokenizerCore, chatSource: ChatSource): 
   const { template } = core;
   const hasToken = (token: string): boolean => core.tokenId(token) !== null;
   let chat: Chat | null = null;
+  const [plain, thinking] = [withFixedTemplate(chatSource, false), withFixedTemplate(chatSource, true)];
   const readChat = (): Chat => {
-    const format = chatFormat(chatSource, hasToken);
+    const format = chatFormat(plain, hasToken);
     const special = new Set(core.specialIds);
     const endId = core.plainIds(format.after).find((id) => special.has(id)) ?? core.tokenId(chatSource.eosToken);
-    return { ...format, endId, reasoning: reasoningFormat(chatSource, format) };
+    return { ...format, endId, reasoning: reasoningFormat(thinking, chatFormat(thinking, hasToken)) };
   };
   const join: TextTokenizer['join'] = (first, second, { maxTokens, cut }) => {
     if (second === null) {
@@ -103,8 +105,10 @@ export function makeTextTokenizer(core: TokenizerCore, chatSource: ChatSource): 
     encodePair: (first, second, options) => join(core.plainIds(first), core.plainIds(second), options),
     join,
     chat: () => (chat ??= readChat()),
-    conversation: (messages, block) =>
-      renderConversation({ ...chatSource, template: templateOf(chatSource, hasToken) }, messages, block),
+    conversation(messages, block) {
+      const source = block === undefined ? plain : thinking;
+      return renderConversation({ ...source, template: templateOf(source, hasToken) }, messages, block);
+    },
     decode: (ids, options) => (ids.length === 0 ? '' : core.plainText(ids, options?.keepSpecial ?? false)),
   };
 }

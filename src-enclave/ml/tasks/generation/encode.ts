@@ -8,7 +8,6 @@ import type { ModelConfig } from '../../model/config.ts';
 import { completionStart } from '../../model/objectives/next-token.ts';
 import type { Completion } from '../../model/objectives/objective.ts';
 import { commonPrefixLength } from '../../model/tokenizer/chat-conversation.ts';
-import { withOpenReasoning } from '../../model/tokenizer/reasoning-format.ts';
 import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { Reading } from '../../../common/options/reading.ts';
 import type { FreshText } from '../../training/batching/encode.ts';
@@ -132,7 +131,7 @@ export function encodeAnswer({ first, answer }: Written, ...given: [TextTokenize
     if (reading.system === undefined) {
       const { messages, block } = prepared;
       const chat = tokenizer.chat();
-      const { before, between, lead } = block === null ? chat : withOpenReasoning(chat, chat.reasoning);
+      const { before, between, lead } = block === null ? chat : chat.reasoning.format;
       const said = answer === null ? null : plainIds(`${block ?? lead}${messages.at(-1)?.content}`, tokenizer);
       return exchange(plainIds(`${before}${first}${between}`, tokenizer), said, ...given);
     }

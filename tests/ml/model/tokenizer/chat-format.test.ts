@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { chatFormat, noChatSource } from '../../../../src-enclave/ml/model/tokenizer/chat-format.ts';
 import { readChatSource } from '../../../../src-enclave/ml/model/tokenizer/chat-source.ts';
 import { renderChat } from '../../../../src-enclave/ml/model/tokenizer/chat-template.ts';
+import { withFixedTemplate } from '../../../../src-enclave/ml/model/tokenizer/fixed-template.ts';
 import { goldenJson } from '../../../support/golden.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -50,9 +51,10 @@ describe('chatFormat', () => {
     expect(() => chatFormat(source(template), never)).toThrow(expect.objectContaining({ code: 'model-unsupported' }));
   });
 
-  it('knows no date', () => {
+  it('gives no date to a template that tests for a clock', () => {
     const template = "{% if strftime_now is defined %}{{ strftime_now('%Y') }}{% else %}no clock{% endif %}";
     expect(renderChat(template, { messages: [], add_generation_prompt: false })).toBe('no clock');
+    expect(withFixedTemplate(source(template), false).template).toBe(template);
   });
 });
 
