@@ -3,7 +3,7 @@
 
 import { caseMessages, largeFigures } from '../common/i18n/case-messages.ts';
 import { findingLines } from '../common/i18n/finding-messages.ts';
-import { findingOf, type Finding as Found } from '../common/schemas/results/run-finding.ts';
+import { isNotUsable, findingOf, type Finding as Found } from '../common/schemas/results/run-finding.ts';
 import { mainTest, scoreOf, type RunView } from './run-view.ts';
 
 export type Finding = {
@@ -45,7 +45,9 @@ function figureOf(
     case 'worsePerplexity':
     case 'unlearned':
       return {
-        verdict: ({ perplexity: 'measured', worsePerplexity: 'worse', unlearned: 'guessing' } as const)[found.kind],
+        verdict: isNotUsable(found)
+          ? 'guessing'
+          : ({ perplexity: 'measured', worsePerplexity: 'worse', unlearned: 'guessing' } as const)[found.kind],
         figure: numbers.perplexity(found.perplexity),
         figureLabel: say.perplexity,
       };

@@ -98,8 +98,13 @@ export * from '../../src-enclave/common/i18n/finding-messages.ts';
 export * from '../../src-enclave/common/i18n/hospital-names.ts';
 export * from '../../src-enclave/common/i18n/mistake-messages.ts';
 export { subgroupTable } from '../../src-enclave/common/i18n/unit-messages.ts';
-export { partsOf, type ShownAnswer } from '../../src-enclave/common/schemas/results/generation-metrics.ts';
-export { writtenRows, writtenMessages } from '../../src-enclave/common/i18n/generation-messages.ts';
+export {
+  markedStatements,
+  partsOf,
+  type CheckedResponse,
+  type ShownAnswer,
+} from '../../src-enclave/common/schemas/results/generation-metrics.ts';
+export { writtenColumns, writtenRows, writtenMessages } from '../../src-enclave/common/i18n/generation-messages.ts';
 export { recordOfFailure } from '../../src-enclave/common/base/failure.ts';
 export { translatedFailure } from '../../src-enclave/common/i18n/failure-messages.ts';
 export { renderNote, type DataNote } from '../../src-enclave/common/i18n/note-messages.ts';

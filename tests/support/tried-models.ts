@@ -51,10 +51,19 @@ export const triedModels: Pick<
         wanted: '{"drug":"metformin","dose":"100 mg"}',
         written: '{"drug":"metformin","dose":"500 mg"}',
         unsupported: [{ kind: 'dose', start: 28, end: 34 }],
+        statements: [{ start: 0, end: 36, source: 'We started metformin, 100 mg.' }],
       },
     ],
   }),
-  chat: () => ({ response: 'Rest.', isCut: false, read: 'What now?' }),
+  chat: () => ({
+    response: 'Right effusion.',
+    isCut: false,
+    read: 'Small left effusion.',
+    checked: {
+      statements: [{ start: 0, end: 15, source: 'Small left effusion.' }],
+      unsupported: [{ kind: 'side', start: 0, end: 5 }],
+    },
+  }),
   stopTrying: () => {},
   fileColumns: () => ({
     names: ['Patient ID', 'Ward', 'Letter', 'Known question'],

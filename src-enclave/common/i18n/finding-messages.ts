@@ -125,7 +125,7 @@ function sayAnswers(finding: Finding, said: VerdictText, language: ResultLanguag
   }
   if (written !== undefined) {
     const [overlap = '', ...more] = writtenLines(written.metrics, written.alone, language);
-    if (isNoSuccess(finding)) return [`${said.sentence} ${overlap}`, said.detail, ...more];
+    if (isNoSuccess({ kind: finding.kind })) return [`${said.sentence} ${overlap}`, said.detail, ...more];
     const isFew = areTooFewForVerdict(written.metrics.examples);
     return [isFew ? `${overlap} ${labelMessages[language].few}` : overlap, ...more, `${said.sentence} ${said.detail}`];
   }

@@ -1,37 +1,74 @@
 // Describes the quality of a model's generated text, for the app, the report and the terminal.
 
 import type { Metrics } from '../schemas/results/metrics.ts';
-import type { UnsupportedCounts, WrittenScores } from '../schemas/results/generation-metrics.ts';
+import { besideTrivial, type UnsupportedCounts, type WrittenScores } from '../schemas/results/generation-metrics.ts';
 import { resultNumbers, type ResultLanguage } from './result-numbers.ts';
 import { messagesOf } from './sentence.ts';
 
 export const writtenMessages = messagesOf('written');
+
+const kinds = ['numbers', 'doses', 'names', 'findings', 'sides', 'denials', 'relatives'] as const;
+
+/** Says how the model compares with the responses that need no model, and what helps if it does not beat them. */
+function trivialLines(metrics: Metrics, language: ResultLanguage): readonly string[] {
+  const { rouge1 = 0, trivialResponses: { copy, commonest } = {} } = metrics;
+  const best = besideTrivial(metrics);
+  if (best === null || copy === undefined) return [];
+  const { percent, pointsBetween } = resultNumbers(language);
+  const words = writtenMessages[language].trivial;
+  const scores = commonest
+    ? words.both({ copy: percent(copy.rouge1), commonest: percent(commonest.rouge1) })
+    : words.copy({ copy: percent(copy.rouge1) });
+  const { lead, isUsable } = best;
+  const between =
+    lead &&
+    words[isUsable && lead.low <= 0 ? 'unclear' : 'lead']({
+      between: pointsBetween({ ...lead, difference: rouge1 - best.rouge1 }),
+    });
+  return [between ? `${scores} ${between}` : scores, ...(isUsable ? [] : [words.advice])];
+}
+
+function unsupportedLines(
+  { answers = 0, untrained, unsupported, unsupportedInWanted }: Metrics,
+  language: ResultLanguage,
+): readonly string[] {
+  if (unsupported === undefined) return [];
+  const { count } = resultNumbers(language);
+  const words = writtenMessages[language];
+  if (unsupported.answers === 0) return [`${unsupported.findings === undefined ? words.supported : words.unmarked}.`];
+  const beside = [
+    ...(untrained?.unsupported ? [words.before({ value: count(untrained.unsupported.answers) })] : []),
+    ...(unsupportedInWanted ? [words.wanted({ count: count(unsupportedInWanted.answers) })] : []),
+  ];
+  const counts = kinds.flatMap((kind) => (unsupported[kind] ? `${words.kinds[kind]} ${count(unsupported[kind])}` : []));
+  const found = words.unsupported({ some: count(unsupported.answers), all: count(answers) });
+  return [`${found}: ${counts.join(', ')} (${beside.join('; ')}).`];
+}
 
 /**
  * Returns the lines of the result, headline first, or none if nothing was generated.
  * @param alone The ROUGE-1 score of the local-only model.
  */
 export function writtenLines(metrics: Metrics, alone: number | null, language: ResultLanguage): readonly string[] {
-  const { answers, rouge1, untrained, unsupported, unsupportedInWanted, json } = metrics;
+  const { answers, rouge1, rouge1Interval, untrained, json } = metrics;
   if (answers === undefined || rouge1 === undefined) return [];
-  const { count, percent, testRows } = resultNumbers(language);
+  const { percent, interval, testRows } = resultNumbers(language);
   const words = writtenMessages[language];
   const before = untrained === undefined ? '' : `, ${words.before({ value: percent(untrained.rouge1) })}`;
-  const lines = [
-    `${words.overlap({ share: percent(rouge1) })}${before}.`,
-    `${alone === null ? '' : `${words.alone({ share: percent(alone) })} `}${words.measured({ rows: testRows(answers) })}`,
+  const best = besideTrivial(metrics);
+  const verdict = best?.isUsable === false ? `${words.trivial.notUsable[best.name]} ` : '';
+  const measured = [
+    rouge1Interval && words.interval({ between: interval(rouge1Interval) }),
+    alone !== null && words.alone({ share: percent(alone) }),
+    words.measured({ rows: testRows(answers) }),
   ];
-  if (unsupported !== undefined) {
-    const { numbers, doses, names } = unsupported;
-    const beside = [
-      ...(untrained?.unsupported ? [words.before({ value: count(untrained.unsupported.answers) })] : []),
-      ...(unsupportedInWanted ? [words.wanted({ count: count(unsupportedInWanted.answers) })] : []),
-    ];
-    const kinds = words.counts({ numbers: count(numbers), doses: count(doses), names: count(names) });
-    const found = `${words.unsupported({ some: count(unsupported.answers), all: count(answers) })}: ${kinds}`;
-    lines.push(unsupported.answers === 0 ? `${words.supported}.` : `${found} (${beside.join('; ')}).`);
-  }
-  return json === undefined ? lines : [...lines, words.json({ valid: percent(json.valid), f1: percent(json.f1) })];
+  return [
+    `${verdict}${words.overlap({ share: percent(rouge1) })}${before}.`,
+    measured.filter(Boolean).join(' '),
+    ...trivialLines(metrics, language),
+    ...unsupportedLines(metrics, language),
+    ...(json ? [words.json({ valid: percent(json.valid), f1: percent(json.f1) })] : []),
+  ];
 }
 
 /** Returns the headline figures, or null if nothing was generated. */
@@ -40,9 +77,12 @@ export function writtenFigures(metrics: Metrics, language: ResultLanguage) {
   if (answers === undefined || rouge1 === undefined) return null;
   const { count, percent, testRows } = resultNumbers(language);
   const words = writtenMessages[language];
-  const detail = [...(untrained ? [words.before({ value: percent(untrained.rouge1) })] : []), testRows(answers)].join(
-    ' · ',
-  );
+  const best = besideTrivial(metrics);
+  const detail = [
+    ...(untrained ? [words.before({ value: percent(untrained.rouge1) })] : []),
+    ...(best ? [words.trivial.short[best.name]({ value: percent(best.rouge1) })] : []),
+    testRows(answers),
+  ].join(' · ');
   const overlap = { id: 'rouge1', label: 'ROUGE-1', figure: percent(rouge1), detail };
   if (unsupported === undefined || unsupportedInWanted === undefined) return [overlap];
   const added = {
@@ -57,31 +97,43 @@ export function writtenFigures(metrics: Metrics, language: ResultLanguage) {
 
 type WrittenRow = Readonly<Record<keyof typeof writtenMessages.en.columns, string>>;
 
+/** Returns the columns of the metrics table that have any value, after the metric's name. */
+export const writtenColumns = (rows: readonly WrittenRow[]) =>
+  (['model', 'before', 'copy', 'commonest', 'wanted'] as const).filter((id) => rows.some((row) => row[id] !== ''));
+
 /** Returns the rows of the metrics table. A cell is empty if that value was not measured. */
 export function writtenRows(metrics: Metrics, language: ResultLanguage): readonly WrittenRow[] {
   const { count, percent } = resultNumbers(language);
   const { figures, field: ofField } = writtenMessages[language];
-  const { untrained, unsupportedInWanted: wanted, json } = metrics;
+  const { untrained, trivialResponses: trivial, unsupportedInWanted: wanted, json } = metrics;
   const share = (
     figure: string,
     of: (scores: Pick<Metrics, keyof WrittenScores>) => number | undefined,
   ): WrittenRow => {
-    const [model = '', before = ''] = [of(metrics), of(untrained ?? {})].map((value) =>
-      value === undefined ? '' : percent(value),
-    );
-    return { figure, model, before, wanted: '' };
+    const [model = '', before = '', copy = '', commonest = ''] = [metrics, untrained, trivial?.copy, trivial?.commonest]
+      .map((scores) => of(scores ?? {}))
+      .map((value) => (value === undefined ? '' : percent(value)));
+    return { figure, model, before, copy, commonest, wanted: '' };
   };
   const counted = (name: keyof UnsupportedCounts): WrittenRow => {
-    const cell = (counts: UnsupportedCounts | undefined): string => (counts === undefined ? '' : count(counts[name]));
+    const cell = (counts: UnsupportedCounts | undefined): string =>
+      counts?.[name] === undefined ? '' : count(counts[name]);
     const model = cell(metrics.unsupported);
-    return { figure: figures[name], model, before: cell(untrained?.unsupported), wanted: cell(wanted) };
+    return {
+      figure: figures[name],
+      model,
+      before: cell(untrained?.unsupported),
+      copy: '',
+      commonest: '',
+      wanted: cell(wanted),
+    };
   };
   return [
     share('ROUGE-1', ({ rouge1 }) => rouge1),
     share('ROUGE-2', ({ rouge2 }) => rouge2),
     share('ROUGE-L', ({ rougeL }) => rougeL),
     share(figures.exactMatch, ({ exactMatch }) => exactMatch),
-    ...(['answers', 'numbers', 'doses', 'names'] as const).map(counted),
+    ...(['answers', ...kinds] as const).map(counted),
     share(figures.valid, (scores) => scores.json?.valid),
     share(figures.f1, (scores) => scores.json?.f1),
     ...(json?.fields ?? []).map(({ field }) =>

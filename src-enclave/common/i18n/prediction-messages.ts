@@ -24,6 +24,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     unlikeTraining = 0,
     cutOff = 0,
     looping = 0,
+    unsupported = 0,
     ...counts
   } = summary;
   const { rows, withoutText, tooLong, truncated, unsure, unknownLabels } = counts;
@@ -36,6 +37,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
     unlikeTraining,
     cutOff,
     looping,
+    unsupported,
     known,
     given,
     answered,
@@ -54,6 +56,7 @@ export function sayPredicted(summary: PredictionSummary, language: ResultLanguag
       ...when(truncated > 0, 'truncated'),
       ...when(cutOff > 0, 'cutOff'),
       ...when(looping > 0, 'looping'),
+      ...when(unsupported > 0, 'unsupported'),
       ...when(withoutText > 0, 'withoutText'),
     ],
     remarks: [

@@ -1,6 +1,7 @@
 // The calls of "Generate text": planning a generative model's test run, and chatting with the result.
 
 import { z } from 'zod';
+import { checkedResponseSchema } from '../schemas/results/generation-metrics.ts';
 import { taskSchema } from '../schemas/results/run-events.ts';
 import { maxTypedCharacters, triedModelSchema } from '../schemas/results/tried-models.ts';
 import { invoke, notify } from './contract.ts';
@@ -50,6 +51,7 @@ const chatReplySchema = z.object({
   isCut: z.boolean(),
   /** The user's message as the model read it, after redaction. */
   read: z.string(),
+  checked: checkedResponseSchema.optional(),
 });
 export type ChatReply = z.infer<typeof chatReplySchema>;
 

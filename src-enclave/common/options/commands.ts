@@ -208,6 +208,7 @@ export const commandOptions = {
       redcap: toggle(
         'with --per-patient, write a file for REDCap’s Data Import Tool, without the values that are marked for review; --schema may give the project’s data dictionary',
       ),
+      sources: toggle('for a model that summarises: add a column with the passage of the input behind each statement'),
       resume: toggle('resume an interrupted prediction; the output is identical to an uninterrupted one'),
       prevalence: real(
         0.01,

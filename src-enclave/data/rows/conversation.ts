@@ -76,3 +76,9 @@ export function withinTurns<T extends Span>(text: string, spans: readonly T[]): 
       .filter(({ start, end }) => start < end),
   );
 }
+
+/** Returns the text of all turns, without the lines that name their roles. */
+export const saidIn = (text: string): string =>
+  messagesIn(text)
+    .map(({ content }) => content)
+    .join('\n\n');

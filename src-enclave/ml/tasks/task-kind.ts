@@ -9,7 +9,7 @@ import type { HeadConfig } from '../model/model-definition.ts';
 import type { Target } from '../model/objectives/objective.ts';
 import type { TextTokenizer } from '../model/tokenizer/text-tokenizer.ts';
 import type { Decision } from '../../common/schemas/results/decision.ts';
-import type { Unfinished } from '../../common/schemas/results/generation-metrics.ts';
+import type { CheckedResponse, Unfinished } from '../../common/schemas/results/generation-metrics.ts';
 import type { ModelFacts, Unlikeness } from '../../common/schemas/results/tried-models.ts';
 import type { Edit, FoundSpan } from '../../common/schemas/tasks/spans/offsets.ts';
 import type { DecidingPassage } from '../training/attribution/passage.ts';
@@ -53,7 +53,13 @@ export type Answer =
   | { readonly kind: 'labels'; readonly labels: readonly number[]; readonly probabilities: readonly number[] }
   /** One result for each field of the form. Quotations refer to the text as the model read it. */
   | { readonly kind: 'fields'; readonly fields: readonly Extracted[] }
-  | { readonly kind: 'written'; readonly answer: string; readonly unfinished?: Unfinished | undefined };
+  | {
+      readonly kind: 'written';
+      readonly answer: string;
+      readonly unfinished?: Unfinished | undefined;
+      /** Absent if the response is not expected to follow from its input. */
+      readonly checked?: CheckedResponse | undefined;
+    };
 
 export type TaskKind = {
   /** Encodes an example. `unread` in the result counts the truncated tokens. @throws Failure data-invalid, model-unsupported. */

@@ -78,8 +78,8 @@ export function plainPrediction(prediction: Prediction, labels: readonly string[
       };
     }
     case 'written': {
-      const { kind, answer, unfinished } = prediction;
-      return { kind, answer, ...(unfinished && { unfinished }), ...notes };
+      const { kind, answer, unfinished, checked } = prediction;
+      return { kind, answer, ...(unfinished && { unfinished }), ...checked, ...notes };
     }
   }
 }

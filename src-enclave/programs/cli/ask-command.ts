@@ -4,11 +4,16 @@
 import { generateSchema } from '../../common/options/run-options.ts';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { CheckedResponse } from '../../common/schemas/results/generation-metrics.ts';
 import { Failure } from '../../common/base/failure.ts';
 import type { ServerAnswer } from '../../common/schemas/study/hospital-events.ts';
 import { formatPercent, plural } from '../../reports/format.ts';
 import { defaultResponseTokens } from '../../ml/training/generation/response-length.ts';
-import { truncatedQuestionMessage, unfinishedWarnings } from '../../workflows/runs/plan/run-warnings.ts';
+import {
+  truncatedQuestionMessage,
+  unfinishedWarnings,
+  unsupportedWarnings,
+} from '../../workflows/runs/plan/run-warnings.ts';
 import { printable, type Invocation } from './invocation.ts';
 import { optionalText } from './read-flags.ts';
 import { describeHospitalEvent } from './join-command.ts';
@@ -36,6 +41,7 @@ export async function askStudy(file: string, question: string, asked: Invocation
   let written = '';
   const warnings: string[] = [];
   let classes: Extract<ServerAnswer, { kind: 'classified' }>['classes'] | null = null;
+  let checked: CheckedResponse | undefined;
   const take = (answer: ServerAnswer): void => {
     if (answer.kind === 'busy') {
       const who = plural(answer.others, 'other hospital is', 'other hospitals are');
@@ -44,6 +50,10 @@ export async function askStudy(file: string, question: string, asked: Invocation
     }
     if (answer.kind === 'cut' || answer.kind === 'unfinished') {
       warnings.push(answer.kind === 'cut' ? truncatedQuestionMessage(answer.tokens) : unfinishedWarnings[answer.why]);
+      return;
+    }
+    if (answer.kind === 'checked') {
+      ({ checked } = answer);
       return;
     }
     if (answer.kind === 'classified') {
@@ -78,8 +88,15 @@ export async function askStudy(file: string, question: string, asked: Invocation
     },
     context,
   );
+  warnings.push(...unsupportedWarnings(checked));
   print(
-    { simulated: terms.isSimulated, answer: written, classes, ...(warnings.length === 0 ? {} : { warnings }) },
+    {
+      simulated: terms.isSimulated,
+      answer: written,
+      classes,
+      ...checked,
+      ...(warnings.length === 0 ? {} : { warnings }),
+    },
     written === '' ? null : '',
   );
   for (const warning of warnings) context.stderr.write(`warning: ${warning}\n`);

@@ -3,6 +3,7 @@
 
 import type { DownloadedModel, HubDownloadOptions, HubRequest } from '../../workflows/host/hub/download-model.ts';
 import type { ModelCommands } from '../../ml/model/store/model-catalogue.ts';
+import type { CheckedResponse } from '../../common/schemas/results/generation-metrics.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
 import type { OpenDatasets } from '../../data/registry/dataset-access.ts';
 import type { DataControls } from '../../workflows/runs/run-data.ts';
@@ -30,6 +31,7 @@ export type CommandTable = {
     options: GenerateOptions,
     signal: AbortSignal,
     warn: (message: string) => void,
+    onChecked: (checked: CheckedResponse) => void,
   ): AsyncIterable<string>;
   openModels(storeRoot: string): Promise<ModelCommands>;
   downloadModel(request: HubRequest, options: Omit<HubDownloadOptions, 'fetch'>): Promise<DownloadedModel>;

@@ -2,6 +2,8 @@
 
 import { generateSchema } from '../../common/options/run-options.ts';
 import { isAbort } from '../../common/base/failure.ts';
+import type { CheckedResponse } from '../../common/schemas/results/generation-metrics.ts';
+import { unsupportedWarnings } from '../../workflows/runs/plan/run-warnings.ts';
 import { printable, type Invocation } from './invocation.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import { watchInterrupts } from './interrupts.ts';
@@ -16,12 +18,20 @@ export async function runGenerate(question: string, { given, isJson, context, pr
   let answer = '';
   const warnings: string[] = [];
   const warn = (message: string): void => void warnings.push(message);
+  let checked: CheckedResponse | undefined;
   try {
-    for await (const piece of context.commands.generate(question, options, watch.signal, warn)) {
+    for await (const piece of context.commands.generate(
+      question,
+      options,
+      watch.signal,
+      warn,
+      (found) => (checked = found),
+    )) {
       answer += piece;
       if (!isJson) context.stdout.write(piece.split('\n').map(printable).join('\n'));
     }
-    print({ answer, ...(warnings.length === 0 ? {} : { warnings }) }, '');
+    warnings.push(...unsupportedWarnings(checked));
+    print({ answer, ...checked, ...(warnings.length === 0 ? {} : { warnings }) }, '');
     for (const message of warnings) context.stderr.write(`warning: ${message}\n`);
     return exitCodes.ok;
   } catch (error) {

@@ -103,6 +103,7 @@ export async function runPredict({ given, isJson, context, print }: Invocation):
         format,
         language,
         patients,
+        hasSources: options.sources,
         maxNewTokens: options.maxNewTokens,
       },
       { signal, onProgress: (done, total) => reading.show('reading', done, total) },

@@ -19,7 +19,7 @@ import { expectRoom } from '../../workflows/runs/plan/choose-reading.ts';
 import { loadChosenData, withLabels } from '../../workflows/runs/run-data.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../../workflows/runs/run-model.ts';
 import { usualAnswers } from '../../common/schemas/results/generation-metrics.ts';
-import { textsToAnswer } from '../../workflows/runs/evaluation/score-generation.ts';
+import { textsToAnswer, type TextToAnswer } from '../../workflows/runs/evaluation/score-generation.ts';
 import { expectRowSpace, sizesOf } from '../../workflows/runs/plan/row-space.ts';
 import { encodeRows } from '../../workflows/runs/encode-rows.ts';
 import { studyPasses } from '../../workflows/runs/plan/study-work.ts';
@@ -62,7 +62,7 @@ export type HospitalModel = {
   /** The test rows that overlap with this hospital's own training rows. */
   readonly leaked: LeakedRows;
   /** The test rows for which a generative model generates text during evaluation. */
-  readonly toAnswer: readonly EncodedText[];
+  readonly toAnswer: readonly TextToAnswer[];
   /** The fields of JSON responses whose F1 the study pools. */
   readonly jsonFields: readonly string[];
   readonly checkpoint: Checkpoint;

@@ -12,8 +12,8 @@ import { encodeSplitMessage } from '../../common/wire/split-messages.ts';
 import { decodeTerms, type DecodedTerms, type StudyRecipe, type TermsIn } from '../../common/schemas/study/study.ts';
 import { askedText } from '../../workflows/runs/predict/encode-prompt.ts';
 import { capturing } from '../../common/base/capturing.ts';
-import type { Unfinished } from '../../common/schemas/results/generation-metrics.ts';
-import { streamAnswer } from '../../ml/training/generation/answers.ts';
+import { streamAnswer, type Streamed } from '../../ml/training/generation/answers.ts';
+import { checkIfRestated } from '../../workflows/runs/predict/check-if-restated.ts';
 import type { AnsweringModel } from '../../ml/training/model-session.ts';
 import { frontModel, type Ask } from '../../ml/training/activations/front-model.ts';
 import { markedUp } from '../../common/schemas/tasks/spans/offsets.ts';
@@ -123,9 +123,12 @@ async function* answersOf(
       { maxNewTokens, sampling, seed },
       signal,
     );
-    const outcome: { result: Unfinished | null } = { result: null };
+    const outcome: { result: Streamed | null } = { result: null };
     for await (const text of capturing(pieces, outcome)) yield { kind: 'wrote', text };
-    if (outcome.result) yield { kind: 'unfinished', why: outcome.result };
+    const { response = '', unfinished } = outcome.result ?? {};
+    if (unfinished) yield { kind: 'unfinished', why: unfinished };
+    const checked = await checkIfRestated({ task, profile: null }, response, question);
+    if (checked) yield { kind: 'checked', checked };
     return;
   }
   const isPair = hasPair(task);

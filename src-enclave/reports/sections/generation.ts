@@ -1,7 +1,7 @@
 // Renders the metrics of a generative model's responses on the test set. The generated text itself counts as patient data and is never part
 // of a report.
 
-import { writtenRows, writtenMessages } from '../../common/i18n/generation-messages.ts';
+import { writtenColumns, writtenRows, writtenMessages } from '../../common/i18n/generation-messages.ts';
 import { resultNumbers } from '../../common/i18n/result-numbers.ts';
 import type { Html } from '../html-escape.ts';
 import { mainTest, type RunView } from '../run-view.ts';
@@ -11,15 +11,12 @@ export function generatedTextCard(view: RunView): Html | null {
   const metrics = mainTest(view)?.metrics;
   if (metrics?.answers === undefined) return null;
   const { title, help, columns } = writtenMessages[view.language];
+  const rows = writtenRows(metrics, view.language);
+  const shown = ['figure', ...writtenColumns(rows)] as const;
   return tableCard('written', {
     title,
     help: help({ rows: resultNumbers(view.language).testRows(metrics.answers) }),
-    heads: [columns.figure, columns.model, columns.before, columns.wanted],
-    rows: writtenRows(metrics, view.language).map(({ figure, model, before, wanted }) => [
-      figure,
-      model,
-      before,
-      wanted,
-    ]),
+    heads: shown.map((id) => columns[id]),
+    rows: rows.map((row) => shown.map((id) => row[id])),
   });
 }

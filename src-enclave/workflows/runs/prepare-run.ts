@@ -39,7 +39,7 @@ import { startRunFromDescriptions } from './label-descriptions.ts';
 import { dataFields, openChosenData, type DataControls } from './run-data.ts';
 import { openPlainEngine, type OpenEngine } from './compute/run-engine.ts';
 import { initialParameters, openNamedModel, splitOf, startPrefix } from './run-model.ts';
-import { textsToAnswer } from './evaluation/score-generation.ts';
+import { textsToAnswer, type TextToAnswer } from './evaluation/score-generation.ts';
 import { beginFrom } from './plan/earlier-adapter.ts';
 import { expectMemory } from './plan/memory-check.ts';
 import type { TextTokenizer } from '../../ml/model/tokenizer/text-tokenizer.ts';
@@ -87,7 +87,7 @@ export type PreparedRun = {
   readonly hospitalRows: ReadonlyMap<string, readonly number[]> | null;
   readonly initial: Float32Array;
   /** The test rows for which a generative model will generate responses. */
-  readonly toAnswer: readonly EncodedText[];
+  readonly toAnswer: readonly TextToAnswer[];
   readonly tokenizer: TextTokenizer;
   /** The frozen model for the linear stage. Null if the plan has no linear stage. */
   readonly frozen: FrozenModel | null;

@@ -114,6 +114,8 @@ export function withAnswer(answer: StudyAnswer, told: ServerAnswer): StudyAnswer
       return { ...answer, text: answer.text + told.text };
     case 'unfinished':
       return { ...answer, text: `${answer.text}…` };
+    case 'checked':
+      return { ...answer, checked: told.checked };
     case 'classified':
       return { ...answer, classes: told.classes };
   }

@@ -8,6 +8,7 @@ import { Note } from '../../components/note.tsx';
 import { TextArea } from '../../components/text-area.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useCaseProblem } from '../models/case-fields.tsx';
+import { CheckedText } from '../models/checked-text.tsx';
 import { FailureNote } from '../models/failure-text.tsx';
 import { sides, useChat } from './use-chat.ts';
 import './generate.css';
@@ -55,11 +56,14 @@ export function ChatCard({ tried, blockedReason }: ChatCardProps): ReactElement 
                 )}
               </div>
               {sides.map((side) => {
-                const { text: response, state } = turn[side];
+                const { text: response, state, checked } = turn[side];
                 return (
                   <article key={side} className={`chat-response ${side}`} aria-label={t(`generate.chat.${side}`)}>
                     <h3 className="xs t2">{t(`generate.chat.${side}`)}</h3>
-                    <p>{response === '' && state === 'done' ? t('models.trying.nothingWritten') : response}</p>
+                    <CheckedText
+                      text={response === '' && state === 'done' ? t('models.trying.nothingWritten') : response}
+                      checked={checked}
+                    />
                     {state === 'done' ? null : <span className="xs t2">{t(`generate.chat.${state}`)}</span>}
                   </article>
                 );

@@ -2,7 +2,7 @@
 // in this hook's state.
 
 import { useEffect, useRef, useState } from 'react';
-import type { FailureRecord, TriedModel } from '../../../src-main/contract/index.ts';
+import type { CheckedResponse, FailureRecord, TriedModel } from '../../../src-main/contract/index.ts';
 import { api, listen } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { failureOf } from '../../app/failures.ts';
@@ -10,7 +10,11 @@ import { failureOf } from '../../app/failures.ts';
 export const sides = ['trained', 'base'] as const;
 type Side = (typeof sides)[number];
 
-type Response = { readonly text: string; readonly state: 'waiting' | 'writing' | 'done' | 'cut' | 'stopped' };
+type Response = {
+  readonly text: string;
+  readonly state: 'waiting' | 'writing' | 'done' | 'cut' | 'stopped';
+  readonly checked?: CheckedResponse | undefined;
+};
 /** `read` is the message after redaction. */
 type Turn = Readonly<Record<Side, Response>> & { readonly text: string; readonly read: string };
 
@@ -47,10 +51,10 @@ export function useChat(tried: TriedModel) {
         if (written.request === request) show({ [side]: { text: written.response, state: 'writing' } });
       });
       show({ [side]: { text: '', state: 'writing' } });
-      const { response, isCut, read } = await api.models
+      const { response, isCut, read, checked } = await api.models
         .chat({ ...tried, request, side, earlier, text })
         .finally(unlisten);
-      show({ read, [side]: { text: response, state: isCut ? 'cut' : 'done' } });
+      show({ read, [side]: { text: response, state: isCut ? 'cut' : 'done', checked } });
     };
     setFailure(null);
     setWriting(true);

@@ -9,6 +9,7 @@ import { useAnnounce } from '../../components/use-announce.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FilledValues } from '../forms/filled-values.tsx';
 import type { TypedCase } from './case-fields.tsx';
+import { CheckedText } from './checked-text.tsx';
 import { WordAttributions } from './deciding-words.tsx';
 import { SpansInText } from './spans-in-text.tsx';
 import type { TriedChoice } from './tried-choice.ts';
@@ -143,17 +144,17 @@ function GeneratedTexts({
   const { t } = useTexts();
   useAnnounce(answers.adapter, { topic: 'try it' });
   const texts = [
-    { id: 'adapter', title: t('common.withTheAdapter'), text: answers.adapter },
+    { id: 'adapter', title: t('common.withTheAdapter'), text: answers.adapter, checked: answers.checked },
     { id: 'base', title: t('common.baseModel'), text: answers.base },
   ];
   return (
     <Card title={t('models.trying.result')} help={t('models.trying.writtenHelp')}>
       <div className="stack">
         <TryNotes answer={answer} isOutdated={isOutdated} />
-        {texts.map(({ id, title, text }) => (
+        {texts.map(({ id, title, text, checked }) => (
           <section key={id} className="stack" aria-label={title}>
             <h3 className="med">{title}</h3>
-            <p className="written-answer">{text === '' ? t('models.trying.nothingWritten') : text}</p>
+            <CheckedText text={text === '' ? t('models.trying.nothingWritten') : text} checked={checked} />
           </section>
         ))}
       </div>

@@ -20,7 +20,7 @@ export const findingTones: Readonly<Record<Finding['kind'], NoteTone>> = {
 };
 
 /** Returns the tag style of a result. A finished run gets no green tick if its result is poor, missing or based on too few test rows. */
-export function finishedLook(finding: Pick<Finding, 'kind'>): {
+export function finishedLook(finding: Pick<Finding, 'kind' | 'written'>): {
   readonly tone: TagTone;
   readonly verdict?: VerdictKind;
 } {

@@ -2,8 +2,8 @@
 
 import type { ReactElement } from 'react';
 import {
-  partsOf,
   resultNumbers,
+  writtenColumns,
   writtenRows,
   writtenMessages,
   type Metrics,
@@ -13,6 +13,7 @@ import {
 import { Card } from '../../components/card.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
+import { CheckedText } from '../models/checked-text.tsx';
 import { TextsOnRequest } from './mistakes-card.tsx';
 
 type GenerationCardProps = {
@@ -36,7 +37,7 @@ export function GenerationCard({ metrics, tried }: GenerationCardProps): ReactEl
           density="compact"
           columns={[
             { id: 'figure', header: columns.figure, isRowHeader: true, cell: ({ figure }) => figure },
-            ...(['model', 'before', 'wanted'] as const).map((id) => ({
+            ...writtenColumns(rows).map((id) => ({
               id,
               header: columns[id],
               align: 'end' as const,
@@ -65,11 +66,10 @@ function GeneratedExample({ answer }: { readonly answer: ShownAnswer }): ReactEl
       <p className="sm">
         <b>{t('results.written.wanted')}</b> {answer.wanted}
       </p>
-      <p className="sm">
-        <b>{t('results.written.wrote')}</b>{' '}
-        {partsOf(answer).map(({ text, kind }, index) => (kind === undefined ? text : <mark key={index}>{text}</mark>))}
-      </p>
-      {answer.unsupported.length === 0 ? null : <p className="xs t2">{t('results.written.marked')}</p>}
+      <div className="sm">
+        <b>{t('results.written.wrote')}</b>
+        <CheckedText text={answer.written} checked={answer} />
+      </div>
     </li>
   );
 }

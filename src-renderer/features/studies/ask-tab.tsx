@@ -14,6 +14,7 @@ import { attempt } from '../../app/attempt.ts';
 import { failureOf } from '../../app/failures.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { CaseFields, useCaseProblem, type TypedCase } from '../models/case-fields.tsx';
+import { CheckedText } from '../models/checked-text.tsx';
 import { FailureNote } from '../models/failure-text.tsx';
 import { useTryFields } from '../models/try-fields.ts';
 import { Share } from '../models/try-result.tsx';
@@ -159,7 +160,10 @@ function Answer({ answer, isWhole }: { readonly answer: StudyAnswer; readonly is
   if (answer.classes === null)
     return (
       <Card title={t('studies.ask.response')} help={t('models.trying.writtenHelp')}>
-        <p className="written-answer">{answer.text === '' ? t('models.trying.nothingWritten') : answer.text}</p>
+        <CheckedText
+          text={answer.text === '' ? t('models.trying.nothingWritten') : answer.text}
+          checked={answer.checked}
+        />
       </Card>
     );
   return (

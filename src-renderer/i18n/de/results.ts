@@ -24,7 +24,10 @@ export const results: Texts<typeof english> = {
     input: 'Eingabe',
     wanted: 'Erwartet:',
     wrote: 'Generiert:',
-    marked: 'Markierter Text kommt in der Eingabe nicht vor.',
+    marked: 'Durch die Eingabe nicht belegt',
+    sources: 'Quellen in der Eingabe',
+    noSource: 'Keine Textstelle ähnelt dieser Aussage.',
+    unmarked: 'Auch eine Aussage ohne Markierung kann falsch sein.',
   },
   use: {
     title: 'Dieses Modell verwenden',

@@ -22,7 +22,10 @@ export const results = defineTexts({
     input: 'Input',
     wanted: 'Expected:',
     wrote: 'Generated:',
-    marked: 'Highlighted text does not appear in the input.',
+    marked: 'Not supported by the input',
+    sources: 'Sources in the input',
+    noSource: 'No passage resembles this statement.',
+    unmarked: 'A statement without a mark can still be wrong.',
   },
   use: {
     title: 'Use this model',

@@ -1,28 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { findingOf } from '../../../src-enclave/common/schemas/results/run-finding.ts';
+import { findingOf, isNoSuccess, showsLearning } from '../../../src-enclave/common/schemas/results/run-finding.ts';
 import { findingLines } from '../../../src-enclave/common/i18n/finding-messages.ts';
+import { writtenColumns, writtenRows } from '../../../src-enclave/common/i18n/generation-messages.ts';
 import { jsonScores } from '../../../src-enclave/ml/training/evaluation/json-fields.ts';
 import { rougeN } from '../../../src-enclave/ml/training/evaluation/text-metrics.ts';
-import { unsupportedIn } from '../../../src-enclave/ml/training/evaluation/unsupported.ts';
 import { writtenMetrics } from '../../../src-enclave/ml/training/evaluation/generation-metrics.ts';
-
-describe('what an answer has and its input does not', () => {
-  it.each([
-    ['I am seventy six years old.', 'A 76-year-old.', []],
-    ['I am seventy six years old.', 'A 67-year-old.', ['number 67']],
-    ['Sie ist sechsundsiebzig.', '76 Jahre, seit drei Tagen Husten.', ['number drei']],
-    ['Surgery in nineteen eighty five, and in two thousand and four.', 'Operated in 1985 and 2004.', []],
-    ['Metformin five hundred milligrams.', 'Metformin 500mg.', []],
-    ['Metformin 500 mg for 5 days.', 'Metformin 5 mg, then 500 mcg.', ['dose 5 mg', 'dose 500 mcg']],
-    ['Bisoprolol 2,5 mg, Heparin 5.000 IE', 'Bisoprolol 2.5 mg, heparin 5000 units', []],
-    ['Takes two point five M G.', 'Takes 2.5 mg.', []],
-    ['Cough and fever.', '1. Cough\n2. Fever. No one knows of a B12 deficiency.', []],
-    ['Seen by Doctor Kumar for gout.', 'Dr. Kumar and Dr. Miller gave metformin.', ['name Miller', 'name metformin']],
-  ])('%s → %s', (input, answer, wanted) => {
-    const found = unsupportedIn(answer, input);
-    expect(found.map(({ kind, start, end }) => `${kind} ${answer.slice(start, end)}`)).toEqual(wanted);
-  });
-});
 
 it('scores JSON field by field, and names no key that few answers have', () => {
   const wanted = JSON.stringify({ drugs: ['a', 'b'], dose: { mg: 5 } });
@@ -57,7 +39,51 @@ it('leads with the answers, not with the perplexity', () => {
   expect(headline).toBe(
     'The model’s responses have 75.0% word overlap with the references (ROUGE-1), 0.0% before training. There are too few test rows for a reliable result.',
   );
-  expect(added).toMatch(
-    /^1 of 1 responses contain .*: numbers 1, doses 0, names 0 \(0 before training; 0 of the reference/,
-  );
+  expect(added).toMatch(/^1 of 1 responses contain .*: numbers 1 \(0 before training; 0 of the reference/);
+});
+
+describe('beside the responses that need no model', () => {
+  const rows = ['gout', 'asthma', 'eczema', 'none', 'none', 'none'].map((wanted) => ({
+    input: `has ${wanted} today`,
+    wanted,
+  }));
+  function resultOf(respond: (wanted: string) => string, commonest: string | null) {
+    const answered = rows.map((row) => ({
+      ...row,
+      written: respond(row.wanted),
+      trivial: { copy: row.input, commonest },
+    }));
+    const written = writtenMetrics(answered, null);
+    const test = { examples: 60, loss: 1, perplexity: 3, ...written };
+    const finding = findingOf({ test });
+    return { test, finding, lines: findingLines(finding, 'en') };
+  }
+
+  it('a model that only equals copying is not usable, and the result says what would help', () => {
+    const { test, finding, lines } = resultOf((wanted) => `has ${wanted} today`, null);
+    expect(test.trivialResponses).toEqual({
+      copy: { exactMatch: 0, rouge1: 0.5, rouge2: 0, rougeL: 0.5, lead: { low: 0, high: 0 } },
+    });
+    expect(lines[0]).toMatch(/^This model is not usable, because copying the input/);
+    expect(lines.join(' ')).toMatch(
+      /Copying the input reaches 50.0%, and no reference response occurs twice.*a larger model would help/,
+    );
+    expect([isNoSuccess(finding), showsLearning(finding)]).toEqual([true, false]);
+    expect(writtenColumns(writtenRows(test, 'de'))).toEqual(['model', 'copy', 'wanted']);
+  });
+
+  it('a model must beat the better of the two', () => {
+    const { lines } = resultOf((wanted) => (wanted === 'none' ? 'none' : 'unknown'), 'none');
+    expect(lines[0]).toMatch(/^This model is not usable/);
+    expect(lines.join(' ')).toContain('and always giving the commonest response 50.0%');
+  });
+
+  it('a lead is called unclear if its interval includes zero', () => {
+    const { test, finding, lines } = resultOf((wanted) => (wanted === 'gout' ? 'unknown' : wanted), 'none');
+    // Five scores of 1 and one of 0 have a standard error of 1/6, and t is 2.571 for five degrees of freedom.
+    expect(test.rouge1Interval?.low).toBeCloseTo(5 / 6 - 2.571 / 6, 2);
+    expect(test.rouge1Interval?.high).toBe(1);
+    expect(lines.join(' ')).toContain('The model is not clearly better');
+    expect(isNoSuccess(finding)).toBe(false);
+  });
 });

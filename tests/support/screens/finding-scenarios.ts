@@ -119,6 +119,7 @@ function writingEvents(): readonly RunEvent[] {
     input: `We started metformin, ${100 + row} mg.`,
     wanted: answer('metformin', 100 + row),
     written: answer('metformin', row % 9 === 0 ? 500 : 100 + row),
+    trivial: { copy: `We started metformin, ${100 + row} mg.`, commonest: null },
   }));
   const before = rows.map((row) => ({ ...row, written: 'Metformin is taken with 2 meals.' }));
   const besideUntrained = { trained: 1.6, untrained: 9.4 };

@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import { operatingPointSchema, targetSensitivitySchema } from './decision.ts';
 import { exactCurvesSchema } from './exact-curves.ts';
-import { unsupportedCountsSchema, writtenScoresSchema } from './generation-metrics.ts';
+import { trivialResponsesSchema, unsupportedCountsSchema, writtenScoresSchema } from './generation-metrics.ts';
 import { fineTuningSchema, keptModelSchema, keptRoundSchema } from './kept-model.ts';
 import { leakageSchema } from './leakage.ts';
 
@@ -232,6 +232,9 @@ export const metricsSchema = z.object({
   /** The number of responses that were generated and compared with the reference responses. */
   answers: z.int().nonnegative().optional(),
   ...writtenScoresSchema.partial().shape,
+  rouge1Interval: intervalSchema.optional(),
+  /** Absent up to release 0.4.0, and for plain text. */
+  trivialResponses: trivialResponsesSchema.optional(),
   /** The generation scores of the initial model on the same rows. */
   untrained: writtenScoresSchema.optional(),
   unsupportedInWanted: unsupportedCountsSchema.optional(),

@@ -24,6 +24,8 @@ export const textProfileSchema = z.object({
   words: z.array(z.int()).length(profileDimensions),
   /** How single training texts vary. Absent in profiles of earlier releases. */
   spread: z.record(z.enum(['length', 'similarity', 'rarity', 'tokenSize']), spreadSchema).optional(),
+  /** True if a generative model's responses restate their input, as summaries do. Absent up to release 0.4.0. */
+  restatesInput: z.boolean().optional(),
 });
 export type TextProfile = z.infer<typeof textProfileSchema>;
 
@@ -100,6 +102,8 @@ export const tallySchema = z.object({
   /** The numbers of generated responses that reached their token limit, and that kept repeating themselves. Absent if there are none. */
   cutOff: count.optional(),
   looping: count.optional(),
+  /** The number of generated responses with words that their input does not support. Absent if there are none. */
+  unsupported: count.optional(),
   /** For a form, the number of values that are marked for review. */
   toReview: count.optional(),
   /** For each label, `truly` counts the rows that have it as their true label, and `right` those of them predicted correctly. */

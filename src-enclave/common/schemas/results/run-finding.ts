@@ -1,6 +1,7 @@
 // Derives the verdict on a run from its metrics, once for the terminal, the report and the app: whether there are enough test rows, whether
 // the model learned anything, and whether federation helped. The functions are pure, and the wording is in words/finding-messages.ts.
 
+import { besideTrivial } from './generation-metrics.ts';
 import { minCasesForVerdict, rareFinding, withConfusion } from './case-figures.ts';
 import {
   areTooFewForVerdict,
@@ -193,16 +194,21 @@ export function hasLearnedNothing(finding: Finding): boolean {
   return ranked === null && cases.found * cases.others <= cases.falseAlarms * cases.cases;
 }
 
+/** True if a generative model's responses are no closer to the references than a response that needs no model. */
+export const isNotUsable = ({ written }: Pick<Finding, 'written'>): boolean =>
+  written !== undefined && besideTrivial(written.metrics)?.isUsable === false;
+
 /** True if there were enough test rows to show that the model learned something. */
 export function showsLearning(finding: Finding): boolean {
   if (finding.kind === 'guessing') return finding.ranked !== null;
-  if ('perplexity' in finding) return finding.kind !== 'unlearned' && !areTooFewForVerdict(finding.examples);
+  if ('perplexity' in finding)
+    return finding.kind !== 'unlearned' && !isNotUsable(finding) && !areTooFewForVerdict(finding.examples);
   return finding.kind !== 'few' && finding.kind !== 'none';
 }
 
 /** True if the run finished, but its model did not beat the trivial baseline or was worse than the local-only model. */
-export function isNoSuccess({ kind }: Pick<Finding, 'kind'>): boolean {
-  return kind === 'guessing' || kind === 'unlearned' || kind === 'worse' || kind === 'worsePerplexity';
+export function isNoSuccess(finding: Pick<Finding, 'kind' | 'written'>): boolean {
+  return ['guessing', 'unlearned', 'worse', 'worsePerplexity'].includes(finding.kind) || isNotUsable(finding);
 }
 
 /** The metrics of a run, in the form that both its result event and its summary have. */

@@ -10,7 +10,7 @@ import type { Reading } from '../../options/reading.ts';
 import type { Task } from './run-events.ts';
 import { resultLanguages } from '../../i18n/result-numbers.ts';
 import { runIdSchema } from './run-record.ts';
-import { shownAnswerSchema } from './generation-metrics.ts';
+import { checkedResponseSchema, shownAnswerSchema } from './generation-metrics.ts';
 import { studyIdSchema } from '../study/study-record.ts';
 import { datasetIdSchema } from '../datasets/dataset.ts';
 import { modelComparisonSchema } from '../datasets/dataset-table.ts';
@@ -44,8 +44,8 @@ const tryItSchema = z.object({
   adapter: z.array(z.number()),
   /** The adapter's predicted label. It follows the threshold, so it is not always the most probable one. Null for a generative model. */
   said: label.nullable(),
-  /** The responses of the base model and the adapter, for a generative model. There are no labels in that case. */
-  answers: z.object({ base: z.string(), adapter: z.string() }).nullable(),
+  /** The responses of the base model and the adapter, for a generative model. There are no labels in that case. `checked` is about the adapter's. */
+  answers: z.object({ base: z.string(), adapter: z.string(), checked: checkedResponseSchema.optional() }).nullable(),
   /** The positive label of a binary classifier, and the probability from which it is predicted. */
   finding: z.object({ label, threshold: z.number() }).optional(),
   /** The threshold of each label of a multi-label model, whose probabilities need not add up to 1. */

@@ -2,7 +2,7 @@
 // metrics, never records, keys or adapter values.
 
 import { z } from 'zod';
-import { unfinishedSchema } from '../results/generation-metrics.ts';
+import { checkedResponseSchema, unfinishedSchema } from '../results/generation-metrics.ts';
 import { loggedDisclosureSchema } from './disclosures.ts';
 import { officeNewsSchema, officeOrderSchema } from './office.ts';
 import {
@@ -205,6 +205,7 @@ const serverAnswerSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('cut'), tokens: z.int() }),
   z.object({ kind: z.literal('wrote'), text: z.string() }),
   z.object({ kind: z.literal('unfinished'), why: unfinishedSchema }),
+  z.object({ kind: z.literal('checked'), checked: checkedResponseSchema }),
   z.object({ kind: z.literal('classified'), classes: z.array(z.object({ label: z.string(), share: z.number() })) }),
 ]);
 export type ServerAnswer = z.infer<typeof serverAnswerSchema>;

@@ -2,6 +2,7 @@
 // only terms, counts, metrics and verdicts, never an invitation's secrets, a path or record text.
 
 import { z } from 'zod';
+import { checkedResponseSchema } from '../results/generation-metrics.ts';
 import { isNetworkAccelerator } from '../../base/accelerator-address.ts';
 import { datasetNameSchema } from '../datasets/dataset.ts';
 import { serverProofSchema, workSchema } from './hospital-events.ts';
@@ -228,6 +229,7 @@ export const studyAnswerSchema = z.object({
   /** The number of tokens that the query was truncated to. Absent if it was read in full. */
   cutAt: z.int().optional(),
   text: z.string(),
+  checked: checkedResponseSchema.optional(),
   /** The probability of each label. Null until it arrives, and for a generative model. */
   classes: z.array(z.object({ label: z.string(), share: z.number() })).nullable(),
   /** The number of other hospitals that the server was answering when the query was sent. */

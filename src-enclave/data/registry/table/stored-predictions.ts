@@ -23,7 +23,20 @@ const detailsSchema = z.object({
     .object({ field: z.enum(['first', 'second']), start: z.int(), end: z.int(), textLength: z.int() })
     .optional(),
   spans: z.array(rowSpansSchema.element).optional(),
-  notes: z.array(z.enum(['empty', 'too-long', 'truncated', 'noSpan', 'shorter', 'longer', 'wording', 'limit', 'loop'])),
+  notes: z.array(
+    z.enum([
+      'empty',
+      'too-long',
+      'truncated',
+      'noSpan',
+      'shorter',
+      'longer',
+      'wording',
+      'limit',
+      'loop',
+      'unsupported',
+    ]),
+  ),
 });
 export type PredictionDetails = z.infer<typeof detailsSchema>;
 

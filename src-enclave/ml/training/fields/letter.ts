@@ -8,7 +8,7 @@ import { findNumbers, type NumberMention } from '../../../common/schemas/tasks/f
 import { analyteNames, parseUnit, wordsOfName } from '../../../common/schemas/tasks/fields/units.ts';
 import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
 import type { WordAssertions } from '../assertion/assertion.ts';
-import { numbersIn } from '../evaluation/number-words.ts';
+import { numbersIn } from '../grounding/number-words.ts';
 import { layoutOf, type Layout } from './layout.ts';
 
 export type Token = TextRange & {

@@ -106,8 +106,11 @@ async function* extend(
   }
 }
 
+/** `unfinished` is null if the response has ended. */
+export type Streamed = { readonly response: string; readonly unfinished: Unfinished | null };
+
 /**
- * Streams one response as it is generated. The pieces concatenate to the whole text. Returns why it is unfinished, or null if it ended.
+ * Streams one response as it is generated. The pieces concatenate to the whole text.
  * @param asked The prompt, encoded without truncation.
  * @throws Failure data-invalid if the prompt leaves no room for a response in the model's positions or in memory; cancelled.
  */
@@ -116,7 +119,7 @@ export async function* streamAnswer(
   asked: EncodedText,
   how: { readonly maxNewTokens: number; readonly sampling: Sampling; readonly seed: number },
   signal?: AbortSignal,
-): AsyncGenerator<string, Unfinished | null, void> {
+): AsyncGenerator<string, Streamed, void> {
   const { definition } = writer.session;
   const positions = definition.config.maxPositions - definition.virtualTokens;
   const reserved = Math.min(how.maxNewTokens, defaultResponseTokens, Math.floor(positions / 4));
@@ -141,7 +144,7 @@ export async function* streamAnswer(
       shown = text;
     }
   }
-  return whyUnfinished(draft);
+  return { response: shown, unfinished: whyUnfinished(draft) };
 }
 
 /**

@@ -9,6 +9,7 @@ import type { Emit } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
 import type { ChatReply, ChatRequest } from '../../../common/ipc/generation-calls.ts';
 import { responds } from '../../../common/schemas/tasks/index.ts';
+import { checkIfRestated } from '../../../workflows/runs/predict/check-if-restated.ts';
 import { askedText } from '../../../workflows/runs/predict/encode-prompt.ts';
 import { defaultResponseTokens } from '../../../ml/training/generation/response-length.ts';
 import { streamAnswer } from '../../../ml/training/generation/answers.ts';
@@ -42,8 +43,12 @@ export async function chat(
   let response = '';
   for (;;) {
     const { done, value } = await pieces.next();
-    if (done)
-      return { response: response.trimEnd(), isCut: value !== null, read: messagesIn(prompt).at(-1)?.content ?? '' };
+    if (done) {
+      const whole = response.trimEnd();
+      const checked = await checkIfRestated(model, whole, prompt);
+      const read = messagesIn(prompt).at(-1)?.content ?? '';
+      return { response: whole, isCut: value.unfinished !== null, read, ...(checked && { checked }) };
+    }
     response += value;
     emit('models.writing', { request, response });
     // The engine may never yield to the event loop, which delivers notifications and the request to stop.

@@ -51,7 +51,9 @@ export async function tryCase(model: OpenedModel, given: Case): Promise<TryItRes
     adapter: 'probabilities' in adapter ? [...adapter.probabilities] : [],
     said: adapter.kind === 'label' ? (model.labels[adapter.label] ?? null) : null,
     answers:
-      base?.kind === 'written' && adapter.kind === 'written' ? { base: base.answer, adapter: adapter.answer } : null,
+      base?.kind === 'written' && adapter.kind === 'written'
+        ? { base: base.answer, adapter: adapter.answer, checked: adapter.checked }
+        : null,
     passage: adapter.kind === 'label' && encoded.windows !== undefined ? adapter.passage.text : '',
     ...(finding && { finding: { label: model.labels[finding.label] ?? '', threshold: finding.threshold } }),
     ...(adapter.kind === 'labels' && {

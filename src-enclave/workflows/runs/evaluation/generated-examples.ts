@@ -3,7 +3,9 @@
 import { defaultMasked } from '../../../data/identifiers/default-redaction.ts';
 import type { ShownAnswer } from '../../../common/schemas/results/generation-metrics.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
-import { unsupportedIn } from '../../../ml/training/evaluation/unsupported.ts';
+import { addedDetails } from '../../../ml/training/grounding/added-details.ts';
+import { checkResponse } from '../../../ml/training/grounding/check-response.ts';
+import { restatesInput } from '../../../ml/training/grounding/restating.ts';
 import { regenerateResponses, type Writer } from '../../../ml/training/generation/answers.ts';
 
 /** Removes the special tokens that a chat template puts around turns, such as <|im_start|>, <start_of_turn> and [INST]. */
@@ -23,8 +25,14 @@ export async function shownAnswers(
   signal: AbortSignal,
 ): Promise<readonly ShownAnswer[]> {
   const shown = isPublic ? (text: string) => text : defaultMasked;
-  return (await regenerateResponses(writer, texts, { signal })).map((row) => {
+  const isRestated = restatesInput(texts);
+  const answers: ShownAnswer[] = [];
+  for (const row of await regenerateResponses(writer, texts, { signal })) {
     const [input, written] = [shown(withoutSpecial(row.input, writer)), shown(row.written)];
-    return { input, wanted: shown(row.wanted), written, unsupported: unsupportedIn(written, input) };
-  });
+    const checked = isRestated
+      ? await checkResponse(written, input)
+      : { statements: [], unsupported: addedDetails(written, input) };
+    answers.push({ input, wanted: shown(row.wanted), written, ...checked });
+  }
+  return answers;
 }

@@ -1,6 +1,10 @@
 // Scores a generative model by generating responses for some test rows and comparing them with the expected ones. The prompts are not
 // truncated to the length used in training.
 
+import { expectDefined } from '../../../common/base/expect.ts';
+import { groupBy } from '../../../common/base/group-by.ts';
+import { responds } from '../../../common/schemas/tasks/index.ts';
+import { responseIn, saidIn } from '../../../data/rows/conversation.ts';
 import type { Example, TaskDataset } from '../../../data/rows/task-data.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
@@ -8,10 +12,30 @@ import { readingOf, type Reading } from '../../../common/options/reading.ts';
 import type { Metrics } from '../../../common/schemas/results/metrics.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { evenlySpread } from '../../../ml/training/evaluation/evaluation.ts';
-import { regenerateResponses, maxPromptTokens, type Writer } from '../../../ml/training/generation/answers.ts';
+import {
+  regenerateResponses,
+  maxPromptTokens,
+  type ProgressOptions,
+  type Writer,
+} from '../../../ml/training/generation/answers.ts';
+import type { Trivial } from '../../../ml/training/evaluation/generation-metrics.ts';
+import { normaliseAnswer } from '../../../ml/training/evaluation/text-metrics.ts';
+import { restatesInput } from '../../../ml/training/grounding/restating.ts';
 import { encodeRows } from '../encode-rows.ts';
 
 type Model = { readonly checkpoint: Checkpoint; readonly definition: ModelDefinition };
+
+export type TextToAnswer = EncodedText & { readonly trivial?: Trivial };
+
+/**
+ * Returns the commonest reference, or null if none occurs twice. It is taken from the held-out rows, which favours this baseline a little,
+ * and reads no training row outside differential privacy.
+ */
+function commonestResponse(examples: readonly Example[]): string | null {
+  const responses = examples.map(({ answer }) => responseIn(answer ?? '').content);
+  const [commonest = []] = [...groupBy(responses, normaliseAnswer).values()].toSorted((a, b) => b.length - a.length);
+  return commonest[1] ?? null;
+}
 
 /** Encodes at most `count` evenly spaced examples for generation. Returns an empty list for a classifier and for a form. */
 export async function textsToAnswer(
@@ -20,14 +44,21 @@ export async function textsToAnswer(
   { checkpoint, definition }: Model,
   reading: Reading,
   count: number,
-): Promise<readonly EncodedText[]> {
+): Promise<readonly TextToAnswer[]> {
   if (definition.head.kind !== 'languageModel' || reading.form || count === 0) return [];
-  const chosen = { ...dataset, examples: { train: [], validation: [], test: evenlySpread(examples, count) } };
+  const test = evenlySpread(examples, count);
+  const chosen = { ...dataset, examples: { train: [], validation: [], test } };
   // An adapter that was trained without the `whole` setting, as in earlier releases, keeps the token limit that it was trained with. Others
   // accept prompts as long as the model allows.
   const maxTokens = Math.max(reading.maxTokens, reading.whole ? maxPromptTokens(definition) : 0);
   const whole = { ...readingOf(reading), maxTokens };
-  return (await encodeRows(chosen, checkpoint.tokenizer(), checkpoint.config, whole)).test.texts;
+  const { texts } = (await encodeRows(chosen, checkpoint.tokenizer(), checkpoint.config, whole)).test;
+  if (!responds(dataset.task)) return texts;
+  const commonest = commonestResponse(examples);
+  return texts.map((text, at) => ({
+    ...text,
+    trivial: { copy: saidIn(expectDefined(test[at], 'row').first), commonest },
+  }));
 }
 
 /**
@@ -37,17 +68,18 @@ export async function textsToAnswer(
  */
 export async function scoreGeneration(
   writer: Writer,
-  texts: readonly EncodedText[],
+  texts: readonly TextToAnswer[],
   initial: Float32Array | null,
-  patience: Parameters<typeof regenerateResponses>[2],
+  patience: ProgressOptions,
   fields: readonly string[] = [],
 ): Promise<Partial<Metrics>> {
   if (texts.length === 0) return {};
   const answers = await regenerateResponses(writer, texts, patience);
   const before = initial && (await regenerateResponses({ ...writer, parameters: initial }, texts, patience));
-  return (await import('../../../ml/training/evaluation/generation-metrics.ts')).writtenMetrics(
-    answers,
-    before,
-    fields,
-  );
+  const { withMarks, writtenMetrics } = await import('../../../ml/training/evaluation/generation-metrics.ts');
+  const rows = answers.map((row, at) => ({ ...row, trivial: texts[at]?.trivial }));
+  if (!restatesInput(texts)) return writtenMetrics(rows, before, fields);
+  const { onHeartbeat } = patience;
+  const checked = await withMarks(await withMarks(rows, 'wanted', onHeartbeat), 'written', onHeartbeat);
+  return writtenMetrics(checked, before && (await withMarks(before, 'written', onHeartbeat)), fields);
 }

@@ -20,7 +20,11 @@ import { longRunMessage } from './long-run.ts';
 import type { Computer } from '../compute/measure-pace.ts';
 import { isActivelySampled } from '../../../common/schemas/datasets/dataset.ts';
 import type { PreparedRun } from '../prepare-run.ts';
-import type { Unfinished } from '../../../common/schemas/results/generation-metrics.ts';
+import {
+  markedStatements,
+  type CheckedResponse,
+  type Unfinished,
+} from '../../../common/schemas/results/generation-metrics.ts';
 import { isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { linearForm } from '../../../common/options/reading.ts';
 import { isLinearProbe } from '../../../ml/training/head-first/frozen-model.ts';
@@ -42,6 +46,15 @@ export function truncatedQuestionMessage(maxTokens: number): string {
 }
 
 export const longerResponsesAdvice = '--max-new-tokens raises the limit, as far as the model’s context length allows.';
+
+/** Returns no warning if nothing is marked. The warning quotes no words, because standard error is often logged. */
+export function unsupportedWarnings(checked: CheckedResponse | undefined): readonly string[] {
+  const marked = (checked ? markedStatements(checked) : []).flatMap(({ marks }, at) =>
+    marks.length === 0 ? [] : `statement ${at + 1} (${[...new Set(marks.map(({ kind }) => kind))].join(', ')})`,
+  );
+  const message = `The input does not support parts of the response: ${marked.join(', ')}. --json gives the words and their sources.`;
+  return marked.length === 0 ? [] : [message];
+}
 
 export const unfinishedWarnings: Readonly<Record<Unfinished, string>> = {
   limit: `The response was cut off at the token limit. ${longerResponsesAdvice}`,

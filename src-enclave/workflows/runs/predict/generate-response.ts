@@ -15,6 +15,10 @@ import { chooseArithmetic } from '../compute/model-computing.ts';
 import { readingForInference, withSystem } from '../plan/choose-reading.ts';
 import { openInferenceModel, type InferenceModel } from '../open-adapter.ts';
 import { plainReading } from '../../../common/options/reading.ts';
+import type { CheckedResponse } from '../../../common/schemas/results/generation-metrics.ts';
+import { adapterFolder } from '../../../ml/model/adapters/adapter-folder.ts';
+import { checkIfRestated } from './check-if-restated.ts';
+import { readProfile } from './text-profile.ts';
 import { askedText } from './encode-prompt.ts';
 import { truncatedQuestionMessage, unfinishedWarnings } from '../plan/run-warnings.ts';
 import { markedUp } from '../../../common/schemas/tasks/spans/offsets.ts';
@@ -37,6 +41,7 @@ export async function* writeAnswer(
   options: GenerateOptions,
   signal: AbortSignal,
   warn: (message: string) => void,
+  onChecked: (checked: CheckedResponse) => void = () => {},
 ): AsyncGenerator<string, void, void> {
   const answerer = await openInferenceModel(options);
   const { checkpoint, definition, parameters } = answerer;
@@ -72,8 +77,11 @@ export async function* writeAnswer(
       const maxNewTokens = options.maxNewTokens ?? responseLimit(answerer.sidecar);
       const asked = askedText(question, checkpoint, { task, system, thinking });
       const how = { maxNewTokens, sampling: { temperature, topP }, seed };
-      const unfinished = yield* streamAnswer(writer, asked, how, signal);
+      const { response, unfinished } = yield* streamAnswer(writer, asked, how, signal);
       if (unfinished) warn(unfinishedWarnings[unfinished]);
+      const profile = options.adapter === null ? null : await readProfile(adapterFolder(options.adapter));
+      const checked = await checkIfRestated({ task, profile }, response, question);
+      if (checked) onChecked(checked);
     } finally {
       await executor.dispose();
     }

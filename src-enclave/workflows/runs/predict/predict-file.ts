@@ -18,7 +18,7 @@ import {
 import { wordTensors } from '../../../ml/model/adapters/word-file.ts';
 import { readingOf } from '../../../common/options/reading.ts';
 import { defaultBatchSize } from '../../../common/options/default-hyperparameters.ts';
-import { hasOffsets, isGenerative } from '../../../common/schemas/tasks/index.ts';
+import { hasOffsets, isGenerative, responds } from '../../../common/schemas/tasks/index.ts';
 import { charactersOf, labelIn, nameOf, newRows, surveyRows, type NewSource, type Survey } from './new-rows.ts';
 import type { Case } from '../../../ml/tasks/task-kind.ts';
 import { answerCases, readCases, type Prediction } from './predict-texts.ts';
@@ -26,7 +26,7 @@ import { expectTexts, type Predictor } from './predictor.ts';
 import { containsLines } from './saved-lines.ts';
 import { tableWriter, type TableWriter } from './table-formats.ts';
 import { countSpans } from './span-lines.ts';
-import { tableFor, type TableOptions } from './table-lines.ts';
+import { notesOn, tableFor, type TableOptions } from './table-lines.ts';
 import { addText, noTexts, shiftFrom } from './text-profile.ts';
 import { openTable, type Counted, type TablePlace, type UnfinishedTable } from './unfinished-table.ts';
 import { countLabels } from './label-lines.ts';
@@ -66,6 +66,11 @@ export async function planPrediction(
   controls: ReadControls = {},
 ): Promise<PredictionJob> {
   expectTexts(model, request.columns.pair !== null, '--pair');
+  if (request.hasSources && (!responds(model.task) || model.profile?.restatesInput === false))
+    throw new Failure(
+      'option-invalid',
+      '--sources needs a generative model whose responses restate their input, as summaries do. Remove that option.',
+    );
   if (model.form !== undefined && request.columns.label !== null)
     throw failureFor('option-invalid', 'formWithoutTruth');
   const survey = await surveyRows({ ...request, hasOrigins: Boolean(request.patients) }, model, controls);
@@ -93,7 +98,7 @@ export function identityOf(model: Predictor): readonly unknown[] {
 }
 
 function fingerprintOf(job: PredictionJob): string {
-  const { model, survey, format, language, isTestRun = false, patients, maxNewTokens } = job;
+  const { model, survey, format, language, isTestRun = false, patients, maxNewTokens, hasSources } = job;
   return sha256OfJson([
     tableRevision,
     ...identityOf(model),
@@ -104,6 +109,7 @@ function fingerprintOf(job: PredictionJob): string {
     ...(patients ? [patients] : []),
     ...(model.extractor ? [model.form] : []),
     ...(maxNewTokens ? [maxNewTokens] : []),
+    ...(hasSources ? ['sources'] : []),
   ]);
 }
 
@@ -136,11 +142,15 @@ async function* readPieces(job: PredictionJob, done: number, signal: AbortSignal
 
 type Answered = Extract<Prediction, { read: unknown }>;
 
-/** Release 0.3.0 wrote no note on an unfinished response, and those before it none on a text that is unlike the training texts. */
+/**
+ * Release 0.4.0 did not check responses. Release 0.3.0 wrote no note on an unfinished one either, and those before it none on a text that is
+ * unlike the training texts.
+ */
 const notesByRelease: readonly ((said: Answered) => Answered)[] = [
   (said) => said,
-  (said) => ({ ...said, unfinished: undefined }),
-  (said) => ({ ...said, unfinished: undefined, read: { ...said.read, unlikeTraining: undefined } }),
+  (said) => ({ ...said, checked: undefined }),
+  (said) => ({ ...said, checked: undefined, unfinished: undefined }),
+  (said) => ({ ...said, checked: undefined, unfinished: undefined, read: { ...said.read, unlikeTraining: undefined } }),
 ];
 
 /**
@@ -223,6 +233,7 @@ function count({ tally, sums }: Counted, prediction: Prediction, truth: number |
     const total = prediction.unfinished === 'limit' ? 'cutOff' : 'looping';
     tally[total] = (tally[total] ?? 0) + 1;
   }
+  if (notesOn(prediction).includes('unsupported')) tally.unsupported = (tally.unsupported ?? 0) + 1;
   if (prediction.kind !== 'label') return;
   const said = expectDefined(tally.labels[prediction.label], 'label');
   said.predicted += 1;

@@ -11,6 +11,7 @@ import { planEvaluation } from '../../../ml/training/batching/batches.ts';
 import { generationBatchSize } from '../../../ml/training/generation/answers.ts';
 import { encodeExamples, kindOf } from '../../../ml/tasks/index.ts';
 import type { Answer, Case, ReadCase } from '../../../ml/tasks/task-kind.ts';
+import { checkIfRestated } from './check-if-restated.ts';
 import type { Predictor } from './predictor.ts';
 import { unlikenessOf } from './text-profile.ts';
 import { noteSeparator } from '../../../common/schemas/datasets/patient-notes.ts';
@@ -72,6 +73,11 @@ function batchesOf(read: readonly Read[], size: number): readonly (readonly Read
   return planEvaluation(lengths, size).map((indices) => indices.map((index) => expectDefined(read[index], 'case')));
 }
 
+async function withCheck(model: Predictor, { text }: ReadCase, said?: Answer): Promise<Answer | undefined> {
+  const checked = said?.kind === 'written' && (await checkIfRestated(model, said.answer, text));
+  return checked ? { ...said, checked } : said;
+}
+
 /** Returns one prediction per case, in order. The same list of cases gives bit-identical results. @throws Failure cancelled. */
 export async function answerCases(
   model: Predictor,
@@ -86,7 +92,7 @@ export async function answerCases(
   for (const batch of [...batchesOf(short, together), ...batchesOf(long, longTextsPerBatch)]) {
     throwIfCancelled(signal);
     const answered = await kindOf(model.task).predict(model, batch, signal);
-    for (const [row, one] of batch.entries()) answers.set(one, answered[row]);
+    for (const [row, one] of batch.entries()) answers.set(one, await withCheck(model, one, answered[row]));
   }
   return all.map((one) => (one.kind === 'read' ? { ...expectDefined(answers.get(one), 'answer'), read: one } : one));
 }

@@ -9,6 +9,7 @@ import type { PredictionDetails } from '../../../data/registry/table/stored-pred
 import { spanCells } from './span-lines.ts';
 import type { NewRow } from './new-rows.ts';
 import type { Prediction } from './predict-texts.ts';
+import { sourceLines, unsupportedWords } from './response-cells.ts';
 import type { Cell } from './table-formats.ts';
 import { labelsCell, trueLabels } from './label-lines.ts';
 import { messagesOf } from '../../../common/i18n/sentence.ts';
@@ -35,8 +36,9 @@ export function notesOn(prediction: Prediction): Notes {
   const { isTruncated, unlikeTraining } = prediction.read;
   const isEmpty = prediction.kind === 'spans' && prediction.spans.length === 0;
   const first: Notes = isTruncated ? ['truncated'] : isEmpty ? ['noSpan'] : [];
-  const unfinished = prediction.kind === 'written' ? prediction.unfinished : undefined;
-  return [...first, unfinished, unlikeTraining].filter((note) => note !== undefined);
+  const { unfinished, checked } = prediction.kind === 'written' ? prediction : {};
+  const last: Notes = checked?.unsupported.length ? ['unsupported'] : [];
+  return [...first, unfinished, unlikeTraining, ...last].filter((note) => note !== undefined);
 }
 
 export function noteText(notes: Notes, language: ResultLanguage): string {
@@ -84,16 +86,23 @@ export type TableOptions = {
   readonly isTestRun?: boolean;
   /** Set to merge the forms of each patient's texts into one row. */
   readonly patients?: PatientOptions | null;
+  /** True to add a column with the source of each generated statement. */
+  readonly hasSources?: boolean;
 };
 
-export function tableFor(model: ModelFacts, { columns, language, isTestRun = false, patients }: TableOptions): Table {
+export function tableFor(
+  model: ModelFacts,
+  { columns, language, isTestRun = false, patients, hasSources = false }: TableOptions,
+): Table {
   if (patients) return { heads: [], linesOf: (row, said) => [letterLine(row, valuesOf(said))] };
   const say = words[language];
   const { heads, linesOf } = predictionTable(model, columns, language);
-  if (!isTestRun) return { heads, linesOf };
+  const added: Column[] = [];
+  if (hasSources) added.push([say.sources, (_, said) => sourceLines(said, language)]);
+  if (isTestRun) added.push([say.use, () => say.testRun]);
   return {
-    heads: [...heads, say.use],
-    linesOf: (row, said) => linesOf(row, said).map((cells) => [...cells, say.testRun]),
+    heads: [...heads, ...added.map(([head]) => head)],
+    linesOf: (row, said) => linesOf(row, said).map((cells) => [...cells, ...added.map(([, cell]) => cell(row, said))]),
   };
 }
 
@@ -138,6 +147,10 @@ function tableColumns(
     ...ids,
     ...answers,
     ...truths,
-    [say.note, (_, said) => noteText(notesOn(said), language)],
+    // The note on unsupported words comes last, so they follow it.
+    [
+      say.note,
+      (_, said) => [noteText(notesOn(said), language), unsupportedWords(said, language)].filter(Boolean).join(': '),
+    ],
   ];
 }

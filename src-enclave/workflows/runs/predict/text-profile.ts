@@ -16,6 +16,7 @@ import {
 } from '../../../common/schemas/results/predictions.ts';
 import type { EncodedText } from '../../../ml/training/batching/encode.ts';
 import { evenlySpread } from '../../../ml/training/evaluation/evaluation.ts';
+import { restatesInput } from '../../../ml/training/grounding/restating.ts';
 import { completionStart } from '../../../ml/model/objectives/next-token.ts';
 import type { Unlikeness } from '../../../common/schemas/results/tried-models.ts';
 
@@ -97,7 +98,9 @@ export function profileOf(texts: readonly EncodedText[], isPrivate: boolean): Te
   const all = (name: 'length' | 'rarity' | 'tokenSize'): number[] => measured.map((one) => one[name]);
   // Each text is compared with the mean of the others, as a new text will be.
   const similarities = measured.map(({ vector }) => (dot(vector, sums.words) - 1) / (sums.texts - 1));
+  const isRestated = restatesInput(evenlySpread(texts, maxProfiled));
   return {
+    ...(isRestated !== undefined && { restatesInput: isRestated }),
     texts: sums.texts,
     tokens: typicalTokens(sums),
     words: sums.words.map((sum) => Math.round((1000 * sum) / sums.texts)),

@@ -1,5 +1,5 @@
 // Finds numbers, doses and names in generated text that do not occur in its input, as a sign of hallucination. It only compares words, so a
-// computed total or a brand name for a generic drug is flagged too. The references are therefore counted in the same way, for comparison.
+// computed total or a brand name for a generic drug is flagged too.
 
 import { findIdentifiers } from '../../../data/identifiers/find-identifiers.ts';
 import { listsOf } from '../../../data/identifiers/detectors/tagged.ts';
@@ -31,6 +31,16 @@ function amountsIn(text: string) {
   });
 }
 
+const months = 'january february march april may june july august september october november december'.split(' ');
+const laterDays =
+  'eleventh twelfth thirteenth fourteenth fifteenth sixteenth seventeenth eighteenth nineteenth twentieth'.split(' ');
+
+/** Returns the numbers by which a written date may give these words. */
+const dateNumbersOf = (words: ReadonlySet<string>): readonly number[] => [
+  ...months.flatMap((month, at) => (words.has(month) ? [1 + at] : [])),
+  ...laterDays.flatMap((day, at) => (words.has(day) ? [11 + at] : [])),
+];
+
 const wordsIn = (text: string): readonly RegExpExecArray[] => [...text.matchAll(/\p{L}{2,}/gu)];
 
 function isMedicine(word: string): boolean {
@@ -38,13 +48,20 @@ function isMedicine(word: string): boolean {
 }
 
 /** Returns the unsupported items in the order in which they occur. Names include those of people, places and medicines. */
-export function unsupportedIn(answer: string, input: string): readonly Unsupported[] {
-  const given = amountsIn(input);
+export function addedDetails(answer: string, input: string): readonly Unsupported[] {
+  // A transcript may spell an abbreviation out, as in "M R I".
+  const joined = input.replaceAll(/(?<=\b\p{Lu}) (?=\p{Lu}\b)/gu, '');
+  const known = new Set(wordsIn(`${input} ${joined}`).map(([word]) => word.toLowerCase()));
+  // Shorthand attaches numbers to letters, as in "T2DM" and "x3d".
+  const attached = Array.from(input.matchAll(/(?<=\p{L})\d+/gu), ([digits]) => Number(digits));
+  const given = [
+    ...amountsIn(input),
+    ...[...attached, ...dateNumbersOf(known)].map((value) => ({ value, unit: undefined })),
+  ];
   const amounts = amountsIn(answer)
     .filter(({ isCounted }) => isCounted)
     .filter(({ value, unit }) => !given.some((one) => one.value === value && (unit === undefined || one.unit === unit)))
     .map(({ start, end, unit }): Unsupported => ({ kind: unit === undefined ? 'number' : 'dose', start, end }));
-  const known = new Set(wordsIn(input).map(([word]) => word.toLowerCase()));
   const named = findIdentifiers(answer, { classes: new Set(['name', 'place']) }).filter(({ start, end }) =>
     wordsIn(answer.slice(start, end)).some(([word]) => !known.has(word.toLowerCase())),
   );
@@ -52,8 +69,13 @@ export function unsupportedIn(answer: string, input: string): readonly Unsupport
     .filter(([word]) => !known.has(word.toLowerCase()) && isMedicine(word.toLowerCase()))
     .map(({ 0: word, index }) => ({ start: index, end: index + word.length }));
   const names = [...named, ...medicines].map(({ start, end }): Unsupported => ({ kind: 'name', start, end }));
+  return withoutOverlaps([...names, ...amounts]);
+}
+
+/** Puts marks in the order of the text. Of two that begin together, the earlier in the list stays. */
+export function withoutOverlaps(marks: readonly Unsupported[]): readonly Unsupported[] {
   let end = 0;
-  return [...names, ...amounts]
+  return marks
     .toSorted((a, b) => a.start - b.start)
     .filter((one) => {
       if (one.start < end) return false;

@@ -70,7 +70,7 @@ function joined(before: number, next: number): number | null {
   return before >= 1 && before <= 20 && next >= 10 && next < 100 ? 100 * before + next : null;
 }
 
-function renderMessage(text: string): readonly NumberFound[] {
+function inWords(text: string): readonly NumberFound[] {
   const found: NumberFound[] = [];
   for (const { 0: word, index: start } of text.matchAll(/\p{L}+/gu)) {
     const [value, hint, end] = [values.get(word.toLowerCase()), hints.get(word.toLowerCase()), start + word.length];
@@ -94,4 +94,4 @@ function renderMessage(text: string): readonly NumberFound[] {
   return found;
 }
 
-export const numbersIn = (text: string): readonly NumberFound[] => [...inDigits(text), ...renderMessage(text)];
+export const numbersIn = (text: string): readonly NumberFound[] => [...inDigits(text), ...inWords(text)];

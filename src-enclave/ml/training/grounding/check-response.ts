@@ -1,0 +1,121 @@
+// Compares each statement of a generated response with its input, and marks what the input does not support
+// (docs/guides/checking-responses.md). Import this module only when it is needed, because name detection is slow to load.
+
+import type { CheckedResponse, Unsupported } from '../../../common/schemas/results/generation-metrics.ts';
+import type { TextRange } from '../../../common/schemas/tasks/spans/words.ts';
+import { isDenial } from '../assertion/assertion.ts';
+import { judgeIn } from '../assertion/judge.ts';
+import { hasDenialSign } from '../assertion/sentence.ts';
+import { layoutOf } from '../fields/layout.ts';
+import { addedDetails, withoutOverlaps } from './added-details.ts';
+import { matchWords, sourceOf, type MatchedWord, type Mention } from './mentions.ts';
+import { passagesOf, type Passage, type Word } from './passages.ts';
+import { isBodyPart, type Qualifier } from './vocabulary.ts';
+
+/** What a text says of a finding. A member is null if the text leaves it open. */
+type Claim = { readonly isDenied: boolean | null; readonly isRelatives: boolean | null };
+type ClaimReader = (mention: Mention) => Promise<Claim>;
+
+const open: Claim = { isDenied: null, isRelatives: null };
+/** A word that the input mentions more often than this is not compared, because one of its mentions nearly always agrees. */
+const maxMentions = 8;
+/** The number of words by which a side may stand apart from its finding. A relative applies to the whole passage. */
+const reach: Readonly<Record<Qualifier['kind'], number>> = { side: 3, relative: Infinity };
+
+const familyHistory = /\b(?:family|fhx?|familienanamnese)\b/i;
+
+const marked = (kind: Unsupported['kind'], { start, end }: TextRange): Unsupported => ({ kind, start, end });
+
+function claimsIn(text: string): ClaimReader {
+  const layout = layoutOf(text, true);
+  const judge = judgeIn(layout);
+  return async ({ word, passage: { question, words } }) => {
+    if (question && word.end <= question.end) return { ...open, isDenied: question.isDenied || null };
+    const { assertion, language } = await judge(word);
+    if (language === 'foreign' || assertion === 'uncertain' || assertion === 'hypothetical') return open;
+    const [isDenied, sentence] = [isDenial(assertion), layout.sentenceAround(word)];
+    const namesRelative =
+      familyHistory.test(sentence.before) || words.some((one) => one.qualifier?.kind === 'relative');
+    return {
+      // The model takes "the heart is normal" for a denial, which it is not of the heart.
+      isDenied: isDenied && language === 'english' && !hasDenialSign(sentence) ? null : isDenied,
+      // It also takes a companion's "he" for a relative.
+      isRelatives:
+        assertion === 'other' || assertion === 'other-negated' ? namesRelative || null : namesRelative ? null : false,
+    };
+  };
+}
+
+/** Marks a finding that the input lacks, that it denies instead of affirming or the reverse, or that it states only of a relative. */
+async function checkFinding(
+  { word, mentions }: MatchedWord,
+  passage: Passage,
+  read: { readonly stated: ClaimReader; readonly given: ClaimReader },
+): Promise<readonly Unsupported[]> {
+  if (mentions.length === 0) return [marked('finding', word)];
+  // "No chest pain" does not deny the chest.
+  if (isBodyPart(word.text) || mentions.length > maxMentions) return [];
+  const stated = await read.stated({ word, passage });
+  const given = await Promise.all(mentions.map(read.given));
+  if (stated.isDenied !== null && given.every(({ isDenied }) => isDenied === !stated.isDenied))
+    return [marked('denial', word)];
+  const isMovedToPatient = stated.isRelatives === false && given.every(({ isRelatives }) => isRelatives === true);
+  return isMovedToPatient ? [marked('relative', word)] : [];
+}
+
+/** Returns the side or relative that is nearest to a word. One before the word wins, as in "left effusion and right pneumothorax". */
+function qualifierNear({ word, passage: { words } }: Mention, kind: Qualifier['kind']): Word | undefined {
+  const at = words.indexOf(word);
+  const isOfKind = ({ qualifier }: Word): boolean => qualifier?.kind === kind;
+  const [before, after] = [words.slice(Math.max(0, at - reach[kind]), at), words.slice(at + 1, at + 1 + reach[kind])];
+  return before.findLast(isOfKind) ?? after.find(isOfKind);
+}
+
+const valuesOf = (words: readonly (Word | undefined)[]): ReadonlySet<string> =>
+  new Set(words.flatMap((word) => word?.qualifier?.values ?? []));
+
+/** Marks a finding's side or relative if the input gives the finding another one, or has it nowhere. */
+function checkQualifiers(
+  { word, mentions }: MatchedWord,
+  passage: Passage,
+  inInput: ReadonlySet<string>,
+): readonly Unsupported[] {
+  return (['side', 'relative'] as const).flatMap((kind) => {
+    const stated = qualifierNear({ word, passage }, kind);
+    if (stated === undefined) return [];
+    const own = mentions.map((mention) => qualifierNear(mention, kind));
+    const given = own.length > 0 && !own.includes(undefined) ? valuesOf(own) : inInput;
+    const values = [...valuesOf([stated])];
+    // "Bilateral" claims both sides, but "a parent" claims only one of two.
+    const isGiven = kind === 'side' ? values.every((one) => given.has(one)) : values.some((one) => given.has(one));
+    return isGiven ? [] : [marked(kind, stated)];
+  });
+}
+
+/** Blanks the reasoning before a response, which is not a statement about the patient. The offsets stay the same. */
+const withoutReasoning = (response: string): string =>
+  response.replace(/^[^]*<\/think>/, (reasoning) => ' '.repeat(reasoning.length));
+
+/**
+ * Returns the response's statements with their sources, and the unsupported words in order.
+ * @throws Failure model-missing, model-corrupt, if a built-in model is damaged.
+ */
+export async function checkResponse(whole: string, input: string): Promise<CheckedResponse> {
+  const response = withoutReasoning(whole);
+  const [statements, passages] = [passagesOf(response), passagesOf(input)];
+  const matched = await matchWords(statements, passages);
+  const read = { stated: claimsIn(response), given: claimsIn(input) };
+  const inInput = valuesOf(passages.flatMap(({ words }) => words));
+  const marks = [...addedDetails(response, input)];
+  for (const [at, statement] of statements.entries())
+    for (const word of matched[at]?.filter(({ isClinical }) => isClinical) ?? [])
+      marks.push(...checkQualifiers(word, statement, inInput), ...(await checkFinding(word, statement, read)));
+  return {
+    statements: statements.map(({ start, end }, at) => ({
+      start,
+      end,
+      source: sourceOf(matched[at] ?? [])?.text ?? null,
+    })),
+    unsupported: withoutOverlaps(marks),
+  };
+}
