@@ -57,15 +57,16 @@ export function writtenLines(metrics: Metrics, alone: number | null, language: R
   const before = untrained === undefined ? '' : `, ${words.before({ value: percent(untrained.rouge1) })}`;
   const best = besideTrivial(metrics);
   const verdict = best?.isUsable === false ? `${words.trivial.notUsable[best.name]} ` : '';
+  // The app shows only the first two lines until its details are opened.
   const measured = [
     rouge1Interval && words.interval({ between: interval(rouge1Interval) }),
+    ...trivialLines(metrics, language),
     alone !== null && words.alone({ share: percent(alone) }),
     words.measured({ rows: testRows(answers) }),
   ];
   return [
     `${verdict}${words.overlap({ share: percent(rouge1) })}${before}.`,
     measured.filter(Boolean).join(' '),
-    ...trivialLines(metrics, language),
     ...unsupportedLines(metrics, language),
     ...(json ? [words.json({ valid: percent(json.valid), f1: percent(json.f1) })] : []),
   ];

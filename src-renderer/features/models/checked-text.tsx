@@ -43,7 +43,7 @@ export function CheckedText({ text, checked }: CheckedTextProps): ReactElement {
               </div>
             ))}
           </dl>
-          <p>{t('results.written.unmarked')}</p>
+          {t('results.written.unmarked')}
         </details>
       )}
     </div>

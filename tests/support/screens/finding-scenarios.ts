@@ -193,6 +193,12 @@ export const findingScenarios: readonly Scenario[] = [
     place: `#/runs/${id}`,
     state: () => withRun(writingEvents(), 'finished'),
   },
+  {
+    name: 'run-writes-metrics',
+    place: `#/runs/${id}`,
+    press: 'Metrics',
+    state: () => withRun(writingEvents(), 'finished'),
+  },
   { name: 'study-like-run', place: `#/new-study/run/${id}`, state: () => withRun(rareFindingEvents(), 'finished') },
   { name: 'run-several-labels', place: `#/runs/${id}`, state: () => withRun(labelSetEvents(), 'finished') },
   { name: 'run-by-auroc', place: `#/runs/${id}`, state: () => withRun(rareFindingEvents(true), 'finished') },

@@ -103,8 +103,8 @@ export const written = {
     },
     copy: 'Copying the input reaches {{copy}}, and no reference response occurs twice.',
     both: 'Copying the input reaches {{copy}}, and always giving the commonest response {{commonest}}.',
-    lead: 'The model differs from the best of these by {{between}} points (95% confidence interval).',
-    unclear: 'The model is not clearly better: it differs by {{between}} points (95% confidence interval).',
+    lead: 'The model’s lead is {{between}} points (95% confidence interval).',
+    unclear: 'The model is not clearly better: its lead is {{between}} points (95% confidence interval).',
     advice:
       'More training rows, more hospitals or a larger model would help. Also check that the responses fit the token limit.',
     short: { copy: '{{value}} by copying the input', commonest: '{{value}} for the commonest response' },
