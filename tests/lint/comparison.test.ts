@@ -23,10 +23,12 @@ it('the README shows their summary', () => {
   expect(unpadded(readFileSync(join(root, 'README.md'), 'utf8'))).toContain(unpadded(summaryTable(committed)));
 });
 
-it('the README names the partition, and gives local-only training under an even one too', () => {
-  expect(readFileSync(join(root, 'README.md'), 'utf8')).toMatch(
-    /Dirichlet[^]*\| local-only, skewed.*\n\| local-only, even/,
-  );
+it('the README gives local-only training under an even partition too, because a skewed one overstates the gain', () => {
+  const readme = readFileSync(join(root, 'README.md'), 'utf8');
+  for (const column of ['local', 'local-skewed']) {
+    const score = committed.find((run) => run.dataset === 'ade' && run.column === column)?.score;
+    expect(readme).toContain((100 * Number(score)).toFixed(1));
+  }
 });
 
 it('the published baseline for pairs is as good as scikit-learn’s, which has the cosine of the two texts', () => {
@@ -60,11 +62,8 @@ it('a table averages seeds, marks a linear model, and pairs runs by their seed',
     result('split', 2, 10),
   ];
   // The margin is that of a paired t-test: 2.0227 · √(0.25 · 0.75 / 39).
-  expect(summaryTable(results).split('\n').slice(2)).toEqual([
-    '| plain federated | 62.5† |',
-    '| method 1, LoRA | 0.0 ± 0.0 |',
-    '| method 2, LoRA | **−25.0 ± 14.0** |',
-  ]);
+  expect(comparisonPage(results)).toContain('| plain federated | 62.5† (2) |');
+  expect(comparisonPage(results)).toContain('| method 1, LoRA | 0.0 ± 0.0 |\n| method 2, LoRA | **−25.0 ± 14.0** |');
 });
 
 it('a published score stands beside ours, and is no difference', () => {

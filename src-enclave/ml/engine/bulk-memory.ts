@@ -7,8 +7,8 @@ import { collectGarbage } from '../../common/base/collect-garbage.ts';
 /** Copies `source` to the start of `target`, which must not overlap it. @throws RangeError if `target` is too short. */
 export function copyBytes({ buffer, byteOffset, byteLength }: ArrayBufferView, target: ArrayBufferView): void {
   if (byteLength > target.byteLength) throw new RangeError('the target of a copy is too short');
-  if (byteLength > 0)
-    Buffer.from(target.buffer, target.byteOffset, byteLength).fill(new Uint8Array(buffer, byteOffset, byteLength));
+  const source = Buffer.from(buffer, byteOffset, byteLength);
+  if (byteLength > 0) Buffer.from(target.buffer, target.byteOffset, byteLength).fill(source);
 }
 
 const largeBytes = 2 ** 28;

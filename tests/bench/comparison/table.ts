@@ -86,17 +86,15 @@ const cost =
     return values.length === 0 ? '' : meanOf(values).toFixed(0);
   };
 
-/** Returns the README's table, which gives the paper's methods as differences from plain federated training. */
-export const summaryTable = (results: readonly Result[]): string =>
-  table(groupsIn(results).small, (own, dataset) =>
-    (own.some(({ column }) => methods.has(column)) ? difference : score)(own, dataset),
-  );
-
-function scoreTable(shown: readonly Measured[]): string {
+function scoreTable(shown: readonly Measured[], cell: Cell): string {
   const published = shown.map((dataset) => dataset.published ?? '');
-  const firstRows = published.some(Boolean) ? [['published', ...published]] : [];
-  return table(shown, (own, dataset) => `${score(own, dataset)} (${own.length})`, firstRows);
+  return table(shown, cell, published.some(Boolean) ? [['published', ...published]] : []);
 }
+
+const scoreWithSeeds: Cell = (own, dataset) => `${score(own, dataset)} (${own.length})`;
+
+/** Returns the README's table, which has the scores on the large datasets. */
+export const summaryTable = (results: readonly Result[]): string => scoreTable(groupsIn(results).large, score);
 
 function dataTable(all: readonly Measured[]): string {
   const rows = all.map(({ title, sizes, runs }) => [
@@ -118,7 +116,7 @@ export function comparisonPage(results: readonly Result[]): string {
     `\`npm run study\` wrote this page (${dates}). [Comparing the paper's methods](README.md) explains it.`,
     '## Scores',
     'Scores are means over the seeds, whose number is in brackets. They are in %, except perplexity, where lower is better. A † means that a run kept the linear stage, without fine-tuning. An empty cell was not measured.',
-    ...[large, small, withoutMethods].map(scoreTable),
+    ...[large, small, withoutMethods].map((shown) => scoreTable(shown, scoreWithSeeds)),
     '## Differences from plain federated training',
     'Each run is compared with the plain run of the same seed. A difference is bold if its 95% interval excludes zero.',
     ...tables(difference),

@@ -138,8 +138,9 @@ for (const { model, arithmetic, isThere, hasStateDisk, change } of splitModels)
     expect(values.some((byte) => byte !== 0)).toBe(true);
     const stateDisk = join(folder, 'server/state.img');
     expect(text('split.log').includes('state is kept in memory only')).toBe(!hasStateDisk);
-    if (hasStateDisk) expectEncrypted(stateDisk, statSync(deltas).size);
-    else expect(writtenBytes(stateDisk)).toEqual({ random: 0, plain: 0 });
+    const { random, plain } = writtenBytes(stateDisk);
+    expect(plain).toBe(0);
+    expect(hasStateDisk ? random > statSync(deltas).size : random === 0).toBe(true);
     const [book = ''] = globSync(join(folder, 'split-drive/pairs-for-ash/pads/ash-*'));
     await expectSealedPad(book, join(folder, 'server/study.tar'), 100_000);
   });
