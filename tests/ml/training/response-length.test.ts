@@ -58,7 +58,9 @@ it.each([endsAt700, neverEnds, loops])('streams what a batch gives, for response
   const pieces = streamAnswer(writer, prompt(kind, 10), { maxNewTokens: 800, sampling: greedy, seed: 0 });
   let [text, piece] = ['', await pieces.next()];
   for (; !piece.done; piece = await pieces.next()) text += piece.value;
-  const streamed = piece.value ? { answer: `${text}…`, unfinished: piece.value } : { answer: text };
+  const { response, unfinished } = piece.value;
+  expect(response).toBe(text);
+  const streamed = unfinished ? { answer: `${text}…`, unfinished } : { answer: text };
   expect([streamed]).toEqual(await writeAnswers(writer, [prompt(kind, 10)], 800));
 });
 
