@@ -14,6 +14,7 @@ import { IntegerProducts, type MaxQuantisedValue } from './integer-products.ts';
 import { ScaledTensors, type ScaledRows } from './scaled-rows.ts';
 import type { OnnxAttribute, OnnxInitializer, OnnxNode } from './model-writer.ts';
 import type { NodeWriter } from './node-writer.ts';
+import { addScatter } from './scatter-nodes.ts';
 
 const elementwise: Readonly<Record<string, string>> = {
   add: 'Add',
@@ -344,15 +345,14 @@ export class Emitter {
         return this.#add('Gather', inputs.slice(0, 2), outputs, { axis: int(0) });
       case 'scatterAddRows': {
         const [ids, updates] = [input(0), input(1)];
-        this.#add(
-          'ConstantOfShape',
-          [this.#constants.sizes([operation.rows, expectDefined(updates.shape[1], 'width')])],
-          [`${output}_zeros`],
+        const source = ids.node.operation;
+        const mayRepeat = source.kind !== 'constant' || new Set(this.#graph.table(source.label)).size !== ids.shape[0];
+        const names = { ids: this.#cast(ids), updates: this.name(updates) };
+        return addScatter(
+          this.#writer,
+          { ...names, updateShape: updates.shape, rows: operation.rows, mayRepeat },
+          output,
         );
-        this.#add('Reshape', [this.#cast(ids), this.#constants.sizes([...ids.shape, 1])], [`${output}_ids`]);
-        return this.#add('ScatterND', [`${output}_zeros`, `${output}_ids`, this.name(updates)], outputs, {
-          reduction: 'add',
-        });
       }
       case 'reduceSum':
         return this.#add('ReduceSum', [inputName(0), this.#constants.integers(operation.axes)], outputs, {
