@@ -109,6 +109,8 @@ type TuningPolicy = {
   readonly hasEqualEpochs?: true;
   /** True if a hospital with one step in each round has no warm-up, which would give its first round a learning rate of zero. */
   readonly skipsSingleStepWarmup?: true;
+  /** True if a generative model computes the common beginning of a batch's texts once, which gives it one dropout mask. */
+  readonly sharesPrefix?: true;
   /** The defaults of entity recognition, where they differ from today's. */
   readonly entityDefaults: Partial<TaskDefaults>;
 };
@@ -163,7 +165,13 @@ const policy4: TuningPolicy = {
   },
 };
 
-const policy5: TuningPolicy = { ...policy4, hasEqualEpochs: true, skipsSingleStepWarmup: true, entityDefaults: {} };
+const policy5: TuningPolicy = {
+  ...policy4,
+  hasEqualEpochs: true,
+  skipsSingleStepWarmup: true,
+  sharesPrefix: true,
+  entityDefaults: {},
+};
 
 /** Runs and studies record their policy's number. The first two policies are told apart by the linear stage's `revision`. */
 export const currentTuningPolicy = 5;

@@ -7,9 +7,9 @@ import { activationBytes } from '../tensor/checkpoints.ts';
 import { gradients } from '../tensor/gradient.ts';
 import type { Graph, Tensor } from '../tensor/graph.ts';
 import { operators } from '../tensor/operators.ts';
-import { packRows } from '../tensor/pack-rows.ts';
+import { packRows, type RowPacking } from '../tensor/pack-rows.ts';
 
-type Grid = { readonly batch: number; readonly tokens: number; readonly packed?: number };
+type Grid = Omit<RowPacking, 'packed'> & { readonly packed?: number };
 
 /** A training step whose activations exceed this size uses activation checkpointing. */
 const maxActivationBytes = 3e9;

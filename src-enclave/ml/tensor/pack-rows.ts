@@ -8,11 +8,13 @@ import type { LoweredGraph } from './lowering.ts';
 import type { Operation } from './operation.ts';
 import { operators, scatterColumns } from './operators.ts';
 
-type RowPacking = {
+export type RowPacking = {
   readonly batch: number;
   readonly tokens: number;
   /** The number of packed rows: all real positions, plus at least one row of padding. */
   readonly packed: number;
+  /** True if texts begin with the same tokens as the first text, and only that text has packed rows for them. */
+  readonly sharesPrefix?: true;
 };
 
 const elementwise: ReadonlySet<string> = new Set(
@@ -50,10 +52,20 @@ function scatteredBy({ operation, inputs }: GraphNode) {
   return ids && x ? { ids, x, width: scatter.operation.rows } : null;
 }
 
+/** Fills the shared positions of all texts with the first text's rows. The gradient of those rows is then the sum over the texts. */
+function withSharedPrefix(graph: Graph, rows: Tensor, { batch, tokens }: RowPacking): Tensor {
+  const op = operators(graph);
+  const isShared = graph.input('sharedPositions', [batch, tokens, 1]);
+  const grid = op.reshape(rows, [batch, tokens, expectDefined(rows.shape[1], 'width')]);
+  const first = op.slice(grid, 0, 0, 1); // [1, tokens, width]
+  return op.reshape(op.add(op.mul(grid, op.sub(graph.scalar(1), isShared)), op.mul(first, isShared)), rows.shape);
+}
+
 /**
  * Returns a new graph with the same outputs and two extra int32 inputs. `packedRows` [packed] gives the grid position of each packed row.
  * `gridRows` [batch·tokens] gives the packed row of each position, with padding positions pointing to a padding row. Values at padding
- * positions must not affect the loss.
+ * positions must not affect the loss. With `sharesPrefix`, which needs causal attention, the float32 input `sharedPositions` [batch, tokens, 1]
+ * is 1 where a text takes the first text's row, and `gridRows` treats those positions as padding.
  */
 export function packRows(source: Graph, outputs: readonly Tensor[], packing: RowPacking): LoweredGraph {
   const graph = new Graph();
@@ -64,8 +76,12 @@ export function packRows(source: Graph, outputs: readonly Tensor[], packing: Row
   const packed = new Map<Tensor, Tensor>();
   const isRows = new Set<Tensor>();
 
+  const unpacked = (tensor: Tensor): Tensor => {
+    const rows = op.selectRows(expectDefined(packed.get(tensor), 'rows'), gridRows, packedRows);
+    return packing.sharesPrefix ? withSharedPrefix(graph, rows, packing) : rows;
+  };
   const wholeOf = (tensor: Tensor): Tensor => {
-    const known = whole.get(tensor) ?? op.selectRows(expectDefined(packed.get(tensor), 'rows'), gridRows, packedRows);
+    const known = whole.get(tensor) ?? unpacked(tensor);
     whole.set(tensor, known);
     return known;
   };

@@ -13,7 +13,7 @@ import {
   type ProgramMode,
 } from '../model/model-definition.ts';
 import { fittingTexts, inParts, trainedAtOnce, type StepResult } from './batching/step-memory.ts';
-import { batchInputs, weightsByPerson, type BatchInputs, type BatchShape } from './batching/collate.ts';
+import { batchInputs, labelledCount, weightsByPerson, type BatchInputs, type BatchShape } from './batching/collate.ts';
 import { StateBatches, vectorCountInput, type BorrowedStates, type CutStates } from './activations/cut-states.ts';
 import { wordSourcesOf } from '../model/heads/word-scopes.ts';
 import type { EncodedText } from './batching/encode.ts';
@@ -22,6 +22,7 @@ import { leadProgram } from '../model/lead-program.ts';
 import { textLoss } from '../model/objectives/index.ts';
 import { gradientNorm } from './optimizer/clip.ts';
 import { ProgramCache, programsToKeep } from './kept-programs.ts';
+import { KnownLosses } from './evaluation/known-losses.ts';
 import { TextGenerator } from './generation/generation.ts';
 import {
   addScaled,
@@ -46,6 +47,8 @@ type Dropout = { readonly seed: number; readonly step: number };
 
 const noDropout: Dropout = { seed: 0, step: 0 };
 const hasWindows = ({ windows }: EncodedText): boolean => windows !== undefined;
+const gridKey = ({ batch, tokens, packed, sharesPrefix }: Bucket): string =>
+  [batch, tokens, packed, sharesPrefix].join();
 const tokensOf = (texts: readonly EncodedText[]): number => texts.reduce((sum, { ids }) => sum + ids.length, 0);
 
 /** The interface that evaluation and generation need, wherever the model's layers are computed. */
@@ -64,6 +67,7 @@ export class ModelSession {
   readonly #executor: Executor;
   readonly #stateBatches: StateBatches | null;
   readonly #programs: ProgramCache;
+  readonly #knownLosses = new KnownLosses();
 
   /** With `states`, only the layers after their cut are computed, and the texts need no input tokens. */
   constructor(definition: ModelDefinition, executor: Executor, states: CutStates | BorrowedStates | null = null) {
@@ -77,11 +81,13 @@ export class ModelSession {
 
   shape(batchSize: number): BatchShape {
     const { config, head, virtualTokens } = this.definition;
-    return { batchSize, virtualTokens, padTokenId: config.padTokenId ?? 0, head };
+    // Texts whose hidden states are given need not have their tokens, and noise makes their states differ.
+    const sharesPrefix = head.kind === 'languageModel' && head.sharesPrefix === true && this.states === null;
+    return { batchSize, virtualTokens, padTokenId: config.padTokenId ?? 0, head, sharesPrefix };
   }
 
   async #program(bucket: Bucket, mode: ProgramMode): Promise<CompiledProgram> {
-    const key = `${mode} ${bucket.batch} ${bucket.tokens} ${bucket.labelled} ${bucket.packed ?? ''}`;
+    const key = `${mode} ${bucket.labelled} ${gridKey(bucket)}`;
     return await this.#programs.compiled(key, () => this.definition.program(bucket, mode, this.states?.cut));
   }
 
@@ -108,8 +114,8 @@ export class ModelSession {
     if (texts.some(hasWindows))
       return await overWindows(texts, (batch) => this.hiddenStates(batch, windowsAtOnce, cut, parameters, signal));
     const { bucket, inputs } = batchInputs(texts, this.shape(batchSize), texts.length);
-    const { batch, tokens, packed = '' } = bucket;
-    const program = await this.#programs.compiled(`front ${cut} ${batch} ${tokens} ${packed}`, () =>
+    const { tokens } = bucket;
+    const program = await this.#programs.compiled(`front ${cut} ${gridKey(bucket)}`, () =>
       this.definition.front(bucket, cut),
     );
     const read = parameters.subarray(0, this.definition.frontLayout(cut).length);
@@ -178,7 +184,8 @@ export class ModelSession {
     const isTooLarge = this.#hasTokenLoss && texts.length > fittingTexts(this.definition, texts);
     if (isTooLarge || texts.some(hasWindows))
       return await this.#stepPersonByPerson(texts, people, clipNorm, parameters, signal);
-    const batch = batchInputs(texts, this.shape(batchSize), 1);
+    // A shared row would mix the gradients of several people before they are clipped.
+    const batch = batchInputs(texts, { ...this.shape(batchSize), sharesPrefix: false }, 1);
     const size = batch.bucket.batch;
     const members = new Float32Array(size * size);
     for (const [text, person] of people.entries()) members[person * size + text] = 1;
@@ -297,7 +304,17 @@ export class ModelSession {
     const [{ words, head }, classes] = [this.definition, this.#classes];
     const atOnce = isTokenHead(head) ? windowsAtOnce : Math.min(batchSize, fittingTexts(this.definition, texts));
     const evaluate = (batch: readonly EncodedText[]) => this.#evaluate(batch, atOnce, parameters, signal);
-    if (this.#hasTokenLoss) return await predictTokens(texts, { classes, atOnce }, evaluate);
+    const ofTokens = (some: readonly EncodedText[]) => predictTokens(some, { classes, atOnce }, evaluate);
+    if (head.kind === 'languageModel') {
+      const byText = await this.#knownLosses.of(texts, parameters, async (missing) => {
+        const { rowLosses } = await ofTokens(missing);
+        let end = 0;
+        return missing.map((text) => rowLosses.slice(end, (end += labelledCount([text], head))));
+      });
+      const rowLosses = joined(byText);
+      return { logits: new Float32Array(), rowLosses, batch: { labelled: rowLosses.length }, windowLogits: [] };
+    }
+    if (isTokenHead(head)) return await ofTokens(texts);
     if (words === null && !texts.some(hasWindows)) {
       const { batch, outputs } = await this.#evaluate(texts, batchSize, parameters, signal);
       const logits = outputs.get('logits') ?? new Float32Array();

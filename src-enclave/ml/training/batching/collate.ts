@@ -2,6 +2,7 @@
 // all of them. Padding rows have zero weight in the loss.
 
 import { roundUp } from '../../../common/base/round-up.ts';
+import { sumOf } from '../../../common/base/sums.ts';
 import { minBatchRows } from '../../engine/executor.ts';
 import { classesOf, objectiveOf, type Bucket, type HeadConfig } from '../../model/model-definition.ts';
 import type { EncodedText } from './encode.ts';
@@ -12,6 +13,8 @@ export type BatchShape = {
   readonly virtualTokens: number;
   readonly padTokenId: number;
   readonly head: HeadConfig;
+  /** True to compute the tokens that texts share with the beginning of the first text, such as a system prompt, only once. */
+  readonly sharesPrefix?: boolean;
 };
 
 export type BatchInputs = {
@@ -38,24 +41,40 @@ function packedSize(real: number): number {
   return Math.max(minBatchRows, roundUp(real + 1, Math.max(16, 2 ** Math.floor(Math.log2(real + 1)) / 8)));
 }
 
+/** Sharing costs a few passes over the attention's inputs, and pays if it saves this fraction of the tokens. */
+const minSharedFraction = 1 / 16;
+
+/** Returns how many of each text's first tokens are those of the first text, or null if too few are. */
+function sharedLengths(texts: readonly EncodedText[]): readonly number[] | null {
+  const first = texts[0]?.ids ?? [];
+  const lengths = texts.map(({ ids }, row) => {
+    const different = Array.from(ids).findIndex((id, position) => id !== first[position]);
+    return row === 0 ? 0 : different < 0 ? ids.length : different;
+  });
+  return sumOf(lengths) >= minSharedFraction * sumOf(texts.map(({ ids }) => ids.length)) ? lengths : null;
+}
+
 /**
- * Returns the index maps between packed rows and the padded grid, as `packRows` takes them, or null if there is no padding. Packing is used
- * even if it saves nothing, because an unpacked program would need its own session and memory.
+ * Returns the inputs that map between packed rows and the padded grid, as `packRows` takes them, or null if there is no padding. Packing is
+ * used even if it saves nothing, because an unpacked program would need its own session and memory.
  */
-function packing(lengths: readonly number[], batch: number, tokens: number) {
-  const real = lengths.reduce((sum, length) => sum + length, 0);
+function packing(lengths: readonly number[], shared: readonly number[] | null, batch: number, tokens: number) {
+  const real = sumOf(lengths) - sumOf(shared ?? []);
   if (real === batch * tokens) return null;
   const packed = Math.min(packedSize(real), batch * tokens);
   const gridRows = new Int32Array(batch * tokens).fill(real);
   const packedRows = new Int32Array(packed);
   let row = 0;
   for (const [text, length] of lengths.entries())
-    for (let i = 0; i < length; i++, row++) {
+    for (let i = shared?.[text] ?? 0; i < length; i++, row++) {
       gridRows[text * tokens + i] = row;
       packedRows[row] = text * tokens + i;
     }
   packedRows.fill(gridRows.indexOf(real), real);
-  return { packed, gridRows, packedRows };
+  if (shared === null) return { bucket: { packed }, inputs: { gridRows, packedRows } };
+  const sharedPositions = new Float32Array(batch * tokens);
+  for (const [text, length] of shared.entries()) sharedPositions.fill(1, text * tokens, text * tokens + length);
+  return { bucket: { packed, sharesPrefix: true }, inputs: { gridRows, packedRows, sharedPositions } } as const;
 }
 
 /**
@@ -100,12 +119,13 @@ export function batchInputs(texts: readonly EncodedText[], shape: BatchShape, di
   inputs.set('rowWeights', new Float32Array(labelled).fill(1 / divisor, 0, counted));
   const rows = packing(
     texts.map((text) => text.ids.length),
+    shape.sharesPrefix ? sharedLengths(texts) : null,
     batch,
     tokens,
   );
-  if (rows) inputs.set('packedRows', rows.packedRows).set('gridRows', rows.gridRows);
+  for (const [name, values] of Object.entries(rows?.inputs ?? {})) inputs.set(name, values);
   return {
-    bucket: { batch, tokens, labelled, ...(rows ? { packed: rows.packed } : {}) },
+    bucket: { batch, tokens, labelled, ...rows?.bucket },
     inputs,
     tokens: texts.reduce((sum, text) => sum + text.ids.length, 0),
     labelled: counted,
