@@ -47,8 +47,11 @@ export type SplitPlan = {
   readonly linearRound: TrainingResult | null;
   /** Returns the parameters to continue from after `step` steps, if the journal has none for these examples. */
   readonly startFrom: (published: NamedTensors, step: number, progress: ProgressOptions) => Promise<Float32Array>;
-  /** Returns the round's model. */
-  readonly publish: (trained: TrainedRound, progress: ProgressOptions) => Promise<NamedTensors>;
+  /** Returns the round's model. `parameters` has the values of `tuned`, in one array. */
+  readonly publish: (
+    trained: TrainedRound & { readonly parameters: Float32Array },
+    progress: ProgressOptions,
+  ) => Promise<NamedTensors>;
   readonly evaluate: (published: NamedTensors, progress: ProgressOptions) => Promise<Evaluation>;
 };
 

@@ -67,10 +67,10 @@ function plainResults(
   session: ModelSession,
   { recipe, examples: { heldOut } }: SplitTraining,
 ): Pick<SplitPlan, 'publish' | 'evaluate'> {
-  const evaluate: SplitPlan['evaluate'] = (model, { signal, onHeartbeat }) => {
-    const parameters = flatParameters(session.definition.layout, model);
-    return evaluateModel(session, heldOut, logitEvaluatorOf(recipe), parameters, evaluationBatch, signal, onHeartbeat);
-  };
+  const evaluateAt = (parameters: Float32Array, { signal, onHeartbeat }: ProgressOptions) =>
+    evaluateModel(session, heldOut, logitEvaluatorOf(recipe), parameters, evaluationBatch, signal, onHeartbeat);
+  const evaluate: SplitPlan['evaluate'] = (model, progress) =>
+    evaluateAt(flatParameters(session.definition.layout, model), progress);
   if (!recipe.keepsBestRound || heldOut.length === 0)
     return { publish: ({ tuned }) => Promise.resolve(tuned), evaluate };
   // A restart or a change of the examples makes a new plan, so the published model is then evaluated again.
@@ -81,7 +81,7 @@ function plainResults(
       const before = roundOfPublished(trained);
       if (before > 0 && !byRound.has(before)) byRound.set(before, await evaluate(trained.published, progress));
       const earlier = byRound.get(before);
-      const current = await evaluate(trained.tuned, progress);
+      const current = await evaluateAt(trained.parameters, progress);
       byRound.set(trained.round, current);
       const { model, kept } = keepRound(trained, current.metrics, earlier ? epochScore(before, earlier.metrics) : null);
       evaluated.set(model, kept?.epoch === before ? earlier : current);
@@ -191,8 +191,12 @@ export class SplitTrainer {
         return current;
       },
     });
+    const { parameters } = trainer;
     return {
-      adapter: await plan.publish({ round, rounds, tuned: this.#tensorsOf(trainer.parameters), published }, progress),
+      adapter: await plan.publish(
+        { round, rounds, tuned: this.#tensorsOf(parameters), parameters, published },
+        progress,
+      ),
       examples: examples.texts.length,
       loss: privacy ? 0 : trainer.snapshot().lossSum / (end - lossSince),
     };

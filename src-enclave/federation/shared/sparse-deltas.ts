@@ -1,20 +1,12 @@
 // Keeps SPF's deltas out of a split study's rounds (docs/decisions/0051-sparse-deltas-stay-on-the-server.md). In a round's adapter, each
 // delta is replaced by a reference: a vector with its shape and the bytes of its SHA-256. The adapter's hash therefore still covers it.
 
-import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { writeFileAtomically } from '../../common/base/atomic-file.ts';
-import { Failure, orFail, whileDoing } from '../../common/base/failure.ts';
+import { Failure } from '../../common/base/failure.ts';
 import { elementCount, vectorOf, type NamedTensor, type NamedTensors } from '../../common/base/named-tensors.ts';
-import { fromStored } from '../../common/base/sealed-folders.ts';
-
-const digestBytes = 32;
+import { digestBytes, digestOfFloats, FloatFiles } from './float-files.ts';
 
 const isDelta = (name: string): boolean => name.endsWith('.delta');
-const digestOf = (bytes: Uint8Array): Buffer => createHash('sha256').update(bytes).digest();
-const bytesOf = ({ buffer, byteOffset, byteLength }: Float32Array) => new Uint8Array(buffer, byteOffset, byteLength);
 
 const shapeIn = ({ values }: NamedTensor): number[] => [...values.subarray(0, -digestBytes)];
 const digestIn = ({ values }: NamedTensor): Buffer => Buffer.from([...values.subarray(-digestBytes)]);
@@ -29,25 +21,30 @@ const isUntrained = (reference: NamedTensor): boolean => digestIn(reference).eve
 export const referencesIn = (adapter: NamedTensors): NamedTensors =>
   new Map([...adapter].filter(([name, { shape }]) => isDelta(name) && shape.length === 1));
 
-/** The deltas that a server or one of its clients holds, each in a file that is named after its digest. */
+/** The reference behind each delta that `attach` has returned. */
+const sources = new WeakMap<NamedTensor, NamedTensor>();
+
+/** Undoes `DeltaFiles.attach`, without reading any file. */
+export const withReferences = (adapter: NamedTensors): NamedTensors =>
+  new Map([...adapter].map(([name, tensor]) => [name, sources.get(tensor) ?? tensor]));
+
+/** The deltas that a server or one of its clients holds. */
 export class DeltaFiles {
-  readonly #folder: string;
+  readonly #files: FloatFiles;
 
   /** @param parent The state folder of the server or the client. */
   constructor(parent: string) {
-    this.#folder = join(parent, 'sparse-deltas');
+    this.#files = new FloatFiles(
+      join(parent, 'sparse-deltas'),
+      'A file in the folder sparse-deltas is missing or damaged. On a server, restore it from a backup. Elsewhere, delete that folder and run the command again.',
+    );
   }
 
   /** Stores an adapter's deltas, and returns it with references instead. @throws Failure disk-full, no-permission. */
   async detach(adapter: NamedTensors): Promise<NamedTensors> {
     const detached = new Map(adapter);
-    for (const [name, tensor] of adapter) {
-      if (!isDelta(name)) continue;
-      const bytes = bytesOf(tensor.values);
-      const reference = referenceTo(tensor.shape, digestOf(bytes));
-      if (!this.#has(reference)) await this.#write(reference, bytes);
-      detached.set(name, reference);
-    }
+    for (const [name, tensor] of adapter)
+      if (isDelta(name)) detached.set(name, referenceTo(tensor.shape, await this.#files.store(tensor.values)));
     return detached;
   }
 
@@ -59,12 +56,14 @@ export class DeltaFiles {
     const attached = new Map(adapter);
     for (const [name, reference] of referencesIn(adapter)) {
       const read = (): Float32Array => this.#read(reference);
-      attached.set(name, {
+      const delta = {
         shape: shapeIn(reference),
         get values() {
           return read();
         },
-      });
+      };
+      sources.set(delta, reference);
+      attached.set(name, delta);
     }
     return attached;
   }
@@ -81,48 +80,25 @@ export class DeltaFiles {
    */
   async download(adapter: NamedTensors, ask: (index: number) => Promise<NamedTensors | null>): Promise<NamedTensors> {
     for (const [index, [name, reference]] of [...referencesIn(adapter)].entries()) {
-      if (this.#has(reference)) continue;
-      const bytes = bytesOf((await ask(index))?.get(name)?.values ?? new Float32Array());
-      if (!isReferenced(bytes, reference))
+      const digest = digestIn(reference);
+      if (isUntrained(reference) || this.#files.has(digest)) continue;
+      const values = (await ask(index))?.get(name)?.values;
+      if (values?.length !== elementCount(shapeIn(reference)) || !digestOfFloats(values).equals(digest))
         throw new Failure(
           'message-invalid',
           'The server sent trained weights that do not match the hash of the adapter. Tell the server’s operator.',
         );
-      await this.#write(reference, bytes);
+      await this.#files.store(values, digest);
     }
     return this.attach(adapter);
   }
 
   async remove(): Promise<void> {
-    await rm(this.#folder, { recursive: true, force: true });
-  }
-
-  #pathOf(reference: NamedTensor): string {
-    return join(this.#folder, digestIn(reference).toString('hex'));
-  }
-
-  #has(reference: NamedTensor): boolean {
-    return isUntrained(reference) || existsSync(this.#pathOf(reference));
-  }
-
-  async #write(reference: NamedTensor, bytes: Uint8Array): Promise<void> {
-    await whileDoing(`creating ${this.#folder}`, mkdir(this.#folder, { recursive: true, mode: 0o700 }));
-    await writeFileAtomically(this.#pathOf(reference), bytes, 0o600);
+    await this.#files.remove();
   }
 
   #read(reference: NamedTensor): Float32Array {
-    if (isUntrained(reference)) return new Float32Array(elementCount(shapeIn(reference)));
-    const damaged =
-      'A file in the folder sparse-deltas is missing or damaged. On a server, restore it from a backup. Elsewhere, delete that folder and run the command again.';
-    const path = this.#pathOf(reference);
-    const bytes = orFail('run-invalid', damaged, () => fromStored(path, readFileSync(path)));
-    if (!isReferenced(bytes, reference)) throw new Failure('run-invalid', damaged);
-    // Node aligns the buffers that it allocates to eight bytes (`alignPool` in lib/buffer.js).
-    return new Float32Array(bytes.buffer, bytes.byteOffset, bytes.length / Float32Array.BYTES_PER_ELEMENT);
+    const length = elementCount(shapeIn(reference));
+    return isUntrained(reference) ? new Float32Array(length) : this.#files.read(digestIn(reference), length);
   }
-}
-
-function isReferenced(bytes: Uint8Array, reference: NamedTensor): boolean {
-  const length = Float32Array.BYTES_PER_ELEMENT * elementCount(shapeIn(reference));
-  return bytes.length === length && digestOf(bytes).equals(digestIn(reference));
 }

@@ -4,6 +4,7 @@
 import { tuningFactor, withTuningRate } from '../../common/options/default-hyperparameters.ts';
 import { policyOf } from '../../common/options/tuning-policy.ts';
 import type { TrainingNumber } from '../../common/schemas/results/run-events.ts';
+import { isGenerative } from '../../common/schemas/tasks/index.ts';
 import { revisionFor } from '../../common/wire/linear-sums.ts';
 import { steppingPlan, type AfterLinearStage } from '../training/federated/stepping-plan.ts';
 import { interceptTerms } from '../training/linear/site-intercepts.ts';
@@ -87,4 +88,13 @@ export function splitWithSchedule(
   const numbers = data && scheduledNumbers(recipe, open, data.rows);
   const epochs = numbers ? numbers.epochs / rounds : recipe.epochs;
   return { ...recipe, ...numbers, epochs, split: { ...split, schedule: { epochs, fitted: data ? [] : [...open] } } };
+}
+
+/**
+ * True if the server evaluates each round on the validation set, and a simulation has nothing to add to that. Otherwise the simulation
+ * computes all layers again, and keeps its copy of the base model for it.
+ */
+export function usesServerEvaluation({ task, split, keepsBestRound }: Recipe, validationRows: number): boolean {
+  const isEvaluated = split?.schedule !== undefined && keepsBestRound === true && validationRows > 0;
+  return isEvaluated && split.noise === 0 && isGenerative(task);
 }

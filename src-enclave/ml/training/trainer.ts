@@ -9,6 +9,7 @@ import { createRandom } from '../../common/base/random.ts';
 import { sharedFloats } from '../engine/parameter-layout.ts';
 import { initAdamW, updateAdamW, type AdamWSegment, type AdamWState } from './optimizer/adamw.ts';
 import { chunk, planEpoch } from './batching/batches.ts';
+import { addScaled } from './batching/window-steps.ts';
 import { labelledCount } from './batching/collate.ts';
 import { clipByGlobalNorm } from './optimizer/clip.ts';
 import type { EncodedText } from './batching/encode.ts';
@@ -103,13 +104,17 @@ export class Trainer {
   readonly #options: TrainerOptions;
   readonly #adam: AdamWState;
   readonly #lengths: readonly number[];
-  readonly #sum: Float32Array;
+  readonly #isInPlace: boolean;
+  /** The gradients of the current batch. */
+  #sum: Float32Array = new Float32Array();
+  /** The array in which gradients are accumulated. Its memory is taken only when it is first written. */
+  readonly #ownSum: Float32Array;
   readonly #dpSgd: DpSgdGradients | null;
   #lossSum = 0;
 
   /**
    * Starts from `initial` parameters, or resumes from the snapshot of a trainer with the same texts and options. With `inPlace`, it takes over
-   * the snapshot's arrays instead of copying them.
+   * the snapshot's arrays and the session's gradients instead of copying them, so nothing else may use the engine during a step.
    */
   constructor(
     session: ModelSession,
@@ -124,7 +129,8 @@ export class Trainer {
     this.#options = options;
     this.#lengths = texts.map((text) => text.ids.length);
     const { length } = session.definition.layout;
-    this.#sum = new Float32Array(length);
+    this.#ownSum = new Float32Array(length);
+    this.#isInPlace = 'inPlace' in start;
     this.#dpSgd = options.privacy ? new DpSgdGradients(texts, options.privacy) : null;
     if ('initial' in start) {
       this.parameters = sharedCopy(start.initial);
@@ -178,7 +184,8 @@ export class Trainer {
   async #dpSgdBatch(personal: DpSgdGradients, step: number, signal?: AbortSignal) {
     const { stream, firstEpoch } = this.#options;
     const result = await personal.of(this.#session, `${stream} ${firstEpoch} ${step}`, this.parameters, signal);
-    this.#sum.set(result.gradients);
+    this.#ownSum.set(result.gradients);
+    this.#sum = this.#ownSum;
     this.#applyRoundRules();
     return result;
   }
@@ -192,7 +199,6 @@ export class Trainer {
     const { seed, stream, microBatchSize, passagesBy, roundRules } = this.#options;
     const texts = passagesBy ? await keyPassages(passagesBy, whole, this.parameters, step, signal) : whole;
     const divisor = Math.max(1, labelledCount(texts, this.#session.definition.head));
-    this.#sum.fill(0);
     let [loss, tokens] = [0, 0];
     const byOffsets = groupBy(
       texts,
@@ -201,10 +207,13 @@ export class Trainer {
     const parts = [...byOffsets].flatMap(([offsets, own]) =>
       chunk(own, microBatchSize).map((some) => ({ offsets, some })),
     );
+    const isBorrowed = this.#isInPlace && parts.length === 1;
+    if (!isBorrowed) this.#sum = this.#ownSum.fill(0);
     for (const [part, { offsets, some }] of parts.entries()) {
       const dropout = { seed: seed * 65_536 + stream, step: step * 1024 + part };
       const result = await this.#session.step(some, microBatchSize, divisor, this.parameters, dropout, signal, offsets);
-      for (let i = 0; i < this.#sum.length; i++) this.#sum[i] = (this.#sum[i] ?? 0) + (result.gradients[i] ?? 0);
+      if (isBorrowed) this.#sum = result.gradients;
+      else addScaled(this.#sum, result.gradients);
       loss += result.loss;
       tokens += result.tokens;
     }

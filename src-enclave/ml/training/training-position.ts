@@ -15,6 +15,8 @@ const roundSchema = z.object({
   inputs: hash,
   /** In split training: the step after which the sum of losses began. Earlier releases omit it, and sum from the first step. */
   lossSince: z.int().nonnegative().optional(),
+  /** If present, each array has `length` values in files of `pieceLength`, and the entry holds their digests (server-checkpoint.ts). */
+  pieces: z.object({ length: z.int().positive(), pieceLength: z.int().positive() }).optional(),
 });
 type TrainedRound = z.infer<typeof roundSchema>;
 const headerSchema = roundSchema.extend({ step: z.int().positive(), lossSum: z.number(), ...safeguardFields });

@@ -47,6 +47,7 @@ import { startingClassifier } from './plan/starting-classifier.ts';
 import { planOptions } from '../../common/options/recorded.ts';
 import type { Recipe } from '../../ml/recipe/recipe.ts';
 import { dataFactsOf, type FederationOptions } from '../../ml/recipe/facts.ts';
+import { usesServerEvaluation } from '../../ml/recipe/split.ts';
 import { resolveRecipe } from '../../ml/recipe/resolve.ts';
 import { plannedFederation, plannedTraining, recipeOfRun } from '../../ml/recipe/stored.ts';
 import { defineAskedModel, defineRecipeModel, modelFactsOf, expectAskedLayers } from './plan/model-facts.ts';
@@ -59,7 +60,7 @@ import { expectLabelMemory } from './plan/label-memory.ts';
 import { DatasetLeakage } from '../../data/rows/leakage/dataset-leakage.ts';
 import { splitSha256 } from '../../data/rows/split.ts';
 import { patientLevelSuggestion } from '../../data/rows/patient-examples.ts';
-import { expectSendable } from './plan/sent-adapter.ts';
+import { expectDeltaRoom, expectSendable } from './plan/sent-adapter.ts';
 import { holdingOfRun } from './plan/memory-need.ts';
 import { forQuestion } from '../../ml/model/asked-model.ts';
 import { engineThreads } from '../../ml/engine/engine-threads.ts';
@@ -73,6 +74,8 @@ export type PreparedRun = {
   readonly recipe: Recipe;
   /** Explains the choice between synchronous training and training in rounds, if the user left it open. */
   readonly proposal: Proposal | null;
+  /** See `usesServerEvaluation`. */
+  readonly usesServerEvaluation: boolean;
   readonly definition: ModelDefinition;
   readonly session: ModelSession;
   readonly executor: Executor;
@@ -100,6 +103,8 @@ export type PreparedRun = {
   readonly registered: OpenDataset | null;
   /** Notes about anything unusual that was found while the data and the model were read. */
   readonly dataNotes: readonly DataNote[];
+  /** Frees the session's programs and, unless something else uses the engine, its weights. They are loaded again when needed. */
+  releaseEngine(): Promise<void>;
   dispose(): Promise<void>;
 };
 
@@ -183,7 +188,12 @@ export async function prepareRun(
     return engine.executor;
   };
   try {
-    return { ...(await prepareWith(checkpoint, options, datasets, openExecutor, controls)), dispose };
+    const prepared = await prepareWith(checkpoint, options, datasets, openExecutor, controls);
+    const releaseEngine = async (): Promise<void> => {
+      await prepared.session.dispose();
+      await engine?.releaseIfIdle?.();
+    };
+    return { ...prepared, releaseEngine, dispose };
   } catch (error) {
     await dispose();
     throw error;
@@ -210,7 +220,7 @@ async function prepareWith(
   datasets: OpenDatasets | null,
   openExecutor: (computing: Computing) => Promise<Executor>,
   controls: DataControls,
-): Promise<Omit<PreparedRun, 'dispose'>> {
+): Promise<Omit<PreparedRun, 'releaseEngine' | 'dispose'>> {
   const { config } = checkpoint;
   const command = 'hospitals' in options ? 'simulate' : 'train';
   // Invalid options are refused before any data is read.
@@ -290,6 +300,7 @@ async function prepareWith(
   const labelled = { ...resolved, labels: [...dataset.labels] };
   const definition = defineRecipeModel(checkpoint, labelled, published ?? undefined);
   if (federation) expectSendable(definition, federation);
+  if (federation && saved === null && options.out !== null) await expectDeltaRoom(definition, federation, options.out);
   const initial = initialParameters(definition, options.seed, checkpoint);
   const from = options.from && beginFrom(options.from, checkpoint, { definition, labels: dataset.labels }, initial);
   expectLabelMemory(definition, [validation.texts, test.texts], resolved.headFirst);
@@ -304,9 +315,10 @@ async function prepareWith(
     sizesOf(all),
     recipe.headFirst && { ...recipe.headFirst, width: config.hiddenSize },
   );
+  const isEvaluatedByServer = usesServerEvaluation(recipe, validation.texts.length);
   const needs = {
     rowBytes: space.memoryBytes,
-    holding: holdingOfRun(checkpoint, options, recipe.split),
+    holding: holdingOfRun(checkpoint, options, recipe.split, isEvaluatedByServer),
     threads: engineThreads(options, config),
   };
   expectMemory(checkpoint, definition, all, computing.arithmetic, { ...needs, hasEngineFlags: shielding === null });
@@ -383,6 +395,7 @@ async function prepareWith(
     plan,
     recipe,
     proposal,
+    usesServerEvaluation: isEvaluatedByServer,
     definition,
     session,
     executor,

@@ -9,6 +9,7 @@ import type { ParticipantOptions } from '../../federation/participants/participa
 import { inOneProcess, summingOf } from '../../federation/participants/secure-participant.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
 import { journalEvery, type RunContext } from '../runs/run-context.ts';
+import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import { journalPace } from '../../ml/training/resumable-training.ts';
 import { endRound } from './end-round.ts';
 import { federationWarning } from './federation-warning.ts';
@@ -22,11 +23,13 @@ type RoundsOptions = {
   readonly followRound: FollowRound;
   /** For split training, where the server is the only participant: returns each hospital's contribution to a round. */
   readonly contributionsTo?: (round: number, loss: number, adapter: NamedTensors) => readonly Contribution[];
+  /** For split training: returns the server's evaluation of the round that has just ended. */
+  readonly lastEvaluation?: () => Evaluation | null;
 };
 
 export async function* coordinatedRounds(
   context: RunContext,
-  { participants, followRound, contributionsTo }: RoundsOptions,
+  { participants, followRound, contributionsTo, lastEvaluation }: RoundsOptions,
 ): AsyncGenerator<RunEvent, void, void> {
   const { prepared, state, signal } = context;
   const { plan, definition } = prepared;
@@ -61,7 +64,7 @@ export async function* coordinatedRounds(
         contributions ?? exchange.map(({ participant, ...bytes }) => ({ ...bytes, hospital: participant }))
       ).map(({ hospital, bytesUp, bytesDown }) => ({ hospital, bytesUp, bytesDown })),
     };
-    yield* endRound(context, told, adapter, coordinator.snapshot());
+    yield* endRound(context, told, adapter, coordinator.snapshot(), lastEvaluation?.() ?? null);
     yield* followRound(adapter, round);
     state.roundSince = context.seconds;
   }

@@ -2,7 +2,6 @@
 // so the adapter is read from the state that the coordinator has saved, in the run's journal or in the simulated server's folder.
 
 import { join } from 'node:path';
-import { openJournal } from '../../common/base/journal.ts';
 import { averagePrefix } from '../../federation/coordinators/fedavg-base.ts';
 import { StepOptimiser } from '../../federation/coordinators/step-optimiser.ts';
 import { StudyDatabase, studyDatabaseFile } from '../../federation/server/study-database.ts';
@@ -10,9 +9,8 @@ import { flatParameters } from '../../ml/engine/parameter-layout.ts';
 import { adapterIn } from '../../ml/training/linear/published-model.ts';
 import { underPrefix } from '../../ml/training/linear/sums.ts';
 import type { RunContext } from '../runs/run-context.ts';
-import { serverLayersJournal } from '../runs/split/server-layers-training.ts';
-import { serverStateIn } from './simulated-study.ts';
-import { readTrainingPosition } from '../../ml/training/training-position.ts';
+import { ServerCheckpoint } from '../runs/split/server-checkpoint.ts';
+import { serverStateIn } from '../runs/folder/server-files.ts';
 
 function savedByServer(folder: string): ReturnType<StudyDatabase['load']> {
   const database = StudyDatabase.open(join(folder, studyDatabaseFile));
@@ -24,8 +22,7 @@ function savedByServer(folder: string): ReturnType<StudyDatabase['load']> {
 }
 
 async function parametersOfSplitServer(folder: string): Promise<Float32Array | undefined> {
-  const entry = await (await openJournal(folder, serverLayersJournal)).read();
-  return entry ? readTrainingPosition(entry.bytes).snapshot.parameters : undefined;
+  return (await (await ServerCheckpoint.open(folder)).read())?.snapshot.parameters;
 }
 
 /** Returns the parameters after the last step. Call it after the last round, once the server has stopped. */

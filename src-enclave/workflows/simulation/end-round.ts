@@ -5,17 +5,22 @@ import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import { adapterHash } from '../../federation/shared/adapter-hash.ts';
 import type { CoordinatorSnapshot } from '../../federation/coordinators/coordinator-snapshot.ts';
 import type { Exchanged, RunEvent } from '../../common/schemas/results/run-events.ts';
+import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import type { RunContext } from '../runs/run-context.ts';
 
 type Round = Extract<RunEvent, { kind: 'round' }>;
 type RoundSummary = Pick<Round, 'round' | 'hospitals' | 'loss'> & { readonly exchange: readonly Exchanged[] };
 
-/** @param coordinator The coordinator's snapshot after the round. Null if it runs in another process, which stores its own state. */
+/**
+ * @param coordinator The coordinator's snapshot after the round. Null if it runs in another process, which stores its own state.
+ * @param evaluation What the server measured, if anything.
+ */
 export async function* endRound(
   context: RunContext,
   { exchange, ...told }: RoundSummary,
   adapter: NamedTensors,
   coordinator: CoordinatorSnapshot | null,
+  evaluation: Evaluation | null,
 ): AsyncGenerator<RunEvent, void, void> {
   const { state, prepared } = context;
   const { round } = told;
@@ -36,6 +41,7 @@ export async function* endRound(
   state.shared = { round, adapter };
   state.coordinator = coordinator;
   state.unfollowedRound = round;
+  state.serverEvaluation = prepared.usesServerEvaluation ? evaluation : null;
   state.roundSince = context.seconds;
   await context.journal();
   yield ended;

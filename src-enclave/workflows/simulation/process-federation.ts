@@ -7,6 +7,7 @@ import { expectDefined } from '../../common/base/expect.ts';
 import { hasCode, throwIfCancelled } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
 import type { EngineLender } from '../../ml/engine/remote/engine-lender.ts';
+import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import type { DataKeeper } from '../host/hospital-host.ts';
 import type { HospitalEvent } from '../../common/schemas/study/hospital-events.ts';
 import type { Exchanged, RunEvent } from '../../common/schemas/results/run-events.ts';
@@ -30,6 +31,7 @@ type CompletedRound = {
   readonly event: Of<'published'>;
   readonly adapter: NamedTensors;
   readonly exchange: readonly Exchanged[];
+  readonly evaluation: Evaluation | null;
 };
 type SimulationEvent = RunEvent | CompletedRound;
 
@@ -41,6 +43,7 @@ const progressEvents: ReadonlySet<HospitalEvent['kind']> = new Set(['step', 'ser
 type RoundEvents = {
   steps: Of<'step'>[];
   own: Of<'evaluation'> | null;
+  shared: Evaluation | null;
   contributed: Of<'contributed'> | null;
   published: Of<'published'> | null;
 };
@@ -68,6 +71,8 @@ type ProcessFederationOptions = {
   readonly data: DataKeeper | null;
   /** Runs the model on behalf of hospitals whose job has `isEngineLent` set. */
   readonly engine: EngineLender;
+  /** True to report a round only with the server's evaluation, unless a restart of the server has lost that. */
+  readonly awaitsEvaluation?: boolean;
 };
 
 export class ProcessFederation {
@@ -79,6 +84,7 @@ export class ProcessFederation {
   readonly #hooks: FaultHooks | null;
   readonly #data: DataKeeper | null;
   readonly #engine: EngineLender;
+  readonly #awaitsEvaluation: boolean;
   readonly #roundEvents = new Map<string, RoundEvents>();
   /** The latest round whose result each hospital has. In split training, the server does not wait for a hospital that was away. */
   readonly #newest = new Map<string, number>();
@@ -87,6 +93,7 @@ export class ProcessFederation {
   readonly #running = new Map<string, RunningHospital>();
   readonly #notes: RunEvent[] = [];
   readonly #begunAgain = new Set<string>();
+  readonly #haveSentStates = new Set<string>();
   readonly #finished = new Set<string>();
   #restarting: Promise<void> = Promise.resolve();
   #keepers: readonly Promise<void>[] = [];
@@ -94,7 +101,16 @@ export class ProcessFederation {
   #wake: (() => void) | null = null;
   #isOver = false;
 
-  constructor({ study, placement, signal, turns, hooks, data, engine }: ProcessFederationOptions) {
+  constructor({
+    study,
+    placement,
+    signal,
+    turns,
+    hooks,
+    data,
+    engine,
+    awaitsEvaluation = false,
+  }: ProcessFederationOptions) {
     this.study = study;
     this.#placement = placement;
     this.#signal = signal;
@@ -102,6 +118,12 @@ export class ProcessFederation {
     this.#hooks = hooks;
     this.#data = data;
     this.#engine = engine;
+    this.#awaitsEvaluation = awaitsEvaluation;
+  }
+
+  /** True once every hospital has sent its hidden states. */
+  get hasAllStates(): boolean {
+    return this.#haveSentStates.size === this.study.terms.hospitals.length;
   }
 
   /** Runs to the end of the last round, skipping events that were already reported. @throws Failure, or the signal's reason. */
@@ -200,15 +222,17 @@ export class ProcessFederation {
     const hospital = expectDefined(hospitals[0], 'hospital');
     for (;;) {
       yield* this.#takeNotes();
-      const { published } = this.#eventsOf(round, hospital);
-      if (published !== null) {
+      const { published, shared: evaluation } = this.#eventsOf(round, hospital);
+      const isOver = this.#finished.has(hospital) || this.#eventsOf(round + 1, hospital).steps.length > 0;
+      const isEvaluated = !this.#awaitsEvaluation || evaluation !== null || isOver || this.#hasPassed(round, hospital);
+      if (published !== null && isEvaluated) {
         const bytes = await readStored(join(this.study.folder, hospital, 'rounds', `${round}.adapter`));
         const sent = expectDefined(decodeTensorFrame(bytes).tensors, 'adapter');
         const adapter = new DeltaFiles(this.study.serverState).attach(sent);
         // Wait until every hospital has the final adapter before any is stopped and before the traffic is reported.
         if (round === rounds) while (this.#finished.size < hospitals.length) await this.#waitForEvent();
         const exchange = hospitals.map((name) => this.#takeBytes(name));
-        yield { kind: 'round-completed', event: published, adapter, exchange };
+        yield { kind: 'round-completed', event: published, adapter, exchange, evaluation };
         this.#forget(round);
         return;
       }
@@ -252,7 +276,13 @@ export class ProcessFederation {
 
   #eventsOf(round: number, hospital: string): RoundEvents {
     const place = placeOf(round, hospital);
-    const told = this.#roundEvents.get(place) ?? { steps: [], own: null, contributed: null, published: null };
+    const told = this.#roundEvents.get(place) ?? {
+      steps: [],
+      own: null,
+      shared: null,
+      contributed: null,
+      published: null,
+    };
     this.#roundEvents.set(place, told);
     return told;
   }
@@ -329,11 +359,14 @@ export class ProcessFederation {
           this.#eventsOf(event.round, hospital).steps.push({ ...event, kind: 'step' });
         break;
       case 'states':
-        if (event.doing === 'send' && event.done === event.parts && event.totalBytes > 0)
+        if (event.doing !== 'send' || event.done !== event.parts) break;
+        this.#haveSentStates.add(hospital);
+        if (event.totalBytes > 0)
           this.note(`${hospital} has sent ${formatBytes(event.totalBytes)} of encrypted hidden states.`);
         break;
       case 'evaluation':
         if (!event.isShared) this.#eventsOf(event.round, hospital).own ??= event;
+        else this.#eventsOf(event.round, hospital).shared ??= { metrics: event.metrics, confusion: event.confusion };
         break;
       case 'contributed':
         this.#eventsOf(event.round, hospital).contributed ??= event;

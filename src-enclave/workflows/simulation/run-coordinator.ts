@@ -54,7 +54,8 @@ export function runCoordinator(
     isSplit: recipe.split !== undefined,
     quorum: participants.length,
     planHash: sha256OfJson(plan),
-    initialAdapter: shared?.adapter ?? untrained,
+    // Each access to an attached delta would read its file.
+    initialAdapter: new Map([...(shared?.adapter ?? untrained)].map(([name, tensor]) => [name, { ...tensor }])),
     deadlineMs: null,
     clock,
     aggregation: rule,

@@ -5,7 +5,7 @@
 import { expectDefined } from '../../common/base/expect.ts';
 import { Failure } from '../../common/base/failure.ts';
 import type { NamedTensors } from '../../common/base/named-tensors.ts';
-import { flatParameters, viewParameters } from '../../ml/engine/parameter-layout.ts';
+import { flatParameters } from '../../ml/engine/parameter-layout.ts';
 import { serialExecutor } from '../../ml/engine/serial-executor.ts';
 import type { OpenEngine } from '../runs/compute/run-engine.ts';
 import type { RunEvent } from '../../common/schemas/results/run-events.ts';
@@ -20,7 +20,10 @@ import { unpackModel, keptRoundIn } from '../../ml/training/linear/published-mod
 import { prepareRun } from '../runs/prepare-run.ts';
 import { withinBudget } from '../runs/plan/round-budget.ts';
 import { RunContext } from '../runs/run-context.ts';
-import { evaluationBatch, evenlySpread } from '../../ml/training/evaluation/evaluation.ts';
+import { deltasOfRun } from '../runs/folder/server-files.ts';
+import { initialAdapterOf } from '../runs/plan/sent-adapter.ts';
+import { earlyWarning } from '../runs/plan/run-warnings.ts';
+import { evaluationBatch, evenlySpread, type Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import { localOnlyBaselines, centralisedBaseline, mayCompare } from './comparisons.ts';
 import { worseThanLocalOnly } from './early-comparison.ts';
 import { meanMetrics } from './mean-metrics.ts';
@@ -78,6 +81,17 @@ class Simulation {
     if (worse !== null) yield* this.#context.emit({ kind: 'warning', ...worse });
   }
 
+  /** Works like `#evaluateShared` for a generative model that the server has evaluated. */
+  async *#reportServerEvaluation(evaluation: Evaluation, round: number): AsyncGenerator<RunEvent, void, void> {
+    yield* this.#context.emit(evaluationEvent('federated', null, round, 'validation', evaluation));
+    if (round !== 1 || round === this.#options.rounds) return;
+    const before = (await this.#context.folder.events()).find((event) => event.kind === 'evaluation');
+    const [trained, untrained] = [evaluation.metrics.perplexity, before?.metrics.perplexity];
+    if (trained === undefined || untrained === undefined) return;
+    const warning = earlyWarning({ ...evaluation.metrics, besideUntrained: { trained, untrained } });
+    if (warning !== null) yield* this.#context.emit({ kind: 'warning', ...warning });
+  }
+
   #untrained(): Trained {
     const { initial: parameters, frozen, plan } = this.#context.prepared;
     if (frozen === null || decodePlan(plan).linear === undefined) return { parameters };
@@ -86,8 +100,11 @@ class Simulation {
 
   /** Finishes a round by evaluating its shared adapter and journalling that. */
   async *#followRound(shared: NamedTensors, round: number): AsyncGenerator<RunEvent, void, void> {
-    yield* this.#evaluateShared(this.#trainedOf(shared), round);
-    this.#context.state.unfollowedRound = null;
+    const { state } = this.#context;
+    if (state.serverEvaluation) yield* this.#reportServerEvaluation(state.serverEvaluation, round);
+    else yield* this.#evaluateShared(this.#trainedOf(shared), round);
+    state.unfollowedRound = null;
+    state.serverEvaluation = null;
     await this.#context.journal();
     await this.#context.pausePoint();
   }
@@ -120,7 +137,6 @@ class Simulation {
   /** Runs all remaining rounds and returns the final shared model. */
   async *federated(runRounds: RunRounds): AsyncGenerator<RunEvent, Trained, void> {
     const { prepared, state } = this.#context;
-    const { layout } = prepared.definition;
     const { federation } = prepared.recipe;
     // Hospitals that fit a head together use the run's engine to compute the frozen model's outputs for their texts.
     if (
@@ -130,7 +146,8 @@ class Simulation {
       yield* readOnce(this.#context, Object.values(prepared.texts).flat());
     if (state.shared === null) {
       if (!linearForm(prepared.plan.data)) yield* this.#evaluateShared(this.#untrained(), 0);
-      state.shared = { round: 0, adapter: viewParameters(layout, prepared.initial) };
+      const { adapter } = initialAdapterOf(prepared.definition, prepared.initial, prepared.recipe);
+      state.shared = { round: 0, adapter: deltasOfRun(this.#context.folder.path).attach(adapter) };
       await this.#context.journal();
       await this.#context.pausePoint();
     }

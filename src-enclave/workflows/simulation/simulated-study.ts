@@ -24,6 +24,7 @@ import { quickCheckRows } from '../runs/evaluation/evaluated-rows.ts';
 import type { Policy } from '../../security/attestation/context.ts';
 import { termsOfRecipe } from '../../ml/recipe/stored.ts';
 import { SimulatedPads } from './simulated-pads.ts';
+import { serverStateIn } from '../runs/folder/server-files.ts';
 import { initialAdapterOf } from '../runs/plan/sent-adapter.ts';
 import type { FolderKey } from '../../common/base/sealed-bytes.ts';
 
@@ -74,8 +75,6 @@ export type SimulatedStudy = {
   readonly pads: SimulatedPads | null;
   readonly job: (hospital: string, server: string, policy?: string) => HospitalJob;
 };
-
-export const serverStateIn = (runFolder: string): string => join(runFolder, 'federation', 'server');
 
 export async function openSimulatedStudy(
   runFolder: string,

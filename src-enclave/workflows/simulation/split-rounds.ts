@@ -19,6 +19,7 @@ import { validationShare } from '../../federation/local/linear-sums.ts';
 import { journalEvery } from '../runs/run-context.ts';
 import { SplitTrainer } from '../../federation/local/split-trainer.ts';
 import { coordinatedRounds } from './coordinated-rounds.ts';
+import type { Evaluation } from '../../ml/training/evaluation/evaluation.ts';
 import type { RunRounds } from './simulation-parts.ts';
 import { dpSgdOptions, privacySpent } from '../../federation/local/site-noise.ts';
 import { splitRestartWarning } from '../../ml/training/collapse-detection.ts';
@@ -48,11 +49,12 @@ export const splitRounds: RunRounds = async function* (context, { batch, rounds 
     const noise = plannedNoise(plan, serverParty, folder.path);
     const privacy = noise ? await dpSgdOptions(noise, noise.steps) : null;
     const trainer = new SplitTrainer({ definition, executor, recipe, rounds, initial, examples, privacy });
+    let evaluation: Evaluation | null = null;
     const train: Train<RunEvent> = async function* (round, _rounds, published) {
       const spent = noise ? privacySpent(noise, (round * noise.steps) / rounds) : null;
       // Charge the privacy budget in advance, so that steps begun before a crash are accounted for.
       await context.permit(spent);
-      return yield* trainer.round(
+      const result = yield* trainer.round(
         { round, published },
         {
           saved: state.progress?.party === name ? { ...state.progress, watch: state.watch } : null,
@@ -79,6 +81,8 @@ export const splitRounds: RunRounds = async function* (context, { batch, rounds 
         },
         context,
       );
+      if (prepared.usesServerEvaluation) evaluation = await trainer.evaluate(result.adapter, context);
+      return result;
     };
     const contributionsTo = (round: number, loss: number, adapter: NamedTensors) => {
       const bytesDown = encodeTensorFrame(null, adapter).length;
@@ -88,7 +92,12 @@ export const splitRounds: RunRounds = async function* (context, { batch, rounds 
         return { hospital, examples: rows, loss, bytesUp, bytesDown };
       });
     };
-    yield* coordinatedRounds(context, { participants: [{ id: serverLayersId, train }], followRound, contributionsTo });
+    yield* coordinatedRounds(context, {
+      participants: [{ id: serverLayersId, train }],
+      followRound,
+      contributionsTo,
+      lastEvaluation: () => evaluation,
+    });
     await trainer.dispose();
   } finally {
     for (const hospital of hospitals.keys()) await cache.remove(hospital);

@@ -75,11 +75,23 @@ async function* remainingRounds(
     const engine = new EngineLender(
       sharesVectors ? withVectors(lent, frozen, [...texts.train, ...texts.validation]) : lent,
     );
-    const federation = new ProcessFederation({ study, placement, signal, turns, hooks: schedule, data, engine });
+    const awaitsEvaluation = prepared.usesServerEvaluation;
+    const federation = new ProcessFederation({
+      study,
+      placement,
+      signal,
+      turns,
+      hooks: schedule,
+      data,
+      engine,
+      awaitsEvaluation,
+    });
     state.roundSince ??= context.seconds;
     const events = await folder.events();
     let contributed = events.slice(events.findLastIndex(({ kind }) => kind === 'round') + 1).filter(isContribution);
     for await (const event of federation.run(alreadyReported(events))) {
+      // The server is about to load its layers, and this process needs none until the test.
+      if (awaitsEvaluation && federation.hasAllStates) await prepared.releaseEngine();
       if (event.kind !== 'round-completed') {
         yield* context.emit(event);
         if (isContribution(event)) {
@@ -92,7 +104,7 @@ async function* remainingRounds(
       const exchange = event.exchange.map((rest) => addExchange(rest, contributed));
       contributed = [];
       const { round, hospitals: counted, loss } = event.event;
-      yield* endRound(context, { round, hospitals: counted, loss, exchange }, adapter, null);
+      yield* endRound(context, { round, hospitals: counted, loss, exchange }, adapter, null, event.evaluation);
       const endTurn = await turns.of(ownTurn).take();
       try {
         yield* followRound(adapter, event.event.round);

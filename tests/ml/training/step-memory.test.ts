@@ -149,8 +149,8 @@ it('counts only what each party of the paper’s methods holds, and names the ra
   };
   const split = (party: 'server' | 'sender', ratio: number, memory: number) => () =>
     expectMemory(stored('BF16'), withRatio(ratio), [], 'int16', { memory, holding: splitHolding(party, config, 12) });
-  expect(split('server', 0.5, 8e9)).toThrow(/It would fit with --spf 0\.3,/);
-  expect(split('server', 0.3, 8e9)).not.toThrow();
+  expect(split('server', 0.5, 8e9)).toThrow(/It would fit with --spf 0\.35,/);
+  expect(split('server', 0.35, 8e9)).not.toThrow();
   expect(split('sender', 0.5, 2.5e9)).not.toThrow();
 
   const shielded =

@@ -3,6 +3,7 @@
 
 import { createExecutor, type Computing } from '../../../ml/engine/choose-engine.ts';
 import type { Executor } from '../../../ml/engine/executor.ts';
+import { OnDemandExecutor } from '../../../ml/engine/on-demand-executor.ts';
 import { arenaBudget } from '../../../ml/engine/wasm/plan/fitting-plan.ts';
 import { Failure } from '../../../common/base/failure.ts';
 import type { Checkpoint } from '../../../ml/model/checkpoint.ts';
@@ -13,7 +14,12 @@ import { layerWeights } from '../../../ml/training/batching/step-memory.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import type { ThreadChoice } from '../../../common/options/threads.ts';
 
-type RunEngine = { readonly executor: Executor; readonly dispose: () => Promise<void> };
+type RunEngine = {
+  readonly executor: Executor;
+  /** Frees the weights until the next program is compiled, if there is no program at present. */
+  readonly releaseIfIdle?: () => Promise<void>;
+  readonly dispose: () => Promise<void>;
+};
 /** The settings of an engine. `shielding` comes from the plan, so a resumed run keeps its original mode. */
 type EngineChoice = ThreadChoice & {
   /** The number of virtual hospitals, if the run is a simulation. */
@@ -48,6 +54,12 @@ export const openPlainEngine: OpenEngine = async (checkpoint, choice) => {
     );
   const stepBytes = hospitals === undefined ? undefined : simulationStepBytes(checkpoint);
   const threads = engineThreads(choice, checkpoint.config);
-  const executor = createExecutor(computing, weightSource(checkpoint.weights), threads, stepBytes);
-  return { executor, dispose: async () => await executor.dispose() };
+  const executor = new OnDemandExecutor(() =>
+    createExecutor(computing, weightSource(checkpoint.weights), threads, stepBytes),
+  );
+  return {
+    executor,
+    releaseIfIdle: async () => await executor.releaseIfIdle(),
+    dispose: async () => await executor.dispose(),
+  };
 };

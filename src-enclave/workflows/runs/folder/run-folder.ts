@@ -16,6 +16,8 @@ import { formerLettersFile, samples } from '../../../common/schemas/datasets/sam
 import { renderReport } from '../../../reports/render-report.ts';
 import { readEvents } from '../../../reports/read-events.ts';
 import { decodeRunState, encodeRunState, initialRunState, type RunState } from './run-state.ts';
+import { deltasOfRun, removeServerWeights } from './server-files.ts';
+import { referencesIn, withReferences } from '../../../federation/shared/sparse-deltas.ts';
 import type { FolderKey } from '../../../common/base/sealed-bytes.ts';
 import { sealFolder } from '../../../common/base/sealed-folders.ts';
 import { isPlainInRun } from '../../../security/storage/plain-files.ts';
@@ -137,7 +139,7 @@ export class RunFolder {
   ): Promise<ResumedRun> {
     const saved = await expectSamePlan(path, plan);
     const entry = await (await openJournal(path, 'state')).read();
-    const state = entry ? decodeRunState(entry.bytes) : initialRunState(inputsSha256);
+    const state = entry ? decodeRunState(entry.bytes, deltasOfRun(path)) : initialRunState(inputsSha256);
     const isRemasked = state.inputsSha256 !== inputsSha256;
     if (isRemasked && !hasOtherRedactionVersion(saved, plan)) throw changed(path, 'the split or the tokenizer');
     const file = join(path, 'metrics.jsonl');
@@ -187,13 +189,13 @@ export class RunFolder {
 
   async journal(state: RunState): Promise<void> {
     state.eventsBytes = this.#eventsBytes;
-    // A finished run is read without a key, so its entry keeps only what the run's outputs also hold.
     if (state.isFinished) this.#unseal();
-    const kept = state.isFinished ? { ...state, progress: null, coordinator: null, best: null, folds: [] } : state;
+    const kept = state.isFinished ? finishedState(state) : state;
     await asRunFailure(
       this.path,
       this.#metrics.sync().then(async () => await this.#journal.write(encodeRunState(kept))),
     );
+    if (state.isFinished) await asRunFailure(this.path, removeServerWeights(this.path));
   }
 
   async events(): Promise<readonly RunEvent[]> {
@@ -212,6 +214,12 @@ export class RunFolder {
     await this.#metrics.close();
     this.#lock.release();
   }
+}
+
+/** A finished run is read without a key, so its entry keeps only what the run's outputs also hold, and refers to no other files. */
+function finishedState({ shared, ...state }: RunState): RunState {
+  const hasReferences = shared !== null && referencesIn(withReferences(shared.adapter)).size > 0;
+  return { ...state, shared: hasReferences ? null : shared, progress: null, coordinator: null, best: null, folds: [] };
 }
 
 function changed(path: string, what: string): Failure {

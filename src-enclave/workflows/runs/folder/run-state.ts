@@ -9,8 +9,10 @@ import {
   type CoordinatorSnapshot,
 } from '../../../federation/coordinators/coordinator-snapshot.ts';
 import { decisionSchema, type Decision } from '../../../common/schemas/results/decision.ts';
-import { metricsSchema } from '../../../common/schemas/results/metrics.ts';
+import { confusionSchema, metricsSchema } from '../../../common/schemas/results/metrics.ts';
 import { decodeStoredFrame, encodeStoredFrame } from '../../../common/wire/tensor-frame.ts';
+import { withReferences, type DeltaFiles } from '../../../federation/shared/sparse-deltas.ts';
+import type { Evaluation } from '../../../ml/training/evaluation/evaluation.ts';
 import type { TrainerSnapshot } from '../../../ml/training/trainer.ts';
 import { initialSafeguards, safeguardFields, type SafeguardState } from '../../../ml/training/safeguards.ts';
 
@@ -42,6 +44,8 @@ export type RunState = SafeguardState & {
   coordinator: CoordinatorSnapshot | null;
   /** The round that has been aggregated but whose shared adapter has not been evaluated yet. Null if there is none. */
   unfollowedRound: number | null;
+  /** The server's evaluation of that round, if it replaces the run's own. */
+  serverEvaluation: Evaluation | null;
   progress: Progress | null;
   /** For each completed cross-validation fold, the logits [rows, classes] of the model, the word-count baseline and the linear stage. */
   folds: {
@@ -67,6 +71,7 @@ export function initialRunState(inputsSha256: string): RunState {
     shared: null,
     coordinator: null,
     unfollowedRound: null,
+    serverEvaluation: null,
     progress: null,
     ...initialSafeguards(),
     folds: [],
@@ -88,6 +93,10 @@ const headerSchema = z.object({
   sharedRound: z.int().nonnegative().nullable().optional(),
   coordinator: coordinatorStateSchema.nullable(),
   unfollowedRound: z.int().nullable().default(null),
+  serverEvaluation: z
+    .object({ metrics: metricsSchema, confusion: confusionSchema.nullable() })
+    .nullable()
+    .default(null),
   progress: z.object({ party: z.string(), step: z.int(), lossSum: z.number() }).nullable(),
 });
 
@@ -101,7 +110,7 @@ export function encodeRunState(state: RunState): readonly Uint8Array[] {
     for (const [name, tensor] of named) tensors.set(`${prefix}/${name}`, tensor);
   };
   // The coordinator's adapter is the same as the shared one, so it is stored only once.
-  if (shared) put('adapter', shared.adapter);
+  if (shared) put('adapter', withReferences(shared.adapter));
   if (coordinator) {
     for (const [participant, contribution] of coordinator.contributions)
       put(`contribution/${participant}`, contribution);
@@ -138,6 +147,7 @@ export function encodeRunState(state: RunState): readonly Uint8Array[] {
     sharedRound: shared?.round ?? null,
     coordinator: coordinator?.state ?? null,
     unfollowedRound: state.unfollowedRound,
+    serverEvaluation: state.serverEvaluation,
     progress: progress
       ? { party: progress.party, step: progress.snapshot.step, lossSum: progress.snapshot.lossSum }
       : null,
@@ -145,8 +155,11 @@ export function encodeRunState(state: RunState): readonly Uint8Array[] {
   return encodeStoredFrame(header, tensors);
 }
 
-/** @throws Failure run-invalid if the bytes are not a state that this version can read. */
-export function decodeRunState(bytes: Uint8Array): RunState {
+/**
+ * @param deltas The files that the shared adapter may refer to.
+ * @throws Failure run-invalid if the bytes are not a state that this version can read.
+ */
+export function decodeRunState(bytes: Uint8Array, deltas?: DeltaFiles): RunState {
   try {
     const { message, tensors } = decodeStoredFrame(bytes);
     const header = headerSchema.parse(message);
@@ -159,7 +172,7 @@ export function decodeRunState(bytes: Uint8Array): RunState {
     const trainer = take('trainer');
     const array = (name: string): Float32Array => expectDefined(trainer.get(name), name).values;
     const { sharedRound, ...kept } = header;
-    const adapter = take('adapter');
+    const adapter = deltas?.attach(take('adapter')) ?? take('adapter');
     const round = sharedRound === undefined ? (header.coordinator?.round ?? 1) - 1 : sharedRound;
     return {
       ...kept,

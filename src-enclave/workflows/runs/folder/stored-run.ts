@@ -25,6 +25,7 @@ import type { AdapterOrigin } from './run-adapter.ts';
 import { withPooling } from '../choose-pooling.ts';
 import { defineModel, initialParameters, openNamedModel, startPrefix } from '../run-model.ts';
 import { decodeRunState } from './run-state.ts';
+import { deltasOfRun } from './server-files.ts';
 import { sparseOf } from '../../../ml/recipe/recipe.ts';
 import { wordColumns } from '../../../ml/model/adapters/word-file.ts';
 import { forQuestion } from '../../../ml/model/asked-model.ts';
@@ -66,7 +67,7 @@ function nothingToExport(given: SimulateOptions | TrainOptions): Failure {
 export async function openStoredRun(folder: string, given: SimulateOptions | TrainOptions): Promise<StoredRun> {
   if (given.resume.kind !== 'folder') throw nothingToExport(given);
   const entry = await (await openJournal(folder, 'state')).read();
-  const state = entry === null ? null : decodeRunState(entry.bytes);
+  const state = entry === null ? null : decodeRunState(entry.bytes, deltasOfRun(folder));
   const round = state?.shared?.round ?? 0;
   if (state === null || (round === 0 && !state.isFinished)) throw nothingToExport(given);
   const saved = await readPlan(folder);
@@ -120,7 +121,7 @@ export async function openStoredRun(folder: string, given: SimulateOptions | Tra
       initial,
       parameters,
       decision: readDecision(join(folder, 'adapter'), labels.length) ?? shared?.decision ?? null,
-      round,
+      round: shared === null ? (plan.federation?.rounds ?? 0) : round,
       dispose,
     };
   } catch (error) {

@@ -26,15 +26,10 @@ type Holding = { readonly weights: number; readonly trained: number };
 const training: Holding = { weights: 1, trained: 7 };
 
 /** A `sender` is a hospital that never receives the model. Other hospitals test it on all layers. */
-export function splitHolding(
-  party: 'server' | 'hospital' | 'sender' | 'simulation',
-  { layers }: ModelConfig,
-  cut: number,
-): Holding {
-  const server = { weights: 1 - cut / layers, trained: training.trained + 1 };
+export function splitHolding(party: 'server' | 'hospital' | 'sender', { layers }: ModelConfig, cut: number): Holding {
+  const server = { weights: 1 - cut / layers, trained: training.trained };
   const hospital = { weights: 1, trained: 3 };
-  const simulation = { weights: server.weights + hospital.weights, trained: server.trained + hospital.trained };
-  return { server, hospital, sender: { weights: cut / layers, trained: 0 }, simulation }[party];
+  return { server, hospital, sender: { weights: cut / layers, trained: 0 } }[party];
 }
 
 /**
@@ -95,14 +90,21 @@ export function memoryShortage(
   return { needed: held + step + memory - room, held, rowBytes, step, memory, ways: ways.join(', or with ') };
 }
 
-/** Returns what a run holds on this computer. */
+/**
+ * Returns what a run holds on this computer.
+ * @param usesServerEvaluation True if a split simulation frees its own copy of the model while the server trains.
+ */
 export function holdingOfRun(
   checkpoint: Checkpoint,
   { shielding, accelerator }: Pick<TrainOptions, 'shielding' | 'accelerator'>,
   split: { readonly cut: number } | undefined,
+  usesServerEvaluation = false,
 ): Holding {
   if (shielding !== null) return shieldedHolding(checkpoint, accelerator.length);
-  return split ? splitHolding('simulation', checkpoint.config, split.cut) : training;
+  if (split === undefined || usesServerEvaluation) return training;
+  const server = splitHolding('server', checkpoint.config, split.cut);
+  const hospital = splitHolding('hospital', checkpoint.config, split.cut);
+  return { weights: server.weights + hospital.weights, trained: server.trained + hospital.trained };
 }
 
 /** Returns what a hospital's own process holds. Its accelerators are other processes. */

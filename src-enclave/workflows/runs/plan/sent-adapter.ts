@@ -1,5 +1,6 @@
-// Decides in which form a study's adapter is sent, and refuses one that no message can hold.
+// Decides in which form a study's adapter is sent, and refuses one that no message or disk can hold.
 
+import { expectRoom } from '../../../common/base/disk-space.ts';
 import { Failure } from '../../../common/base/failure.ts';
 import type { NamedTensors } from '../../../common/base/named-tensors.ts';
 import { sumBy } from '../../../common/base/sums.ts';
@@ -8,6 +9,7 @@ import { encodeTensorFrame, largestFrameBytes, largestHeaderBytes } from '../../
 import { adapterHash } from '../../../federation/shared/adapter-hash.ts';
 import { referenceTo } from '../../../federation/shared/sparse-deltas.ts';
 import type { ModelDefinition } from '../../../ml/model/model-definition.ts';
+import { serverDiskBytes } from '../split/server-checkpoint.ts';
 
 type Trained = Pick<ModelDefinition, 'layout' | 'sparseParameterNames'>;
 
@@ -33,6 +35,17 @@ export function expectSendable(definition: Trained, start: Start = {}): void {
     'option-invalid',
     `This adapter is ${Math.round(bytes / 1e6)} MB, but a study can send at most 512 MiB. ${remedy}`,
   );
+}
+
+/** Checks that a simulation's server can store SPF's deltas in `folder`. @throws Failure disk-full. */
+export async function expectDeltaRoom(
+  definition: Trained,
+  start: Start & { readonly rounds: number },
+  folder: string,
+): Promise<void> {
+  const detached = detachedNames(definition, start);
+  const deltaBytes = bytesOf(definition, (name) => detached.has(name));
+  await expectRoom(folder, serverDiskBytes(deltaBytes, start.rounds), 'Training with SPF');
 }
 
 type SentAdapter = {

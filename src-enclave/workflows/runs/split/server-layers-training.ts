@@ -1,7 +1,7 @@
 // Connects the trainer of a split model to a study's server: its base model, its journal and the model that it may keep.
 
 import { Failure } from '../../../common/base/failure.ts';
-import { openJournal } from '../../../common/base/journal.ts';
+import { expectRoom } from '../../../common/base/disk-space.ts';
 import { flatParameters, joinParameters, sharedFloats } from '../../../ml/engine/parameter-layout.ts';
 import { weightSource } from '../../../ml/model/weights/weight-source.ts';
 import { planNoise } from '../../../security/privacy/plan-noise.ts';
@@ -12,11 +12,7 @@ import { cutLimits } from '../../../ml/training/activations/cut-parts.ts';
 import { textsSha256 } from '../../../ml/training/batching/encode.ts';
 import { BackModel } from '../../../ml/training/activations/split-answers.ts';
 import { unpackModel } from '../../../ml/training/linear/published-model.ts';
-import {
-  readTrainingPosition,
-  writeTrainingPosition,
-  type TrainingPosition,
-} from '../../../ml/training/training-position.ts';
+import type { TrainingPosition } from '../../../ml/training/training-position.ts';
 import { recipeOfTerms } from '../../../ml/recipe/stored.ts';
 import { defineModel, openNamedModel } from '../run-model.ts';
 import { SplitTrainer } from '../../../federation/local/split-trainer.ts';
@@ -36,8 +32,7 @@ import { roundedAnswer } from '../../../ml/training/activations/rounded-answer.t
 import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import { engineThreads } from '../../../ml/engine/engine-threads.ts';
 import type { ThreadChoice } from '../../../common/options/threads.ts';
-
-export const serverLayersJournal = 'back-half';
+import { hasCheckpoint, ServerCheckpoint, serverDiskBytes } from './server-checkpoint.ts';
 
 type BackSurroundings = ThreadChoice & {
   readonly storeRoot: string;
@@ -78,13 +73,14 @@ async function openUpperLayers(
 
 /**
  * @throws Failure model-missing or model-corrupt if the server does not have the model that the terms name; option-invalid if it has too
- * little memory.
+ * little memory; disk-full.
  */
 export async function openServerLayers(
   terms: StudyTerms,
   { folder, ...computer }: BackSurroundings,
 ): Promise<OpenServerLayers> {
-  const { recipe, rounds, model } = terms;
+  const { recipe, rounds, model, deltaBytes = 0 } = terms;
+  if (!hasCheckpoint(folder)) await expectRoom(folder, serverDiskBytes(deltaBytes, rounds), 'Training with SPF');
   const checkpoint = forQuestion(await openNamedModel(computer.storeRoot, model.name), recipe);
   const { definition, executor } = await openUpperLayers(checkpoint, terms, computer).catch((error: unknown) => {
     checkpoint.close();
@@ -92,7 +88,7 @@ export async function openServerLayers(
   });
   const { layout } = definition;
   const deltas = new DeltaFiles(folder);
-  const journal = await openJournal(folder, serverLayersJournal);
+  const saved = await ServerCheckpoint.open(folder);
   const { split, privacy } = decodeTerms(terms);
   const { dpSgd } = recipe;
   // With DP-SGD the server adds the noise once. Losses, gradient norms, token counts and evaluations would not be covered by the guarantee,
@@ -101,14 +97,13 @@ export async function openServerLayers(
   const untold = noise && { loss: 0, gradientNorm: 0, tokens: 0 };
   let open: { readonly examples: CutExamples; readonly trainer: SplitTrainer; readonly inputs: string } | null = null;
 
-  /** The journal's last entry, kept between two rounds because it may take gigabytes to read. */
   const fallback = new FallbackWatch();
+  /** The last checkpoint, kept between two rounds because it may take gigabytes to read. */
   let afterRound: TrainingPosition | null = null;
   const takePosition = async (): Promise<TrainingPosition | null> => {
     const kept = afterRound;
     afterRound = null;
-    const entry = kept ? null : await journal.read();
-    return entry ? readTrainingPosition(entry.bytes) : kept;
+    return kept ?? (await saved.read());
   };
 
   const trainerFor = async (examples: CutExamples, first: NamedTensors) => {
@@ -146,7 +141,7 @@ export async function openServerLayers(
           write: (snapshot, lossSince, watch) => {
             const place = { round, base: terms.initialAdapter, inputs, lossSince };
             written = { ...place, snapshot, safeguards: { ...initialSafeguards(), watch } };
-            return journal.write(writeTrainingPosition(place, snapshot, { watch }));
+            return saved.write(written);
           },
         },
         // Under terms without a schedule, hospitals may run an earlier release, which rejects the additional fields.
