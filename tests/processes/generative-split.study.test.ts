@@ -1,4 +1,4 @@
-// A split simulation of a generative model with SPF. The server evaluates the rounds, and the deltas are stored only where they are needed.
+// A split generative model with SPF. The server evaluates the rounds, and the deltas are stored only where they are needed.
 
 import { existsSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,6 +18,8 @@ import { roundsOnProcesses } from '../../src-enclave/workflows/simulation/proces
 import { simulate } from '../../src-enclave/workflows/simulation/simulate.ts';
 import { folderDigests, recordedEvents } from '../support/cli-runs.ts';
 import { writeEveryTask } from '../support/combinations.ts';
+import { wordsOf } from '../support/command-words.ts';
+import { runStudyHere } from '../support/federation/study-here.ts';
 import { removeFolder } from '../support/temporary-folder.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cloister-test-'));
@@ -31,7 +33,14 @@ const choices = {
   states: 'fp32',
   arithmetic: 'float32',
   partition: 'iid',
-  ...{ cut: 1, spf: 0.5, hospitals: 2, rounds: 3, epochs: 1, batch: 8, answers: 0, threads: 1 },
+  cut: 1,
+  spf: 0.5,
+  hospitals: 2,
+  rounds: 3,
+  epochs: 1,
+  batch: 8,
+  answers: 0,
+  threads: 1,
 };
 
 function optionsWith(more: Readonly<Record<string, unknown>>) {
@@ -121,5 +130,23 @@ it('is refused at once if the disk cannot hold the server’s checkpoints', asyn
   await expect(expectDeltaRoom(definition, { split: {}, rounds: 2 }, folder)).rejects.toMatchObject({
     code: 'disk-full',
     message: expect.stringContaining('Training with SPF needs 2800.0 TB'),
+  });
+});
+
+it('pools the trivial responses in a real study', async () => {
+  const range = (from: number, to: number) => Array.from({ length: to - from }, (_, at) => from + at);
+  writeFileSync(
+    join(folder, 'split.json'),
+    JSON.stringify({ train: range(0, 24), val: range(24, 30), test: range(30, 40) }),
+  );
+  const joining = wordsOf('--data rows.jsonl --text text --answer answer --split split.json --confirm-reading');
+  const terms = '--task generation --cut 1 --spf 0.5 --rounds 1 --epochs 1 --results pooled --licence none';
+  const study = ['--model', choices.model, ...wordsOf(terms)];
+  const { view } = await runStudyHere({ folder, study, hospitals: { ash: joining, birch: joining } });
+  // Every reference is the same, and shares one word with its input.
+  expect(view.counts?.[0]?.pooled?.model).toMatchObject({
+    answers: 20,
+    rouge1Interval: { low: expect.any(Number) },
+    trivialResponses: { copy: { rouge1: expect.closeTo(2 / 7, 5) }, commonest: { rouge1: 1 } },
   });
 });

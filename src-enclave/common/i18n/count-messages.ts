@@ -9,6 +9,7 @@ import {
   intervalOf,
   type Interval,
 } from '../schemas/results/confidence-intervals.ts';
+import { besideTrivial } from '../schemas/results/generation-metrics.ts';
 import { isGuessing } from '../schemas/results/run-finding.ts';
 import { aurocShortfall } from '../schemas/results/auroc.ts';
 import { needsAllHospitals } from '../schemas/study/contributors.ts';
@@ -26,6 +27,7 @@ import { noisyStudy } from '../schemas/study/term-rows.ts';
 import { isGenerative } from '../schemas/tasks/index.ts';
 import { sayAuroc } from './case-messages.ts';
 import { fieldLines } from './field-messages.ts';
+import { sayTrivialLead, writtenMessages } from './generation-messages.ts';
 import { labelMessages } from './label-messages.ts';
 import { renderNote } from './note-messages.ts';
 import { formatIn } from './number-format.ts';
@@ -163,7 +165,7 @@ function cellsOf(figures: Figures, language: ResultLanguage) {
     macroF1: finding === undefined ? share(figures.macroF1) : null,
     auroc: sayAuroc(figures, language),
     within: sayWithinAuroc(figures, language),
-    rouge1: share(figures.rouge1),
+    rouge1: share(figures.rouge1, figures.rouge1Interval),
     rougeL: share(figures.rougeL),
     perplexity: figures.perplexity === undefined ? null : perplexity(figures.perplexity),
   } satisfies Partial<Record<Column, string | null>>;
@@ -215,6 +217,8 @@ function doubtOf(
 ): Pick<WordedCount, 'doubt'> {
   if (areTooFewForVerdict(figures.examples) || (rareFinding(figures)?.cases ?? Infinity) < minCasesForVerdict)
     return { doubt: { kind: 'few', text: words[language].fewToTell } };
+  const [trivial, { notUsable, advice }] = [besideTrivial(figures), writtenMessages[language].trivial];
+  if (trivial?.isUsable === false) return { doubt: { kind: 'guessing', text: `${notUsable[trivial.name]} ${advice}` } };
   // The baseline of a generative model is the model before training.
   if (
     (figures.rouge1 ?? Infinity) <= (baseline?.rouge1 ?? -1) ||
@@ -243,6 +247,10 @@ function describeFigures(
     ...(['model', ...otherContenders] as const).flatMap((name) =>
       whole?.[name] ? [{ name: nameOf(name), figures: whole[name] }] : [],
     ),
+    ...(['copy', 'commonest'] as const).flatMap((name) => {
+      const scores = whole?.model.trivialResponses?.[name];
+      return scores ? [{ name: say.contenders[name], figures: { ...scores, examples: lead.examples } }] : [];
+    }),
     ...subgroupRows(whole?.model ?? {}, language),
     ...byHospital
       .filter((one) => one.pooled !== whole)
@@ -258,6 +266,7 @@ function describeFigures(
         ),
     );
   const columns = figureColumns.filter((column) => rows.some(({ cells }) => cells[column] !== null));
+  const ofTrivial = sayTrivialLead(lead, language);
   const names = pooled === undefined ? (first?.hospital ?? '') : say.hospitals({ count: hospitals.length });
   return {
     headline: say.on({ figure: leadOf(lead, language), rows: say.rows({ count: lead.examples }), names }),
@@ -273,6 +282,7 @@ function describeFigures(
     },
     notes: given([
       ...comparedContenders.map((name) => whole?.[name] && sayLead(nameOf(name), whole[name], language)),
+      ofTrivial && say.besideTrivial({ lead: ofTrivial }),
       ...sayOmissions(lead, language),
       ...(isGenerative(terms.recipe.task) ? [] : sayPatients(lead, language)),
       lead.withinHospitals && renderMessage(sentence('units.meaning'), language),

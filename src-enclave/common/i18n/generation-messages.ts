@@ -9,23 +9,29 @@ export const writtenMessages = messagesOf('written');
 
 const kinds = ['numbers', 'doses', 'names', 'findings', 'sides', 'denials', 'relatives'] as const;
 
+/** States the model's lead over the better trivial response. Returns null if that has no interval. */
+export function sayTrivialLead(metrics: Partial<Metrics>, language: ResultLanguage): string | null {
+  const best = besideTrivial(metrics);
+  if (best?.lead === undefined) return null;
+  const between = resultNumbers(language).pointsBetween({
+    ...best.lead,
+    difference: (metrics.rouge1 ?? 0) - best.rouge1,
+  });
+  return writtenMessages[language].trivial[best.isUsable && best.lead.low <= 0 ? 'unclear' : 'lead']({ between });
+}
+
 /** Says how the model compares with the responses that need no model, and what helps if it does not beat them. */
 function trivialLines(metrics: Metrics, language: ResultLanguage): readonly string[] {
-  const { rouge1 = 0, trivialResponses: { copy, commonest } = {} } = metrics;
+  const { copy, commonest } = metrics.trivialResponses ?? {};
   const best = besideTrivial(metrics);
   if (best === null || copy === undefined) return [];
-  const { percent, pointsBetween } = resultNumbers(language);
+  const { percent } = resultNumbers(language);
   const words = writtenMessages[language].trivial;
   const scores = commonest
     ? words.both({ copy: percent(copy.rouge1), commonest: percent(commonest.rouge1) })
     : words.copy({ copy: percent(copy.rouge1) });
-  const { lead, isUsable } = best;
-  const between =
-    lead &&
-    words[isUsable && lead.low <= 0 ? 'unclear' : 'lead']({
-      between: pointsBetween({ ...lead, difference: rouge1 - best.rouge1 }),
-    });
-  return [between ? `${scores} ${between}` : scores, ...(isUsable ? [] : [words.advice])];
+  const between = sayTrivialLead(metrics, language);
+  return [between ? `${scores} ${between}` : scores, ...(best.isUsable ? [] : [words.advice])];
 }
 
 function unsupportedLines(

@@ -10,8 +10,9 @@ import { specOf } from '../../common/schemas/tasks/index.ts';
 import { intervalOfF1, macroF1Of, share, withF1 } from '../../ml/training/evaluation/label-metrics.ts';
 import { pooledJsonScores } from './field-counts.ts';
 import { brierOf, calibrationOf, groupingError, mirrored } from './score-histogram.ts';
-import { readTestCounts, generationMetricNames, type Counted, type ReadCounts, contendersOf } from './test-counts.ts';
+import { readTestCounts, type Counted, type ReadCounts, contendersOf } from './test-counts.ts';
 import { withSubgroups } from './subgroup-counts.ts';
+import { generationMetricNames, pooledTrivial } from './trivial-counts.ts';
 import { withUnits } from './unit-counts.ts';
 
 type Part = Partial<Figures>;
@@ -80,6 +81,7 @@ function figuresOf({ task, jsonFields = [] }: Counted, counts: ReadCounts): Figu
       ...common,
       ...(Number.isFinite(perplexity) && { perplexity }),
       ...(answers > 0 && { answers, ...written }),
+      ...(counts.trivial.some((one) => one > 0) && pooledTrivial(counts.trivial, answers, sum('rouge1') / answers)),
       ...(json && { json }),
     };
   }

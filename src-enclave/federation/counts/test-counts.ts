@@ -1,6 +1,6 @@
 // Encodes the results of models on one hospital's test set as integers whose sum over hospitals gives the results on the pooled test set.
 // The layout depends only on the terms. For each model compared, it holds some sums, three counts per label, score histograms, the
-// counts of any JSON fields and subgroups that the terms list, and the sums of unit-counts.ts.
+// counts of any JSON fields and subgroups that the terms list, and the sums of unit-counts.ts and trivial-counts.ts.
 
 import { sumBy } from '../../common/base/sums.ts';
 import { labelsOf } from '../../ml/model/objectives/objective.ts';
@@ -15,6 +15,7 @@ import type { Histogram } from '../../common/schemas/results/auroc.ts';
 import { binOf, groupedScores } from './score-histogram.ts';
 import { formCounts, formCountsLength, formFiguresOf } from './form-counts.ts';
 import { subgroupCounts, subgroupCountsLength } from './subgroup-counts.ts';
+import { generationMetricNames, trivialSums, trivialSumsLength } from './trivial-counts.ts';
 import { unitCounts, unitCountsLength, type UnitRows } from './unit-counts.ts';
 import { matchesByPatient } from '../../ml/training/evaluation/label-metrics.ts';
 
@@ -23,6 +24,7 @@ export type Counted = Pick<StudyRecipe, 'task' | 'labels' | 'form'> & {
   readonly subgroups?: Subgroups | undefined;
   readonly hasLinearStage?: boolean;
   readonly countsUnits?: boolean | undefined;
+  readonly trivialResponses?: boolean | undefined;
 };
 
 export const contendersOf = ({ hasLinearStage }: Counted): readonly Contender[] =>
@@ -40,10 +42,10 @@ export function countedIn(terms: StudyTerms): Counted {
     subgroups: counts?.subgroups,
     hasLinearStage: countsLinearStage(linear),
     countsUnits: counts?.countsUnits,
+    trivialResponses: counts?.trivialResponses,
   };
 }
 
-export const generationMetricNames = ['exactMatch', 'rouge1', 'rouge2', 'rougeL'] as const;
 /**
  * `rightSquared`, `rightByAll` and `allSquared` are sums over texts of right², right · all and all², where `right` counts correct
  * predictions and `all` is predicted plus true labels. They are needed for the variance of micro-F1.
@@ -66,9 +68,12 @@ type SumName = (typeof sumNames)[number];
  * overflow.
  */
 const unitsInOne = 2 ** 18;
+const wordsOfSum = (sum: number): number[] => [Math.floor(sum), Math.round((sum % 1) * unitsInOne)];
 const [minBins, maxBins, binsInAll] = [64, 4096, 65_536];
 
-function layoutOf({ task, form, labels: { length: labels }, jsonFields = [], subgroups = [], countsUnits }: Counted) {
+function layoutOf(counted: Counted) {
+  const { task, form, jsonFields = [], subgroups = [], countsUnits, trivialResponses } = counted;
+  const labels = counted.labels.length;
   const { kind } = specOf(task).target;
   const isBinary = kind === 'class' && labels === 2;
   /** The labels that have a histogram. */
@@ -83,8 +88,9 @@ function layoutOf({ task, form, labels: { length: labels }, jsonFields = [], sub
   const byField = histograms + 2 * bins * scored.length;
   const bySubgroup = byField + fieldCountsLength(jsonFields);
   const units = bySubgroup + subgroupCountsLength(subgroups);
-  const length = units + (countsUnits ? unitCountsLength(scored.length) : 0);
-  return { isBinary, scored, bins, byLabel, histograms, byField, bySubgroup, units, length };
+  const trivial = units + (countsUnits ? unitCountsLength(scored.length) : 0);
+  const length = trivial + (trivialResponses ? 2 * trivialSumsLength : 0);
+  return { isBinary, scored, bins, byLabel, histograms, byField, bySubgroup, units, trivial, length };
 }
 
 export const testCountsLength = (counted: Counted): number => contendersOf(counted).length * layoutOf(counted).length;
@@ -164,7 +170,8 @@ export function testCounts(
   tested: Readonly<Partial<Record<Contender, Tested | null>>>,
   { groupsScores, hidden, hidesRareFields = false }: SuppressionOptions = { groupsScores: false, hidden: new Set() },
 ): Uint32Array {
-  const { isBinary, scored, bins, byLabel, histograms, byField, bySubgroup, units, length } = layoutOf(counted);
+  const { isBinary, scored, bins, byLabel, histograms, byField, bySubgroup, units, trivial, length } =
+    layoutOf(counted);
   const kept = [...texts.entries()].filter(([, { target }]) => target.kind !== 'class' || !hidden.has(target.label));
   const rows = { texts: kept.map(([, text]) => text), lossRows: lossRows * (kept.length / texts.length), leakedRows };
   const ranked = { isBinary, scored: scored.map((label) => (hidden.has(label) ? null : label)) };
@@ -178,12 +185,13 @@ export function testCounts(
     if (!one || kept.length === 0) continue;
     const words = all.subarray(place * length, (place + 1) * length);
     const sums = sumsOf(one, rows, counted);
-    words.set(sumNames.flatMap((sum) => [Math.floor(sums[sum]), Math.round((sums[sum] % 1) * unitsInOne)]));
+    words.set(sumNames.flatMap((sum) => wordsOfSum(sums[sum])));
     words.set([...labelCountsOf(one, hidden).flat(), ...formCounts(one.metrics.form, hidden)], byLabel);
     words.set(encodeFieldCounts(counted.jsonFields ?? [], one.metrics.fieldCounts, hidesRareFields), byField);
     if (counted.subgroups && name === 'model')
       words.set(subgroupCounts(counted.subgroups, rows.texts, onKept(one).said), bySubgroup);
     if (counted.countsUnits) words.set(unitCounts(rows, ranked, onKept(one), onKept(tested.model ?? one)), units);
+    if (counted.trivialResponses && name === 'model') words.set(trivialSums(one.metrics).flatMap(wordsOfSum), trivial);
     for (const [curve, label] of scored.entries()) {
       if (hidden.has(label)) continue;
       const exact = kept.map(([row]) => one.probabilities[row]?.[label] ?? 0);
@@ -225,20 +233,23 @@ export type ReadCounts = {
   readonly bySubgroup: readonly number[];
   /** The sums of unit-counts.ts. */
   readonly units: Uint32Array;
+  /** The sums of trivial-counts.ts. Empty if the terms do not ask for them. */
+  readonly trivial: readonly number[];
   readonly form?: Metrics['form'];
 };
 
 export function readTestCounts(counted: Counted, all: Uint32Array, contender: Contender): ReadCounts {
-  const { scored, bins, byLabel, histograms, byField, bySubgroup, units, length } = layoutOf(counted);
+  const { scored, bins, byLabel, histograms, byField, bySubgroup, units, trivial, length } = layoutOf(counted);
   const from = (start: number, count: number): number[] => {
     const at = contenders.indexOf(contender) * length + start;
     return [...all.subarray(at, at + count)];
   };
+  const sumAt = (start: number): number => {
+    const [whole = 0, fraction = 0] = from(start, 2);
+    return whole + fraction / unitsInOne;
+  };
   return {
-    sum: (name) => {
-      const [whole = 0, fraction = 0] = from(2 * sumNames.indexOf(name), 2);
-      return whole + fraction / unitsInOne;
-    },
+    sum: (name) => sumAt(2 * sumNames.indexOf(name)),
     byLabel: counted.labels.map((label, at) => {
       const [cases = 0, found = 0, falseAlarms = 0] = from(byLabel + 3 * at, 3);
       return { label, cases, found, falseAlarms };
@@ -252,6 +263,7 @@ export function readTestCounts(counted: Counted, all: Uint32Array, contender: Co
     })),
     byField: from(byField, bySubgroup - byField),
     bySubgroup: from(bySubgroup, units - bySubgroup),
-    units: Uint32Array.from(from(units, length - units)),
+    units: Uint32Array.from(from(units, trivial - units)),
+    trivial: Array.from({ length: (length - trivial) / 2 }, (_, at) => sumAt(trivial + 2 * at)),
   };
 }

@@ -33,6 +33,7 @@ import { startFromDescriptions } from '../runs/label-descriptions.ts';
 import { withPlainSession } from '../../federation/local/open-model.ts';
 import { maxLabels } from '../../common/schemas/tasks/max-labels.ts';
 import { expectSendable, initialAdapterOf, sentWhole } from '../runs/plan/sent-adapter.ts';
+import { withTaskCounts } from '../../common/schemas/study/count-terms.ts';
 import { expectRoomForText, forQuestion } from '../../ml/model/asked-model.ts';
 import { withModelTargets } from '../../ml/recipe/model-targets.ts';
 
@@ -116,11 +117,13 @@ export async function createStudy(
       );
     const { adapter, terms: ofAdapter } =
       validated === undefined ? initialAdapterOf(definition, initial, recipe) : sentWhole(givenFiles(validated));
+    const { counts } = given ?? others;
     const settings: StudyTerms = {
       schema: 1,
       ...others,
       ...agreed,
       ...given,
+      ...(counts && { counts: withTaskCounts(counts, (given ?? agreed).recipe.task) }),
       recipe: {
         ...(given ?? agreed).recipe,
         ...(from && { from }),

@@ -101,6 +101,7 @@ export const counts = {
     rougeL: 'ROUGE-L',
     perplexity: 'Perplexität',
   },
+  besideTrivial: 'ROUGE-1 wird mit der besten Antwort verglichen, die kein Modell braucht. {{lead}}',
   contenders: {
     model: 'Modell der Studie',
     tuned: 'Mit Schwellenwert je Krankenhaus',
@@ -108,6 +109,8 @@ export const counts = {
     baseline: 'Wortzählungs-Baseline',
     untrained: 'Vor dem Training',
     alone: 'Nur lokal trainierte Modelle',
+    copy: 'Kopieren der Eingabe',
+    commonest: 'Häufigste Antwort je Krankenhaus',
     at: 'Bei {{hospital}}',
   },
 } as const;

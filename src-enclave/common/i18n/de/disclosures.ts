@@ -71,6 +71,8 @@ export const disclosures = {
     'die Zahl der Testzeilen, die wegen einer Überschneidung mit Ihren Trainingszeilen ausgelassen werden, oder nur, dass es weniger als {{smallest}} sind',
   withSubgroups:
     'die richtigen und falschen Vorhersagen des Studienmodells in den Subgruppen {{subgroups}}, außer wo ein Label weniger als {{smallest}} Zeilen hat',
+  withTrivialResponses:
+    '{{content}}, sowie die Ergebnisse für das Kopieren der Eingabe und für die häufigste Antwort mit ihren Varianzen',
   withFieldCounts:
     '{{content}}, einschließlich der Zahl gültiger JSON-Antworten und der Zahl erwarteter, erzeugter und richtiger Werte nur in diesen Feldern: {{fields}}',
   ownTestCounts: 'nur wenn Sie es beim Beitritt erlauben: dieselben Zahlen für Ihr Krankenhaus allein',

@@ -99,6 +99,7 @@ export const counts = {
     rougeL: 'ROUGE-L',
     perplexity: 'Perplexity',
   },
+  besideTrivial: 'ROUGE-1 is compared with the best response that needs no model. {{lead}}',
   contenders: {
     model: 'Study model',
     tuned: 'With each hospital’s threshold',
@@ -106,6 +107,8 @@ export const counts = {
     baseline: 'Word-count baseline',
     untrained: 'Before training',
     alone: 'Local-only models',
+    copy: 'Copying the input',
+    commonest: 'Each hospital’s commonest response',
     at: 'At {{hospital}}',
   },
 } as const;

@@ -66,6 +66,8 @@ export const disclosures = {
     'the number of test rows that are left out because they overlap with your training rows, or only that there are fewer than {{smallest}}',
   withSubgroups:
     'the study model’s correct and wrong predictions in the subgroups {{subgroups}}, except where a label has fewer than {{smallest}} rows',
+  withTrivialResponses:
+    '{{content}}, and the scores of copying the input and of the commonest response, with their variances',
   withFieldCounts:
     '{{content}}, including the number of valid JSON responses and the numbers of expected, generated and correct values in these fields only: {{fields}}',
   ownTestCounts: 'only if you allow it when you join: the same counts for your hospital alone',

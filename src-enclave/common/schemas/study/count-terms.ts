@@ -2,7 +2,7 @@
 // test rows. Under terms without this part, hospitals send neither.
 
 import { z } from 'zod';
-import { hasTwoClasses, isGenerative, type Task } from '../tasks/index.ts';
+import { hasTwoClasses, isGenerative, responds, type Task } from '../tasks/index.ts';
 
 /** The id of a study, or of a hospital within a study. */
 export const nameInStudySchema = z
@@ -44,6 +44,8 @@ export const countTermsSchema = z.strictObject({
    * up to release 0.3.0.
    */
   countsUnits: z.literal(true).optional(),
+  /** True if hospitals add the sums of federation/counts/trivial-counts.ts, for a model that generates responses. Absent up to release 0.4.0. */
+  trivialResponses: z.literal(true).optional(),
 });
 export type CountTerms = z.infer<typeof countTermsSchema>;
 
@@ -123,6 +125,10 @@ export function countTermsOf(chosen: Chosen): { readonly counts?: CountTerms } {
     },
   };
 }
+
+/** Completes the `counts` part once the task is known. */
+export const withTaskCounts = (counts: CountTerms, task: Task): CountTerms =>
+  counts.results !== undefined && responds(task) ? { ...counts, trivialResponses: true } : counts;
 
 type Study = Terms & {
   readonly flower?: unknown;

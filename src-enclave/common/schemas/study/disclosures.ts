@@ -147,9 +147,10 @@ function testResults({ terms: { counts, recipe, privacy, linear }, mode, hasNois
       ],
     },
   );
+  const scored = counts?.trivialResponses ? sentence('disclosures.withTrivialResponses', { content }) : content;
   const all = counts?.jsonFields
-    ? sentence('disclosures.withFieldCounts', { content, fields: counts.jsonFields })
-    : content;
+    ? sentence('disclosures.withFieldCounts', { content: scored, fields: counts.jsonFields })
+    : scored;
   if (!counts?.countsUnits) return all;
   const hasScores = ['class', 'labels'].includes(specOf(recipe.task).target.kind);
   return clauses(
