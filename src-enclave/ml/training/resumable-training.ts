@@ -26,9 +26,11 @@ export function journalPace(every: number, nowMs = (): number => performance.now
   };
 }
 
-/** Snapshots of more parameters than this take seconds to write, so they are spaced by `msPerParameter`, which is about ten times as long. */
+/** Snapshots of more parameters than this take seconds to write, so they are spaced by at least `msPerParameter`. */
 const manyParameters = 25e6;
 const msPerParameter = maxUnsavedMs / manyParameters;
+/** On a slow disk, training continues this many times as long as the last such snapshot took to write. */
+const workPerWrite = 10;
 
 export type TrainingJournal = {
   readonly isDue: (step: number) => boolean;
@@ -47,14 +49,18 @@ export async function* trainResumably<Event>(
   signal?: AbortSignal,
 ): AsyncGenerator<Event, void, void> {
   const { length } = trainer.parameters;
-  const minIntervalMs = length > manyParameters ? length * msPerParameter : 0;
+  const intervalAfter = (writeMs: number): number =>
+    length > manyParameters ? Math.max(length * msPerParameter, workPerWrite * writeMs) : 0;
+  let minIntervalMs = intervalAfter(0);
   let since = performance.now();
   let savedMs = since;
   for await (const step of trainer.run(signal)) {
     const next = yield* tell({ ...step, seconds: (performance.now() - since) / 1000 });
     if (next !== 'continue' || (performance.now() - savedMs >= minIntervalMs && journal.isDue(step.step))) {
+      const startedMs = performance.now();
       await journal.write(trainer.snapshot(), next);
       savedMs = performance.now();
+      minIntervalMs = intervalAfter(savedMs - startedMs);
     }
     if (next === 'stop') return;
     since = performance.now();
