@@ -18,7 +18,7 @@ export const freeDiskBytes: FreeBytes = async (folder) => {
       const { bavail, bsize } = await statfs(existing);
       return bavail * bsize;
     } catch (error) {
-      const isMissing = hasCode(error, 'ENOENT');
+      const isMissing = hasCode(error, 'ENOENT', 'ENOTDIR');
       if (!isMissing || existing === dirname(existing)) throw error;
     }
   }

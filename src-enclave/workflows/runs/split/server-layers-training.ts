@@ -23,7 +23,7 @@ import { initialSafeguards } from '../../../ml/training/safeguards.ts';
 import { memoryShortage, splitHolding } from '../plan/memory-need.ts';
 import { formatBytes } from '../../../reports/format.ts';
 import { scheduleOfSplit } from '../../../common/schemas/results/run-events.ts';
-import { FallbackWatch } from '../compute/fallback-warning.ts';
+import { hasFallenBack } from '../../../ml/engine/fallback-executor.ts';
 import { cpuRunExecutor } from '../../../ml/engine/processor-executor.ts';
 import type { ServerLog } from '../../../federation/server/server-log.ts';
 import { serverArithmetics } from '../compute/server-engine.ts';
@@ -97,7 +97,7 @@ export async function openServerLayers(
   const untold = noise && { loss: 0, gradientNorm: 0, tokens: 0 };
   let open: { readonly examples: CutExamples; readonly trainer: SplitTrainer; readonly inputs: string } | null = null;
 
-  const fallback = new FallbackWatch();
+  let isFallbackLogged = false;
   /** The last checkpoint, kept between two rounds because it may take gigabytes to read. */
   let afterRound: TrainingPosition | null = null;
   const takePosition = async (): Promise<TrainingPosition | null> => {
@@ -151,7 +151,8 @@ export async function openServerLayers(
         { signal },
       );
       afterRound = written;
-      if (fallback.check(executor, 'onnx')) computer.log?.('engine-fallback', { round });
+      if (hasFallenBack(executor) && !isFallbackLogged) computer.log?.('engine-fallback', { round });
+      isFallbackLogged = hasFallenBack(executor);
       const adapter = terms.deltaBytes === undefined ? result.adapter : await deltas.detach(result.adapter);
       return { ...result, adapter, evaluation: await trainer.evaluate(result.adapter, { signal }) };
     },
