@@ -80,7 +80,7 @@ beforeAll(async () => {
   writeFileSync(choices.data, rows.map((row) => JSON.stringify(row)).join('\n'));
   const [used, closed] = [vi.spyOn(OnnxExecutor.prototype, 'compile'), vi.spyOn(OnnxExecutor.prototype, 'dispose')];
   await onProcesses({ out: join(folder, 'whole') }, () => {
-    openEngines.push(new Set(used.mock.contexts).difference(new Set(closed.mock.contexts)).size);
+    openEngines.push(new Set(used.mock.contexts.filter((engine) => !closed.mock.contexts.includes(engine))).size);
     return false;
   });
   vi.restoreAllMocks();

@@ -10,7 +10,10 @@ export const writtenMessages = messagesOf('written');
 const kinds = ['numbers', 'doses', 'names', 'findings', 'sides', 'denials', 'relatives'] as const;
 
 /** States the model's lead over the better trivial response. Returns null if that has no interval. */
-export function sayTrivialLead(metrics: Partial<Metrics>, language: ResultLanguage): string | null {
+export function sayTrivialLead(
+  metrics: Pick<Metrics, 'rouge1' | 'trivialResponses'>,
+  language: ResultLanguage,
+): string | null {
   const best = besideTrivial(metrics);
   if (best?.lead === undefined) return null;
   const between = resultNumbers(language).pointsBetween({
