@@ -8,10 +8,13 @@ export const trustTabs = ['server', 'computer', 'left', 'pad', 'checkup'] as con
 export const studyTabs = ['progress', 'ask', 'terms', 'hospitals', 'leave'] as const;
 /** `review` is the tab of the letters, with only those that need a review. */
 const datasetTabs = ['letters', 'review', 'mistakes', 'agreement', 'models', 'details'] as const;
+/** The review view shows the table's filtered rows, or a second annotator's sample. */
+const reviewQueues = ['table', 'second'] as const;
 export const helpTopics = ['guide', 'errors', 'threats', 'limits', 'about'] as const;
 export type TrustTab = (typeof trustTabs)[number];
 export type StudyTab = (typeof studyTabs)[number];
 export type DatasetTab = (typeof datasetTabs)[number];
+export type ReviewQueue = (typeof reviewQueues)[number];
 export type HelpTopic = (typeof helpTopics)[number];
 
 export type Place =
@@ -20,8 +23,8 @@ export type Place =
   | { readonly kind: 'data' }
   /** Without a `tab` it shows the details, which contain no text of a row. */
   | { readonly kind: 'dataset'; readonly name: string; readonly tab?: DatasetTab }
-  | { readonly kind: 'labelling'; readonly dataset: string }
-
+  /** Without a `queue` it shows the letters that are still to be labelled. */
+  | { readonly kind: 'review'; readonly dataset: string; readonly queue?: ReviewQueue }
   /** `id` is null if no file has been chosen yet. A null `page` opens the import's current page. */
   | { readonly kind: 'import'; readonly id: string | null; readonly page: ImportPage | null }
   /** `dataset` is null if none has been chosen yet. */
@@ -68,7 +71,10 @@ export function parsePlace(hash: string): Place {
       return second === '' ? { kind: 'data' } : { kind: 'dataset', name: second, ...(tab && { tab }) };
     }
     case 'labelling':
-      return second === '' ? { kind: 'data' } : { kind: first, dataset: second };
+    case 'review': {
+      const queue = oneOf(reviewQueues, third);
+      return second === '' ? { kind: 'data' } : { kind: 'review', dataset: second, ...(queue && { queue }) };
+    }
     case 'withdraw':
       return { kind: 'withdraw', dataset: second === '' ? null : second };
     case 'import':
@@ -129,8 +135,8 @@ export function formatPlace(place: Place): string {
         return ['studies', place.id, ...(place.tab === null ? [] : [place.tab])];
       case 'withdraw':
         return ['withdraw', ...(place.dataset === null ? [] : [place.dataset])];
-      case 'labelling':
-        return [place.kind, place.dataset];
+      case 'review':
+        return [place.kind, place.dataset, ...(place.queue ? [place.queue] : [])];
       case 'dataset':
         return ['data', place.name, ...(place.tab ? [place.tab] : [])];
       case 'import':

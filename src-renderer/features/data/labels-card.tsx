@@ -14,7 +14,7 @@ export function LabelsCard({ entry }: { readonly entry: DatasetEntry }): ReactEl
   if (entry.state !== 'ready' || !isLabelledInApp(entry.card)) return null;
   const by = labelled?.by.map(({ name, rows }) => t('labelling.card.by', { name, rows: format.count(rows) })) ?? [];
   return (
-    <Card title={t('app.places.labelling')}>
+    <Card title={t('labelling.labels')}>
       <div className="row wrap between">
         <div>
           {labelled === undefined ? null : (
@@ -32,7 +32,7 @@ export function LabelsCard({ entry }: { readonly entry: DatasetEntry }): ReactEl
             toLabel && <p>{t('labelling.card.unlabelled')}</p>
           )}
         </div>
-        {labelled && <Button onPress={() => go({ kind: 'labelling', dataset })}>{t('labelling.more')}</Button>}
+        {labelled && <Button onPress={() => go({ kind: 'review', dataset })}>{t('labelling.more')}</Button>}
       </div>
     </Card>
   );

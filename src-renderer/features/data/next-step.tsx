@@ -17,7 +17,7 @@ export function NextStep({ entry }: { readonly entry: DatasetEntry }): ReactElem
   if (entry.state !== 'ready') return null;
   if (toLabel !== undefined)
     return (
-      <Button variant="primary" onPress={() => go({ kind: 'labelling', dataset })}>
+      <Button variant="primary" onPress={() => go({ kind: 'review', dataset })}>
         {t(entry.hasNewLabels ? 'labelling.more' : 'labelling.start')}
       </Button>
     );

@@ -94,6 +94,6 @@ function useOpenLabelling({ dataset }: ImportView): void {
         tone: 'info',
         message: t('trial.quick.leftOut', { empty: format.count(withoutText), duplicates: format.count(duplicates) }),
       });
-    window.location.replace(formatPlace({ kind: 'labelling', dataset: card.dataset }));
+    window.location.replace(formatPlace({ kind: 'review', dataset: card.dataset }));
   }, [card?.dataset]);
 }

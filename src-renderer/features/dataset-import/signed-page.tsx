@@ -36,7 +36,7 @@ export function SignedPage({ view }: { readonly view: ImportView }): ReactElemen
         actions={
           <>
             {isToLabel ? (
-              <Button variant="primary" onPress={() => go({ kind: 'labelling', dataset: dataset?.id ?? '' })}>
+              <Button variant="primary" onPress={() => go({ kind: 'review', dataset: dataset?.id ?? '' })}>
                 {t('labelling.start')}
               </Button>
             ) : isPermitted ? (

@@ -17,7 +17,7 @@ export function FillFormsButton({
 }): ReactElement {
   const { t } = useTexts();
   return (
-    <Button variant={isPrimary ? 'primary' : undefined} onPress={() => go({ kind: 'labelling', dataset })}>
+    <Button variant={isPrimary ? 'primary' : undefined} onPress={() => go({ kind: 'review', dataset })}>
       {t('forms.fill')}
     </Button>
   );

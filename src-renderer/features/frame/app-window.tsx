@@ -65,8 +65,7 @@ function itemOf(place: Place): ItemId | null {
     case 'withdraw':
       return 'studies';
     case 'dataset':
-    case 'labelling':
-
+    case 'review':
     case 'import-trial':
     case 'import':
       return 'data';

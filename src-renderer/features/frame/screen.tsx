@@ -22,9 +22,7 @@ const DatasetScreen = lazy(async () => ({ default: (await import('../data/datase
 const ImportScreen = lazy(async () => ({
   default: (await import('../dataset-import/import-screen.tsx')).ImportScreen,
 }));
-const LabellingScreen = lazy(async () => ({
-  default: (await import('../labelling/labelling-screen.tsx')).LabellingScreen,
-}));
+const ReviewScreen = lazy(async () => ({ default: (await import('../review/review-screen.tsx')).ReviewScreen }));
 const WithdrawScreen = lazy(async () => ({
   default: (await import('../withdrawal/withdraw-screen.tsx')).WithdrawScreen,
 }));
@@ -79,8 +77,8 @@ function screenOf(place: Place): ReactNode {
       return <DatasetScreen name={place.name} tab={place.tab ?? 'details'} key={place.name} />;
     case 'import':
       return <ImportScreen id={place.id} page={place.page} />;
-    case 'labelling':
-      return <LabellingScreen dataset={place.dataset} key={place.dataset} />;
+    case 'review':
+      return <ReviewScreen dataset={place.dataset} queue={place.queue} key={`${place.dataset} ${place.queue}`} />;
     case 'withdraw':
       return <WithdrawScreen dataset={place.dataset} />;
     case 'studies':

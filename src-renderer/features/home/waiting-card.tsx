@@ -28,7 +28,7 @@ function placeOf({ kind, id }: WaitingItem): Place {
       return { kind: 'dataset', name: id };
     case 'label':
     case 'labelMore':
-      return { kind: 'labelling', dataset: id };
+      return { kind: 'review', dataset: id };
     default:
       return { kind: 'study', id, tab: null };
   }

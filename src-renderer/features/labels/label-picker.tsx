@@ -72,7 +72,7 @@ export function LabelPicker({
         >
           <div className="stack">
             <FetchedRowText review={review} row={row.row} />
-            {suggested && <p className="t2 sm">{t('question.edit.prefilled')}</p>}
+            {suggested && <p className="t2 sm">{t('review.edit.prefilled')}</p>}
             {names.map((name, label) => (
               <Checkbox
                 key={name}

@@ -82,7 +82,7 @@ function ValueDialog({ review, row, title, onClose }: RowDialogProps): ReactElem
     <Dialog size="lg" title={title} onClose={onClose}>
       <div className="stack loose">
         <RowText {...fetched} />
-        {isPrefilled && <p className="t2 sm">{t('question.edit.prefilled')}</p>}
+        {isPrefilled && <p className="t2 sm">{t('review.edit.prefilled')}</p>}
         <KeyValues
           items={[
             hasTarget(card.task) && {
@@ -109,15 +109,15 @@ function RowHistory({ history }: { readonly history: readonly EarlierValue[] }):
   const word = useValueMessages();
   if (history.length === 0) return null;
   return (
-    <ul className="t2 sm" aria-label={t('question.history.title')}>
+    <ul className="t2 sm" aria-label={t('review.history.title')}>
       {history.map(({ values, by, untilMs, fileName }, at) => (
         <li key={at}>
-          {t(values === null ? 'question.history.text' : 'question.history.value', {
+          {t(values === null ? 'review.history.text' : 'review.history.value', {
             time: format.dateTime(untilMs),
             value: values?.map((value) => word(value)).join(' · ') ?? '',
             by: by ?? t('labels.statuses.imported'),
           })}{' '}
-          {fileName !== undefined && t('question.history.replacedBy', { file: fileName })}
+          {fileName !== undefined && t('review.history.replacedBy', { file: fileName })}
         </li>
       ))}
     </ul>

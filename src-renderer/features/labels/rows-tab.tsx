@@ -124,8 +124,8 @@ function SampleNote({ open, checked, right }: TablePage['sample']): ReactElement
   if (open + checked === 0) return null;
   return (
     <p className="t2">
-      {checked > 0 && t('question.sample.checked', { right, checked })}{' '}
-      {open > 0 && t('question.sample.open', { count: open })}
+      {checked > 0 && t('review.sample.checked', { right, checked })}{' '}
+      {open > 0 && t('review.sample.open', { count: open })}
     </p>
   );
 }

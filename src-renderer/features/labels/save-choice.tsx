@@ -13,7 +13,7 @@ export function SaveChoice({ isUnanswered, onSave }: SaveChoiceProps): ReactElem
       {isUnanswered && <Button onPress={onSave}>{t('labelling.none')}</Button>}
       <Button
         variant="primary"
-        blockedReason={isUnanswered ? t('question.edit.unanswered') : undefined}
+        blockedReason={isUnanswered ? t('review.edit.unanswered') : undefined}
         reasonPlacement="hidden"
         onPress={onSave}
       >

@@ -19,11 +19,11 @@ export function ResponseEditor({ first, onSave }: EditorProps<string>): ReactEle
   const [response, setResponse] = useState(first ?? '');
   return (
     <div className="stack">
-      <TextArea label={t('question.edit.response')} value={response} onChange={setResponse} />
+      <TextArea label={t('review.edit.response')} value={response} onChange={setResponse} />
       <div>
         <Button
           variant="primary"
-          blockedReason={response.trim() === '' ? t('question.edit.empty') : undefined}
+          blockedReason={response.trim() === '' ? t('review.edit.empty') : undefined}
           onPress={() => void onSave(response)}
         >
           {t('common.save')}
@@ -59,12 +59,12 @@ export function SpansEditor({
       <div className="row wrap">
         {spans.map((span, at) => (
           <Button key={at} size="sm" onPress={() => setSpans(spans.toSpliced(at, 1))}>
-            {t('question.edit.unmark', { words: text.slice(span.start, span.end) })}
+            {t('review.edit.unmark', { words: text.slice(span.start, span.end) })}
           </Button>
         ))}
       </div>
       <div className="labels-fields">
-        <TextField label={t('question.edit.words')} value={typed} onChange={setTyped} />
+        <TextField label={t('review.edit.words')} value={typed} onChange={setTyped} />
         <Select
           label={t('common.label')}
           value={label}
@@ -72,13 +72,13 @@ export function SpansEditor({
           options={labels.map((id) => ({ id, label: id }))}
         />
         <Button
-          blockedReason={start < 0 ? t('question.edit.notFound') : undefined}
+          blockedReason={start < 0 ? t('review.edit.notFound') : undefined}
           reasonPlacement="hidden"
           onPress={() =>
             setSpans([...spans, { start, end: start + words.length, label }].toSorted((a, b) => a.start - b.start))
           }
         >
-          {t('question.edit.mark')}
+          {t('review.edit.mark')}
         </Button>
         <SaveChoice isUnanswered={first === undefined && spans.length === 0} onSave={() => void onSave(spans)} />
       </div>

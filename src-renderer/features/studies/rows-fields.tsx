@@ -216,9 +216,7 @@ export function RowsFields({ study, rows }: FieldsProps): ReactElement {
       )}
       {chosen !== undefined && hasNoLabels(chosen) ? (
         <div>
-          <Button onPress={() => go({ kind: 'labelling', dataset: chosen.card.dataset })}>
-            {t('labelling.start')}
-          </Button>
+          <Button onPress={() => go({ kind: 'review', dataset: chosen.card.dataset })}>{t('labelling.start')}</Button>
         </div>
       ) : null}
       {study.validates && chosen !== undefined && hasProposedRows(chosen) ? (

@@ -24,7 +24,7 @@ export function TestRunNote({ run }: { readonly run: RunSummary }): ReactElement
           <div className="row wrap">
             {run.state === 'finished' ? <KeepModelButton id={run.id} dataset={run.trial.dataset} /> : null}
             {isLabelled ? (
-              <Button size="sm" onPress={() => go({ kind: 'labelling', dataset })}>
+              <Button size="sm" onPress={() => go({ kind: 'review', dataset })}>
                 {t('labelling.more')}
               </Button>
             ) : null}

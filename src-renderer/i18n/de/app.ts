@@ -33,7 +33,7 @@ export const app: Texts<typeof english> = {
     withdraw: 'Einwilligung und Widerruf',
     import: 'Neuer Datensatz',
     dataset: 'Datensatz',
-    labelling: 'Labels vergeben',
+    review: 'Prüfung',
     'add-model': 'Modell hinzufügen',
     try: 'Dieses Modell verwenden',
   },

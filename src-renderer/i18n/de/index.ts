@@ -29,6 +29,7 @@ import { office } from './office.ts';
 import { paper } from './paper.ts';
 import { privacy } from './privacy.ts';
 import { results } from './results.ts';
+import { review } from './review.ts';
 import { runs } from './runs.ts';
 import { settings } from './settings.ts';
 import { trial } from './test-run.ts';
@@ -71,6 +72,7 @@ export const de = {
   paper,
   privacy,
   results,
+  review,
   runs,
   settings,
   trial,

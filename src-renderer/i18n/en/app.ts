@@ -32,7 +32,7 @@ export const app = defineTexts({
     withdraw: 'Consent and withdrawal',
     import: 'New dataset',
     dataset: 'Dataset',
-    labelling: 'Labelling',
+    review: 'Review',
     'add-model': 'Add model',
     try: 'Use this model',
   },

@@ -30,6 +30,7 @@ import { office } from './office.ts';
 import { paper } from './paper.ts';
 import { privacy } from './privacy.ts';
 import { results } from './results.ts';
+import { review } from './review.ts';
 import { runs } from './runs.ts';
 import { settings } from './settings.ts';
 import { trial } from './test-run.ts';
@@ -72,6 +73,7 @@ export const en = {
   paper,
   privacy,
   results,
+  review,
   runs,
   settings,
   trial,

@@ -28,7 +28,7 @@ const anyPlace: fc.Arbitrary<Place> = fc.oneof(
   ),
   id.map((runId): Place => ({ kind: 'run', id: runId })),
   id.map((name): Place => ({ kind: 'dataset', name })),
-  id.map((dataset): Place => ({ kind: 'labelling', dataset })),
+  id.map((dataset): Place => ({ kind: 'review', dataset })),
   id.map((name): Place => ({ kind: 'dataset', name, tab: 'review' })),
   id.map((importId): Place => ({ kind: 'import', id: importId, page: 'fields' })),
   fc.constant<Place>({ kind: 'import', id: null, page: null }),

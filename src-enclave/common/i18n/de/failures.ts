@@ -5,6 +5,7 @@ import type { Translation } from '../sentence.ts';
 import { acceleratorFailures } from './accelerator-failures.ts';
 import { backupFailures } from './backup-failures.ts';
 import { registryFailures } from './registry-failures.ts';
+import { reviewFailures } from './review-failures.ts';
 import { rowFailures } from './row-failures.ts';
 import { consentReadingFailures } from './consent-reading-failures.ts';
 import { runFailures } from './run-failures.ts';
@@ -16,6 +17,7 @@ export const failures: Translation<typeof english> = {
   ...consentReadingFailures,
   ...rowFailures,
   ...registryFailures,
+  ...reviewFailures,
   ...runFailures,
   ...acceleratorFailures,
   ...backupFailures,

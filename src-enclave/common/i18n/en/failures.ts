@@ -3,6 +3,7 @@
 import { acceleratorFailures } from './accelerator-failures.ts';
 import { backupFailures } from './backup-failures.ts';
 import { registryFailures } from './registry-failures.ts';
+import { reviewFailures } from './review-failures.ts';
 import { rowFailures } from './row-failures.ts';
 import { consentReadingFailures } from './consent-reading-failures.ts';
 import { runFailures } from './run-failures.ts';
@@ -14,6 +15,7 @@ export const failures = {
   ...consentReadingFailures,
   ...rowFailures,
   ...registryFailures,
+  ...reviewFailures,
   ...runFailures,
   ...acceleratorFailures,
   ...backupFailures,

@@ -18,21 +18,26 @@ import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
 import { describeFailure } from '../../app/failures.ts';
-import { formatPlace, go } from '../../app/places.ts';
+import { formatPlace, go, type ReviewQueue } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { DatasetScreen } from '../data/dataset-screen.tsx';
 import { FormsScreen } from '../forms/forms-screen.tsx';
 import { Loading } from '../frame/loading.tsx';
 import { ReviewLabelsButton } from '../labels/review-labels-button.tsx';
-import { DescriptionSearch } from './description-search.tsx';
-import { LabelKeys } from './label-keys.tsx';
-import { OnwardButtons } from './next-step-buttons.tsx';
-import { StoppingAdvice } from './stopping-advice.tsx';
-import { useLabelling } from './use-labelling.ts';
-import './labelling.css';
+import { DescriptionSearch } from '../labelling/description-search.tsx';
+import { LabelKeys } from '../labelling/label-keys.tsx';
+import { OnwardButtons } from '../labelling/next-step-buttons.tsx';
+import { StoppingAdvice } from '../labelling/stopping-advice.tsx';
+import { useLabelling } from '../labelling/use-labelling.ts';
+import '../labelling/labelling.css';
 
-export function LabellingScreen({ dataset }: { readonly dataset: string }): ReactElement {
+export function ReviewScreen({
+  dataset,
+}: {
+  readonly dataset: string;
+  readonly queue: ReviewQueue | undefined;
+}): ReactElement {
   const entry = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === dataset));
   if (entry?.state === 'ready' && entry.card.form) return <FormsScreen card={entry.card} />;
   const toLabel = entry?.state === 'ready' ? (entry.card.toLabel ?? entry.card.labelled) : undefined;

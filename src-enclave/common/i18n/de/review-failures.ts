@@ -1,0 +1,3 @@
+// The German translation of ../en/review-failures.ts.
+
+export const reviewFailures = {};

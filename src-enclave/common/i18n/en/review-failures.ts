@@ -1,0 +1,3 @@
+// The English messages for reviewing letters, and for questions that share their letters.
+
+export const reviewFailures = {};
