@@ -61,6 +61,11 @@ import { updatesSchema } from './updates.ts';
 import { exportedAs } from '../../src-enclave/common/schemas/results/export-formats.ts';
 import { additionChoicesSchema, additionSummarySchema } from '../../src-enclave/common/schemas/datasets/additions.ts';
 import { datasetIdSchema } from '../../src-enclave/common/schemas/datasets/dataset.ts';
+import {
+  askedQuestionSchema,
+  newQuestionSchema,
+  valueColumnSchema,
+} from '../../src-enclave/common/schemas/datasets/questions.ts';
 import { loadedListSchema } from '../../src-enclave/common/schemas/datasets/data-view.ts';
 
 const count = z.int().nonnegative();
@@ -316,6 +321,11 @@ export const appContract = {
     planAddition: invoke(
       z.object({ dataset: datasetIdSchema, ticket, ...additionChoicesSchema.shape }),
       additionSummarySchema,
+    ),
+    valueColumns: invoke(z.object({ dataset: datasetIdSchema, ticket }), z.array(valueColumnSchema)),
+    ask: invoke(
+      z.object({ dataset: datasetIdSchema, question: newQuestionSchema, ticket: ticket.optional() }),
+      askedQuestionSchema,
     ),
   },
   papers: paperCalls,

@@ -28,6 +28,7 @@ export * from '../../src-enclave/common/schemas/datasets/import-view.ts';
 export * from '../../src-enclave/common/schemas/datasets/labelling.ts';
 export * from '../../src-enclave/common/schemas/datasets/label-review.ts';
 export * from '../../src-enclave/common/schemas/datasets/dataset-table.ts';
+export * from '../../src-enclave/common/schemas/datasets/questions.ts';
 export * from '../../src-enclave/common/schemas/datasets/id-column.ts';
 export { redcapIdNote } from '../../src-enclave/common/schemas/datasets/redcap-keys.ts';
 export * from '../../src-enclave/common/schemas/datasets/plausibility.ts';
@@ -37,13 +38,19 @@ export * from '../../src-enclave/common/schemas/datasets/samples.ts';
 export * from '../../src-enclave/common/schemas/datasets/text-lengths.ts';
 export * from '../../src-enclave/common/schemas/datasets/text-sample.ts';
 export type { FilledForm, FilledValue } from '../../src-enclave/common/schemas/results/filled-form.ts';
-export { maxSchemaCharacters, type Form, type SchemaFile } from '../../src-enclave/common/schemas/tasks/fields/form.ts';
+export {
+  choicesOf,
+  maxSchemaCharacters,
+  type Form,
+  type SchemaFile,
+} from '../../src-enclave/common/schemas/tasks/fields/form.ts';
 export type { FormFiller, FormQueue, FormToReview } from '../../src-enclave/common/ipc/form-review-calls.ts';
 export { defaultModel, isBuiltInModel, modelForTask } from '../../src-enclave/common/options/built-in-models.ts';
 export { isLinearExtractor } from '../../src-enclave/common/schemas/tasks/fields/options.ts';
 export { comparable } from '../../src-enclave/common/schemas/tasks/fields/comparable.ts';
 export { parseUnit } from '../../src-enclave/common/schemas/tasks/fields/units.ts';
 export { entryOf, typedValue } from '../../src-enclave/common/schemas/tasks/fields/typed-value.ts';
+export { sayRowNotes } from '../../src-enclave/common/i18n/row-note-messages.ts';
 export { formMessages, typeSentence } from '../../src-enclave/common/i18n/form-messages.ts';
 export * from '../../src-enclave/common/schemas/results/test-run.ts';
 export * from '../../src-enclave/common/ipc/generation-calls.ts';

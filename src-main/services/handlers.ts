@@ -370,6 +370,9 @@ export function createHandlers(parts: Parts): Handlers<AppContract> {
       // The ticket stays valid, because the file is read again after each answer.
       planAddition: ({ ticket, ...asked }) =>
         enclave.labels.planAddition({ ...asked, path: tickets.peek(ticket).path }),
+      valueColumns: ({ dataset, ticket }) => enclave.labels.valueColumns({ dataset, path: tickets.peek(ticket).path }),
+      ask: ({ ticket, ...asked }) =>
+        enclave.labels.ask({ ...asked, ...(ticket !== undefined && { path: tickets.peek(ticket).path }) }),
       export: (asked) => inSaveFolder((folder) => enclave.labels.export({ ...asked, folder })),
     },
     papers: paperHandlers({

@@ -9,7 +9,7 @@ import { FieldFoot, FieldLabel } from './field-parts.tsx';
 import { present } from './present.ts';
 import type { TextFieldProps } from './text-field.tsx';
 
-type TextAreaProps = Omit<TextFieldProps, 'type' | 'inputRef'> & {
+type TextAreaProps = Omit<TextFieldProps, 'type' | 'inputRef' | 'isLabelInside'> & {
   readonly rows?: number;
 };
 

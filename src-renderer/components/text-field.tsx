@@ -15,6 +15,8 @@ export type TextFieldProps = {
   readonly help?: ReactNode;
   readonly error?: string | undefined;
   readonly isRequired?: boolean;
+  /** Shows the label inside the empty field instead of above it, as in a search box. */
+  readonly isLabelInside?: boolean;
   /** Uses a monospace font, for hashes, addresses and codes. */
   readonly isMono?: boolean;
   readonly autoFocus?: boolean;
@@ -37,8 +39,13 @@ export function TextField(props: TextFieldProps): ReactElement {
       autoComplete="off"
       {...present({ isRequired, autoFocus, name, maxLength: props.maxLength, type: props.type })}
     >
-      <FieldLabel isRequired={isRequired}>{label}</FieldLabel>
-      <Input className={classNames('input', isMono === true && 'mono')} {...present({ ref: props.inputRef })} />
+      <FieldLabel isRequired={isRequired} isHidden={props.isLabelInside}>
+        {label}
+      </FieldLabel>
+      <Input
+        className={classNames('input', isMono === true && 'mono')}
+        {...present({ ref: props.inputRef, placeholder: props.isLabelInside ? label : undefined })}
+      />
       <FieldFoot help={help} error={error} />
     </AriaTextField>
   );

@@ -32,6 +32,11 @@ export function sayAddition(summary: AdditionSummary, language: ResultLanguage):
   const labels = newLabels.length > maxListedLabels ? [...newLabels.slice(0, maxListedLabels), '…'] : newLabels;
   const remarks = [
     column === null ? sentence('additions.byText') : sentence('additions.byId', { column }),
+    ...(summary.otherQuestions ?? []).map(({ title, rows }) =>
+      rows
+        ? sentence('additions.otherQuestion', { title, ...rows })
+        : sentence('additions.unusableQuestion', { title }),
+    ),
     retracted > 0 && sentence('additions.retracted', { rows: retracted }),
     uncheckedRetractions > 0 && sentence('additions.uncheckedRetractions', { rows: uncheckedRetractions }),
     otherPatients?.isOpen === true &&
@@ -73,6 +78,7 @@ export function sayFileRemoval(
     ...(['leavingValues', 'reverted', 'shared', 'returning', 'keptTexts'] as const).map(
       (key) => removal[key] > 0 && sentence(`additions.removal.${key}`, { rows: removal[key] }),
     ),
+    removal.otherQuestions && sentence('additions.removal.otherQuestions', { titles: removal.otherQuestions }),
     files.length > 0 && sentence('additions.removal.unrecordedFiles', { files }),
     removal.lacksManualRedaction && sentence('additions.removal.manualRedaction'),
     sentence('additions.removal.decisionsStay'),

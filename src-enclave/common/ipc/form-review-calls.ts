@@ -3,6 +3,7 @@
 
 import { z } from 'zod';
 import { datasetIdSchema } from '../schemas/datasets/dataset.ts';
+import { entriesSchema } from '../schemas/datasets/dataset-table.ts';
 import { labellerSchema } from '../schemas/datasets/labelling.ts';
 import { filledValueSchema } from '../schemas/results/filled-form.ts';
 import { triedModelSchema } from '../schemas/results/tried-models.ts';
@@ -58,14 +59,10 @@ const formToReviewSchema = z.object({
 });
 export type FormToReview = z.infer<typeof formToReviewSchema>;
 
-export const entriesSchema = z
-  .array(z.strictObject({ name: z.string().max(400), entry: z.string().max(400) }))
-  .max(200);
-
 const reviewedFormSchema = z.strictObject({
   ...place,
   by: labellerSchema,
-  /** An empty entry means "not stated". Fields that are not listed keep their values. */
+  /** Fields that are not listed keep their values. */
   entries: entriesSchema,
 });
 export type ReviewedForm = z.infer<typeof reviewedFormSchema>;
@@ -85,8 +82,6 @@ export const formReviewCalls = {
   /** Measures the model, and returns the next rows that nobody has reviewed, from the row `start` on. */
   formQueue: invoke(z.object({ filler: fillerSchema, dataset: datasetIdSchema, start: count }), formQueueSchema),
   showForm: invoke(z.object({ filler: fillerSchema, ...place }), formToReviewSchema),
-  /** The form is on disk when this call returns. `labelling.keep` adds it to the dataset's next version. */
-  saveForm: invoke(reviewedFormSchema, z.void()),
   /** Stores a half-filled form, which is not a label. Its entries need not be valid. */
   draftForm: invoke(reviewedFormSchema.omit({ by: true }), z.void()),
   /** Returns the least number of forms that must still be filled before a model can be trained and tested. */

@@ -8,7 +8,6 @@ import {
   labelDecisionSchema,
   labelFilterSchema,
   reviewSummarySchema,
-  labelTextSchema,
   likelyMistakesSchema,
   maxSecondSample,
   secondSampleSchema,
@@ -17,15 +16,20 @@ import { labelAnswerSchema, labellerSchema } from '../schemas/datasets/labelling
 import {
   tableExportFormats,
   tablePageSchema,
-  earlierValueSchema,
-  rowSpansSchema,
-  textCorrectionSchema,
+  correctionSchema,
+  openedRowSchema,
+  textPlaceSchema,
 } from '../schemas/datasets/dataset-table.ts';
 import { resultLanguages } from '../i18n/result-numbers.ts';
 import { savedSchema } from './app-records.ts';
 import { invoke } from './contract.ts';
 import { earlierValuesSchema } from '../schemas/datasets/earlier-values.ts';
-import { entriesSchema } from './form-review-calls.ts';
+import {
+  askedQuestionSchema,
+  newQuestionSchema,
+  redactionSchema,
+  valueColumnSchema,
+} from '../schemas/datasets/questions.ts';
 import {
   additionChoicesSchema,
   additionSummarySchema,
@@ -39,6 +43,9 @@ const count = z.int().nonnegative();
 /** `version` selects the table of an earlier version. */
 const table = dataset.extend({ version: z.int().positive().optional() });
 
+const wordsInRow = dataset.extend({ row: count, ...textPlaceSchema.shape });
+const path = z.string().min(1).max(4096);
+
 const labelExportSchema = table.extend({
   format: z.enum(tableExportFormats),
   language: z.enum(resultLanguages),
@@ -49,18 +56,15 @@ export type LabelExport = z.infer<typeof labelExportSchema>;
 export const labelCalls = {
   summary: invoke(dataset, reviewSummarySchema),
   page: invoke(table.extend({ filter: labelFilterSchema, page: count }), tablePageSchema),
-  /** `draft` is the row's half-filled form, if it has one. */
-  text: invoke(
-    table.extend({ row: count }),
-    labelTextSchema.extend({
-      draft: entriesSchema.optional(),
-      spans: rowSpansSchema.optional(),
-      /** The predicted spans. A test row never has them. */
-      suggestedSpans: rowSpansSchema.optional(),
-      history: z.array(earlierValueSchema),
-    }),
-  ),
-  correct: invoke(dataset.extend(textCorrectionSchema.shape), z.void()),
+  /** Returns the positions of all rows that a filter selects, in its order. */
+  queue: invoke(table.extend({ filter: labelFilterSchema }), z.array(count)),
+  text: invoke(table.extend({ row: count }), openedRowSchema),
+  correct: invoke(dataset.extend(correctionSchema.shape), z.void()),
+  /** Takes back the last `correct` of this row. Returns false if the dataset has changed or the process has restarted since. */
+  undo: invoke(dataset.extend({ row: count }), z.boolean()),
+  /** Describes what redacting these words in every letter would do, and stores nothing. */
+  planRedaction: invoke(wordsInRow, redactionSchema),
+  redact: invoke(wordsInRow, z.void()),
   /** Stores the addition that `planAddition` last described. */
   add: invoke(dataset.extend({ replacesTexts: z.boolean() }), z.void()),
   files: invoke(dataset, z.array(datasetFileSchema)),
@@ -98,9 +102,10 @@ export const labelCalls = {
 export const enclaveLabelCalls = {
   ...labelCalls,
   /** Compares a file with the dataset, and stores nothing. */
-  planAddition: invoke(
-    dataset.extend({ path: z.string().min(1).max(4096), ...additionChoicesSchema.shape }),
-    additionSummarySchema,
-  ),
-  export: invoke(labelExportSchema.extend({ folder: z.string().min(1).max(4096) }), savedSchema),
+  planAddition: invoke(dataset.extend({ path, ...additionChoicesSchema.shape }), additionSummarySchema),
+  /** Lists the columns of a file that could hold the labels of a new question. */
+  valueColumns: invoke(dataset.extend({ path }), z.array(valueColumnSchema)),
+  /** Registers a further question about a dataset's letters, and returns its name. `path` is the file with its labels. */
+  ask: invoke(dataset.extend({ question: newQuestionSchema, path: path.optional() }), askedQuestionSchema),
+  export: invoke(labelExportSchema.extend({ folder: path }), savedSchema),
 } as const;

@@ -1,5 +1,5 @@
 // Redacts identifiers that the detectors missed and a data steward noticed in redacted texts. Each is recorded by its position in a staged
-// row, looked up there, and then searched for in every text. The words are held in memory only while needed and are never written out.
+// row, looked up there, and then searched for in every text.
 
 import type { Finding } from '../identifiers/identifier-class.ts';
 import { textOf, textHash, type StagedRow } from './staging.ts';
@@ -8,9 +8,11 @@ const letterOrDigit = String.raw`[\p{L}\p{N}]`;
 const escaped = (word: string): string => word.replaceAll(/[$()*+.?[\\\]^{|}]/gu, String.raw`\$&`);
 
 export class MissedIdentifiers {
+  readonly words: readonly string[];
   readonly #pattern: RegExp | null;
 
   constructor(words: readonly string[]) {
+    this.words = words;
     const written = [...new Set(words.flatMap((word) => [word, word.toUpperCase()]))]
       .filter((word) => word.length > 1)
       // The longest words come first, so that "Anna Berg" matches before "Anna".

@@ -33,7 +33,7 @@ export async function datasetView(dataset: string, registry: Registry): Promise<
 }
 
 const filledFormsOf = async ({ card }: RegisteredVersion, { datasets }: Registry) =>
-  (card.form ?? ((card.toLabel ?? card.labelled) ? undefined : card.addition)) &&
+  (card.form ?? ((card.toLabel ?? card.labelled) ? undefined : (card.addition ?? card.lettersOf))) &&
   (await datasets.filledForms.of(card, datasets.revision(card.dataset)).catch(nullIfUnreadable));
 
 /** Returns the number of people whose stored rows are left out, and the rows that remain. */

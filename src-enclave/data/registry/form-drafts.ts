@@ -1,7 +1,8 @@
 // Stores half-filled forms in the vault's encrypted database, so that a crash loses none. They are never learned from or exported.
 
 import { z } from 'zod';
-import { entriesSchema, type ReviewedForm } from '../../common/ipc/form-review-calls.ts';
+import type { ReviewedForm } from '../../common/ipc/form-review-calls.ts';
+import { entriesSchema } from '../../common/schemas/datasets/dataset-table.ts';
 import type { Vault } from '../../security/storage/vault.ts';
 import { type TableOwner, tableVersionOf } from '../../common/schemas/datasets/dataset.ts';
 
@@ -20,6 +21,12 @@ export class FormDrafts {
     const sql = 'select row, entries from form_draft where dataset = ? and version = ?';
     const found = this.#database.all(sql, this.#version, z.object({ row: z.int(), entries: z.string() }));
     return new Map(found.map(({ row, entries }) => [row, entriesSchema.parse(JSON.parse(entries))]));
+  }
+
+  get(row: number): Entries | undefined {
+    const sql = 'select entries from form_draft where dataset = ? and version = ? and row = ?';
+    const found = this.#database.one(sql, [...this.#version, row], z.object({ entries: z.string() }));
+    return found === null ? undefined : entriesSchema.parse(JSON.parse(found.entries));
   }
 
   /** @param person The person's keyed hash, by which a withdrawal finds the draft. @throws Failure disk-full. */

@@ -32,17 +32,22 @@ export function outcomeOfLabels(task: Task, names: readonly string[], places: re
 export class GivenLabels {
   readonly #database: Vault['database'];
   readonly #version: readonly [dataset: string, version: number];
+  readonly #where: string;
+  readonly #keys: readonly (string | number)[];
 
-  constructor({ database }: Pick<Vault, 'database'>, of: TableOwner) {
+  /** @param row Limits what is read to this row. */
+  constructor({ database }: Pick<Vault, 'database'>, of: TableOwner, row?: number) {
     this.#database = database;
     this.#version = [of.dataset, tableVersionOf(of)];
+    this.#where = `where dataset = ? and version = ?${row === undefined ? '' : ' and row = ?'}`;
+    this.#keys = row === undefined ? this.#version : [...this.#version, row];
   }
 
   /** Returns the labels by row, in the order in which they were assigned. */
   all(): Map<number, GivenLabel> {
     const sql = `select row, state, labels, labeller as "by", is_proposed as isProposed from given_label
-      where dataset = ? and version = ? order by place`;
-    return new Map(this.#database.all(sql, this.#version, givenSchema).map((one) => [one.row, one]));
+      ${this.#where} order by place`;
+    return new Map(this.#database.all(sql, this.#keys, givenSchema).map((one) => [one.row, one]));
   }
 
   /**
@@ -72,8 +77,8 @@ export class GivenLabels {
 
   /** Returns the entered forms, responses or spans, by row. */
   outcomes(): Map<number, string> {
-    const sql = 'select row, outcome from given_label where dataset = ? and version = ? and outcome is not null';
-    const found = this.#database.all(sql, this.#version, z.object({ row: z.int(), outcome: z.string() }));
+    const sql = `select row, outcome from given_label ${this.#where} and outcome is not null`;
+    const found = this.#database.all(sql, this.#keys, z.object({ row: z.int(), outcome: z.string() }));
     return new Map(found.map(({ row, outcome }) => [row, outcome]));
   }
 
@@ -88,8 +93,8 @@ export class GivenLabels {
 
   /** Returns the original annotator of each corrected row. */
   correctedFrom(): Map<number, string> {
-    const sql = `select row, corrected_from as name from given_label where dataset = ? and version = ? and corrected_from is not null`;
-    const found = this.#database.all(sql, this.#version, z.object({ row: z.int(), name: z.string() }));
+    const sql = `select row, corrected_from as name from given_label ${this.#where} and corrected_from is not null`;
+    const found = this.#database.all(sql, this.#keys, z.object({ row: z.int(), name: z.string() }));
     return new Map(found.map(({ row, name }) => [row, name]));
   }
 
@@ -111,15 +116,15 @@ export class GivenLabels {
 
   /** Returns who reviewed each row. */
   reviewers(): Map<number, string> {
-    const sql = 'select row, reviewer as "by" from reviewed_label where dataset = ? and version = ?';
-    const found = this.#database.all(sql, this.#version, givenSchema.pick({ row: true, by: true }));
+    const sql = `select row, reviewer as "by" from reviewed_label ${this.#where}`;
+    const found = this.#database.all(sql, this.#keys, givenSchema.pick({ row: true, by: true }));
     return new Map(found.map(({ row, by }) => [row, by]));
   }
 
   /** Returns the labels that a reviewer chose or confirmed, by row. */
   reviewed(): Map<number, readonly number[]> {
-    const sql = 'select row, labels from reviewed_label where dataset = ? and version = ?';
-    const found = this.#database.all(sql, this.#version, givenSchema.pick({ row: true, labels: true }));
+    const sql = `select row, labels from reviewed_label ${this.#where}`;
+    const found = this.#database.all(sql, this.#keys, givenSchema.pick({ row: true, labels: true }));
     return new Map(found.map(({ row, labels }) => [row, labels]));
   }
 }

@@ -25,7 +25,8 @@ import { auditEventOf, type HospitalData } from './hospital-data.ts';
 import { cardToLabel, keepLabels } from './labelled-versions.ts';
 import { copyDescription } from './labelling-descriptions.ts';
 import { requireLocalUse } from './permission.ts';
-import { redactForms } from './redacted-forms.ts';
+import { redactorOf } from './questions/missed-words.ts';
+import { redactEntries } from './redacted-entries.ts';
 import type { PooledRow } from './stored-rows.ts';
 import { storeItems } from './consent/register-store.ts';
 import { copiedRemovals } from './consent/removals.ts';
@@ -150,7 +151,9 @@ async function signRedactedCopy(data: HospitalData, source: DatasetCard, review:
   try {
     await log.append(auditEventOf({ kind: 'signed', card }));
     await copyDescription(vault, source, card);
-    const redact = source.form && (await redactForms(vault, asStaged(datasets.allRows(source)), decisions));
+    const redact = redactorOf(source, missed.words);
+    const redacted: PooledRow[] = [];
+    for await (const stored of datasets.allRows(source)) if (redact(stored) !== stored) redacted.push(stored);
     const removals = await copiedRemovals(data, source, card);
     // The dataset may have been erased, or have got a version with more forms, while the copy was written.
     if (unsignedCard(data, dataset, atMs).version !== source.version)
@@ -162,7 +165,7 @@ async function signRedactedCopy(data: HospitalData, source: DatasetCard, review:
       noteUnstored(vault, card, unstoredPatients(vault, source));
       // Withheld forms may quote the identifiers too.
       releaseValues(vault, card, new Set());
-      redact?.(card);
+      redactEntries(vault, card, redacted, redact);
     });
   } catch (error) {
     await datasets.eraseRemoved(card);

@@ -43,6 +43,7 @@ import { cardOfImport } from './import-card.ts';
 import { ImportDrafts, missedIdentifiersOf, splitHash, stagingHash, type Draft } from './import-draft.ts';
 import type { BeginControls, ImportsOptions, WorkControls } from './import-context.ts';
 import { expectLabelsKept } from './given-labels.ts';
+import { missedWords } from './questions/missed-words.ts';
 import { putRowValues } from './row-values.ts';
 import { sourceFacts } from './source-facts.ts';
 import { trainingSample, type TryTraining } from './training-sample.ts';
@@ -314,9 +315,9 @@ export class Imports {
     const { identifiers } = draft.answers;
     const secret = this.#options.vault.subkey('findings');
     const left = missedIdentifiersOf(draft);
-    return left.length === 0
-      ? new FindingDecisions(identifiers, secret)
-      : new FindingDecisions(identifiers, secret, await MissedIdentifiers.of(this.#rows(draft), left, secret));
+    const marked = left.length === 0 ? [] : (await MissedIdentifiers.of(this.#rows(draft), left, secret)).words;
+    const earlier = missedWords(this.#options.vault, draft.answers.task?.dataset ?? '');
+    return new FindingDecisions(identifiers, secret, new MissedIdentifiers([...marked, ...earlier]));
   }
 
   /** Returns a random sample of redacted texts, which a steward reads to find missed identifiers. */

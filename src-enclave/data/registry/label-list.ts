@@ -4,15 +4,14 @@
 import { englishOr, failureFor, phrase } from '../../common/i18n/failure-messages.ts';
 import type { DatasetCard, DatasetRow } from '../../common/schemas/datasets/dataset.ts';
 import type { LabelDecision, ListedLabel } from '../../common/schemas/datasets/label-review.ts';
-import { hasLabelSets, specOf, supports } from '../../common/schemas/tasks/index.ts';
+import { specOf, supports } from '../../common/schemas/tasks/index.ts';
 import { rowsOf } from './card-facts.ts';
 import { GivenLabels } from './given-labels.ts';
 import type { HospitalData } from './hospital-data.ts';
 import { cardToLabel } from './labelled-versions.ts';
 import { requireLocalUse } from './permission.ts';
 import { SecondLabels } from './second-labels.ts';
-import { keepEarlierValue } from './table/row-history.ts';
-import { labelsValue } from './table/table-values.ts';
+import { labelNamesOf, storeLabels, validLabels } from './table/store-labels.ts';
 import { unfilled } from '../../common/schemas/tasks/fields/index.ts';
 
 /** A label with its row's redacted text and the person's keyed hash, which `listed` removes. */
@@ -53,7 +52,7 @@ export class LabelList {
   #hasSourceRows: boolean;
 
   private constructor(data: HospitalData, card: DatasetCard) {
-    [this.#data, this.card, this.names] = [data, card, card.toLabel?.labels ?? card.labels];
+    [this.#data, this.card, this.names] = [data, card, labelNamesOf(card)];
     [this.#store, this.#state] = [new GivenLabels(data.vault, card), stateOf(data, card)];
     this.#hasSourceRows = card.source.rows + card.source.rowErrors === rowsOf(card);
   }
@@ -116,19 +115,6 @@ export class LabelList {
     return this.#rows.get(row)?.isOpen === false;
   }
 
-  /**
-   * Returns the labels sorted and without duplicates.
-   * @param isComplete False if the row is unfinished, so that it needs no label yet.
-   * @throws Failure option-invalid.
-   */
-  validLabels(labels: readonly number[], isComplete = true): number[] {
-    const sorted = [...new Set(labels)].toSorted((a, b) => a - b);
-    const isOne = !isComplete || hasLabelSets(this.card.task) || sorted.length === 1;
-    if (!isOne || sorted.some((label) => label >= this.names.length))
-      throw failureFor('option-invalid', 'labelsInvalid', { title: this.card.title });
-    return sorted;
-  }
-
   /** @throws Failure option-invalid if the labels were imported from a file. */
   expectLabelledHere(): void {
     if (this.card.toLabel === undefined)
@@ -137,7 +123,7 @@ export class LabelList {
 
   /** Stores a reviewer's decision. A change is written to the audit log first. @throws Failure option-invalid, disk-full. */
   async decide({ row, labels: chosen, by, resolves }: LabelDecision, atMs: number): Promise<void> {
-    const [known, labels] = [this.get(row), this.validLabels(chosen)];
+    const [known, labels] = [this.get(row), validLabels(this.card, chosen)];
     const { vault, log } = this.#data;
     const { dataset, version } = this.card;
     const original = known.by ?? this.card.source.fileName;
@@ -150,18 +136,11 @@ export class LabelList {
         throw failureFor('option-invalid', 'correctAgain', { title: this.card.title });
     }
     vault.database.transaction(() => {
-      if (isChanged && !known.isSkipped) {
-        const values = [labelsValue(known.labels.map((label) => this.names[label] ?? ''))];
-        keepEarlierValue(vault, this.card, known, { values, by: known.by, untilMs: atMs });
-      }
-      // An imported label has no entry yet. Its file stands for the original annotator.
-      if (isChanged && known.by === null)
-        this.#store.put({ row, labels, by: original, state: 'given', isProposed: false }, known.person, atMs);
-      if (isChanged) this.#store.correct({ row, labels, by }, atMs);
-      this.#store.putReviewed({ row, labels, by }, known.person, atMs);
+      const before = { ...known, labels: known.isSkipped || known.isOpen ? null : known.labels };
+      storeLabels(vault, this.card, before, { row, labels, by }, atMs);
       if (resolves) new SecondLabels(vault, this.card).resolve(row, by);
     });
-    if (known.by === null) this.#state = stateOf(this.#data, this.card);
+    this.#state = stateOf(this.#data, this.card);
     if (isChanged)
       Object.assign(known, {
         labels,

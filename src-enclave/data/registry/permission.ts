@@ -96,17 +96,19 @@ function permissionInStudy(
 /**
  * Returns the reason to refuse a use outside any study (labelling, a test run in the app, or measuring text lengths), or null to allow it.
  * Such uses need no consent, but they end when all the dataset's consents are withdrawn or all consents for this version have ended.
- * For an unsigned dataset they also end at its time limit.
+ * For an unsigned dataset they also end at its time limit. A further question without a consent follows those of its letters.
  */
 function refusalOfLocalUse(card: DatasetCard, records: Registry['records'], atMs: number): Refused | null {
   const missing = refusalForMissing(card, records);
   if (missing !== null) return missing;
   const { signByMs = Infinity } = card;
   if (!isSignedOff(card) && signByMs <= atMs) return refuse('sign-off-overdue', null, signByMs);
-  const consents = records.consentsOf(card.dataset);
+  const own = records.consentsOf(card.dataset);
+  const origin = own.length === 0 ? card.lettersOf : undefined;
+  const consents = origin ? records.consentsOf(origin.dataset) : own;
   const areAllWithdrawn = consents.every(({ withdrawnAtMs }) => withdrawnAtMs !== null);
   const endings = consents
-    .filter((consent) => areAllWithdrawn || coversVersion(consent, card))
+    .filter((consent) => areAllWithdrawn || (origin ? consent.version >= origin.version : coversVersion(consent, card)))
     .map((consent) => {
       const study = records.find(consent.study);
       if (study?.kind === 'study' && endOf(study.endsOn) <= atMs)

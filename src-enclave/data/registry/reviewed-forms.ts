@@ -15,6 +15,7 @@ import type { HospitalData } from './hospital-data.ts';
 import { registerVersion } from './labelled-versions.ts';
 import { requireLocalUse } from './permission.ts';
 import { moveRowValues } from './row-values.ts';
+import type { PooledRow } from './stored-rows.ts';
 import { putOutcome } from './table/row-history.ts';
 
 type Registry = Pick<HospitalData, 'vault' | 'datasets' | 'records' | 'log'>;
@@ -39,10 +40,13 @@ export function formCard(data: Registry, dataset: string, atMs: number, expected
 
 const noRow = (): Failure => failureFor('option-invalid', 'letterGone');
 
-/** @throws Failure option-invalid if there is no such row or its patient has been withdrawn, and those of `formCard`. */
-export async function formRow(data: Registry, { dataset, version, row }: Place, atMs: number) {
+/**
+ * @param known The stored row, if the caller has already read it.
+ * @throws Failure option-invalid if there is no such row or its patient has been withdrawn, and those of `formCard`.
+ */
+export async function formRow(data: Registry, { dataset, version, row }: Place, atMs: number, known?: PooledRow) {
   const card = formCard(data, dataset, atMs, version);
-  for await (const stored of data.datasets.rows(card)) {
+  for await (const stored of known ? [known] : data.datasets.rows(card)) {
     if (stored.row > row) break;
     if (stored.row < row) continue;
     /** Call this after every wait, because the permission may have ended or the patient may have been withdrawn. */
@@ -66,9 +70,14 @@ function expectWholeForm({ form }: FormCard, outcome: string, reviewed: readonly
 }
 
 /** Stores a reviewed form, after writing it to the audit log. @throws Failure option-invalid, form-incomplete, disk-full, and those of `formRow`. */
-export async function saveForm(data: Registry, { entries, by, ...place }: ReviewedForm, atMs: number): Promise<void> {
-  const { card, stored, expectCurrent } = await formRow(data, place, atMs);
-  const store = new GivenLabels(data.vault, card);
+export async function saveForm(
+  data: Registry,
+  { entries, by, ...place }: ReviewedForm,
+  atMs: number,
+  known?: PooledRow,
+): Promise<void> {
+  const { card, stored, expectCurrent } = await formRow(data, place, atMs, known);
+  const store = new GivenLabels(data.vault, card, place.row);
   const values = entries.map(({ name, entry }) => {
     const field = card.form.fields.find((one) => one.name === name);
     const value = field && typedValue(field, entry, stored.first);
@@ -77,8 +86,8 @@ export async function saveForm(data: Registry, { entries, by, ...place }: Review
   });
   const before = store.outcomes().get(place.row) ?? stored.outcome;
   expectWholeForm(card, before, entries);
-  const known = new Map([...statedIn(before), ...values].map((one) => [one[0], one]));
-  const outcome = outcomeOf(card.form.fields.map(({ name }) => known.get(name) ?? [name, null]));
+  const stated = new Map([...statedIn(before), ...values].map((one) => [one[0], one]));
+  const outcome = outcomeOf(card.form.fields.map(({ name }) => stated.get(name) ?? [name, null]));
   await data.log.append({
     action: 'label.corrected',
     role: 'steward',

@@ -43,7 +43,12 @@ export function putRowValues(
   );
 }
 
-export function rowValues({ database }: Store, table: Table, card: TableOwner): Map<number, string> {
+/** @param row Limits the result to this row. */
+export function rowValues({ database }: Store, table: Table, card: TableOwner, row?: number): Map<number, string> {
+  if (row !== undefined) {
+    const value = rowValue({ database }, table, card, row);
+    return new Map(value === null ? [] : [[row, value]]);
+  }
   // One JSON text is much faster to read than thousands of result rows.
   const sql = `select json_group_array(json_array(row, value)) as json from ${table} where dataset = ? and version = ?`;
   const found = database.one(sql, [card.dataset, tableVersionOf(card)], z.object({ json: z.string() }));
@@ -66,4 +71,14 @@ export function moveRowValues({ database }: Store, from: TableOwner, to: number)
     if (table === 'row_id' && from.table !== undefined) continue;
     database.run(`delete from ${table} where dataset = ? and version = ?`, [from.dataset, tableVersionOf(from)]);
   }
+}
+
+/** A record of any table, by the names of its columns. */
+export const cellsSchema = z.record(z.string().regex(/^\w+$/), z.union([z.string(), z.number(), z.null()]));
+
+/** Puts a record back into the table that it was read from, unless another has taken its place. */
+export function insertCells({ database }: Store, table: string, cells: z.infer<typeof cellsSchema>): void {
+  const names = Object.keys(cells);
+  const sql = `insert or ignore into ${table} (${names.join()}) values (${names.map(() => '?').join()})`;
+  database.run(sql, Object.values(cells));
 }

@@ -20,6 +20,8 @@ import type { Extracted, Form } from '../../common/schemas/tasks/fields/form.ts'
 import type { Reading } from '../../common/options/reading.ts';
 
 export type TrainedModel = ModelFacts & {
+  /** True to find passages for several labels too, which takes longer. */
+  readonly findsPassages?: boolean;
   readonly checkpoint: Checkpoint;
   readonly session: ModelSession;
   readonly parameters: Float32Array;
@@ -50,7 +52,13 @@ export type Answer =
     }
   /** The spans' offsets refer to the text as the model read it. */
   | { readonly kind: 'spans'; readonly spans: readonly FoundSpan[] }
-  | { readonly kind: 'labels'; readonly labels: readonly number[]; readonly probabilities: readonly number[] }
+  | {
+      readonly kind: 'labels';
+      readonly labels: readonly number[];
+      readonly probabilities: readonly number[];
+      /** The deciding passage of each of the `labels`, if the model `findsPassages` and read the text in several windows. */
+      readonly passages?: readonly string[];
+    }
   /** One result for each field of the form. Quotations refer to the text as the model read it. */
   | { readonly kind: 'fields'; readonly fields: readonly Extracted[] }
   | {

@@ -127,6 +127,7 @@ export async function runAddCommand(dataset: string, file: string, asked: Invoca
     );
     say(signed && describeWithdrawal(signed.certificate, null));
     const model = await predictAdded(data, dataset, asked, signal);
+    for (const other of plan.others) await predictAdded(data, other.card.dataset, asked, signal);
     print(
       { dataset, ...summary, version, model, certificate: signed },
       model === null ? null : `Model ${model} has predicted the rows without a value.`,

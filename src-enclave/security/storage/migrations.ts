@@ -247,4 +247,14 @@ export const migrations: readonly Migration[] = [
   end;
 `,
   },
+  // The identifiers that reviewers have redacted (registry/questions/missed-words.ts).
+  {
+    version: 22,
+    sql: `
+  create table missed_words (dataset text not null, words text not null, pending_rows text, primary key (dataset, words)) without rowid;
+  create trigger erase_missed after update of state on dataset_version when new.state = 'removed' begin
+    delete from missed_words where dataset = new.dataset;
+  end;
+`,
+  },
 ];

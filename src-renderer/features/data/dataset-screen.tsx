@@ -1,7 +1,7 @@
 // The page of one question, which is a dataset with its table, its review queue, its models and its permissions.
 
 import { useState, type ReactElement } from 'react';
-import { type DatasetEntry, supports } from '../../../src-main/contract/index.ts';
+import { type DatasetEntry, hasLetters, supports } from '../../../src-main/contract/index.ts';
 import { consentShareOf, sayConsent } from '../../../src-main/contract/patient-consent.ts';
 import { Button } from '../../components/button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -29,7 +29,7 @@ import { MistakesTab } from '../labels/mistakes-tab.tsx';
 import { ModelInUse } from '../question/model-in-use.tsx';
 import { ModelsTab } from '../question/models-tab.tsx';
 import { RowsTab } from '../labels/rows-tab.tsx';
-import { SecondLabelling } from '../labels/second-labelling.tsx';
+import { NewQuestion } from '../question/new-question.tsx';
 import { Tabs } from '../../components/tabs.tsx';
 import { Unread } from '../frame/unread.tsx';
 import { isLabelledInApp, useReview } from '../labels/review.ts';
@@ -76,26 +76,13 @@ function Question({ entry, tab }: { readonly entry: DatasetEntry; readonly tab: 
   const wanted = offered.find((id) => id === (tab === 'review' ? 'letters' : tab)) ?? 'details';
   const { review, agreement, failure, refresh } = useReview(entry, wanted !== 'details' && wanted !== 'models');
   const [isTabChosen, setTabChosen] = useState(false);
-  const [isSampling, setSampling] = useState(false);
   const [isImporting, setImporting] = useState(false);
   const verify = async (): Promise<void> => {
     const checked = await attempt(api.datasets.verify({ dataset: card.dataset }));
     if (checked?.state === 'ready') toasts.show({ message: t('data.card.whole') });
   };
   const show = (next: DatasetTab): void => go({ kind: 'dataset', name: card.dataset, tab: next });
-  const sampling = (isOn: boolean) => (): void => {
-    setSampling(isOn);
-    show('agreement');
-    refresh();
-  };
-  if (isSampling && review)
-    return (
-      <SecondLabelling
-        review={review}
-        breadcrumb={[{ label: card.title, onPress: sampling(false) }]}
-        onLeave={sampling(false)}
-      />
-    );
+  const labelSample = (): void => go({ kind: 'review', dataset: card.dataset, queue: 'second' });
   // A second annotator who comes back to an unfinished sample must not be shown the first labels.
   const selected = agreement?.unfinished && wanted === 'letters' && !isTabChosen ? 'agreement' : wanted;
   const panel = (): ReactElement | null => {
@@ -104,7 +91,7 @@ function Question({ entry, tab }: { readonly entry: DatasetEntry; readonly tab: 
     if (review === null) return <Unread failure={failure} shapes={['table']} onRetry={refresh} />;
     if (selected === 'mistakes') return <MistakesTab review={review} />;
     if (selected === 'agreement')
-      return agreement && <AgreementTab review={review} view={agreement} onLabel={sampling(true)} />;
+      return agreement && <AgreementTab review={review} view={agreement} onLabel={labelSample} />;
     return (
       <RowsTab review={review} isToReview={tab === 'review'} onToReview={(isOn) => show(isOn ? 'review' : 'letters')} />
     );
@@ -146,6 +133,7 @@ function Question({ entry, tab }: { readonly entry: DatasetEntry; readonly tab: 
               items={more}
               onAction={(id) => more.find((one) => one.id === id)?.act()}
             />
+            {isReady && hasLetters(card.task) && <NewQuestion entry={entry} />}
             {isReady && <AddLetters entry={entry} />}
             <NextStep entry={entry} />
           </>

@@ -17,7 +17,6 @@ const readOnly = {
   revision: '',
   refresh: () => {},
   by: '',
-  nameField: { value: '', onChange: () => {} },
   decide: async () => false,
 };
 

@@ -6,9 +6,14 @@ import { Button } from '../../components/button.tsx';
 import { Form } from '../../components/form.tsx';
 import { TextField } from '../../components/text-field.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import type { Labelling } from './use-labelling.ts';
+import './labelling.css';
 
-type DescriptionSearchProps = Pick<Labelling, 'describe' | 'choose'> & { readonly view: LabellingView };
+type DescriptionSearchProps = {
+  readonly view: LabellingView;
+  /** Resolves when the rows are ranked by the new description, or when that has failed. */
+  readonly describe: (description: string) => Promise<void>;
+  readonly choose: (row: number) => void;
+};
 
 export function DescriptionSearch({ view, describe, choose }: DescriptionSearchProps): ReactElement {
   const { t, format } = useTexts();

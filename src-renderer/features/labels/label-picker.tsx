@@ -9,25 +9,16 @@ import { Select } from '../../components/select.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useLabelNames, type Review } from './review.ts';
 import { FetchedRowText } from './label-table.tsx';
-import { SaveChoice } from './save-choice.tsx';
 
 type LabelPickerProps = {
   readonly review: Review;
   readonly row: ListedLabel;
   /** The text to show instead of the row's labels, while the row has no final label. */
   readonly placeholder?: string | undefined;
-  /** The predicted labels, which the dialog starts from. */
-  readonly suggested?: readonly number[] | null;
   readonly resolves?: boolean;
 };
 
-export function LabelPicker({
-  review,
-  row,
-  suggested = null,
-  resolves = false,
-  ...props
-}: LabelPickerProps): ReactElement {
+export function LabelPicker({ review, row, resolves = false, ...props }: LabelPickerProps): ReactElement {
   const { t, format } = useTexts();
   const named = useLabelNames(review);
   const [ticked, setTicked] = useState<readonly number[] | null>(null);
@@ -52,7 +43,7 @@ export function LabelPicker({
   };
   return (
     <>
-      <Button size="sm" onPress={() => setTicked(suggested ?? row.labels)}>
+      <Button size="sm" onPress={() => setTicked(row.labels)}>
         {placeholder ?? named(row.labels)}
       </Button>
       {ticked === null ? null : (
@@ -63,16 +54,14 @@ export function LabelPicker({
           actions={
             <>
               <Button onPress={() => setTicked(null)}>{t('common.cancel')}</Button>
-              <SaveChoice
-                isUnanswered={placeholder !== undefined && suggested === null && ticked.length === 0}
-                onSave={() => void save(ticked)}
-              />
+              <Button variant="primary" onPress={() => void save(ticked)}>
+                {t(ticked.length === 0 ? 'labelling.none' : 'common.save')}
+              </Button>
             </>
           }
         >
           <div className="stack">
             <FetchedRowText review={review} row={row.row} />
-            {suggested && <p className="t2 sm">{t('review.edit.prefilled')}</p>}
             {names.map((name, label) => (
               <Checkbox
                 key={name}

@@ -12,6 +12,7 @@ import { api } from '../../app/api.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FailureNote } from '../models/failure-text.tsx';
+import { ReviewerField } from '../review/reviewer-field.tsx';
 import type { Review } from './review.ts';
 
 type LabelTableProps<Row> = {
@@ -44,7 +45,10 @@ export function LabelTable<Row extends ListedLabel>(props: LabelTableProps<Row>)
     ),
   };
   return (
-    <div className="labels-table">
+    <div className="stack labels-table">
+      <div className="labels-fields">
+        <ReviewerField usual={review.summary.by} />
+      </div>
       <Card label={label} padding="none">
         <SimpleTable
           label={label}
@@ -65,15 +69,9 @@ export function LabelTable<Row extends ListedLabel>(props: LabelTableProps<Row>)
   );
 }
 
-export const useRowText = ({ card: { dataset }, earlier, revision }: Review, row: number) =>
-  useCallResult(async () => await api.labels.text({ dataset, version: earlier, row }), revision, true);
-
-export const FetchedRowText = ({ review, row }: { readonly review: Review; readonly row: number }): ReactElement => (
-  <RowText {...useRowText(review, row)} />
-);
-
-export function RowText({ answer, failure }: ReturnType<typeof useRowText>): ReactElement {
+export function FetchedRowText({ review, row }: { readonly review: Review; readonly row: number }): ReactElement {
   const { t } = useTexts();
+  const { answer, failure } = useCallResult(async () => await api.labels.text({ dataset: review.card.dataset, row }));
   if (failure !== null) return <FailureNote failure={failure} />;
   return (
     <div className="stack labels-text" role="document" aria-label={t('labelling.text')} aria-live="polite" tabIndex={0}>

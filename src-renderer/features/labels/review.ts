@@ -5,6 +5,8 @@ import {
   formMessages,
   type DatasetCard,
   type PredictedValue,
+  type PredictionNotes,
+  type TableRow,
   type ReviewSummary,
   type DatasetEntry,
 } from '../../../src-main/contract/index.ts';
@@ -12,6 +14,7 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { api } from '../../app/api.ts';
 import { succeeds } from '../../app/attempt.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
+import { useReviewer } from '../review/review-store.ts';
 
 export type Review = {
   readonly card: DatasetCard;
@@ -23,7 +26,6 @@ export type Review = {
   readonly refresh: () => void;
   /** The name under which changes are saved. */
   readonly by: string;
-  readonly nameField: { readonly value: string; readonly onChange: (name: string) => void };
   /** Corrects or confirms a row's labels. Resolves to false after showing an error. */
   readonly decide: (row: number, labels: readonly number[], resolves?: boolean) => Promise<boolean>;
 };
@@ -34,7 +36,6 @@ export const isLabelledInApp = ({ toLabel, labelled }: DatasetCard): boolean => 
 export function useReview({ card, withdrawn }: DatasetEntry, isWanted: boolean) {
   const { dataset } = card;
   const [changes, setChanges] = useState(0);
-  const [name, setName] = useState<string | null>(null);
   const revision = `${changes} ${withdrawn} ${card.version}`;
   const refresh = (): void => setChanges((count) => count + 1);
   const { answer, failure } = useCallResult(
@@ -49,16 +50,15 @@ export function useReview({ card, withdrawn }: DatasetEntry, isWanted: boolean) 
     true,
   );
   useEffect(() => (isWanted ? () => void api.labels.close().catch(() => undefined) : undefined), [isWanted]);
+  const by = useReviewer(answer?.[0].by ?? '');
   if (answer === null || failure !== null) return { review: null, agreement: null, failure, refresh };
   const [summary, agreement] = answer;
-  const by = name?.trim() || summary.by;
   const review: Review = {
     card,
     summary,
     revision,
     refresh,
     by,
-    nameField: { value: name ?? summary.by, onChange: setName },
     decide: async (row, labels, resolves = false) => {
       const isSaved = await succeeds(api.labels.decide({ dataset, row, labels: [...labels], by, resolves }));
       refresh();
@@ -84,3 +84,12 @@ export function useValueMessages(): (value?: PredictedValue['value']) => string 
     return typeof value === 'boolean' ? (value ? yes : no) : (value ?? notStated) || t('labelling.none');
   };
 }
+
+/** Returns a function that names a row by its record ID, or else by its number in the file. */
+export function useRowName(): (row: Pick<TableRow, 'id' | 'sourceRow' | 'row'>) => string {
+  const { t, format } = useTexts();
+  return ({ id, sourceRow, row }) => id ?? t('labels.rowTitle', { row: format.count(sourceRow ?? row + 1) });
+}
+
+/** A letter without any entity is an ordinary result. */
+export const warningsIn = (notes: PredictionNotes): PredictionNotes => notes.filter((note) => note !== 'noSpan');

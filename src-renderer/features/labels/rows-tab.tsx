@@ -1,31 +1,23 @@
-// Shows a dataset's table with its filters. The enclave does the filtering and paging, so the window holds one page at a time.
+// Shows a dataset's table. The enclave does the filtering and paging, so the window holds one page at a time.
 
 import { useState, type ReactElement } from 'react';
-import {
-  noLabelFilter,
-  supports,
-  type LabelFilter,
-  type TablePage,
-  hasTarget,
-} from '../../../src-main/contract/index.ts';
+import type { LabelFilter, TablePage } from '../../../src-main/contract/index.ts';
+import { Button } from '../../components/button.tsx';
 import { Note } from '../../components/note.tsx';
 import { SegmentedControl } from '../../components/segmented-control.tsx';
-import { Select } from '../../components/select.tsx';
-import { TextField } from '../../components/text-field.tsx';
 import { api } from '../../app/api.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useThrottled } from '../../app/use-throttled.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FailureNote } from '../models/failure-text.tsx';
 import { usePrediction } from '../models/use-prediction.ts';
-import { RowsTable } from './rows-table.tsx';
-import { type Review, isLabelledInApp } from './review.ts';
-import { Button } from '../../components/button.tsx';
+import { queryOf, reviewRows, useReviewStore } from '../review/review-store.ts';
 import { ExportTableDialog } from './export-table-dialog.tsx';
-
+import type { Review } from './review.ts';
+import { RowFilters } from './row-filters.tsx';
+import { RowsTable } from './rows-table.tsx';
 import './labels.css';
 
-const parts = ['train', 'validation', 'test'] as const;
 const searchIntervalMs = 400;
 
 type RowsTabProps = {
@@ -36,26 +28,30 @@ type RowsTabProps = {
 
 export function RowsTab({ review, isToReview, onToReview }: RowsTabProps): ReactElement {
   const { t, format } = useTexts();
-  const { card, summary, earlier, revision } = review;
+  const { card, earlier, revision } = review;
+  const { dataset } = card;
   const [isExporting, setExporting] = useState(false);
-  const [{ page, ...chosen }, setChosen] = useState({ ...noLabelFilter, page: 0 });
-  const change = (changed: Partial<LabelFilter>): void => setChosen({ ...chosen, ...changed, page: 0 });
-  const filter = { ...chosen, isToReview, search: useThrottled(chosen.search, searchIntervalMs, '') };
+  // The table returns from a review with the filters that it had.
+  const [chosen, setChosen] = useState(() => queryOf(useReviewStore.getState(), dataset, earlier));
+  const change = (changed: Partial<LabelFilter>): void =>
+    setChosen({ ...chosen, filter: { ...chosen.filter, ...changed }, page: 0 });
+  const search = useThrottled(chosen.filter.search, searchIntervalMs, '');
+  const query = { ...chosen, filter: { ...chosen.filter, isToReview, search } };
   const prediction = usePrediction();
   const { answer, failure } = useCallResult(
-    async () => await api.labels.page({ dataset: card.dataset, version: earlier, filter, page }),
-    JSON.stringify([filter, page, revision, prediction?.state]),
+    async () => await api.labels.page(query),
+    JSON.stringify([query, revision, prediction?.state]),
     true,
   );
+  const toReview = answer?.toReview ?? 0;
   return (
-    <div className="stack loose">
-      {answer && earlier === undefined && <SampleNote {...answer.sample} />}
+    <div className="stack">
       <div className="labels-fields">
         <SegmentedControl
           label={t('labels.columns.status')}
           options={[
             { id: 'all', label: t('labels.all') },
-            { id: 'review', label: t('labels.toReview', { rows: format.count(answer?.toReview ?? 0) }) },
+            { id: 'review', label: t('labels.toReview', { rows: format.count(toReview) }) },
           ]}
           value={isToReview ? 'review' : 'all'}
           onChange={(id) => {
@@ -63,48 +59,23 @@ export function RowsTab({ review, isToReview, onToReview }: RowsTabProps): React
             onToReview(id === 'review');
           }}
         />
-        <p className="t2 num" role="status">
-          {answer && t('labels.matches', { shown: format.count(answer.matches), total: format.count(answer.total) })}
+        <RowFilters review={review} filter={chosen.filter} shown={answer} onChange={change} />
+      </div>
+      <div className="row labels-summary">
+        {earlier === undefined && answer !== null && answer.matches > 0 && (
+          <Button variant={isToReview ? 'primary' : undefined} onPress={() => reviewRows(query, null)}>
+            {t('labels.review', { count: answer.matches, rows: format.count(answer.matches) })}
+          </Button>
+        )}
+        <p className="t2 sm grow">
+          <span className="num" role="status">
+            {answer && t('labels.matches', { shown: format.count(answer.matches), total: format.count(answer.total) })}
+          </span>
+          {answer && earlier === undefined && <BlindRows shown={answer} filter={query.filter} />}
         </p>
         <Button icon="download" onPress={() => setExporting(true)}>
           {t('labels.export.open')}
         </Button>
-      </div>
-      <div className="labels-fields">
-        <TextField
-          label={t('labels.search')}
-          value={chosen.search}
-          maxLength={300}
-          onChange={(search) => change({ search })}
-        />
-        {supports(card.task, 'labelling') ? (
-          <Filter<number | 'skipped'>
-            label={t('common.label')}
-            options={[
-              ...summary.names.entries(),
-              ...(isLabelledInApp(card) ? [['skipped', t('labelling.skipped')] as const] : []),
-            ]}
-            value={chosen.label}
-            onChange={(label) => change({ label })}
-          />
-        ) : null}
-        {summary.annotators.length > 1 || chosen.by !== null ? (
-          <Filter
-            label={t('labels.columns.by')}
-            options={[...new Set([...summary.annotators, chosen.by ?? []].flat())].map((name) => [name, name])}
-            value={chosen.by}
-            onChange={(by) => change({ by })}
-          />
-        ) : null}
-        <Filter
-          label={t('labels.columns.part')}
-          options={parts.filter((part) => card.rows[part] > 0).map((part) => [part, t(`importing.split.${part}`)])}
-          value={chosen.part}
-          onChange={(part) => change({ part })}
-        />
-        {earlier === undefined && hasTarget(card.task) && (
-          <TextField label={t('labels.reviewer')} maxLength={300} {...review.nameField} />
-        )}
       </div>
       {isExporting && <ExportTableDialog review={review} version={earlier} onClose={() => setExporting(false)} />}
       {failure === null ? null : <FailureNote failure={failure} />}
@@ -112,41 +83,35 @@ export function RowsTab({ review, isToReview, onToReview }: RowsTabProps): React
         <Note tone="caution">{t('labels.noSourceRows')}</Note>
       ) : null}
       {answer === null || failure !== null || answer.matches === 0 ? null : (
-        <RowsTable review={review} shown={answer} onPage={(next) => setChosen({ ...chosen, page: next })} />
+        <RowsTable
+          review={review}
+          shown={answer}
+          onPage={(page) => setChosen({ ...chosen, page })}
+          onOpen={(row) => reviewRows(query, row)}
+        />
       )}
     </div>
   );
 }
 
-/** Says how the model in use does on the random sample of added letters. */
-function SampleNote({ open, checked, right }: TablePage['sample']): ReactElement | null {
+/** Says how the model in use does in the random check, or how many rows a filter on predictions cannot find. */
+function BlindRows({
+  shown,
+  filter: { predicted },
+}: {
+  readonly shown: TablePage;
+  readonly filter: LabelFilter;
+}): ReactElement | null {
   const { t } = useTexts();
+  const { open, checked, right } = shown.sample;
+  if (predicted !== null && predicted !== 'hidden' && shown.hidden > 0)
+    return <span> · {t('labels.notListed', { count: shown.hidden })}</span>;
   if (open + checked === 0) return null;
   return (
-    <p className="t2">
+    <span>
+      {' · '}
       {checked > 0 && t('review.sample.checked', { right, checked })}{' '}
       {open > 0 && t('review.sample.open', { count: open })}
-    </p>
-  );
-}
-
-type FilterProps<Value> = {
-  readonly label: string;
-  readonly options: readonly (readonly [value: Value, name: string])[];
-  /** Null selects all rows. */
-  readonly value: Value | null;
-  readonly onChange: (value: Value | null) => void;
-};
-
-function Filter<Value>({ label, options, value, onChange }: FilterProps<Value>): ReactElement {
-  const { t } = useTexts();
-  const all = [[null, t('labels.all')] as const, ...options];
-  return (
-    <Select
-      label={label}
-      options={all.map(([, name], at) => ({ id: String(at), label: name }))}
-      value={String(all.findIndex(([own]) => own === value))}
-      onChange={(id) => onChange(all[Number(id)]?.[0] ?? null)}
-    />
+    </span>
   );
 }

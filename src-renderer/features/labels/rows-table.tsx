@@ -1,10 +1,11 @@
 // One page of a dataset's table: the record ID, the start of the redacted text, the human value, the prediction and the status.
 
-import { useState, type ReactElement, type ReactNode } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import {
   hasTarget,
   labelsPerPage,
   needsReview,
+  sayRowNotes,
   supports,
   type TablePage,
   type TableRow,
@@ -16,20 +17,20 @@ import type { DataColumn } from '../../components/table-rows.ts';
 import { Pager } from '../../components/table-tools.tsx';
 import { Tag } from '../../components/tag.tsx';
 import { useTexts } from '../../i18n/use-texts.ts';
-import { RowDialog, RowLabel } from './row-dialog.tsx';
-import { useValueMessages, type Review } from './review.ts';
+import { useRowName, useValueMessages, warningsIn, type Review } from './review.ts';
 
-type RowsTableProps = { readonly review: Review; readonly shown: TablePage; readonly onPage: (page: number) => void };
+type RowsTableProps = {
+  readonly review: Review;
+  readonly shown: TablePage;
+  readonly onPage: (page: number) => void;
+  readonly onOpen: (row: number) => void;
+};
 
-export function RowsTable({ review, shown, onPage }: RowsTableProps): ReactElement {
-  const { t, format } = useTexts();
+export function RowsTable({ review, shown, onPage, onOpen }: RowsTableProps): ReactElement {
+  const { t, format, language } = useTexts();
   const word = useValueMessages();
-  const [opened, setOpened] = useState<number | null>(null);
+  const nameOf = useRowName();
   const { card } = review;
-  const isEditable = supports(card.task, 'labelling') && review.earlier === undefined;
-  const open = shown.rows.find(({ row }) => row === opened);
-  const nameOf = ({ id, sourceRow, row }: TableRow): string =>
-    id ?? t('labels.rowTitle', { row: format.count(sourceRow ?? row + 1) });
   const valuesCell = (values: TableRow['human'] | undefined): ReactNode => {
     if (!values) return null;
     const stated = card.form?.fields.flatMap(({ name, title = name }, at) =>
@@ -52,8 +53,8 @@ export function RowsTable({ review, shown, onPage }: RowsTableProps): ReactEleme
     hasTarget(card.task) && {
       id: 'human',
       header: t(card.isModelLabelled ? 'common.label' : 'labels.columns.human'),
-      isWrapping: !isEditable,
-      cell: (row) => (isEditable ? <RowLabel review={review} row={row} /> : valuesCell(row.human)),
+      isWrapping: true,
+      cell: ({ human }) => valuesCell(human),
     },
     shown.model !== null && {
       id: 'predicted',
@@ -62,7 +63,22 @@ export function RowsTable({ review, shown, onPage }: RowsTableProps): ReactEleme
           ? t('labels.columns.predicted')
           : t('question.predictedBy', { number: shown.model.number }),
       isWrapping: true,
-      cell: ({ predicted }) => valuesCell(predicted?.map(({ value }) => value)),
+      cell: ({ predicted, notes }) => (
+        <>
+          {valuesCell(predicted?.map(({ value }) => value))}
+          {sayRowNotes(warningsIn(notes), language).map((warning) => (
+            <span key={warning} className="labels-warning xs">
+              {warning}
+            </span>
+          ))}
+        </>
+      ),
+    },
+    shown.rows.some(({ probability }) => probability !== null) && {
+      id: 'probability',
+      header: t('labels.columns.probability'),
+      align: 'end',
+      cell: ({ probability }) => probability !== null && <span className="num">{format.percent(probability, 0)}</span>,
     },
     {
       id: 'status',
@@ -80,14 +96,12 @@ export function RowsTable({ review, shown, onPage }: RowsTableProps): ReactEleme
       isHeaderHidden: true,
       align: 'end',
       cell: ({ row }) => (
-        <Button size="sm" variant="quiet" onPress={() => setOpened(row)}>
+        <Button size="sm" variant="quiet" onPress={() => onOpen(row)}>
           {t('labels.openRow')}
         </Button>
       ),
     },
   ];
-  // A row that has left the page must not open by itself when it returns.
-  if (opened !== null && open === undefined) setOpened(null);
   return (
     <Card label={t('question.tabs.letters')} className="labels-table" padding="none">
       <SimpleTable
@@ -98,16 +112,6 @@ export function RowsTable({ review, shown, onPage }: RowsTableProps): ReactEleme
         rowKey={({ row }) => String(row)}
       />
       <Pager page={shown.page} pageCount={Math.ceil(shown.matches / labelsPerPage)} onPage={onPage} />
-      {open && (
-        <RowDialog
-          key={shown.version}
-          review={review}
-          row={open}
-          version={shown.version}
-          title={nameOf(open)}
-          onClose={() => setOpened(null)}
-        />
-      )}
     </Card>
   );
 }

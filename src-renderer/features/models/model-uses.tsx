@@ -12,7 +12,6 @@ import { useApp } from '../../app/use-app.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { VaultUnlock } from '../data/vault-forms.tsx';
-import { FormReview } from '../forms/form-review.tsx';
 import { ReviewOffer } from '../forms/review-offer.tsx';
 import { askHowToExport } from '../frame/run-dialogs.tsx';
 import { ChatCard } from '../generate/chat-card.tsx';
@@ -25,6 +24,7 @@ import type { TriedChoice } from './tried-choice.ts';
 import { TryForm } from './try-form.tsx';
 import { useLabelNames } from './use-answer-words.ts';
 import { usePrediction } from './use-prediction.ts';
+import { reviewForms } from '../review/review-store.ts';
 import { putInUse } from '../question/question-models.ts';
 
 type ModelUsesProps = {
@@ -49,8 +49,6 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
   const isChat = choice.task !== null && responds(choice.task);
   const test = withLabelWords(choice.test, useLabelNames(choice));
   const [draft, setDraft] = useState<number | null>(null);
-  /** The dataset whose forms are being reviewed. */
-  const [reviewed, setReviewed] = useState<string | null>(null);
   const latest = usePrediction();
   const isWorking = latest?.state === 'working';
   const isOwn = latest?.tried.id === tried.id && latest.tried.from === tried.from;
@@ -63,7 +61,6 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
       showSavedToast(saved, 'common.savedTo'),
     );
   };
-  if (reviewed !== null) return <FormReview tried={tried} dataset={reviewed} onLeave={() => setReviewed(null)} />;
   return (
     <>
       {run?.trial ? (
@@ -88,7 +85,7 @@ export function ModelUses({ choice, isTraining }: ModelUsesProps): ReactElement 
           </Button>
         </Card>
       )}
-      {isForm ? <ReviewOffer blockedReason={busy} onReview={setReviewed} /> : null}
+      {isForm ? <ReviewOffer blockedReason={busy} onReview={(dataset) => reviewForms(dataset, tried)} /> : null}
       {isChat ? <ChatCard tried={tried} blockedReason={busy} /> : null}
       <PredictFile
         choice={choice}

@@ -11,14 +11,14 @@ import { Dialog } from '../../components/dialog.tsx';
 import { KeyFigures } from '../../components/key-figures.tsx';
 import { SourceRefused, SourceTrigger } from '../dataset-import/source-choosing.tsx';
 import { api } from '../../app/api.ts';
-import { attempt, succeeds } from '../../app/attempt.ts';
+import { succeeds } from '../../app/attempt.ts';
 import { go } from '../../app/places.ts';
 import { useSourceChoice } from '../../app/use-source-choice.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { Loading } from '../frame/loading.tsx';
 import { AdditionChoiceFields } from './addition-choices.tsx';
-import { numberInUse } from './question-models.ts';
+import { usePredictAdded } from './use-predict-added.ts';
 
 /** A dataset that was imported from a folder grows by folders. */
 const folderKinds: ReadonlySet<string> = new Set(['text-folder', 'table-folder', 'omop']);
@@ -27,6 +27,7 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
   const { t, format, language } = useTexts();
   const { card, modelInUse } = entry;
   const { dataset } = card;
+  const predict = usePredictAdded();
   const [request, setRequest] = useState<{ ticket: string; choices: AdditionChoices } | null>(null);
   const [replacesTexts, setReplacesTexts] = useState(false);
   const [editedConsent, setEditedConsent] = useState<ConsentAnswer | null>(null);
@@ -57,8 +58,7 @@ export function AddLetters({ entry }: { readonly entry: DatasetEntry }): ReactEl
     setRequest(null);
     if (!isAdded) return;
     go({ kind: 'dataset', name: dataset, tab: 'review' });
-    if (modelInUse && numberInUse(entry) !== undefined)
-      await attempt(api.models.predictRest({ id: modelInUse.id, from: modelInUse.from, dataset }));
+    await predict(dataset);
   };
   // Until the reading is confirmed, the numbers of new and changed rows would include refused letters.
   const awaitsConsent = editedConsent !== null || awaitsSteward(shown?.consent);

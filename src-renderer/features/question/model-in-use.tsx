@@ -2,12 +2,13 @@
 
 import type { ReactElement } from 'react';
 import type { DatasetEntry } from '../../../src-main/contract/index.ts';
-import { Note } from '../../components/note.tsx';
+import { VerdictShape } from '../../components/verdict-shape.tsx';
 import { PredictionStatus } from '../models/prediction-status.tsx';
 import { SwitchModel } from './switch-model.tsx';
 import { isSameModel, numberInUse, useUsableModels } from './question-models.ts';
 import { usePrediction } from '../models/use-prediction.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
+import '../labels/labels.css';
 
 export function ModelInUse({ entry }: { readonly entry: DatasetEntry }): ReactElement | null {
   const { t, format } = useTexts();
@@ -34,9 +35,13 @@ export function ModelInUse({ entry }: { readonly entry: DatasetEntry }): ReactEl
     <>
       {unfinished && <PredictionStatus prediction={unfinished} blockedReason={undefined} />}
       {unfinished?.state !== 'working' && (model ?? modelOutOfUse ?? offer) && (
-        <Note tone={usedWithdrawn || model?.hasReliable === false ? 'caution' : 'info'} title={title} action={offer}>
-          {modelOutOfUse ? t('labels.model.otherQuestion') : sentences?.join(' ')}
-        </Note>
+        <div className="row model-in-use">
+          {(usedWithdrawn || model?.hasReliable === false) && <VerdictShape kind="caution" size={18} />}
+          <p className="sm grow">
+            <b>{title}</b> {modelOutOfUse ? t('labels.model.otherQuestion') : sentences?.join(' ')}
+          </p>
+          {offer}
+        </div>
       )}
     </>
   );

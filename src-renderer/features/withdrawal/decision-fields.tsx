@@ -147,9 +147,20 @@ function ReachSelect({ form, cameFrom, onChange }: FieldsProps): ReactElement {
     ...registered.map(({ card }) => ({ reach: { dataset: card.dataset }, label: card.title })),
   ].map((option) => ({ ...option, id: idOf(option.reach) }));
   const optionOf = (id: string) => options.find((option) => option.id === id);
+  const { dataset } = reachOf(form, cameFrom);
+  const others = registered.flatMap(({ card, otherQuestions = [] }) =>
+    otherQuestions.includes(dataset ?? '') ? card.title : [],
+  );
   return (
     <Select
       label={t('withdrawal.from')}
+      help={
+        others.length === 0
+          ? undefined
+          : t(form.scope === 'dataset' ? 'review.ask.keepLetters' : 'review.ask.shareDecisions', {
+              titles: others.join(', '),
+            })
+      }
       value={optionOf(idOf(reachOf(form, cameFrom)))?.id ?? null}
       onChange={(id) => onChange({ reach: optionOf(id)?.reach ?? form.reach })}
       options={options}

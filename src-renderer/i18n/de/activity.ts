@@ -165,6 +165,7 @@ export const activity: Texts<typeof english> = {
       'dataset-removed': 'Datensatz entfernt',
       'data-reconciled': 'Gespeicherte Daten mit dem Protokoll abgeglichen',
       'file-removed': 'Datei aus einem Datensatz entfernt',
+      'identifiers-redacted': 'Übersehener Identifikator geschwärzt',
       'decisions-recorded': 'Entscheidungen von Patienten erfasst',
       'patient-searched': 'Patient nachgeschlagen',
       'withdrawal-settled': 'Fehlender Widerruf geklärt',

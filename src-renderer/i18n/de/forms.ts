@@ -68,11 +68,8 @@ export const forms: Texts<typeof english> = {
   },
   review: {
     model: 'Vorschläge von',
+    trained: 'Das gewählte Modell',
     filling: 'Die nächsten Briefe werden vorbereitet',
-    position: 'Brief {{at}} von {{rows}}',
-    testRow: 'Dieser Brief gehört zum Testdatensatz. Er erhält keine Vorschläge, damit das Modell fair gemessen wird.',
-    prefilled:
-      'Die Felder sind mit Vorhersagen vorausgefüllt. Prüfen Sie jedes Feld, denn nach dem Speichern gelten die Werte als Ihre.',
     unanswered: 'Sie haben {{fields}} nicht ausgefüllt.',
     saveUnanswered: 'Als „nicht angegeben“ speichern',
     blank: 'Vorschläge erscheinen, sobald sie sich an Ihren gespeicherten Formularen bewährt haben.',
@@ -84,11 +81,6 @@ export const forms: Texts<typeof english> = {
     help: 'Vergleichen Sie die Werte des Modells mit den Briefen. Gespeicherte Formulare werden zu Labels.',
     noDataset: 'Importieren Sie zuerst auf der Seite „Daten“ eine Tabelle für die strukturierte Extraktion.',
     start: 'Prüfung starten',
-    letter: 'Brief',
-    save: 'Speichern und weiter',
-    skip: 'Überspringen',
-    previous: 'Vorheriger Brief',
-    keys: 'Tab wechselt zum nächsten Wert, Strg+Eingabe (⌘+Eingabe) speichert. Ein leerer Wert bedeutet „nicht angegeben“.',
     invalid: {
       number: 'Geben Sie eine einzelne Zahl ohne Tausendertrennzeichen ein.',
       date: 'Geben Sie das Datum als JJJJ-MM-TT ein.',

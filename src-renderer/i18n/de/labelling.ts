@@ -32,7 +32,6 @@ export const labelling: Texts<typeof english> = {
   count: '{{given}} von {{rows}} mit Label',
   skipped: 'Übersprungen',
   allRead: 'Sie haben alle Texte gesehen.',
-  notTaken: 'Alle gezählten Labels sind gespeichert.',
   search: {
     label: 'Wonach suchen Sie?',
     submit: 'Sortieren',

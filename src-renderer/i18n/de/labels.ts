@@ -5,7 +5,6 @@ import type { Texts } from '../texts.ts';
 
 export const labels: Texts<typeof english> = {
   open: 'Tabelle öffnen',
-  reviewer: 'Ihr Name',
   noSourceRows:
     'Der Import hat Zeilen ausgeschlossen und keine Zeilennummern gespeichert. Die Zeilen lassen sich Ihrer Datei daher nur über den Text zuordnen.',
   columns: {
@@ -15,6 +14,7 @@ export const labels: Texts<typeof english> = {
     id: 'Record-ID',
     human: 'Manueller Wert',
     predicted: 'Vorhersage',
+    probability: 'Wahrscheinlichkeit',
     status: 'Status',
   },
   statuses: {
@@ -47,8 +47,15 @@ export const labels: Texts<typeof english> = {
   toReview: 'Zu prüfen ({{rows}})',
   testRow: 'Dies ist eine Testzeile. Wer der Vorhersage folgt, schönt die gemessene Genauigkeit des Modells.',
   openRow: 'Öffnen',
-  predictedAs: 'Vorhersage: {{value}}',
-  search: 'Text oder ID suchen',
+  review_one: 'Diesen Brief prüfen',
+  review_other: 'Diese {{rows}} Briefe prüfen',
+  search: 'Wörter, Record- oder Patienten-ID suchen',
+  moreFilters: 'Weitere Filter',
+  hidden: 'Verborgen (Testdatensatz)',
+  notListed_one: 'Ein Brief des Testdatensatzes verbirgt seine Vorhersage bis zur Prüfung und fehlt in dieser Liste.',
+  notListed_other:
+    '{{count}} Briefe des Testdatensatzes verbergen ihre Vorhersage bis zur Prüfung und fehlen in dieser Liste.',
+  order: { title: 'Reihenfolge', file: 'Wie in der Datei', highest: 'Sicherste zuerst', lowest: 'Unsicherste zuerst' },
   all: 'Alle',
   matches: 'Zeilen: {{shown}} von {{total}}',
   labelOf: 'Label von Zeile {{row}}',

@@ -6,10 +6,8 @@ import type { Texts } from '../texts.ts';
 export const review: Texts<typeof english> = {
   sample: {
     checked: 'In einer Stichprobe neuer Briefe lag das Modell bei {{right}} von {{checked}} richtig.',
-    open_one:
-      'Prüfen Sie den als „Stichprobe“ markierten Brief, um zu sehen, ob das Modell noch richtig liegt. Die Vorhersage bleibt bis zu Ihrer Entscheidung verborgen.',
-    open_other:
-      'Prüfen Sie die {{count}} als „Stichprobe“ markierten Briefe, um zu sehen, ob das Modell noch richtig liegt. Die Vorhersage bleibt bis zu Ihrer Entscheidung verborgen.',
+    open_one: 'Ein Brief der „Stichprobe“ ist noch zu prüfen.',
+    open_other: '{{count}} Briefe der „Stichprobe“ sind noch zu prüfen.',
   },
   history: {
     title: 'Frühere Werte',
@@ -17,14 +15,83 @@ export const review: Texts<typeof english> = {
     text: 'Bis {{time}} hatte die Zeile einen anderen Text.',
     replacedBy: 'Die Änderung stammt aus {{file}}.',
   },
-  edit: {
-    prefilled: 'Die Vorhersage ist vorausgefüllt. Prüfen Sie sie, denn nach dem Speichern gilt sie als Ihr Wert.',
-    unanswered: 'Markieren Sie, was zutrifft, oder wählen Sie „Keines trifft zu“.',
-    response: 'Antwort',
-    empty: 'Geben Sie eine Antwort ein.',
-    words: 'Zu markierende Wörter',
-    mark: 'Nächste Stelle markieren',
+  letter: 'Brief',
+  answer: 'Wert',
+  position: 'Brief {{at}} von {{rows}}',
+  accept: 'Vorhersage übernehmen',
+  save: 'Speichern und weiter',
+  previous: 'Vorheriger Brief',
+  saved: 'Gespeicherter Wert',
+  leastProbability: 'Geringste Wahrscheinlichkeit',
+  response: 'Antwort',
+  findLabel: 'Label suchen',
+  warnings: 'Prüfen Sie diese Vorhersage besonders sorgfältig: {{warnings}}.',
+  blind: 'Dieser Brief gehört zum Testdatensatz. Er zeigt keine Vorhersage, damit das Modell fair gemessen wird.',
+  notTaken: 'Alle früheren Werte sind gespeichert.',
+  notUndone:
+    'Dieser Wert bleibt gespeichert, weil sich die Briefe inzwischen geändert haben oder Cloister neu gestartet wurde. Korrigieren Sie ihn stattdessen.',
+  end_one: 'Es gibt keine weiteren Briefe. Sie haben {{count}} Wert gespeichert.',
+  end_other: 'Es gibt keine weiteren Briefe. Sie haben {{count}} Werte gespeichert.',
+  keys: {
+    label: 'Die Taste eines Labels speichert dieses Label und führt zum nächsten Brief.',
+    labels: 'Die Taste eines Labels schaltet es ein oder aus, und die Eingabetaste speichert.',
+    entities:
+      'Wählen Sie Wörter mit der Maus oder der Leertaste aus. Die Taste eines Labels markiert sie, und die Eingabetaste speichert.',
+    response:
+      'Die Leertaste führt zur Antwort. Dort speichert Strg+Eingabe (⌘+Eingabe), und Esc führt zum Brief zurück.',
+    form: 'Die Leertaste führt zum Formular, Tab zum nächsten Wert. Dort speichert Strg+Eingabe (⌘+Eingabe). Ein leerer Wert bedeutet „nicht angegeben“.',
+    selection:
+      'Die Pfeiltasten verschieben die Auswahl um Wörter und Sätze, Umschalt+→ erweitert sie. Entf löscht eine Markierung, und Esc beendet die Auswahl.',
+  },
+  empty: {
+    labels:
+      'Sie haben kein Label gewählt. Wählen Sie die zutreffenden, oder bestätigen Sie mit Strg+Eingabe, dass keines zutrifft.',
+    entities:
+      'Sie haben nichts markiert. Markieren Sie die Entitäten, oder bestätigen Sie mit Strg+Eingabe, dass es keine gibt.',
+  },
+  entities: {
+    list: 'Markierte Entitäten',
+    select: 'Wählen Sie zuerst Wörter im Brief aus.',
     unmark: '„{{words}}“ nicht markieren',
-    notFound: 'Geben Sie Wörter ein, die im Text unmarkiert vorkommen.',
+  },
+  redact: {
+    open: 'Identifikator schwärzen …',
+    select: 'Wählen Sie den Identifikator zuerst im Brief aus, mit der Maus oder mit Umschalt+→.',
+    ask: '„{{words}}“ überall schwärzen?',
+    letters_one: '{{count}} Brief von „{{title}}“ enthält diese Wörter.',
+    letters_other: '{{count}} Briefe von „{{title}}“ enthalten diese Wörter.',
+    effect:
+      'Genau diese Wörter werden durch [NAME] ersetzt, auch in später hinzugefügten Briefen. Die Briefe entfallen aus den früheren Versionen, und eine Bescheinigung hält das fest. Das lässt sich nicht rückgängig machen.',
+    runs: 'Diese Modelle wurden mit den Wörtern trainiert und behalten das Gelernte: {{runs}}.',
+    stopped: 'Diese Läufe werden gestoppt: {{runs}}.',
+    confirm: 'Überall schwärzen',
+  },
+  ask: {
+    open: 'Neue Fragestellung …',
+    title: 'Neue Fragestellung zu diesen Briefen',
+    help: 'Die neue Fragestellung verwendet die Briefe von „{{title}}“ mit ihrer Schwärzung, ihren Einwilligungen und ihrer Aufteilung. Später hinzugefügte Briefe dienen beiden.',
+    name: 'Titel der Fragestellung',
+    noName: 'Geben Sie einen Titel ein, etwa „Rauchen in Briefen“.',
+    task: 'Was möchten Sie über jeden Brief wissen?',
+    tasks: {
+      classification: 'Ein Label, etwa ja oder nein',
+      'multi-label': 'Mehrere Labels, etwa Diagnosen',
+      spans: 'Entitäten im Text, etwa Medikamente',
+      fields: 'Ein Formular mit mehreren Feldern',
+    },
+    fromFile: 'Labels aus der Spalte einer Datei übernehmen …',
+    inApp: 'Stattdessen in Cloister vergeben',
+    column: 'Spalte von {{file}} mit den Labels',
+    columnLabels_one: '{{name}} ({{count}} Label)',
+    columnLabels_other: '{{name}} ({{count}} Labels)',
+    chooseColumn: 'Wählen Sie eine Spalte.',
+    noColumn: '{{file}} hat keine weitere Spalte mit wenigen wiederkehrenden Werten, die als Labels dienen könnten.',
+    create: 'Fragestellung anlegen',
+    done: 'Die Fragestellung wurde angelegt. {{withValue}} ihrer {{rows}} Briefe haben einen Wert.',
+    notStored_one: 'Die Datei enthält {{count}} weiteren Brief, den „Briefe hinzufügen …“ aufnehmen kann.',
+    notStored_other: 'Die Datei enthält {{count}} weitere Briefe, die „Briefe hinzufügen …“ aufnehmen kann.',
+    keepLetters:
+      'Diese Fragestellungen haben dieselben Briefe und behalten sie, bis Sie auch sie zurückziehen: {{titles}}.',
+    shareDecisions: 'Das gilt auch für diese Fragestellungen mit denselben Briefen: {{titles}}.',
   },
 };

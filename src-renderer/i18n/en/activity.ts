@@ -160,6 +160,7 @@ export const activity = defineTexts({
       'dataset-removed': 'Dataset removed',
       'data-reconciled': 'Stored data reconciled with the log',
       'file-removed': 'File removed from a dataset',
+      'identifiers-redacted': 'Missed identifier redacted',
       'decisions-recorded': 'Patients’ decisions recorded',
       'patient-searched': 'Patient looked up',
       'withdrawal-settled': 'Missing withdrawal settled',

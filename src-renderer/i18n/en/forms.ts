@@ -64,10 +64,8 @@ export const forms = defineTexts({
   },
   review: {
     model: 'Suggestions from',
+    trained: 'The chosen model',
     filling: 'Preparing the next letters',
-    position: 'Letter {{at}} of {{rows}}',
-    testRow: 'This letter is in the test set. It gets no suggestions, so that the model is measured fairly.',
-    prefilled: 'The fields are prefilled with predictions. Check each one, because saving makes them your values.',
     unanswered: 'You have not filled in {{fields}}.',
     saveUnanswered: 'Save as “not stated”',
     blank: 'Suggestions begin once they prove right on the forms that you have saved.',
@@ -78,11 +76,6 @@ export const forms = defineTexts({
     help: 'Check the model’s values against the letters. Saved forms become labels.',
     noDataset: 'Import a table for structured extraction on the Data page first.',
     start: 'Start review',
-    letter: 'Letter',
-    save: 'Save and next',
-    skip: 'Skip',
-    previous: 'Previous letter',
-    keys: 'Tab moves to the next value, and Ctrl+Enter (⌘+Enter) saves. An empty value means “not stated”.',
     invalid: {
       number: 'Enter one number, without a thousands separator.',
       date: 'Enter the date as YYYY-MM-DD.',

@@ -31,7 +31,6 @@ export const labelling = defineTexts({
   count: '{{given}} of {{rows}} labelled',
   skipped: 'Skipped',
   allRead: 'You have seen all texts.',
-  notTaken: 'All counted labels are saved.',
   search: {
     label: 'What are you looking for?',
     submit: 'Rank',

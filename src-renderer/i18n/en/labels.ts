@@ -4,7 +4,6 @@ import { defineTexts } from '../texts.ts';
 
 export const labels = defineTexts({
   open: 'Open table',
-  reviewer: 'Your name',
   noSourceRows:
     'The import excluded some rows and recorded no row numbers, so rows can be matched to your file only by their text.',
   columns: {
@@ -14,6 +13,7 @@ export const labels = defineTexts({
     id: 'Record ID',
     human: 'Human value',
     predicted: 'Prediction',
+    probability: 'Probability',
     status: 'Status',
   },
   statuses: {
@@ -46,8 +46,15 @@ export const labels = defineTexts({
   toReview: 'Needs review ({{rows}})',
   testRow: 'This is a test row. Following the prediction inflates the model’s measured accuracy.',
   openRow: 'Open',
-  predictedAs: 'Prediction: {{value}}',
-  search: 'Search texts and IDs',
+  review_one: 'Review this letter',
+  review_other: 'Review these {{rows}} letters',
+  search: 'Search words, record ID or patient ID',
+  moreFilters: 'More filters',
+  hidden: 'Hidden (test set)',
+  notListed_one: 'One letter of the test set hides its prediction until it is reviewed, and is not listed here.',
+  notListed_other:
+    '{{count}} letters of the test set hide their predictions until they are reviewed, and are not listed here.',
+  order: { title: 'Order', file: 'As in the file', highest: 'Most probable first', lowest: 'Least probable first' },
   all: 'All',
   matches: 'Rows: {{shown}} of {{total}}',
   labelOf: 'Label of row {{row}}',

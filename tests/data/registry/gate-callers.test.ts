@@ -15,6 +15,7 @@ const purposes = {
     'earlier/earlier-sets',
     'earlier/form-transfers',
     'earlier/match-rows',
+    'questions/redact-everywhere',
   ],
   'write a version in which every row keeps its position': [
     'additions/replay-files',

@@ -1,7 +1,6 @@
-// The editors of a dataset's table start from the prediction, except in the test set.
+// A review of entities starts from the predicted ones, except in the test set.
 
 import { expect, it } from 'vitest';
-import { suggestedLabels } from '../../../src-renderer/features/labels/form-entries.ts';
 import { growingDataset, letters } from '../../support/growing-dataset.ts';
 import { predictAll } from '../../support/predicted-table.ts';
 
@@ -22,22 +21,7 @@ it.each([
   const open = (await site.rows()).slice(20);
   expect(new Set(open.map(({ part }) => part))).toEqual(new Set(['train', 'test']));
   for (const { row, part } of open) {
-    const { suggestedSpans } = await site.labels.text({ dataset: 'letters', row });
-    expect(suggestedSpans).toEqual(part === 'test' ? undefined : expected);
+    const { reasons } = await site.labels.text({ dataset: 'letters', row });
+    expect(reasons.spans).toEqual(part === 'test' ? undefined : expected);
   }
 });
-
-it.each([
-  ['train', null, 'fall; ulcer', [0, 2]],
-  ['validation', null, 'fall risk', [1]],
-  ['train', null, '', []],
-  ['train', null, 'fall; other', null],
-  ['train', ['ulcer'], 'fall', null],
-  ['test', null, 'fall', null],
-] as const)(
-  'suggests for a %s row with the value %j and the prediction "%s" the labels %j',
-  (part, human, value, labels) => {
-    const row = { part, human: human && [...human], predicted: [{ value, confidence: null, isReliable: false }] };
-    expect(suggestedLabels(row, ['ulcer', 'fall risk', 'fall'])).toEqual(labels);
-  },
-);

@@ -145,7 +145,7 @@ for (const button of ['Finish', 'Start test run'])
       await page.getByLabel(/^Age/).fill('70');
       // Only the browser shell sends its calls over HTTP, where they can be held back.
       const held: Route[] = [];
-      await page.route('**/call/models.saveForm', (route) => void held.push(route));
+      await page.route('**/call/labels.correct', (route) => void held.push(route));
       await press(app, 'Save and next');
       await press(app, button);
       if (app.electron === null) await expect.poll(() => held.length).toBe(1);

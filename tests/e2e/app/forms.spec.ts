@@ -103,6 +103,7 @@ async function review(app: RunningApp): Promise<void> {
   await press(app, 'Start review');
   await see(app, 'Letter 1 of 80');
   const position = await skipTestForms(app, 1);
+  if (await page.getByRole('button', { name: 'Accept prediction' }).isVisible()) await page.keyboard.press('Space');
   await expect(page.locator('.form-values > :first-child :focus')).toHaveCount(1);
   await expect(page.locator('mark').first()).toBeVisible();
   const weight = page.getByLabel('weight_kg (number in kg)');
@@ -112,8 +113,10 @@ async function review(app: RunningApp): Promise<void> {
   await weight.fill('99,5');
   await page.keyboard.press('Control+Enter');
   await see(app, `Letter ${position + 1} of 80`);
-  await press(app, 'Previous letter');
-  await expect(weight).toHaveValue('99.5');
+  await press(app, 'Undo');
+  await see(app, `Letter ${position} of 80`);
+  await weight.fill('99,5');
+  await page.keyboard.press('Control+Enter');
   await press(app, 'Finish');
   await see(app, 'Reviewed forms in this version: 1.');
 }

@@ -19,14 +19,12 @@ test('labels are corrected, checked, labelled twice and exported', { tag: '@rele
       await app.api.vault.unlock({ passphrase });
       await page.evaluate(() => (window.location.hash = '#/data/letters'));
       await page.getByRole('tab', { name: 'Letters' }).click();
-      await page.getByLabel('Search texts and IDs').fill('confused');
+      await page.getByLabel(/^Search/).fill('confused');
       await expect(page.getByText('Rows: 20 of 60')).toBeVisible();
       await page.getByRole('button', { name: 'Open', exact: true }).first().click();
       await expect(page.getByRole('document', { name: 'Redacted text' })).toContainText('confused');
-      await page.keyboard.press('Escape');
-      await expect(page.getByRole('dialog')).toHaveCount(0);
-      await page.getByLabel('Your name').fill('B. Reviewer');
-      await choose(/Label of row 1$/, 'no');
+      await page.getByLabel('Labelled by').fill('B. Reviewer');
+      for (const name of ['no', 'Finish']) await press(name);
       await expect(page.getByText('Corrected', { exact: true })).toBeVisible();
 
       await page.getByRole('tab', { name: 'Likely mistakes' }).click();

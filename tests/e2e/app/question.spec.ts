@@ -58,9 +58,9 @@ async function withQuestion(
 test('a span is moved, and stays through a new version that takes three screens', async () => {
   await withQuestion('spans', [{ start: 0, end: 4, label: 'disease' }], async (app) => {
     const { page, api } = app;
-    await page.getByLabel('Words to mark').fill('gout');
-    await press(app, 'Mark next occurrence');
-    for (const name of ['Unmark “gout”', 'Save']) await press(app, name);
+    await press(app, 'Unmark “gout”');
+    for (const key of ['Escape', 'Space', 'ArrowRight', 'ArrowRight', '1', 'Enter']) await page.keyboard.press(key);
+    await press(app, 'Finish');
     await expect(page.getByText('Labelled', { exact: true })).toBeVisible();
     await press(app, 'More');
     await page.getByRole('menuitem', { name: 'Import new version…' }).click();
@@ -85,8 +85,8 @@ test('a span is moved, and stays through a new version that takes three screens'
 test('a response is corrected, and a chat model is trained on it and exported', { tag: '@release' }, async () => {
   await withQuestion('chat', 'Rest the foot.', async (app) => {
     const { page, api } = app;
-    await page.getByLabel('Response').fill('See a doctor.');
-    await press(app, 'Save');
+    await page.getByRole('textbox', { name: 'Response' }).fill('See a doctor.');
+    for (const name of ['Save and next', 'Finish']) await press(app, name);
     await expect(page.getByRole('cell', { name: 'See a doctor.' })).toBeVisible();
     await press(app, 'Train a model');
     await page.getByRole('textbox', { name: 'Epochs' }).fill('2');

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { clinicAnswers, writeClinicLetters } from '../../support/clinic-table.ts';
 import { importFile, openStewardData, passphrase, pilotApproval, pilotStudy } from '../../support/steward.ts';
-import { expect, openDialog, test, withApp } from './app-fixture.ts';
+import { expect, test, withApp } from './app-fixture.ts';
 import { annotator, quickStart } from './quick-start.ts';
 import { exportedTable } from './table.ts';
 import { untilState } from './tiny-runs.ts';
@@ -18,8 +18,8 @@ test('a corrected label is exported with the record ID of the user’s file', as
     const row = page.getByRole('row').filter({ hasText: 'Labelled' });
     await expect(row).toContainText('LVEF was');
     const id = await row.getByRole('rowheader').textContent();
-    await row.getByRole('button', { name: /Label of row/ }).click();
-    await page.getByRole('option', { name: 'no', exact: true }).click();
+    await row.getByRole('button', { name: 'Open' }).click();
+    for (const name of ['no', 'Finish']) await page.getByRole('button', { name, exact: true }).click();
     await expect(page.getByText('Corrected', { exact: true })).toBeVisible();
     await page.getByText('Needs review (23)').click();
     await expect(page.getByText('Rows: 23 of 24')).toBeVisible();
@@ -55,13 +55,13 @@ test('a form’s value that was corrected from 23 to 11 is exported as 11', asyn
       await expect(row).toContainText('Needs review');
       await expect(row).not.toContainText('lvef: 23');
       await row.getByRole('button', { name: 'Open' }).click();
-      const field = openDialog(page).getByRole('textbox', { name: /^lvef/ });
-      await expect(openDialog(page)).toContainText('This letter is in the test set');
+      const field = page.getByRole('textbox', { name: /^lvef/ });
+      await expect(page.getByRole('main')).toContainText('This letter is in the test set');
       await expect(field).toHaveValue('');
       await field.fill('11');
-      await page.getByRole('button', { name: 'Save', exact: true }).click();
-      await expect(openDialog(page)).toContainText('You have not filled in fever and side.');
-      await page.getByRole('button', { name: 'Save as “not stated”' }).click();
+      await page.getByRole('button', { name: 'Save and next' }).click();
+      await expect(page.getByRole('main')).toContainText('You have not filled in fever and side.');
+      for (const name of ['Save as “not stated”', 'Finish']) await page.getByRole('button', { name }).click();
       await expect(page.getByText('Needs review (9)')).toBeVisible();
       // Outside the test set, the untouched fields keep their predictions.
       await page
@@ -70,7 +70,7 @@ test('a form’s value that was corrected from 23 to 11 is exported as 11', asyn
         .click();
       await expect(field).toHaveValue('20');
       await field.fill('12');
-      await page.getByRole('button', { name: 'Save', exact: true }).click();
+      for (const name of ['Save and next', 'Finish']) await page.getByRole('button', { name }).click();
       await expect(page.getByText('Needs review (8)')).toBeVisible();
       const { 50: line, 53: testLine } = await exportedTable(app);
       expect(testLine).toMatchObject({ note_id: 'N-53', lvef: '11', 'lvef (prediction)': '23' });

@@ -64,11 +64,10 @@ test('the tutorial leads from a file to a model in use', { tag: '@release' }, as
     await press('Add');
     await expect(page.getByText('Needs review (30)')).toBeVisible();
     await expect(page.getByRole('cell', { name: 'Needs review' }).first()).toBeVisible();
-    await press('Open');
-    await openDialog(page)
-      .getByRole('button', { name: /Label of row/ })
-      .click();
-    await page.getByRole('option', { name: 'yes' }).click();
+    await press('Review these 30 letters');
+    await expect(page.getByText('Letter 1 of 30')).toBeVisible();
+    await page.keyboard.press('1');
+    await press('Finish');
     await expect(page.getByText('Needs review (29)')).toBeVisible();
     await press('Export…');
   });

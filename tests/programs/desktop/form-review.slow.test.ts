@@ -9,7 +9,6 @@ import { GivenLabels, hasNewLabels } from '../../../src-enclave/data/registry/gi
 import type { HospitalData } from '../../../src-enclave/data/registry/hospital-data.ts';
 import { permissionFor } from '../../../src-enclave/data/registry/permission.ts';
 import { saveForm } from '../../../src-enclave/data/registry/reviewed-forms.ts';
-import { passageParts } from '../../../src-renderer/features/forms/passages.ts';
 import { asJsonLines, filledLetters, letterColumns } from '../../support/filled-forms.ts';
 import { serviceIn } from '../../support/label-service.ts';
 import { importFile, pilotApproval, pilotStudy, questionAnswers } from '../../support/steward.ts';
@@ -148,15 +147,4 @@ it('does not show an imported number that the redacted letter lacks', async () =
   const shown = await show(3);
   expect(shown.values[0]?.isHidden).toBe(true);
   expect(JSON.stringify(shown)).not.toContain('77.7');
-});
-
-it('highlights overlapping passages without losing text', () => {
-  const quoted = (name: string, start: number, end: number) =>
-    ({ field: { name, type: 'text' }, value: '', confidence: 1, review: null, quote: { start, end } }) as const;
-  expect(passageParts({ text: 'a left hip.', values: [quoted('site', 2, 10), quoted('side', 2, 6)] })).toEqual([
-    { text: 'a ', fields: [] },
-    { text: 'left', fields: ['site', 'side'] },
-    { text: ' hip', fields: ['site'] },
-    { text: '.', fields: [] },
-  ]);
 });

@@ -32,5 +32,4 @@ export const formReviewDouble: Pick<Handlers<AppContract>['models'], keyof typeo
   readForm: () => ({ form: surgeryForm, notes: [], columns: [] }),
   missingForms: () => 0,
   draftForm: () => undefined,
-  saveForm: () => undefined,
 };

@@ -10,6 +10,7 @@ import {
 } from '../../../src-main/contract/index.ts';
 import { cohensKappa } from '../../../src-enclave/common/schemas/results/kappa.ts';
 import { expectDefined } from '../../../src-enclave/common/base/expect.ts';
+import { sampleLetter as text, samplePrediction } from './review-samples.ts';
 
 const addedFile = {
   number: 2,
@@ -27,11 +28,6 @@ export const sampleFiles = [
 ];
 
 const [first, second] = ['M. Okafor', 'J. Lindqvist'];
-const text = {
-  first:
-    'Dear colleague,\n\nWe report on [name], who was with us with a pneumonia. On the second night she was restless and did not know where she was. This cleared over four days.',
-  second: null,
-};
 
 /** The scenario of a dataset with this title has an unfinished sample. */
 export const titleWithUnfinishedSample = 'Ward notes';
@@ -40,7 +36,12 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
   const card = () => data.registered[0]?.card;
   const isSeveral = (): boolean => hasLabelSets(card()?.task ?? 'classification');
   const isImported = (): boolean => card()?.labelled === undefined;
-  const names = (): string[] => (isSeveral() ? ['delirium', 'fall', 'pressure ulcer'] : ['yes', 'no']);
+  const names = (): string[] =>
+    isSeveral()
+      ? ['delirium', 'fall', 'pressure ulcer']
+      : card()?.task === 'spans'
+        ? ['disease', 'drug']
+        : ['yes', 'no'];
   const labelsOf = (row: number): number[] =>
     isSeveral() ? [0, 1].filter((label) => (row >> label) & 1) : [Number(row % 3 > 0)];
   const otherLabels = (row: number): number[] => (isSeveral() ? labelsOf(row + 1) : [Number(row % 3 === 0)]);
@@ -61,11 +62,27 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
     const value = labelsOf(row)
       .map((label) => names()[label])
       .join('; ');
-    const common = { ...own, id: `N-${2041 + row}`, excerpt: text.first, human: null, predicted: null };
+    const common = {
+      ...own,
+      id: `N-${2041 + row}`,
+      excerpt: text.first,
+      human: null,
+      predicted: null,
+      probability: null,
+      notes: [],
+    };
     if (isImported()) return { ...common, human: [value], status: 'imported' };
     if (row < 3) return { ...common, human: [value], status: row === 2 ? 'corrected' : 'labelled' };
     const predicted = [{ value, confidence: null, isReliable: false }];
-    return { ...common, labels: [], by: null, predicted, status: own.isSkipped ? 'skipped' : 'review' };
+    return {
+      ...common,
+      labels: [],
+      by: null,
+      predicted,
+      probability: 0.99 - (row % 7) / 20,
+      notes: row === 5 ? ['wording'] : [],
+      status: own.isSkipped ? 'skipped' : 'review',
+    };
   };
   const disputed = [9, 20, 33];
   const pairs = () =>
@@ -88,13 +105,27 @@ export function labelsDouble(data: { readonly registered: readonly DatasetEntry[
       matches: 300,
       total: 300,
       toReview: isImported() ? 0 : 88,
+      hidden: isImported() ? 0 : 8,
       sample: isImported() ? { open: 0, checked: 0, right: 0 } : { open: 8, checked: 12, right: 11 },
       version: 1,
       model: isImported()
         ? null
         : { id: 'run', from: 'run', isTestRun: true, tested: 53, right: 44, hasReliable: false },
     }),
-    text: () => ({ ...text, history: [{ values: ['no'], by: first, untilMs: Date.UTC(2026, 9, 5) }] }),
+    queue: () => Array.from({ length: 88 }, (_, at) => 5 + at),
+    text: ({ row }) => ({
+      ...inTable(row),
+      ...text,
+      ...samplePrediction(expectDefined(card(), 'card')),
+      human: null,
+      status: 'review',
+      history: [],
+    }),
+    undo: () => true,
+    planRedaction: () => ({ questions: [{ title: card()?.title ?? '', rows: 2 }], runs: [], runsStopped: [] }),
+    redact: () => undefined,
+    valueColumns: () => [{ name: 'smoker', task: 'classification', labels: 2 }],
+    ask: () => ({ dataset: card()?.dataset ?? '', rows: 300, withValue: 0, notStored: 0 }),
     correct: () => undefined,
     planAddition: () => ({
       fileName: 'november.csv',

@@ -1,6 +1,7 @@
-// The states of a dataset's table page.
+// The states of a dataset's table page, and of the review view.
 
 import type { DatasetCard } from '../../../src-main/contract/index.ts';
+import { surgeryForm } from '../filled-forms.ts';
 import type { Scenario } from './app-double.ts';
 import { datasetEntry, sha, withData } from './data-samples.ts';
 import { titleWithUnfinishedSample } from './labels-double.ts';
@@ -21,6 +22,11 @@ const scenario = (name: string, card: Partial<DatasetCard>, press?: string): Sce
   state: () =>
     withData({ registered: [datasetEntry({ card: { ...datasetEntry().card, recordId: 'note_id', ...card } })] }),
   ...(press === undefined ? {} : { press }),
+});
+
+const inReview = (name: string, card: Partial<DatasetCard>): Scenario => ({
+  ...scenario(name, card),
+  place: `#/review/${datasetEntry().card.dataset}/table`,
 });
 
 const runs = ['2026-11-26-1610-b07c', '2026-10-22-0930-41aa'].map((id) => scenarioRun({ id, state: 'finished' }));
@@ -61,6 +67,12 @@ const question = `#/data/${datasetEntry().card.dataset}`;
 export const labelsScenarios: readonly Scenario[] = [
   scenario('labels', { labelled }),
   withModels('question', `${question}/letters`),
+  withModels('question-new', `${question}/letters`, 'New question…'),
+  inReview('review', {}),
+  inReview('review-several', { task: 'multi-label' }),
+  inReview('review-entities', { task: 'spans' }),
+  inReview('review-response', { task: 'generation' }),
+  inReview('review-form', { task: 'fields', form: surgeryForm }),
   withModels('question-models', `${question}/models`),
   withModels('question-comparison', `${question}/letters`, 'Compare model 2'),
   withModels('home-questions', '#/home'),

@@ -2,6 +2,9 @@
 
 export const additions = {
   byText: 'Zeilen werden an ihrem Text erkannt.',
+  otherQuestion: 'Die Fragestellung „{{title}}“ erhält diese Datei ebenfalls: {{added}} neu und {{changed}} geändert.',
+  unusableQuestion:
+    'Die Fragestellung „{{title}}“ erhält diese Datei nicht, weil sie beschädigt ist oder ihre Erlaubnis geendet hat.',
   byId: 'Zeilen werden an „{{column}}“ erkannt.',
   changedTexts: 'Texte, die ersetzt werden, während eingegebene Werte bleiben: {{rows}}.',
   keptValues: 'Zeilen, in denen ein eingegebener Wert bleibt, obwohl die Datei einen anderen enthält: {{rows}}.',
@@ -39,6 +42,7 @@ export const additions = {
       'Eine frühere Programmversion hat nicht erfasst, welche Briefe diese Dateien wiederholten: {{files}}. Fügen Sie sie danach erneut hinzu.',
     manualRedaction:
       'Weitere Identifikatoren wurden von Hand geschwärzt. Prüfen Sie, ob die früheren Texte sie enthalten.',
+    otherQuestions: 'Die Datei wird auch aus diesen Fragestellungen entfernt: {{titles}}.',
     decisionsStay: 'Entscheidungen von Patienten und zusammengeführte Patienten-IDs aus dieser Datei bleiben gültig.',
     runsStopped: 'Diese Läufe werden gestoppt: {{runs}}.',
     runs: 'Diese Modelle wurden mit der Datei trainiert und behalten das Gelernte: {{runs}}.',

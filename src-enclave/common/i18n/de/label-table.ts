@@ -18,6 +18,7 @@ export const labelTable = {
   secondAnnotator: 'zweites Label von',
   model: 'Modell',
   sample: 'Stichprobe',
+  hidden: 'die Vorhersage bleibt verborgen, bis jemand diesen Brief geprüft hat',
   notStored: 'von einer früheren Version vorhergesagt; für alle Details erneut vorhersagen',
   imported: 'importiert',
   generated: 'von einem Modell gelabelt',

@@ -2,6 +2,9 @@
 
 export const additions = {
   byText: 'Rows are recognised by their text.',
+  otherQuestion: 'The question “{{title}}” gets this file too: {{added}} new and {{changed}} changed.',
+  unusableQuestion:
+    'The question “{{title}}” does not get this file, because it is damaged or its permission has ended.',
   byId: 'Rows are recognised by “{{column}}”.',
   changedTexts: 'Texts that are replaced, while the values that people entered stay: {{rows}}.',
   keptValues: 'Rows in which a person’s value stays, although the file has another: {{rows}}.',
@@ -37,6 +40,7 @@ export const additions = {
       'An earlier release did not record which letters these files repeated: {{files}}. Add them again afterwards.',
     manualRedaction:
       'A steward redacted further identifiers by hand. Check that the earlier texts do not contain them.',
+    otherQuestions: 'The file is also removed from these questions: {{titles}}.',
     decisionsStay: 'Patients’ decisions and merged patient IDs that came with the file stay in force.',
     runsStopped: 'These runs are stopped: {{runs}}.',
     runs: 'These models have trained on the file, and keep what they have learned: {{runs}}.',

@@ -63,6 +63,10 @@ export const additionSummarySchema = z.object({
     .optional(),
   /** The runs that trained on rows that leave, or that build on such runs. */
   runs: z.array(z.string()).optional(),
+  /** What the file does to the other questions about these letters. One that cannot be used now has no counts, and does not get the file. */
+  otherQuestions: z
+    .array(z.object({ title: z.string(), rows: z.object({ added: count, changed: count }).nullable() }))
+    .optional(),
   /** False if adding the file would record nothing. */
   hasEffect: z.boolean().optional(),
   leftOut: z.object({
@@ -128,6 +132,8 @@ export const fileRemovalSchema = z.object({
   runs: z.array(z.string()),
   runsStopped: z.array(z.string()),
   isHistoryUnknown: z.boolean(),
+  /** The titles of the other questions from which the file is removed too. */
+  otherQuestions: z.array(z.string()).optional(),
 });
 export type FileRemoval = z.infer<typeof fileRemovalSchema>;
 

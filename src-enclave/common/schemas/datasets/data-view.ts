@@ -54,6 +54,8 @@ export const datasetEntrySchema = datasetViewSchema.extend({
   modelOutOfUse: tableModelSchema.optional(),
   /** The labelling settings from the import, if the dataset is labelled in the app. A labelled version's card does not have them. */
   toLabel: toLabelSchema.optional(),
+  /** The other questions about the same letters. */
+  otherQuestions: z.array(z.string()).optional(),
   /** True if rows have been labelled since the newest version was created. */
   hasNewLabels: z.boolean().optional(),
   versions: z.array(

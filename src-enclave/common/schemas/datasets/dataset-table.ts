@@ -3,9 +3,10 @@
 
 import { z } from 'zod';
 import { filledValueSchema } from '../results/filled-form.ts';
+import { checkedResponseSchema } from '../results/generation-metrics.ts';
 import { hasTarget, hasOffsets, isGenerative } from '../tasks/index.ts';
 import type { DatasetCard } from './dataset.ts';
-import { listedLabelSchema } from './label-review.ts';
+import { labelTextSchema, listedLabelSchema } from './label-review.ts';
 import { labellerSchema } from './labelling.ts';
 
 const count = z.int().nonnegative();
@@ -15,8 +16,8 @@ export const tableExportFormats = ['csv', 'xlsx', 'redcap'] as const;
 export type TableExportFormat = (typeof tableExportFormats)[number];
 
 /**
- * `labelled`, `corrected` and `imported` rows have a human value. `generated` values were imported, and declared to be a model's. Only the
- * app shows `sample`, for an added row that was drawn to check the model.
+ * `labelled`, `corrected` and `imported` rows have a human value. `generated` values were imported, and declared to be a model's. A
+ * `sample` is an added row that was drawn to check the model (registry/table/random-check.ts).
  */
 const statusSchema = z.enum([
   'labelled',
@@ -38,18 +39,36 @@ export const predictedValueSchema = z.object({
   value,
   /** The probability of a single label. Null for other values, and if the model is not calibrated. */
   confidence: z.number().nullable(),
+  /** The model's own probability of the value or, for a set of labels or spans, of its least certain part. */
+  probability: z.number().optional(),
   /** True if such predictions were measured to be reliable on the test set (runs/table/predict-table.ts). */
   isReliable: z.boolean(),
 });
 export type PredictedValue = z.infer<typeof predictedValueSchema>;
 
-const tableRowSchema = listedLabelSchema.extend({
+/** Why a row has no prediction, or why its prediction needs care. */
+export const predictionNotesSchema = z.array(
+  z.enum(['empty', 'too-long', 'truncated', 'noSpan', 'shorter', 'longer', 'wording', 'limit', 'loop', 'unsupported']),
+);
+export type PredictionNotes = z.infer<typeof predictionNotesSchema>;
+
+const rowValuesSchema = listedLabelSchema.extend({
   id: z.string().nullable(),
-  /** The start of the redacted text. */
-  excerpt: z.string(),
   human: z.array(value).nullable(),
   predicted: z.array(predictedValueSchema).nullable(),
   status: statusSchema,
+});
+
+/** A test row shows no prediction until a person has decided, or the model would be scored against itself. */
+export const isBlind = ({ part, human }: Pick<z.infer<typeof rowValuesSchema>, 'part' | 'human'>): boolean =>
+  part === 'test' && human === null;
+
+const tableRowSchema = rowValuesSchema.extend({
+  /** The start of the redacted text. */
+  excerpt: z.string(),
+  /** The probability by which the row is sorted. */
+  probability: z.number().nullable(),
+  notes: predictionNotesSchema,
 });
 export type TableRow = z.infer<typeof tableRowSchema>;
 
@@ -64,13 +83,52 @@ export type EarlierValue = z.infer<typeof earlierValueSchema>;
 
 export const rowSpansSchema = z.array(z.object({ start: count, end: count, label: z.string() })).max(10_000);
 
-/** A corrected response, or all spans of a row. */
-export const textCorrectionSchema = z.strictObject({
+/** What was typed into the fields of a form. An empty entry means "not stated". */
+export const entriesSchema = z
+  .array(z.strictObject({ name: z.string().max(400), entry: z.string().max(400) }))
+  .max(200);
+
+/** A person's value for a row: a response, all its spans, its labels, or those fields of its form that change. */
+export const correctionSchema = z.strictObject({
   row: count,
   by: labellerSchema,
-  value: z.union([z.string().trim().min(1).max(100_000), rowSpansSchema]),
+  value: z.union([
+    z.string().trim().min(1).max(100_000),
+    rowSpansSchema,
+    z.strictObject({ labels: listedLabelSchema.shape.labels }),
+    z.strictObject({ entries: entriesSchema }),
+  ]),
 });
-export type TextCorrection = z.infer<typeof textCorrectionSchema>;
+export type Correction = z.infer<typeof correctionSchema>;
+
+/** A part of one of a row's texts, in UTF-16 code units. */
+export const textPlaceSchema = z.object({ field: z.enum(['first', 'second']), start: count, end: count });
+export type TextPlace = z.infer<typeof textPlaceSchema>;
+
+/** What a reviewer sees of a prediction apart from its value. Each task has only some of these. */
+const reasonsSchema = z.object({
+  notes: predictionNotesSchema,
+  /** The most probable labels, in descending order. */
+  probabilities: z.array(z.object({ label: z.string(), probability: z.number() })).optional(),
+  /** The deciding passages. Each names its label if a letter can have several. */
+  passages: z.array(textPlaceSchema.extend({ label: z.string().optional() })).optional(),
+  spans: rowSpansSchema.optional(),
+  fields: z.array(filledValueSchema.pick({ quote: true, review: true })).optional(),
+  checked: checkedResponseSchema.optional(),
+});
+export type Reasons = z.infer<typeof reasonsSchema>;
+
+/** One row with its whole redacted text. A blind row has neither a prediction nor reasons. */
+export const openedRowSchema = rowValuesSchema.extend({
+  ...labelTextSchema.shape,
+  reasons: reasonsSchema,
+  /** The spans that a person marked or the file gave. */
+  spans: rowSpansSchema.optional(),
+  /** The row's half-filled form. */
+  draft: entriesSchema.optional(),
+  history: z.array(earlierValueSchema),
+});
+export type OpenedRow = z.infer<typeof openedRowSchema>;
 
 /** The model in use, whose predictions are in the table. */
 export const tableModelSchema = z.object({
@@ -118,6 +176,8 @@ export const tablePageSchema = z.object({
   matches: count,
   total: count,
   toReview: count,
+  /** The number of rows that hide their prediction. */
+  hidden: count,
   /** The random sample of added rows: how many await a value, how many have one and a prediction, and how many of those agree. */
   sample: z.object({ open: count, checked: count, right: count }),
   model: tableModelSchema.nullable(),

@@ -240,7 +240,7 @@ export const datasetCardSchema = z.strictObject({
    * `sha256` is the hash of the table's entries that this version contains.
    */
   reviewed: z.strictObject({ of: z.int().positive(), forms: count, sha256: hash.optional() }).optional(),
-  /** The latest file that was added to the import `of`, and the version that it made. */
+  /** The latest file that was added to the import `of`, and the version that it made. A further redaction has no file name. */
   addition: z
     .strictObject({
       of: z.int().positive(),
@@ -252,6 +252,13 @@ export const datasetCardSchema = z.strictObject({
     .optional(),
   /** Present if the rows keep the positions of this earlier version. Read it through `tableVersionOf`. */
   table: z.int().positive().optional(),
+  /**
+   * Present if this is a further question about the letters of another import, which is named by its first version. Each of that import's
+   * files became one of the first versions here, and `fileTimes` says when it was added there.
+   */
+  lettersOf: z
+    .strictObject({ dataset: datasetIdSchema, version: z.int().positive(), fileTimes: z.array(z.number()) })
+    .optional(),
   /** True if the steward declared that a model produced the labels. */
   isModelLabelled: z.literal(true).optional(),
 });

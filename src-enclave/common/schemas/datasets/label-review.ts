@@ -20,12 +20,26 @@ export const labelFilterSchema = z.strictObject({
   label: z.union([count, z.literal('skipped')]).nullable(),
   by: labellerSchema.nullable(),
   part: part.nullable(),
-  /** A phrase that the redacted text or the record ID must contain, ignoring case and line breaks. */
+  /** A patient ID, or words and "quoted phrases" that the redacted text or the record ID must all contain, ignoring case. */
   search: z.string().max(300),
   isToReview: z.boolean(),
+  /** A predicted label, kind of entity, or value of the form's field `at`. `hidden` selects the rows that hide their prediction. */
+  predicted: z
+    .union([z.strictObject({ at: count, value: z.union([z.string().max(2000), z.boolean()]) }), z.literal('hidden')])
+    .nullable(),
+  /** The order of the file, or by probability with the highest or the lowest first. */
+  order: z.enum(['file', 'highest', 'lowest']),
 });
 export type LabelFilter = z.infer<typeof labelFilterSchema>;
-export const noLabelFilter: LabelFilter = { label: null, by: null, part: null, search: '', isToReview: false };
+export const noLabelFilter: LabelFilter = {
+  label: null,
+  by: null,
+  part: null,
+  search: '',
+  isToReview: false,
+  predicted: null,
+  order: 'file',
+};
 
 export const listedLabelSchema = z.object({
   row: count,

@@ -1,5 +1,5 @@
-// Lists the files of a dataset's import, and records which rows each added file brought or retracted. The imported file, and the files that
-// earlier releases added, are known from the cards alone.
+// Lists the files of a dataset's import, and records which rows each added file brought or retracted. The imported file, the files that
+// earlier releases added, and those that a further question began with are known from the cards alone.
 
 import { z } from 'zod';
 import { sha256OfJson } from '../../../common/base/digest.ts';
@@ -35,7 +35,8 @@ const rangesSchema = z.array(contributionSchema.extend({ row: z.int(), length: z
 export const unrecordedFileId = ({ version, createdAtMs }: DatasetCard): string => `${version}-${createdAtMs}`;
 
 function fileOnCard(card: DatasetCard) {
-  const { version, createdAtMs: atMs, source, addition } = card;
+  const { version, source, addition } = card;
+  const atMs = card.lettersOf?.fileTimes[version - 1] ?? card.createdAtMs;
   const { fileName, added, changed } = addition ?? { fileName: source.fileName, added: rowsOf(card), changed: 0 };
   return { id: unrecordedFileId(card), place: null, version, atMs, fileName, added, changed, retracted: 0 };
 }
@@ -51,7 +52,7 @@ export function filesOf(store: Store, card: DatasetCard): ListedFile[] {
   const recordedTimes = new Set([...recorded.map(({ atMs }) => atMs), ...removed.values()]);
   const unrecorded = lineage.filter(
     ({ version, addition, createdAtMs }, at) =>
-      at === 0 || (addition?.version === version && !recordedTimes.has(createdAtMs)),
+      at === 0 || (addition?.version === version && addition.fileName !== '' && !recordedTimes.has(createdAtMs)),
   );
   return [...unrecorded.map(fileOnCard), ...recorded].map((file, at) => {
     const removal = removed.get(file.id) === null ? 'partly-removed' : 'removed';

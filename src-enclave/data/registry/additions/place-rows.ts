@@ -40,7 +40,9 @@ export function placeRows(
   sets: ReturnType<typeof setMemory>,
 ) {
   const { data, card, removed } = context;
-  const imported = data.datasets.version(card.dataset, importedVersionOf(card)).card;
+  // Questions that share their letters must draw the same sets.
+  const origin = card.lettersOf ?? { dataset: card.dataset, version: importedVersionOf(card) };
+  const imported = data.datasets.version(origin.dataset, origin.version).card;
   const addedIn = data.datasets.nextVersion(card.dataset);
   const ids = rowValues(data.vault, 'row_id', card);
   const known = [...rows].flatMap(([incoming, stored]) => (stored ? { incoming, stored } : []));

@@ -23,9 +23,10 @@ import { type EditPlan, needsVersion } from './store-edit.ts';
 import { completeEdit } from './table-edit.ts';
 import { removedRowsOf } from './table-lineage.ts';
 import { readingChange } from '../consent-sources/kept-consent.ts';
+import { isUsable, otherQuestions } from '../questions/other-questions.ts';
 import { unresolvedNotes } from './export-revisions.ts';
 
-export type AdditionPlan = EditPlan & {
+export type QuestionPlan = EditPlan & {
   readonly summary: AdditionSummary;
   readonly fileId: string;
   readonly contributions: ReadonlyMap<number, Contribution>;
@@ -35,6 +36,9 @@ export type AdditionPlan = EditPlan & {
   readonly unstored: readonly RowPatient[];
   readonly notConsent: string[];
 };
+
+/** The plan for a dataset, with those for the other questions about its letters. */
+export type AdditionPlan = QuestionPlan & { readonly others: readonly QuestionPlan[] };
 
 /** Returns what the file says about the stored rows that it does not change. */
 function otherContributions(
@@ -52,14 +56,13 @@ function otherContributions(
   return contributions;
 }
 
-/** @throws Failure dataset-missing, not-permitted, and those of `readAddition` and `matchAddition`. */
-export async function planAddition(
+async function planForQuestion(
   data: HospitalData,
   dataset: string,
   path: string,
   atMs: number,
-  controls: AdditionControls = {},
-): Promise<AdditionPlan> {
+  controls: AdditionControls,
+): Promise<QuestionPlan> {
   const card = cardToReview(data, dataset, atMs);
   const mark = changeMark(data, dataset);
   const { rows: read, reading, columns, revisions, consent } = await readAddition(data, card, path, controls, atMs);
@@ -168,4 +171,34 @@ export async function planAddition(
     notConsent: consent.notConsent,
     unstored: [...current].flatMap(([one, stored]) => (stored || usable.has(one) ? [] : one.row)),
   };
+}
+
+/** @throws Failure dataset-missing, not-permitted, and those of `readAddition` and `matchAddition` for any of the questions. */
+export async function planAddition(
+  data: HospitalData,
+  dataset: string,
+  path: string,
+  atMs: number,
+  controls: AdditionControls = {},
+): Promise<AdditionPlan> {
+  const own = await planForQuestion(data, dataset, path, atMs, controls);
+  const others: QuestionPlan[] = [];
+  const listed: AdditionSummary['otherQuestions'] = [];
+  for (const { dataset: name, title } of otherQuestions(data, dataset)) {
+    const plan = isUsable(data, name, atMs) ? await planForQuestion(data, name, path, atMs, controls) : null;
+    listed.push({ title, rows: plan && { added: plan.summary.added, changed: plan.summary.changed } });
+    if (plan !== null) others.push(plan);
+  }
+  if (listed.length === 0) return { ...own, others };
+  const isInAny = (key: 'hasEffect' | 'needsConfirmation'): boolean =>
+    [own, ...others].some(({ summary }) => summary[key]);
+  const isUnread = (column: string): boolean => others.every(({ summary }) => summary.newColumns.includes(column));
+  const summary = {
+    ...own.summary,
+    otherQuestions: listed,
+    hasEffect: isInAny('hasEffect'),
+    needsConfirmation: isInAny('needsConfirmation'),
+    newColumns: own.summary.newColumns.filter(isUnread),
+  };
+  return { ...own, summary, others };
 }

@@ -5,6 +5,8 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type DatasetCard, type DatasetRow, singlyDecidedSchema } from '../../../common/schemas/datasets/dataset.ts';
 import { FindingDecisions } from '../../import/finding-decisions.ts';
+import { MissedIdentifiers } from '../../import/missed-identifiers.ts';
+import { missedWords } from '../questions/missed-words.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { type ImportChoices, choicesFor } from './import-choices.ts';
 import { LabelSpelling } from '../../../common/schemas/datasets/label-spelling.ts';
@@ -105,14 +107,14 @@ function compareIdentifierColumns(found: Named, imported: Named): IncomingRow['i
   return hasOwn(found, imported) ? 'more' : 'same';
 }
 
-/** Spells a row's labels as the dataset does. Only a task with several labels for each text can gain new ones. */
+/** Spells a row's labels as the dataset does. A task with one label for each text gains no new ones once it has any. */
 function labelSpeller({ task, labels, title }: DatasetCard) {
   const { target } = specOf(task);
   const spelling = new LabelSpelling(labels);
   return (outcome: string, row: number): string => {
     if (outcome === unfilled || hasFields(task)) return outcome;
     const spelt = target.renamed(outcome, (label) => (labels.includes(label) ? label : spelling.of(label)));
-    if (target.kind !== 'class' || labels.includes(spelt)) return spelt;
+    if (target.kind !== 'class' || labels.length === 0 || labels.includes(spelt)) return spelt;
     throw failureFor('label-unknown', 'addLabelUnknown', { row: String(row + 1), title, labels: labels.slice(0, 20) });
   };
 }
@@ -151,10 +153,10 @@ export async function readAddition(
   path: string,
   controls: AdditionControls,
   nowMs = Date.now(),
+  choices = choicesFor(data.vault, card),
 ) {
   const { signal, openDetector, emptyMeansNone = false } = controls;
   const { vault } = data;
-  const choices = choicesFor(vault, card);
   const { found, revisions, empty } = await inspectAddition(path, choices, signal);
   const names = found?.map(({ name }) => name) ?? [];
   const consentIn = async (fields: ImportChoices['fields']) =>
@@ -197,7 +199,8 @@ export async function readAddition(
       async (secondDetector) => await readSource({ ...options, secondDetector }),
     );
     expectReadable(reading, card, fields);
-    const decisions = new FindingDecisions({ decisions: byClass, findings: {} }, vault.subkey('findings'));
+    const missed = new MissedIdentifiers(missedWords(vault, card.dataset));
+    const decisions = new FindingDecisions({ decisions: byClass, findings: {} }, vault.subkey('findings'), missed);
     const identifierColumns = compareIdentifierColumns(found, card.columns);
     const checkPatient = await patientIdCheck(data, card);
     const spell = labelSpeller(card);

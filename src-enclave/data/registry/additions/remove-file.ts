@@ -2,7 +2,7 @@
 // that the other files gave. What people entered stays, and so do the patients' decisions and merges that came with the file.
 
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
-import { type FileRemoval, datasetFileSchema } from '../../../common/schemas/datasets/additions.ts';
+import { type DatasetFile, type FileRemoval, datasetFileSchema } from '../../../common/schemas/datasets/additions.ts';
 import { type DatasetCard, type DatasetRow, importedVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import { unfilled } from '../../../common/schemas/tasks/fields/index.ts';
 import { hasOffsets } from '../../../common/schemas/tasks/index.ts';
@@ -14,6 +14,7 @@ import { enteredLabels } from '../consent/withheld-values.ts';
 import { changeMark } from '../earlier/earlier-imports.ts';
 import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';
+import { isUsable, otherQuestions } from '../questions/other-questions.ts';
 import { textMark } from '../row-marks.ts';
 import { isRedactionOf, textKey } from '../same-letter.ts';
 import type { PooledRow } from '../stored-rows.ts';
@@ -141,6 +142,15 @@ async function runsOnFile(data: HospitalData, replay: FileReplay, { card, file, 
   });
 }
 
+/** Returns the other questions that got the same file, each with its number there. */
+function copiesOf(data: HospitalData, dataset: string, { fileName, atMs }: DatasetFile, nowMs: number) {
+  return otherQuestions(data, dataset).flatMap((card) => {
+    const files = isUsable(data, card.dataset, nowMs) ? filesOf(data, card) : [];
+    const copy = files.find((one) => one.fileName === fileName && one.atMs === atMs && one.state !== 'removed');
+    return copy ? { card, number: copy.number } : [];
+  });
+}
+
 /**
  * Works out what removing a file would do, and stores nothing.
  * @param which The file's number or name.
@@ -179,6 +189,7 @@ export async function planFileRemoval(
   const { notUndone } = await runsOnFile(data, replay, situation);
   const gate = data.datasets.consent.gateOf(dataset);
   const permitted = new Set(rows.flatMap((one) => (gate.permits(one) ? one.row : [])));
+  const copies = copiesOf(data, dataset, file, atMs);
   const changes = {
     edits,
     appended: [],
@@ -205,12 +216,12 @@ export async function planFileRemoval(
       runs: [...new Set([...effect.notUndone, ...notUndone].map(({ run }) => run))],
       runsStopped: effect.runsStopped,
       isHistoryUnknown: effect.historyUnknownSinceMs !== undefined,
+      ...(copies.length > 0 && { otherQuestions: copies.map((copy) => copy.card.title) }),
     },
   };
 }
 
-/** Returns the certificate, or null if no row has left. It can be planned and run again after an interruption. @throws As `storeEdit`. */
-export async function removeFile(data: HospitalData, plan: FileRemovalPlan, atMs: number) {
+async function storeRemoval(data: HospitalData, plan: FileRemovalPlan, atMs: number) {
   return await storeEdit(data, plan, {
     action: 'file.removed',
     role: 'steward',
@@ -218,4 +229,12 @@ export async function removeFile(data: HospitalData, plan: FileRemovalPlan, atMs
     atMs,
     onStored: ({ dataset }) => markFileRemoved(data.vault, { dataset, file: plan.fileId }, atMs),
   });
+}
+
+/** Returns the certificate, or null if no row has left. It can be planned and run again after an interruption. @throws As `storeEdit`. */
+export async function removeFile(data: HospitalData, plan: FileRemovalPlan, atMs: number) {
+  // This question comes last, so that it still lists the file after an interruption.
+  for (const { card, number } of copiesOf(data, plan.card.dataset, plan.summary.file, atMs))
+    await storeRemoval(data, await planFileRemoval(data, card.dataset, number, atMs), atMs);
+  return await storeRemoval(data, plan, atMs);
 }

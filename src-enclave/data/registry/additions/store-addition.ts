@@ -10,7 +10,8 @@ import { putRowValues } from '../row-values.ts';
 import { recordFile } from './dataset-files.ts';
 import { expectConfirmedReading } from '../consent-sources/addition-consent.ts';
 import { keepNotConsent } from './import-choices.ts';
-import type { AdditionPlan } from './plan-addition.ts';
+import { changeMark } from '../earlier/earlier-imports.ts';
+import type { AdditionPlan, QuestionPlan } from './plan-addition.ts';
 import { expectUnchanged, storeEdit } from './store-edit.ts';
 
 function expectConfirmed(summary: AdditionSummary, replacesTexts: boolean): void {
@@ -23,7 +24,7 @@ function expectConfirmed(summary: AdditionSummary, replacesTexts: boolean): void
   });
 }
 
-function storeIds({ vault }: HospitalData, { card, unnamed }: AdditionPlan): void {
+function storeIds({ vault }: HospitalData, { card, unnamed }: QuestionPlan): void {
   for (const key of ['id', 'place'] as const) {
     const values = [...unnamed].flatMap(
       ([
@@ -38,17 +39,9 @@ function storeIds({ vault }: HospitalData, { card, unnamed }: AdditionPlan): voi
   }
 }
 
-/**
- * Returns the dataset's newest card, and the certificate if stored rows have left. A plan without new or changed rows makes no version.
- * @param replacesTexts The user's answer if the summary needs confirmation.
- * @throws Failure data-invalid without a confirmation; not-permitted if the dataset has changed since the plan; disk-full.
- */
-export async function commitAddition(data: HospitalData, plan: AdditionPlan, atMs: number, replacesTexts = false) {
+async function storeForQuestion(data: HospitalData, plan: QuestionPlan, atMs: number) {
   const { summary, fileId: id } = plan;
   const { fileName, added, changed, retracted = 0 } = summary;
-  expectUnchanged(data, plan, atMs);
-  expectConfirmedReading(summary.consent);
-  expectConfirmed(summary, replacesTexts);
   const onStored = (card: DatasetCard): void => {
     const file = { id, fileName, atMs, version: card.version, added, changed, retracted };
     storeIds(data, plan);
@@ -56,13 +49,31 @@ export async function commitAddition(data: HospitalData, plan: AdditionPlan, atM
     noteUnstored(data.vault, card, plan.unstored);
     if (summary.hasEffect) recordFile(data.vault, card.dataset, file, plan.contributions);
   };
-  const signed = await storeEdit(data, plan, {
+  return await storeEdit(data, plan, {
     action: 'dataset.imported',
     role: 'researcher',
     fileName,
     atMs,
     onStored,
   });
+}
+
+/**
+ * Returns the dataset's newest card, and the certificate if stored rows have left. A plan without new or changed rows makes no version.
+ * After an interruption, adding the file again serves the remaining questions.
+ * @param replacesTexts The user's answer if the summary needs confirmation.
+ * @throws Failure data-invalid without a confirmation; not-permitted if a dataset has changed since the plan; disk-full.
+ */
+export async function commitAddition(data: HospitalData, plan: AdditionPlan, atMs: number, replacesTexts = false) {
+  for (const one of [plan, ...plan.others]) {
+    expectUnchanged(data, one, atMs);
+    expectConfirmedReading(one.summary.consent);
+    expectConfirmed(one.summary, replacesTexts);
+  }
+  const signed = await storeForQuestion(data, plan, atMs);
+  // The file's decisions are in the register by now, which the other plans have already taken into account.
+  for (const other of plan.others)
+    await storeForQuestion(data, { ...other, mark: changeMark(data, other.card.dataset) }, atMs);
   return { card: data.datasets.version(plan.card.dataset, null).card, signed };
 }
 

@@ -18,6 +18,8 @@ import type { HospitalData } from '../hospital-data.ts';
 import { cardToReview } from '../label-list.ts';
 import { keepLabels, registerVersion } from '../labelled-versions.ts';
 import { copyDescription } from '../labelling-descriptions.ts';
+import { missedWords, redactorOf } from '../questions/missed-words.ts';
+import { redactEntries } from '../redacted-entries.ts';
 import { textKey } from '../same-letter.ts';
 import { writeEditedContent } from '../table/edited-content.ts';
 import { keepEarlierValue } from '../table/row-history.ts';
@@ -38,6 +40,7 @@ export type EditPlan = TableEdit & {
 };
 
 type Occasion = Pick<AuditEvent, 'action' | 'role'> & {
+  /** Empty if the edit comes from no file. */
   readonly fileName: string;
   readonly atMs: number;
   /** Runs in the transaction that completes the edit, with the version that then holds the table. */
@@ -64,7 +67,7 @@ function keepHistory({ vault }: HospitalData, { card, changed }: EditPlan, { fil
     const hasOtherText = textKey(before) !== textKey(after);
     const values = after.outcome === before.outcome ? null : valuesIn(card, before.outcome, before.first);
     if (values !== null || hasOtherText)
-      keepEarlierValue(vault, card, before, { values, by: null, untilMs: atMs, fileName });
+      keepEarlierValue(vault, card, before, { values, by: null, untilMs: atMs, fileName: fileName || undefined });
     if (hasOtherText) deletePrediction(vault, card, before.row);
   }
 }
@@ -123,8 +126,10 @@ async function storeVersion(data: HospitalData, plan: EditPlan, occasion: Occasi
   const expectCurrent = (): void => expectUnchanged(data, plan, atMs);
   await registerVersion(data, card, { action, role, counts }, expectCurrent, () => {
     storeItems(vault, returned);
-    releaseValues(vault, card, excluded);
+    // Withheld values may quote a redacted identifier too. Those of the excluded rows are withheld again below.
+    releaseValues(vault, card, plan.redacted.length > 0 ? new Set() : excluded);
     keepHistory(data, plan, occasion);
+    redactEntries(vault, card, plan.redacted, redactorOf(card, missedWords(vault, dataset)));
     occasion.onStored(card);
     if (labelled !== null) datasets.register(labelled, 'ready');
   });

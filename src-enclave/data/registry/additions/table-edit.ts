@@ -1,10 +1,12 @@
-// Completes the changes that adding or removing a file makes to a dataset's table: it gives each merged patient one ID and one set, and
-// computes the statistics of the next version. It stores nothing.
+// Completes the changes that adding or removing a file makes to a dataset's table: it gives each merged patient one ID and one set,
+// redacts the identifiers that reviewers have found, and computes the statistics of the next version. It stores nothing.
 
 import type { DatasetCard, DatasetRow } from '../../../common/schemas/datasets/dataset.ts';
 import { parts } from '../../import/arrange-rows.ts';
 import { ContentTally } from '../../import/content-tally.ts';
 import type { Store } from '../earlier/earlier-imports.ts';
+import { missedWords, redactorOf } from '../questions/missed-words.ts';
+import { textKey } from '../same-letter.ts';
 import type { PooledRow } from '../stored-rows.ts';
 import type { MergedPatients } from './merged-patients.ts';
 
@@ -19,10 +21,14 @@ type Changes = {
   readonly removed: ReadonlySet<number>;
   /** The labels that stay even if no row has them. */
   readonly labels: readonly string[];
+  /** The identifiers to redact. By default these are the dataset's. */
+  readonly words?: readonly string[];
 };
 
 export type TableEdit = Pick<Changes, 'appended'> & {
   readonly changed: readonly ChangedRow[];
+  /** The stored rows that had such an identifier, as they were. What people entered for them may quote it too. */
+  readonly redacted: readonly PooledRow[];
   readonly described: Pick<DatasetCard, 'labels' | 'statistics'>;
 };
 
@@ -32,9 +38,9 @@ export const earlierPart = (known: Part | undefined, part: Part): Part =>
 
 /** @throws Failure data-invalid, dataset-damaged. */
 export async function completeEdit(
-  { datasets }: Store,
+  { vault, datasets }: Store,
   card: DatasetCard,
-  { edits, appended, removed, labels }: Changes,
+  { edits, appended, removed, labels, words = missedWords(vault, card.dataset) }: Changes,
   patients: MergedPatients,
 ): Promise<TableEdit> {
   const sets = new Map<number | null, Part>();
@@ -60,13 +66,24 @@ export async function completeEdit(
     return isMerged ? { ...own, part: sets.get(group) ?? row.part } : row;
   };
   const changed: ChangedRow[] = [];
+  const redacted: PooledRow[] = [];
+  const redact = redactorOf(card, words);
   for await (const before of datasets.allRows(card)) {
     const { row, ...stored } = before;
-    const after = unified(edits.get(row) ?? stored);
-    if (edits.has(row) || after.person !== stored.person || after.part !== stored.part) changed.push({ before, after });
+    const edited = unified(edits.get(row) ?? stored);
+    // A removed letter is recognised by its text, so that must stay as it is.
+    const after = removed.has(row) ? edited : redact(edited);
+    if (after !== edited && textKey(edited) === textKey(stored)) redacted.push(before);
+    if (edits.has(row) || after !== edited || after.person !== stored.person || after.part !== stored.part)
+      changed.push({ before, after });
     if (!removed.has(row)) count(after);
   }
   const added = appended.map(unified);
   for (const row of added) count(row);
-  return { changed, appended: added, described: tally.describe(people.size, card.statistics.lengths, labels) };
+  return {
+    changed,
+    redacted,
+    appended: added,
+    described: tally.describe(people.size, card.statistics.lengths, labels),
+  };
 }

@@ -22,11 +22,13 @@ import { type ConsentFile, type ScanControls, columnsFor } from './scan-consent.
 /** A row of the file, which is counted from 1. */
 type FileRow = { readonly sourceRow: number; readonly person: string | null };
 
-function isIndividual({ records }: Registry, card: DatasetCard): boolean | null {
-  const permissions = records
+function isIndividual(registry: Registry, card: DatasetCard): boolean | null {
+  const permissions = registry.records
     .consentsOf(card.dataset)
     .filter(({ version, withdrawnAtMs }) => version >= importedVersionOf(card) && withdrawnAtMs === null);
-  return permissions.length === 0 ? null : permissions.some(({ lawfulBasis }) => isIndividualConsent(lawfulBasis));
+  if (permissions.length > 0) return permissions.some(({ lawfulBasis }) => isIndividualConsent(lawfulBasis));
+  const origin = card.lettersOf && registry.datasets.find(card.lettersOf.dataset, card.lettersOf.version);
+  return origin ? isIndividual(registry, origin.card) : null;
 }
 
 /** Returns the fields for a table that has the patient ID but no column of the letters, and so may hold only decisions. Otherwise null. */

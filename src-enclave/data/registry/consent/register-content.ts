@@ -58,11 +58,15 @@ const numberingSchema = z.object({
 });
 export type Numbering = z.infer<typeof numberingSchema>;
 
+/** Says that `dataset` is a further question about the letters of the dataset `of`. Every decision then applies to both. */
+const questionSchema = z.object({ kind: z.literal('question'), dataset: z.string(), of: z.string() });
+
 export const registerItemSchema = z.discriminatedUnion('kind', [
   entrySchema,
   linksSchema,
   removalSchema,
   numberingSchema,
+  questionSchema,
 ]);
 export type RegisterItem = z.infer<typeof registerItemSchema>;
 

@@ -19,6 +19,7 @@ export class Register {
   readonly #long: Unpacked[] = [];
   readonly #byPatient = new Map<number, readonly Unpacked[]>();
   readonly #numberings = new Map<string, Numbering>();
+  readonly #origins = new Map<string, string>();
 
   /** @param base A register whose entries need not be unpacked again. */
   constructor(items: readonly RegisterItem[], base?: Register) {
@@ -32,9 +33,10 @@ export class Register {
         for (const hash of new Set(unpacked.patients))
           this.#byPatient.set(hash, [...(this.#byPatient.get(hash) ?? []), unpacked]);
     }
+    for (const item of items) if (item.kind === 'question') this.#origins.set(item.dataset, this.#originOf(item.of));
     for (const item of items)
       if (item.kind === 'numbering' && item.recordedAtMs >= (this.numberingOf(item.dataset)?.recordedAtMs ?? 0))
-        this.#numberings.set(item.dataset, item);
+        this.#numberings.set(this.#originOf(item.dataset), item);
   }
 
   with(items: readonly RegisterItem[]): Register {
@@ -43,7 +45,7 @@ export class Register {
 
   /** Returns undefined for a dataset of an earlier release, until the register next changes. */
   numberingOf(dataset: string): Numbering | undefined {
-    return this.#numberings.get(dataset);
+    return this.#numberings.get(this.#originOf(dataset));
   }
 
   /** Returns a time for a new item that is later than all recorded ones, even if the clock was put back. */
@@ -72,11 +74,12 @@ export class Register {
   /** @param isRefusal A refusal that names no kind of ID also reaches the datasets whose kind is only inferred. */
   reaches(scope: DecisionScope, dataset: string, isRefusal: boolean): boolean {
     const own = this.numberingOf(dataset);
+    const hasSameLetters = (other: string): boolean => this.#originOf(other) === this.#originOf(dataset);
     const isOfSameKind = (other: string | null): boolean =>
-      other === dataset || (own !== undefined && this.numberingOf(other ?? '')?.idKind === own.idKind);
+      hasSameLetters(other ?? '') || (own !== undefined && this.numberingOf(other ?? '')?.idKind === own.idKind);
     switch (scope.kind) {
       case 'dataset':
-        return scope.dataset === dataset;
+        return hasSameLetters(scope.dataset);
       case 'id-kind':
         return scope.idKind === own?.idKind || isOfSameKind(scope.dataset);
       case 'all':
@@ -84,5 +87,10 @@ export class Register {
       default:
         return assertNever(scope);
     }
+  }
+
+  /** Returns the dataset from which a question has its letters. */
+  #originOf(dataset: string): string {
+    return this.#origins.get(dataset) ?? dataset;
   }
 }

@@ -10,7 +10,7 @@ import type { Vault } from '../../../security/storage/vault.ts';
 import type { DatasetRegistry } from '../datasets.ts';
 import { GivenLabels, storedLabelsSchema } from '../given-labels.ts';
 import { nullIfUnreadable } from '../row-marks.ts';
-import { putRowValues, rowValues } from '../row-values.ts';
+import { cellsSchema, insertCells, putRowValues, rowValues } from '../row-values.ts';
 import { storedRevision } from './register-store.ts';
 
 type Database = Pick<Vault, 'database'>;
@@ -18,7 +18,6 @@ type Database = Pick<Vault, 'database'>;
 const keptTables = ['given_label', 'second_label', 'reviewed_label', 'form_draft', 'row_history', 'row_place'] as const;
 const deletedTables = ['row_prediction', 'row_detail'] as const;
 
-const cellsSchema = z.record(z.string().regex(/^\w+$/), z.union([z.string(), z.number(), z.null()]));
 const withheldSchema = z.array(z.object({ table: z.enum(keptTables), cells: cellsSchema }));
 
 const ofRows = 'where dataset = ? and version = ? and row in (select value from json_each(?))';
@@ -97,10 +96,7 @@ export function releaseValues(vault: Database, card: TableOwner, excluded: Reado
   const released = [...rowValues(vault, 'withheld_row', card)].filter(([row]) => !excluded.has(row));
   for (const { table, cells } of released.flatMap(([, value]) => withheldSchema.parse(JSON.parse(value)))) {
     // The table may have moved to a later version in the meantime.
-    const moved = { ...cells, version: tableVersionOf(card) };
-    const names = Object.keys(moved);
-    const sql = `insert or ignore into ${table} (${names.join()}) values (${names.map(() => '?').join()})`;
-    vault.database.run(sql, Object.values(moved));
+    insertCells(vault, table, { ...cells, version: tableVersionOf(card) });
   }
   vault.database.run(
     `delete from withheld_row ${ofRows}`,

@@ -23,10 +23,11 @@ import { identifyingIdsNote } from './identifying-ids.ts';
 import { modelUse } from './model-in-use.ts';
 import { expectWithdrawalsApply, tableVersions } from '../earlier/earlier-imports.ts';
 import { refusalOfTextExport, requireLocalUse } from '../permission.ts';
+import { labelNamesOf } from './store-labels.ts';
 import { labelsValue, valuesIn } from './table-values.ts';
 
 /** A row of the table with its stored row, which stays in the enclave. */
-export type JoinedRow = Omit<TableRow, 'excerpt'> & { readonly source: PooledRow };
+export type JoinedRow = Omit<TableRow, 'excerpt' | 'probability' | 'notes'> & { readonly source: PooledRow };
 
 /** The rows of a larger version are read from the disk each time. */
 const maxCachedBytes = 250_000_000;
@@ -44,19 +45,20 @@ function statusOf(
   return predicted.every(({ isReliable }) => isReliable) ? 'predicted' : 'review';
 }
 
-function readEntries(data: HospitalData, card: DatasetCard) {
+/** @param row Limits the entries to this row. */
+function readEntries(data: HospitalData, card: DatasetCard, row?: number) {
   const { vault } = data;
   const { modelInUse = null, modelOutOfUse } = modelUse(data, card);
-  const store = new GivenLabels(vault, card);
-  const predictions = modelOutOfUse ? [] : [...rowValues(vault, 'row_prediction', card)];
+  const store = new GivenLabels(vault, card, row);
+  const predictions = modelOutOfUse ? [] : [...rowValues(vault, 'row_prediction', card, row)];
   return {
     model: predictions.length === 0 ? null : modelInUse,
     given: store.all(),
     forms: store.outcomes(),
     correctedFrom: store.correctedFrom(),
     reviewers: card.form && store.reviewers(),
-    ids: rowValues(vault, 'row_id', card),
-    predictions: new Map(predictions.map(([row, json]) => [row, predictionSchema.parse(JSON.parse(json))])),
+    ids: rowValues(vault, 'row_id', card, row),
+    predictions: new Map(predictions.map(([at, json]) => [at, predictionSchema.parse(JSON.parse(json))])),
   };
 }
 
@@ -89,8 +91,9 @@ export class DatasetTable {
   /** The version that was asked for, or null for the newest. */
   readonly version: number | null;
   readonly #revision: string;
-  readonly #names: readonly string[];
-  #cached: readonly PooledRow[] | null = null;
+  /** The labels, in the order to which a row's `labels` refer. */
+  readonly names: readonly string[];
+  #cached: ReadonlyMap<number, PooledRow> | null = null;
   #entries: (ReturnType<typeof readEntries> & { readonly changes: number | undefined }) | null = null;
 
   /** @param version Any version of the import to open, or null for the newest. @throws Failure dataset-missing, not-permitted. */
@@ -99,7 +102,7 @@ export class DatasetTable {
     this.version = version;
     this.card = tableCard(data, dataset, version, nowMs());
     this.#revision = data.datasets.revision(dataset);
-    this.#names = this.card.toLabel?.labels ?? this.card.labels;
+    this.names = labelNamesOf(this.card);
   }
 
   /** False after a withdrawal, or if another version holds the rows now. @throws Failure not-permitted if the permission has ended. */
@@ -125,16 +128,12 @@ export class DatasetTable {
     return this.#currentEntries().model;
   }
 
-  prediction(row: number): JoinedRow['predicted'] {
-    return this.#currentEntries().predictions.get(row) ?? null;
-  }
-
   summary(): ReviewSummary {
     const { given, reviewers } = this.#currentEntries();
     const names = [...(reviewers?.values() ?? []), ...[...given.values()].map(({ by }) => by)];
     return {
       question: this.card.toLabel?.question ?? '',
-      names: [...this.#names],
+      names: [...this.names],
       annotators: [...new Set(names)].toSorted(),
       by: names.at(-1) ?? importerOf(this.card),
       withholdsTexts: this.textExportRefusal() !== null,
@@ -142,51 +141,68 @@ export class DatasetTable {
     };
   }
 
-  /** Yields the rows in the order of the file. @throws Failure dataset-damaged. */
-  async *rows(): AsyncGenerator<JoinedRow, void, undefined> {
-    const { card } = this;
-    const { given, forms, correctedFrom, reviewers, ids, predictions } = this.#currentEntries();
-    // If rows were left out and no row numbers were recorded, a row's position says nothing about its place in the file.
-    const isWhole = card.source.rows + card.source.rowErrors === rowsOf(card);
-    const hasLabels = supports(card.task, 'labelling');
-    for await (const source of this.#cached ?? this.#read()) {
-      const { row, part, first, outcome } = source;
-      const answer = given.get(row);
-      const isGiven = answer?.state === 'given';
-      const imported = hasLabels ? specOf(card.task).target.labelsIn(outcome) : [];
-      const labels = isGiven ? answer.labels : imported.map((name) => this.#names.indexOf(name));
-      const joined = {
-        source,
-        row,
-        part,
-        labels,
-        sourceRow: source.sourceRow ?? (isWhole ? row + 1 : null),
-        id: ids.get(row) ?? null,
-        isSkipped: answer?.state === 'skipped',
-        by: answer?.state === 'open' ? null : (answer?.by ?? reviewers?.get(row) ?? null),
-        correctedFrom: correctedFrom.get(row) ?? null,
-        human:
-          isGiven && hasLabels
-            ? [labelsValue(labels.map((label) => this.#names[label] ?? ''))]
-            : valuesIn(card, forms.get(row) ?? outcome, first),
-        predicted: predictions.get(row) ?? null,
-      };
-      yield Object.assign(joined, { status: statusOf(card, joined) });
-    }
+  /** Yields the rows in the order of the file, or `only` those at some positions. @throws Failure dataset-damaged. */
+  async *rows(only?: ReadonlySet<number>): AsyncGenerator<JoinedRow, void, undefined> {
+    const entries = this.#currentEntries();
+    for await (const source of this.#cached?.values() ?? this.#read())
+      if (only?.has(source.row) ?? true) yield this.#join(source, entries);
+  }
+
+  /** Returns one row without reading the values of the others. @throws As `get`. */
+  async joined(row: number): Promise<JoinedRow> {
+    return this.#join(await this.get(row), readEntries(this.data, this.card, row));
   }
 
   /** @throws Failure option-invalid, dataset-damaged. */
   async get(row: number): Promise<PooledRow> {
-    for await (const one of this.#cached ?? this.#read()) if (one.row === row) return one;
-    throw failureFor('option-invalid', 'rowGone');
+    const cached = this.#cached?.get(row);
+    if (cached !== undefined) return cached;
+    // A table that fits into memory is read to its end, so that the next row is found at once.
+    let found: PooledRow | undefined;
+    for await (const one of this.#cached === null ? this.#read() : []) {
+      if (one.row === row) found = one;
+      if (found !== undefined && this.card.contentBytes > maxCachedBytes) break;
+    }
+    if (found === undefined) throw failureFor('option-invalid', 'rowGone');
+    return found;
+  }
+
+  #join(source: PooledRow, entries: ReturnType<typeof readEntries>): JoinedRow {
+    const { card } = this;
+    const { given, forms, correctedFrom, reviewers, ids, predictions } = entries;
+    // If rows were left out and no row numbers were recorded, a row's position says nothing about its place in the file.
+    const isWhole = card.source.rows + card.source.rowErrors === rowsOf(card);
+    const hasLabels = supports(card.task, 'labelling');
+    const { row, part, first, outcome } = source;
+    const answer = given.get(row);
+    const isGiven = answer?.state === 'given';
+    const imported = hasLabels ? specOf(card.task).target.labelsIn(outcome) : [];
+    const labels = isGiven ? answer.labels : imported.map((name) => this.names.indexOf(name));
+    const joined = {
+      source,
+      row,
+      part,
+      labels,
+      sourceRow: source.sourceRow ?? (isWhole ? row + 1 : null),
+      id: ids.get(row) ?? null,
+      isSkipped: answer?.state === 'skipped',
+      by: answer?.state === 'open' ? null : (answer?.by ?? reviewers?.get(row) ?? null),
+      correctedFrom: correctedFrom.get(row) ?? null,
+      human:
+        isGiven && hasLabels
+          ? [labelsValue(labels.map((label) => this.names[label] ?? ''))]
+          : valuesIn(card, forms.get(row) ?? outcome, first),
+      predicted: predictions.get(row) ?? null,
+    };
+    return Object.assign(joined, { status: statusOf(card, joined) });
   }
 
   async *#read(): AsyncGenerator<PooledRow, void, undefined> {
     await expectWithdrawalsApply(this.data, this.card);
-    const all: PooledRow[] | null = this.card.contentBytes <= maxCachedBytes ? [] : null;
-    for await (const row of this.data.datasets.rows(this.card)) {
-      all?.push(row);
-      yield row;
+    const all = this.card.contentBytes <= maxCachedBytes ? new Map<number, PooledRow>() : null;
+    for await (const stored of this.data.datasets.rows(this.card)) {
+      all?.set(stored.row, stored);
+      yield stored;
     }
     this.#cached = all;
   }

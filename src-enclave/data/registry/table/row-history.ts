@@ -35,7 +35,7 @@ export function putOutcome(
   { outcome, by, atMs }: { readonly outcome: string; readonly by: string; readonly atMs: number },
 ): void {
   const { row, first, person } = stored;
-  const labels = new GivenLabels(store, card);
+  const labels = new GivenLabels(store, card, row);
   const before = labels.outcomes().get(row) ?? stored.outcome;
   store.database.transaction(() => {
     if (before !== outcome && before !== unfilled) {

@@ -2,7 +2,15 @@
 // mixes the predictions of two models.
 
 import { z } from 'zod';
-import { rowSpansSchema, tableModelSchema, type TableModel } from '../../../common/schemas/datasets/dataset-table.ts';
+import {
+  predictionNotesSchema,
+  rowSpansSchema,
+  tableModelSchema,
+  textPlaceSchema,
+  type TableModel,
+} from '../../../common/schemas/datasets/dataset-table.ts';
+import { filledValueSchema } from '../../../common/schemas/results/filled-form.ts';
+import { checkedResponseSchema } from '../../../common/schemas/results/generation-metrics.ts';
 import { type DatasetCard, tableVersionOf } from '../../../common/schemas/datasets/dataset.ts';
 import type { Vault } from '../../../security/storage/vault.ts';
 import { rowValue } from '../row-values.ts';
@@ -16,27 +24,21 @@ const storedModelSchema = z.object({
   labels: z.array(z.string()).optional(),
 });
 
+/** A passage is stored as offsets, so that it cannot outlive a later redaction. `textLength` shows whether they still apply. */
+const passageSchema = textPlaceSchema.extend({ textLength: z.int() });
+
 const detailsSchema = z.object({
   probabilities: z.array(z.number()).optional(),
-  /** The supporting passage as offsets, so that it cannot outlive a later redaction. `textLength` shows whether they still apply. */
-  passage: z
-    .object({ field: z.enum(['first', 'second']), start: z.int(), end: z.int(), textLength: z.int() })
-    .optional(),
+  /** The passage that supports a single label, or those of several. */
+  passage: passageSchema.optional(),
+  passages: z.array(passageSchema.extend({ label: z.string() })).optional(),
   spans: z.array(rowSpansSchema.element).optional(),
-  notes: z.array(
-    z.enum([
-      'empty',
-      'too-long',
-      'truncated',
-      'noSpan',
-      'shorter',
-      'longer',
-      'wording',
-      'limit',
-      'loop',
-      'unsupported',
-    ]),
-  ),
+  /** The passage and the doubt of each field of the dataset's form. */
+  form: z
+    .object({ fields: z.array(filledValueSchema.pick({ quote: true, review: true })), textLength: z.int() })
+    .optional(),
+  checked: checkedResponseSchema.optional(),
+  notes: predictionNotesSchema,
 });
 export type PredictionDetails = z.infer<typeof detailsSchema>;
 
@@ -68,10 +70,20 @@ export function setTableModel(
   });
 }
 
-/** Reads one row at a time, because a model can have thousands of labels and only an export needs their probabilities. */
+/** Reads one row at a time, because a model can have thousands of labels. */
 export function predictionDetails(store: Store, card: DatasetCard, row: number): PredictionDetails | null {
   const json = rowValue(store, 'row_detail', card, row);
   return json === null ? null : detailsSchema.parse(JSON.parse(json));
+}
+
+/** Returns the probability of one label in every predicted row. */
+export function probabilitiesOf(store: Store, card: DatasetCard, label: string): Map<number, number | null> {
+  const at = tableModelOf(store, card.dataset)?.labels?.indexOf(label) ?? -1;
+  if (at < 0) return new Map();
+  const sql = `select json_group_array(json_array(row, value ->> ?)) as json from row_detail where dataset = ? and version = ?`;
+  const keys = [`$.probabilities[${at}]`, card.dataset, tableVersionOf(card)];
+  const found = store.database.one(sql, keys, z.object({ json: z.string() }));
+  return new Map(z.array(z.tuple([z.int(), z.number().nullable()])).parse(JSON.parse(found?.json ?? '[]')));
 }
 
 export function deletePrediction({ database }: Store, card: DatasetCard, row: number): void {

@@ -9,7 +9,7 @@ import type { TextTokenizer } from '../../model/tokenizer/text-tokenizer.ts';
 import type { EncodeOptions } from '../batching/encode.ts';
 import { predictedClass } from '../evaluation/metrics.ts';
 import { cutIntoWindows, type Window } from '../batching/cut-windows.ts';
-import { sumBy } from '../../../common/base/sums.ts';
+import { sumBy, sumOf } from '../../../common/base/sums.ts';
 import { statementsOf, withHeading } from '../../../common/notes/statements.ts';
 
 type Reader = {
@@ -35,26 +35,48 @@ function startOf(text: string, windows: readonly Window[], place: number): numbe
   return text.indexOf(source.trim(), statement?.start);
 }
 
-/** A text with one window is its own passage. @param windowLogits This text's per-window logits from `ModelSession.predict`. */
-export function decidingPassage(
+type Texts = Pick<Example, 'first' | 'second'>;
+
+/** Returns each window of a text with its own logits. */
+function scoredWindows(
   { definition: { config, words }, tokenizer, reading }: Reader,
-  texts: Pick<Example, 'first' | 'second'>,
+  texts: Texts,
   windowLogits: Float32Array,
-  label: number,
-): DecidingPassage {
+) {
   const { windows } = cutIntoWindows(texts, tokenizer, config, reading);
   const classes = windowLogits.length / windows.length;
-  const leads = windows.map(({ source, wording }, place) => {
+  const logits = windows.map(({ source, wording }, place) => {
     // A passage's own TF-IDF vector has norm 1, but its part of the whole text's vector has a norm of about 1 / √windows. Its word-count
     // logits are scaled down by that factor.
     const ofWords = words && wordLogits(words, [wording === undefined ? source : { note: wording }]);
-    const logits = Array.from(
+    return Array.from(
       windowLogits.subarray(place * classes, (place + 1) * classes),
       (logit, own) => logit + (ofWords?.[own] ?? 0) / Math.sqrt(windows.length),
     );
-    return (logits[label] ?? 0) - logits.reduce((sum, logit) => sum + logit, 0) / classes;
   });
-  const window = predictedClass(leads);
+  return { windows, logits };
+}
+
+/** A text with one window is its own passage. @param windowLogits This text's per-window logits from `ModelSession.predict`. */
+export function decidingPassage(
+  reader: Reader,
+  texts: Texts,
+  windowLogits: Float32Array,
+  label: number,
+): DecidingPassage {
+  const { windows, logits } = scoredWindows(reader, texts, windowLogits);
+  const window = predictedClass(logits.map((own) => (own[label] ?? 0) - sumOf(own) / own.length));
   const text = expectDefined(windows[window], 'window').source.trim();
-  return { window, text, ...(reading.patientLevel && { start: startOf(texts.first, windows, window) }) };
+  return { window, text, ...(reader.reading.patientLevel && { start: startOf(texts.first, windows, window) }) };
+}
+
+/** Returns the passage of each of a text's several labels. They do not compete, so only a label's own logit counts. */
+export function passagesOfLabels(
+  reader: Reader,
+  texts: Texts,
+  windowLogits: Float32Array,
+  labels: readonly number[],
+): string[] {
+  const { windows, logits } = scoredWindows(reader, texts, windowLogits);
+  return labels.map((label) => windows[predictedClass(logits.map((own) => own[label] ?? 0))]?.source.trim() ?? '');
 }

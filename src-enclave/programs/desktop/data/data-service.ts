@@ -40,6 +40,7 @@ import { backupHandlers } from './backups.ts';
 import { DataVault } from './data-vault.ts';
 import { egressHandlers } from './study-egress.ts';
 import { ImportWork } from './import-work.ts';
+import { otherQuestions } from '../../../data/registry/questions/other-questions.ts';
 import { createLabelService } from './label-service.ts';
 import { createLabelling } from './labelling.ts';
 import { measuredRecall } from './measured-recall.ts';
@@ -312,6 +313,7 @@ async function entryOf(data: HospitalData, dataRoot: string, dataset: string, at
       datasets.find(dataset, view.card.labelled?.of ?? view.card.version)?.card,
     ),
     ...(view.state === 'ready' && hasNewLabels(data.vault, view.card) && { hasNewLabels: true }),
+    otherQuestions: otherQuestions(data, dataset).map((card) => card.dataset),
     permissions: consents.map(({ id, study, termsHash }) => {
       const record = records.find(study);
       const permission = permissionFor({ dataset, version: null, study, atMs, termsHash }, { datasets, records });

@@ -15,6 +15,7 @@ import { hasLabelSets } from '../../../common/schemas/tasks/index.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
 import { listed, type LabelList } from '../../../data/registry/label-list.ts';
 import { datasetAgreement, SecondLabels } from '../../../data/registry/second-labels.ts';
+import { validLabels } from '../../../data/registry/table/store-labels.ts';
 import type { TextReader } from '../../../workflows/runs/labelling/text-reader.ts';
 import { LabelCheck } from './label-check.ts';
 
@@ -93,7 +94,7 @@ export class LabelReview {
 
   /** @throws Failure option-invalid, disk-full. */
   answerSample({ row, state, labels: ticked }: Omit<LabelAnswer, 'by'>): void {
-    const labels = state === 'skipped' ? [] : this.list.validLabels(ticked, state === 'given');
+    const labels = state === 'skipped' ? [] : validLabels(this.list.card, ticked, state === 'given');
     if (!this.#second.answer({ row, state, labels }, this.#options.nowMs()))
       throw failureFor('option-invalid', 'rowNotInSample');
   }

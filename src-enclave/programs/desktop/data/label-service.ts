@@ -18,7 +18,14 @@ import { earlierValues, restoreValues } from '../../../data/registry/earlier/res
 import { namesListPath } from '../../../common/schemas/datasets/consent-reading.ts';
 import { type AdditionPlan, planAddition } from '../../../data/registry/additions/plan-addition.ts';
 import type { Detectors } from '../../../workflows/runs/word-detectors.ts';
-import { correctTextValue } from '../../../data/registry/table/correct-text-value.ts';
+import { askQuestion } from '../../../data/registry/questions/ask-question.ts';
+import { valueColumnsOf } from '../../../data/registry/questions/column-values.ts';
+import {
+  finishRedactions,
+  planRedaction,
+  redactEverywhere,
+  wordsAt,
+} from '../../../data/registry/questions/redact-everywhere.ts';
 import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { listFiles } from '../../../data/registry/additions/dataset-files.ts';
 import { planFileRemoval, removeFile } from '../../../data/registry/additions/remove-file.ts';
@@ -69,8 +76,10 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
   const viewOf = async (dataset: string, version: number | null = null): Promise<TableView> => {
     await vault.state();
     try {
-      if (view?.table.card.dataset !== dataset || view.table.version !== version || !view.table.isCurrent())
+      if (view?.table.card.dataset !== dataset || view.table.version !== version || !view.table.isCurrent()) {
+        if (await finishRedactions(vault.expectOpen(), dataset, options.nowMs())) onChanged();
         view = new TableView(new DatasetTable(vault.expectOpen(), dataset, options.nowMs, version));
+      }
       return view;
     } catch (error) {
       await end();
@@ -81,6 +90,13 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
     { dataset, version }: Pick<LabelExport, 'dataset' | 'version'>,
     act: (current: TableView) => Result | Promise<Result>,
   ) => await inTurn(async () => await act(await viewOf(dataset, version)));
+  /** The labelling session and the list of labels hold copies of the values, so both end before one changes. */
+  const changing = async <Result>(dataset: string, act: (current: TableView) => Promise<Result>) =>
+    await viewing({ dataset }, async (current) => {
+      await endLabelling();
+      await endReview();
+      return await act(current);
+    });
   const reviewOf = async (dataset: string): Promise<LabelReview> => {
     await vault.state();
     try {
@@ -106,8 +122,25 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
   const handlers: Handlers<EnclaveContract>['labels'] = {
     summary: (asked) => viewing(asked, ({ table }) => table.summary()),
     page: (asked) => viewing(asked, (current) => current.page(asked.filter, asked.page)),
+    queue: (asked) => viewing(asked, (current) => current.queue(asked.filter)),
     text: (asked) => viewing(asked, (current) => current.text(asked.row)),
-    correct: (asked) => viewing(asked, ({ table }) => correctTextValue(table, asked, options.nowMs())),
+    correct: (asked) => changing(asked.dataset, (current) => current.correct(asked, options.nowMs())),
+    undo: ({ dataset, row }) => changing(dataset, (current) => current.undo(row)),
+    planRedaction: (asked) =>
+      viewing(asked, async ({ table }) => {
+        const words = wordsAt(await table.get(asked.row), asked);
+        return await planRedaction(table.data, asked.dataset, words, options.nowMs());
+      }),
+    redact: (asked) =>
+      changing(asked.dataset, async ({ table }) => {
+        const words = wordsAt(await table.get(asked.row), asked);
+        await redactEverywhere(table.data, asked.dataset, words, options.nowMs()).finally(onChanged);
+      }),
+    valueColumns: async ({ dataset, path }) => await valueColumnsOf(vault.expectOpen(), dataset, path, options.nowMs()),
+    ask: ({ dataset, question, path }) =>
+      viewing({ dataset }, ({ table }) =>
+        askQuestion(table, question, { path, openDetector: detectors?.open }, options.nowMs()).finally(onChanged),
+      ),
     planAddition: ({ dataset, path, ...choices }) =>
       inTurn(async () => {
         addition = null;
@@ -146,10 +179,8 @@ export function createLabelService({ vault, endLabelling, onChanged, detectors, 
         await endLabelling();
         const { list } = await reviewOf(dataset);
         if (list.has(decision.row) || decision.resolves) return await list.decide(decision, options.nowMs());
-
-        await (
-          await viewOf(dataset)
-        ).label({ ...decision, labels: list.validLabels(decision.labels) }, options.nowMs());
+        const { row, labels, by } = decision;
+        await (await viewOf(dataset)).correct({ row, by, value: { labels } }, options.nowMs());
       }),
     mistakes: ({ dataset, batch }) => reviewing(dataset, (current) => current.mistakes(batch)),
     agreement: ({ dataset }) => reviewing(dataset, (current) => current.agreement()),

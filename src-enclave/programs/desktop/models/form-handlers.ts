@@ -3,11 +3,11 @@
 import { createSerialQueue } from '../../../common/base/serial-queue.ts';
 import { readSchema } from '../../../data/forms/read-schema.ts';
 import { selectForm } from '../../../data/forms/select-form.ts';
-import type { Emit, Handlers } from '../../../common/ipc/contract.ts';
+import type { Handlers } from '../../../common/ipc/contract.ts';
 import type { EnclaveContract } from '../../../common/ipc/enclave-contract.ts';
 import type { FormFiller, formReviewCalls } from '../../../common/ipc/form-review-calls.ts';
 import type { HospitalData } from '../../../data/registry/hospital-data.ts';
-import { draftForm, formCard, missingForms, saveForm } from '../../../data/registry/reviewed-forms.ts';
+import { draftForm, formCard, missingForms } from '../../../data/registry/reviewed-forms.ts';
 import { extractorOf, FormReview, type Extractor } from './form-review.ts';
 import type { openedModels } from './opened-models.ts';
 
@@ -18,13 +18,12 @@ type FormHandlerOptions = {
   /** @throws Failure vault-locked. */
   readonly storedData: () => Promise<HospitalData>;
   readonly nowMs: () => number;
-  readonly emit: Emit<EnclaveContract>;
 };
 
-export function formHandlers({ use, storedData, nowMs, emit }: FormHandlerOptions): FormHandlers {
+export function formHandlers({ use, storedData, nowMs }: FormHandlerOptions): FormHandlers {
   // Locking the stored data also discards what was learned from it.
   const reviews = new WeakMap<HospitalData, FormReview>();
-  // Writes keep their order, so that a slow draft cannot replace a newer one or outlive its saved form.
+  // Writes keep their order, so that a slow draft cannot replace a newer one.
   const inTurn = createSerialQueue();
   const reviewing = async <T>(
     { filler, dataset }: { readonly filler: FormFiller; readonly dataset: string },
@@ -47,10 +46,6 @@ export function formHandlers({ use, storedData, nowMs, emit }: FormHandlerOption
     showForm: async (asked) =>
       await reviewing(asked, async (review, model) => await review.show(model, asked, nowMs())),
     draftForm: async (draft) => await inTurn(async () => await draftForm(await storedData(), draft, nowMs())),
-    saveForm: async (reviewed) => {
-      await inTurn(async () => await saveForm(await storedData(), reviewed, nowMs()));
-      emit('datasets.changed', { atMs: nowMs() });
-    },
     missingForms: async ({ dataset }) => await missingForms(await storedData(), dataset, nowMs()),
   };
 }

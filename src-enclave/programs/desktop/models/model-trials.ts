@@ -103,7 +103,7 @@ export function createModelTrials(options: ModelTrialsOptions): ModelTrials {
             await (tried.from === 'run' ? testRowsOfRun(model, openDataset) : studyRows(tried.id));
           return await mistakesOf(model, tried, { readRows, log }, signal);
         }),
-      ...formHandlers({ use, storedData, nowMs, emit }),
+      ...formHandlers({ use, storedData, nowMs }),
       moveThreshold: async ({ id, from, find, threshold }) => {
         expectFree();
         if (from === 'run') runs().expectIdle(id);

@@ -12,6 +12,7 @@ import type { Prediction } from './predict-texts.ts';
 import { sourceLines, unsupportedWords } from './response-cells.ts';
 import type { Cell } from './table-formats.ts';
 import { labelsCell, trueLabels } from './label-lines.ts';
+import { sayRowNotes } from '../../../common/i18n/row-note-messages.ts';
 import { messagesOf } from '../../../common/i18n/sentence.ts';
 import { fieldCells, filledValues, formHeads } from '../fields/form-lines.ts';
 import { letterLine, type PatientOptions } from '../fields/patient-table.ts';
@@ -41,10 +42,7 @@ export function notesOn(prediction: Prediction): Notes {
   return [...first, unfinished, unlikeTraining, ...last].filter((note) => note !== undefined);
 }
 
-export function noteText(notes: Notes, language: ResultLanguage): string {
-  const texts = { ...words[language], ...words[language].unlike, ...words[language].unfinished };
-  return notes.map((note) => texts[note]).join(' / ');
-}
+export const noteText = (notes: Notes, language: ResultLanguage): string => sayRowNotes(notes, language).join(' / ');
 
 function predictionTable(model: ModelFacts, given: PredictedColumns, language: ResultLanguage): Table {
   const columns = tableColumns(model, given, language);

@@ -37,12 +37,13 @@ export function detailColumns(
   if (model === null) return [];
   const { card, data } = table;
   const say = messagesOf('table')[language];
-  const { notStored, model: modelHead } = messagesOf('labelTable')[language];
+  const { notStored, hidden, model: modelHead } = messagesOf('labelTable')[language];
   const isSingleLabel = specOf(card.task).target.kind === 'class';
   const hasProbabilities = isSingleLabel || hasLabelSets(card.task);
   const labels = hasProbabilities ? (tableModelOf(data.vault, card.dataset)?.labels ?? table.summary().names) : [];
   let current: { readonly row: number; readonly details: PredictionDetails | null } | null = null;
-  const detailsOf = ({ row }: JoinedRow): PredictionDetails | null => {
+  const detailsOf = ({ row, status }: JoinedRow): PredictionDetails | null => {
+    if (status === 'sample') return null;
     if (current?.row !== row) current = { row, details: predictionDetails(data.vault, card, row) };
     return current.details;
   };
@@ -55,6 +56,7 @@ export function detailColumns(
   const noteOf = (row: JoinedRow): string => {
     const details = detailsOf(row);
     if (details !== null) return noteText(details.notes, language);
+    if (row.status === 'sample') return hidden;
     return row.predicted === null ? '' : notStored;
   };
   return [

@@ -15,6 +15,7 @@ import { fileOfRow, filesOf } from '../../../data/registry/additions/dataset-fil
 import { SecondLabels } from '../../../data/registry/second-labels.ts';
 import { type DatasetTable, type JoinedRow } from '../../../data/registry/table/dataset-table.ts';
 import { identifyingIdsNote } from '../../../data/registry/table/identifying-ids.ts';
+import { RandomCheck } from '../../../data/registry/table/random-check.ts';
 import { valueCell } from '../fields/form-lines.ts';
 import { tableWriter, type TableWriter } from '../predict/table-formats.ts';
 import { detailColumns, type Column } from './detail-columns.ts';
@@ -116,7 +117,9 @@ export async function exportTable(table: DatasetTable, request: Request, working
   let predictions = 0;
   let toReview = 0;
   async function* countedRows(): AsyncGenerator<JoinedRow> {
-    for await (const row of table.rows()) {
+    const check = await RandomCheck.of(table);
+    for await (const joined of table.rows()) {
+      const row = check.applyTo(joined);
       if (needsReview(row.status)) toReview++;
       yield row;
     }

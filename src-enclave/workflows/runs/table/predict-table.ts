@@ -117,9 +117,10 @@ export async function predictTable(
   const tested: Guessed[] = [];
   for await (const piece of guessed(isTested, 0)) tested.push(...piece);
   const { right, reliable } = measure(card, tested);
-  const toValue = ({ value, confidence, isConfident }: Guess, at: number): PredictedValue => ({
+  const toValue = ({ value, confidence, probability, isConfident }: Guess, at: number): PredictedValue => ({
     value,
     confidence: confidence ?? null,
+    probability,
     isReliable: isConfident && reliable.has(groupOf(card, at, value)),
   });
   const store = (piece: readonly Guessed[]): void =>

@@ -21,7 +21,12 @@ import { failureFor } from '../../../common/i18n/failure-messages.ts';
 import { labelsValue, spansValue } from '../../../data/registry/table/table-values.ts';
 
 /** `isConfident` is the model's own claim, which counts only once it has been checked on the test set. */
-export type Guess = { readonly value: FieldValue; readonly isConfident: boolean; readonly confidence?: number };
+export type Guess = {
+  readonly value: FieldValue;
+  readonly isConfident: boolean;
+  readonly confidence?: number;
+  readonly probability?: number;
+};
 
 export type RowPredictor = {
   /** Anything that changes whenever the predictions would. */
@@ -37,39 +42,44 @@ export type RowPredictor = {
   ) => Promise<readonly (readonly Guess[] | null)[]>;
 };
 
+const rounded = (probability: number): number => Number(probability.toFixed(6));
+
 /** A study's form may have other fields, units or options than the dataset's. */
+const placeIn = (fields: readonly Field[], field: Field): number =>
+  fields.findIndex(({ name }) => findColumn([field.name], name) !== undefined);
+
 function guessFor(field: Field, fields: readonly Field[], extracted: readonly Extracted[], text: string): Guess {
-  const at = fields.findIndex(({ name }) => findColumn([field.name], name) !== undefined);
+  const at = placeIn(fields, field);
   const [own, found] = [fields[at], extracted[at]];
   if (own === undefined || found === undefined) return { value: null, isConfident: false };
   const entry =
     own.type === field.type && field.type !== 'number' ? entryOf(found.value) : cellOf(own, field, found.value);
   const value = typedValue(field, entry, text);
-  return { value: value ?? null, isConfident: value !== undefined && found.review === null };
+  if (value === undefined) return { value: null, isConfident: false };
+  return { value, isConfident: found.review === null, probability: rounded(found.confidence) };
+}
+
+/** A set is as certain as its least certain part. */
+function guessOfSet(value: string, probabilities: readonly number[]): Guess {
+  const least = probabilities.reduce((lowest, probability) => Math.min(lowest, probability), 1);
+  return { value, isConfident: least >= reviewBelow, ...(probabilities.length > 0 && { probability: rounded(least) }) };
 }
 
 function guessesIn(answer: Answer, text: string, model: Predictor, form: Form | undefined): readonly Guess[] {
   const nameOf = (label: number): string => model.labels[label] ?? '';
   switch (answer.kind) {
     case 'label': {
-      const confidence = Number(answer.probabilities[answer.label]?.toFixed(6));
-      return [
-        { value: nameOf(answer.label), isConfident: confidence >= reviewBelow, ...(model.decision && { confidence }) },
-      ];
+      const confidence = rounded(answer.probabilities[answer.label] ?? 0);
+      return [{ ...guessOfSet(nameOf(answer.label), [confidence]), ...(model.decision && { confidence }) }];
     }
     case 'labels': {
-      const isConfident = answer.probabilities.every(
-        (share, label) => (answer.labels.includes(label) ? share : 1 - share) >= reviewBelow,
-      );
-      return [{ value: labelsValue(answer.labels.map(nameOf)), isConfident }];
+      const decided = answer.probabilities.map((share, label) => (answer.labels.includes(label) ? share : 1 - share));
+      return [guessOfSet(labelsValue(answer.labels.map(nameOf)), decided)];
     }
-    case 'spans':
-      return [
-        {
-          value: spansValue(text, answer.spans),
-          isConfident: answer.spans.every(({ probability }) => probability >= reviewBelow),
-        },
-      ];
+    case 'spans': {
+      const probabilities = answer.spans.map(({ probability }) => probability);
+      return [guessOfSet(spansValue(text, answer.spans), probabilities)];
+    }
     case 'fields':
       return (form?.fields ?? []).map((field) => guessFor(field, model.form?.fields ?? [], answer.fields, text));
     case 'written':
@@ -87,16 +97,30 @@ function locate(passage: string, { text, pair }: Case): PredictionDetails['passa
   return { field: isInPair ? 'second' : 'first', start, end: start + passage.length, textLength: whole.length };
 }
 
-function detailsOf(prediction: Prediction): PredictionDetails {
+function detailsOf(prediction: Prediction, model: Predictor, form: Form | undefined): PredictionDetails {
   return {
     notes: notesOn(prediction),
-    ...('probabilities' in prediction && {
-      probabilities: prediction.probabilities.map((probability) => Number(probability.toFixed(6))),
-    }),
+    ...('probabilities' in prediction && { probabilities: prediction.probabilities.map(rounded) }),
     ...(prediction.kind === 'label' && { passage: locate(prediction.passage.text, prediction.read) }),
+    ...(prediction.kind === 'labels' && {
+      passages: prediction.passages?.flatMap((text, at) => {
+        const place = locate(text, prediction.read);
+        return place ? { ...place, label: model.labels[prediction.labels[at] ?? -1] ?? '' } : [];
+      }),
+    }),
     ...(prediction.kind === 'spans' && {
       spans: prediction.spans.map(({ start, end, label }) => ({ start, end, label })),
     }),
+    ...(prediction.kind === 'fields' && {
+      form: {
+        fields: (form?.fields ?? []).map((field) => {
+          const { quote = null, review = null } = prediction.fields[placeIn(model.form?.fields ?? [], field)] ?? {};
+          return { quote, review };
+        }),
+        textLength: prediction.read.text.length,
+      },
+    }),
+    ...(prediction.kind === 'written' && { checked: prediction.checked }),
   };
 }
 
@@ -109,8 +133,8 @@ export function rowPredictor(model: Predictor, form: Form | undefined): RowPredi
     labels: model.labels,
     predict: async (rows, signal, onDetails) => {
       // Stored rows are already redacted.
-      const predictions = await predictTexts({ ...model, masking: null }, rows, signal);
-      for (const prediction of predictions) onDetails?.(detailsOf(prediction));
+      const predictions = await predictTexts({ ...model, masking: null, findsPassages: true }, rows, signal);
+      for (const prediction of predictions) onDetails?.(detailsOf(prediction, model, form));
       return predictions.map((one) => {
         if (!('read' in one)) return null;
         const { text, isTruncated, unlikeTraining } = one.read;

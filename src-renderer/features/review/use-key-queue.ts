@@ -1,4 +1,4 @@
-// Queues the calls that key presses cause while labelling. Only state that the enclave has confirmed is shown. A key press meant for a row
+// Queues the calls that key presses cause in a review. Only state that the enclave has confirmed is shown. A key press meant for a row
 // that is no longer current is dropped, so that nobody labels a text they have not seen.
 
 import { useRef, useState } from 'react';
@@ -12,9 +12,10 @@ type KeyQueue<View extends RowView> = {
   readonly view: View | null;
   /** The error of the last call, which means that its key press was not recorded. */
   readonly failure: FailureRecord | null;
-  readonly inTurn: (call: () => Promise<View>) => void;
+  /** Queues a call, which gets the state that the calls before it have left. */
+  readonly inTurn: (call: (newest: View | null) => Promise<View | null>) => void;
   /** Queues a call for the row on screen. It is dropped if another row is current when its turn comes. */
-  readonly forShownRow: (call: (shown: NonNullable<View['shown']>) => Promise<View>) => void;
+  readonly forShownRow: (call: (shown: NonNullable<View['shown']>, newest: View) => Promise<View>) => void;
   /** Queues a call that no key press caused, so it neither sets nor clears `failure`. A null result leaves the view unchanged. */
   readonly inBackground: (call: () => Promise<View | null>) => void;
   /** Resolves when all calls so far have been processed. */
@@ -44,7 +45,7 @@ export function useKeyQueue<View extends RowView>(): KeyQueue<View> {
     inTurn: (call) => enqueue(call, setFailure),
     forShownRow: (call) =>
       enqueue(
-        (newest) => (newest?.shown && newest.shown.row === view?.shown?.row ? call(newest.shown) : null),
+        (newest) => (newest?.shown && newest.shown.row === view?.shown?.row ? call(newest.shown, newest) : null),
         setFailure,
       ),
     inBackground: (call) => enqueue(call),

@@ -1,0 +1,93 @@
+// Turns a row of the table into the letter that the review view shows.
+
+import {
+  hasLabelSets,
+  hasOffsets,
+  hasTarget,
+  isBlind,
+  responds,
+  sayRowNotes,
+  supports,
+  type DatasetCard,
+  type OpenedRow,
+} from '../../../src-main/contract/index.ts';
+import { useTexts } from '../../i18n/use-texts.ts';
+import { useRowName, useValueMessages, warningsIn } from '../labels/review.ts';
+import { predictedLabels, type Letter } from './letter.ts';
+
+type Question = { readonly card: DatasetCard; readonly names: readonly string[] };
+
+function answerOf({ card: { task, form }, names }: Question, row: OpenedRow): Letter['answer'] {
+  const { human, predicted, reasons } = row;
+  const text = predicted === null ? null : String(predicted[0]?.value);
+  if (form !== undefined)
+    return {
+      kind: 'form',
+      values: form.fields.map((field, at) => ({
+        field,
+        saved: human?.[at],
+        draft: row.draft?.find(({ name }) => name === field.name)?.entry,
+        suggestion: predicted?.[at] && { quote: null, review: null, ...predicted[at], ...reasons.fields?.[at] },
+      })),
+    };
+  if (hasOffsets(task)) return { kind: 'spans', names, start: (human ? row.spans : reasons.spans) ?? null };
+  if (responds(task)) {
+    const shown = text === null ? undefined : { text, checked: reasons.checked };
+    return { kind: 'response', start: human ? String(human[0]) : text, predicted: shown };
+  }
+  if (!supports(task, 'labelling')) return null;
+  return {
+    kind: 'labels',
+    names,
+    isSeveral: hasLabelSets(task),
+    start: human ? row.labels : text === null ? null : predictedLabels(text, names),
+    probabilities: new Map(reasons.probabilities?.map(({ label, probability }) => [label, probability])),
+  };
+}
+
+/** @param isReadOnly True for the table of an earlier version. */
+export function useTableLetter(question: Question, isReadOnly: boolean): (row: OpenedRow) => Letter {
+  const { t, format, language } = useTexts();
+  const word = useValueMessages();
+  const nameOf = useRowName();
+  const { card } = question;
+  const written = (values: NonNullable<OpenedRow['human']>): string =>
+    values.map((value, at) => [card.form?.fields[at]?.name, word(value)].filter(Boolean).join(': ')).join(' · ');
+  return (row) => {
+    const { human, predicted, reasons } = row;
+    const answer = isReadOnly ? null : answerOf(question, row);
+    const [first] = predicted ?? [];
+    const probability = card.form ? undefined : (first?.probability ?? first?.confidence ?? undefined);
+    // The editors of spans, responses and forms show the value that they start from.
+    const isLabels = answer === null || answer.kind === 'labels';
+    const facts = [
+      predicted &&
+        (isLabels || (human && !card.form)) && {
+          term: t('labels.columns.predicted'),
+          value: written(predicted.map(({ value }) => value)),
+        },
+      probability !== undefined && {
+        term: t(
+          supports(card.task, 'labelling') && !hasLabelSets(card.task)
+            ? 'labels.columns.probability'
+            : 'review.leastProbability',
+        ),
+        value: format.percent(probability, 0),
+      },
+      { term: t(row.id === null ? 'labels.columns.row' : 'labels.columns.id'), value: nameOf(row) },
+      { term: t('labels.columns.status'), value: t(`labels.statuses.${row.status}`) },
+      isLabels && hasTarget(card.task) && human && { term: t('review.saved'), value: written(human) },
+      row.by !== null && { term: t('labels.columns.by'), value: row.by },
+    ];
+    const isTested = row.part === 'test' && predicted !== null;
+    return {
+      ...row,
+      answer,
+      isPredicted: human === null && predicted !== null,
+      marks: reasons.passages?.map((passage) => ({ ...passage, kind: 'passage' })) ?? [],
+      facts: facts.flatMap((fact) => fact || []),
+      remark: isBlind(row) ? t('review.blind') : isTested ? t('labels.testRow') : undefined,
+      warnings: sayRowNotes(warningsIn(reasons.notes), language),
+    };
+  };
+}

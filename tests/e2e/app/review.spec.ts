@@ -1,0 +1,142 @@
+// The review view against the real enclave, for every task, and a second question about the same letters.
+
+import { join } from 'node:path';
+import { AxeBuilder } from '@axe-core/playwright';
+import type { Page } from '@playwright/test';
+import { noLabelFilter } from '../../../src-enclave/common/schemas/datasets/label-review.ts';
+import { prepareQuestions, questions, type ReviewedTask } from '../../support/predicted-questions.ts';
+import { passphrase } from '../../support/steward.ts';
+import { enclavePid, expect, openDialog, test, withApp, type RunningApp } from './app-fixture.ts';
+import { effortOf } from './effort.ts';
+import { choose } from './permission-form.ts';
+
+const press = async (page: Page, name: string | RegExp): Promise<void> =>
+  await page.getByRole('button', { name, exact: true }).first().click();
+const see = async (page: Page, text: string | RegExp): Promise<void> =>
+  await expect(page.getByText(text).first()).toBeVisible();
+const letterOn = (page: Page) => page.getByRole('document', { name: 'Redacted text' });
+const rowWith = (page: Page, hasText: string) => page.getByRole('row').filter({ hasText }).first();
+
+async function withQuestions(tasks: readonly ReviewedTask[], work: (app: RunningApp) => Promise<void>): Promise<void> {
+  await withApp(
+    async (app) => {
+      app.page.setDefaultTimeout(30_000);
+      await app.api.vault.unlock({ passphrase });
+      await work(app);
+    },
+    { prepare: async (home) => await prepareQuestions(home, tasks) },
+  );
+}
+
+async function openQueue(page: Page, dataset: string, status: 'Needs review' | 'Random check'): Promise<void> {
+  await page.evaluate((hash) => (window.location.hash = hash), `#/data/${dataset}/review`);
+  await rowWith(page, status).getByRole('button', { name: 'Open' }).click();
+  await expect(letterOn(page)).toBeVisible();
+}
+
+/** Presses keys, and waits for the letter that is `step` places further on. */
+async function goOn(page: Page, keys: readonly string[], step = 1): Promise<void> {
+  const at = Number(/\d+/.exec(await page.getByText(/^Letter \d+ of/).innerText()));
+  for (const key of keys) await page.keyboard.press(key);
+  await see(page, `Letter ${at + step} of`);
+}
+
+async function savedValues({ api }: RunningApp, dataset: string) {
+  const { rows } = await api.labels.page({ dataset, filter: { ...noLabelFilter, by: 'A. Steward' }, page: 0 });
+  return rows.map(({ human }) => human);
+}
+
+const tasks = ['classification', 'multi-label', 'spans', 'generation', 'fields'] as const;
+
+test(
+  '20 predictions are accepted with 20 keys in each task, and a kill loses none',
+  { tag: '@electron-smoke' },
+  async () => {
+    await withQuestions(tasks, async (app) => {
+      const { page } = app;
+      for (const task of tasks) {
+        await openQueue(page, task, 'Needs review');
+        await expect(letterOn(page)).toContainText('<b>well</b> <img src=x>');
+        await expect(letterOn(page).locator('b, img')).toHaveCount(0);
+        await expect(letterOn(page).locator('mark').first()).toContainText('iron');
+        await expect(page.getByRole('main')).toContainText(
+          task === 'generation' ? 'not supported by the input' : '81%',
+        );
+        expect((await new AxeBuilder({ page }).setLegacyMode().analyze()).violations).toEqual([]);
+        for (let letter = 0; letter < 20; letter++) await goOn(page, ['Enter']);
+      }
+      process.kill(await enclavePid(app), 'SIGKILL');
+      await app.relaunch();
+      await expect.poll(async () => (await app.api.enclave.status()).processId).not.toBeNull();
+      if ((await app.api.vault.status()).state === 'locked') await app.api.vault.unlock({ passphrase });
+      for (const task of tasks)
+        expect(await savedValues(app, task)).toEqual(Array.from({ length: 20 }, () => questions[task].values));
+    });
+  },
+);
+
+test('entities are corrected, taken back and redacted around, and a random check stays blind', async () => {
+  await withQuestions(['spans'], async (app) => {
+    const { page } = app;
+    await openQueue(page, 'spans', 'Random check');
+    await expect(letterOn(page).locator('mark')).toHaveCount(0);
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Enter');
+    await see(page, 'You have marked nothing.');
+    await goOn(page, ['Control+Enter']);
+    await goOn(page, ['ArrowLeft'], -1);
+    await see(page, 'It shows no prediction');
+    expect(await savedValues(app, 'spans')).toEqual([]);
+
+    await openQueue(page, 'spans', 'Needs review');
+    await goOn(page, ['Space', 'Delete', 'ArrowRight', 'Shift+ArrowRight', '1', 'Enter']);
+    const { x = 0, y = 0 } = (await letterOn(page).locator('mark').boundingBox()) ?? {};
+    await page.mouse.move(x + 4, y + 8);
+    await page.mouse.down();
+    await page.mouse.move(x + 14, y + 8);
+    await page.mouse.up();
+    await expect(letterOn(page).locator('.selected')).toHaveText('iron');
+    await goOn(page, ['Delete', 'Enter']);
+    expect(await savedValues(app, 'spans')).toEqual([['drug: tablets daily'], ['']]);
+
+    for (const key of ['Space', 'ArrowDown']) await page.keyboard.press(key);
+    await press(page, 'Redact an identifier…');
+    await expect(openDialog(page)).toContainText(/Redact “Quillfeather” everywhere\?.*60 letters/);
+    await press(page, 'Redact everywhere');
+    await expect(letterOn(page)).toContainText('[NAME] has gout');
+    await press(page, 'Finish');
+    await page.getByRole('radio', { name: 'All' }).click();
+    await page.getByLabel(/^Search/).fill('quillfeather');
+    await see(page, 'Rows: 0 of 60');
+  });
+});
+
+test('the table finds who has it, and a second question takes at most 5 clicks', async () => {
+  await withQuestions(['classification'], async (app) => {
+    const { page, api } = app;
+    const dataset = 'classification';
+    await page.evaluate((hash) => (window.location.hash = hash), `#/data/${dataset}/letters`);
+    await page.getByLabel(/^Search/).fill('P-4417');
+    await see(page, 'Rows: 1 of 60');
+    await page.getByLabel(/^Search/).clear();
+    await choose(page, /Prediction/, 'yes');
+    await see(page, /letters of the test set hide their predictions/);
+    await expect(page.getByRole('button', { name: /Most probable first/ })).toBeVisible();
+    await expect(rowWith(page, 'Needs review')).toContainText(/yes.*worded unlike the training texts.*81%/);
+    const before = await api.labels.page({ dataset, filter: noLabelFilter, page: 1 });
+
+    const { clicks } = await effortOf('a second question', page, async () => {
+      await press(page, 'New question…');
+      await page.keyboard.type('Smoking');
+      await app.pick(join(app.home, `${dataset}.jsonl`), async () => await press(page, /^Take labels from a file/));
+      await see(page, 'smoker (2 labels)');
+      await press(page, 'Create question');
+      await expect(page.getByRole('heading', { level: 1, name: 'Smoking' })).toBeVisible();
+    });
+    expect(clicks).toBeLessThanOrEqual(5);
+    await see(page, '20 of its 60 letters have a value.');
+    expect(await api.labels.page({ dataset, filter: noLabelFilter, page: 1 })).toEqual(before);
+    await api.withdrawals.withdraw({ request: { scope: 'person', keys: ['P-4417'], dataset }, hospital: 'Ash' });
+    await see(page, 'Rows: 59 of 59');
+  });
+});
