@@ -1,6 +1,7 @@
 // Remembers for the whole study which rows of a hospital's file are in the training, validation and test sets. The file may change between
 // rounds, and a row that was trained on must never move to the test set. Rows are identified by a keyed hash of their text, or with
 // patient-level labels, of the patient's ID.
+// This file has nothing to do with split training (the paper's method 2), which is in split-part.ts.
 
 import { createHmac, randomBytes } from 'node:crypto';
 import { join } from 'node:path';

@@ -1,5 +1,6 @@
 // Runs a hospital's part in a split study over one connection. It computes any hidden states that it is missing, sends those that the
 // server lacks, and receives the adapters that the server trains on them.
+// This is step 2 of 4 of the paper's method 2 (docs/explanations/paper.md). Next, federation/server/server-layers.ts collects the states.
 
 import { sumOf } from '../../common/base/sums.ts';
 import { Failure } from '../../common/base/failure.ts';
