@@ -88,6 +88,11 @@ it('the README or the index of the manual leads to every page', () => {
   expect(pages.filter((page) => manualPage.test(page) && !linked.has(page))).toEqual([]);
 });
 
+it('the index of the decisions leads to every record', () => {
+  const linked = matches(textOf('docs/decisions/README.md'), /\]\((\d[^)#]+)/g).map((to) => `docs/decisions/${to}`);
+  expect(pages.filter((page) => /^docs\/decisions\/\d/.test(page) && !linked.includes(page))).toEqual([]);
+});
+
 it.each(pages)('the links, anchors and file names in %s resolve', (page) => {
   expect([...brokenLinks(textOf(page), page), ...missingFiles(textOf(page))]).toEqual([]);
 });
