@@ -1,4 +1,4 @@
-// Switches off heuristics of the recipe, to measure what each contributes (docs/reference/accuracy.md). It changes the table of constants in
+// Switches off heuristics of the recipe, to measure what each contributes (docs/decisions/0048-one-fine-tuning-policy.md). It changes the table of constants in
 // the processes of a benchmark, so the product needs no switches of its own.
 // Usage: WITHOUT=restarts,key-passages CLOISTER_CONFINEMENT=off NODE_OPTIONS=--import=$PWD/tests/bench/without.ts node tests/bench/recipe.ts …
 // The threads of a confined process could not read this file, so use it only with public data.

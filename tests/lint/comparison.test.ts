@@ -23,12 +23,12 @@ it('the README shows their summary', () => {
   expect(unpadded(readFileSync(join(root, 'README.md'), 'utf8'))).toContain(unpadded(summaryTable(committed)));
 });
 
-it('the README gives local-only training under an even partition too, because a skewed one overstates the gain', () => {
-  const readme = readFileSync(join(root, 'README.md'), 'utf8');
-  for (const column of ['local', 'local-skewed']) {
-    const score = committed.find((run) => run.dataset === 'ade' && run.column === column)?.score;
-    expect(readme).toContain((100 * Number(score)).toFixed(1));
-  }
+it('the README gives the gain from joining under an even partition, because a skewed one overstates it', () => {
+  const mean = (column: Column): string =>
+    (100 * meanOf(committed.filter((run) => run.dataset === 'ade' && run.column === column).map((run) => run.score))).toFixed(1);
+  const readme = readFileSync(join(root, 'README.md'), 'utf8').replaceAll(/\s+/g, ' ');
+  expect(readme).toContain(`${mean('local')}% alone and ${mean('plain')}% together`);
+  expect(readme).not.toContain(mean('local-skewed'));
 });
 
 it('the published baseline for pairs is as good as scikit-learn’s, which has the cosine of the two texts', () => {

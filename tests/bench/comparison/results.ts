@@ -5,7 +5,7 @@ import { z } from 'zod';
 
 export const columnTitles = {
   words: 'tuned word counts',
-  frozen: 'frozen model',
+  frozen: 'linear stage or untrained',
   'local-skewed': 'local-only, skewed',
   local: 'local-only, even',
   centralised: 'centralised',
