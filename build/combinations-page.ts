@@ -34,10 +34,26 @@ Cloister refuses a listed combination before it reads any data, with the same re
 | - | - |
 | [task](tasks.md) | \`--task\`; with the built-in model, \`--task fields\` selects [the linear extractor](../guides/extraction.md) |
 | adapter | \`--adapter\`, \`--dora\`, \`--projection\`, \`--spf\`, \`--targets\`, \`--frozen-layers\` |
-| [training mode](../explanations/training-modes.md) | centralised (\`train\`), synchronous (\`--together steps\`), in rounds (\`--together rounds\`), [split](../explanations/split.md) (\`simulate --method split\`, \`study --cut\`) |
+| [training mode](../explanations/training-modes.md) | centralised (\`train\`), synchronous (\`--mode steps\`), in rounds (\`--mode rounds\`), [split](../explanations/split.md) (\`simulate --method split\`, \`study --cut\`) |
 | executor | \`--engine\`, \`--weights\`, [\`--shielded\`](../explanations/shielding.md) |
 | protections | \`--secure-aggregation\`, [\`--epsilon\`](../explanations/privacy.md) |
 | transport and server | [\`--channel pad\`](../explanations/channel.md), [\`--flower\`](../guides/flower.md), [\`--unattested\`](../guides/unattested.md) |
+
+## The default training mode
+
+[Federated training](../explanations/training-modes.md) explains the modes. Pass \`--mode\` to choose one yourself. The linear extractor is always
+synchronous. Otherwise the first row that applies selects the mode:
+
+| flags | \`study\` | \`simulate\` |
+| - | - | - |
+| \`--cut\` (\`simulate --method split\`) | [split](../explanations/split.md) | split |
+| \`--mode rounds\` | rounds | rounds |
+| \`--mode steps\` (or \`study --recommended\`) | synchronous | synchronous |
+| \`--unattested\` without pads; \`--flower\` with \`--secure-aggregation\` | synchronous | not available |
+| \`--rounds\`, \`--epochs\`, \`--deadline\`, \`--epsilon\`, \`--flower\`, \`--method shielded\`; \`--aggregate\` except \`mean\`, \`unclipped\` and \`most-rows\` | rounds | rounds |
+| \`--secure-aggregation\`; \`--channel pad\`, because steps would soon use up the pads | rounds | no effect |
+| a \`--bandwidth\` that is too slow for steps | rounds | rounds |
+| none of these | synchronous | synchronous |
 
 ## Inherent conflicts
 
