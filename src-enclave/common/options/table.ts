@@ -256,7 +256,7 @@ export const federationOptions = {
     '<how>',
     ['steps', 'rounds'],
     'training mode: steps (synchronous training, FedSGD) or rounds (local training with averaged adapters, FedAvg)',
-    { otherwise: 'chosen from the data; rounds with --rounds, --epochs or --aggregate' },
+    { otherwise: 'chosen from the data; rounds with --rounds, --epochs, --epsilon, --aggregate or --method shielded' },
   ),
   aggregate: parsed(
     '<list>',
@@ -353,7 +353,7 @@ export const studyOptions = {
   together: {
     ...federationOptions.together,
     otherwise:
-      'steps; rounds with --rounds, --epochs, --deadline, --aggregate or one-time pads, or on a slow connection',
+      'steps; rounds with --rounds, --epochs, --deadline, --epsilon, --aggregate, --secure-aggregation, --flower or one-time pads, or on a slow connection',
   },
   modelFor: choice(
     '<who>',
