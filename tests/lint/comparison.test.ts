@@ -25,7 +25,9 @@ it('the README shows their summary', () => {
 
 it('the README gives the gain from joining under an even partition, because a skewed one overstates it', () => {
   const mean = (column: Column): string =>
-    (100 * meanOf(committed.filter((run) => run.dataset === 'ade' && run.column === column).map((run) => run.score))).toFixed(1);
+    (
+      100 * meanOf(committed.filter((run) => run.dataset === 'ade' && run.column === column).map((run) => run.score))
+    ).toFixed(1);
   const readme = readFileSync(join(root, 'README.md'), 'utf8').replaceAll(/\s+/g, ' ');
   expect(readme).toContain(`${mean('local')}% alone and ${mean('plain')}% together`);
   expect(readme).not.toContain(mean('local-skewed'));

@@ -89,8 +89,9 @@ it('the README or the index of the manual leads to every page', () => {
 });
 
 it('the index of the decisions leads to every record', () => {
-  const linked = matches(textOf('docs/decisions/README.md'), /\]\((\d[^)#]+)/g).map((to) => `docs/decisions/${to}`);
-  expect(pages.filter((page) => /^docs\/decisions\/\d/.test(page) && !linked.includes(page))).toEqual([]);
+  const linked = new Set(matches(textOf('docs/decisions/README.md'), /\]\((\d[^)#]+)/g));
+  const records = pages.filter((page) => /^docs\/decisions\/\d/.test(page));
+  expect(records.filter((record) => !linked.has(posix.basename(record)))).toEqual([]);
 });
 
 it.each(pages)('the links, anchors and file names in %s resolve', (page) => {

@@ -40,14 +40,23 @@ export async function followStudyTutorial(server: Server): Promise<string> {
   const read = (name: string): string => readFileSync(join(cwd, name), 'utf8');
   const script = scriptFor(server).replaceAll('7443', String(await freePort()));
   const env = { ...process.env, PATH, checkout: root };
-  const shell = spawn('bash', ['-exc', `exec > shell.log 2>&1\n${script}`], { cwd, env, detached: true, stdio: 'ignore' });
+  const shell = spawn('bash', ['-exc', `exec > shell.log 2>&1\n${script}`], {
+    cwd,
+    env,
+    detached: true,
+    stdio: 'ignore',
+  });
   onTestFinished(() => void spawnSync('kill', ['--', `-${shell.pid}`]));
   const [code] = await once(shell, 'exit');
   expect(code, read('shell.log').slice(-4000)).toBe(0);
 
-  for (const text of ['Consent: 168 of 176 patients', 'Consent: 180 of 189 patients']) {
+  const consent = {
+    'shell.log': 'Patients in this file: 168 consented, 8 refused',
+    'ash.log': 'Consent: 180 of 189 patients',
+  };
+  for (const [log, text] of Object.entries(consent)) {
     expect(page).toContain(text);
-    expect(read('shell.log')).toContain(text);
+    expect(read(log)).toContain(text);
   }
   const results = ['pilot/results/report.html', 'pilot/results/final'];
   expect(results.filter((path) => !page.includes(path) || !existsSync(join(cwd, path)))).toEqual([]);
