@@ -68,6 +68,8 @@ export const datasetCalls = {
   /** Lists the datasets. The list is empty if the vault is locked or does not exist. */
   list: invoke(z.void(), z.array(datasetEntrySchema)),
   verify: invoke(dataset, datasetEntrySchema),
+  /** Counts the rows that need a review. It shows no row, so it is not logged. */
+  toReview: invoke(dataset, z.int().nonnegative()),
   /** Returns the dataset's privacy budget and how much of it runs with differential privacy have spent. */
   privacy: invoke(dataset, privacyAccountSchema),
   /** Sets the dataset's privacy budget (the maximum ε). It applies to every run from its next round. */

@@ -66,6 +66,18 @@ async function opened(
 
 const always23 = (): readonly Guess[] => [23, true, 'left'].map((value) => ({ value, isConfident: true }));
 
+it('counts the rows that need a review as the table does, without logging them as shown', async () => {
+  const { labels, service, predict } = await opened();
+  await predict(always23);
+  const { datasets, audit } = service.handlers;
+  const newestEntry = async () => await audit.entries({ before: null, most: 1 });
+  const before = await newestEntry();
+  const count = await datasets.toReview({ dataset });
+  expect(await newestEntry()).toEqual(before);
+  expect(count).toBeGreaterThan(0);
+  expect(await labels.page({ dataset, filter: noLabelFilter, page: 0 })).toMatchObject({ toReview: count });
+});
+
 it('exports a value that was corrected from 23 to 11 with its record ID, also after a withdrawal', async () => {
   const { data, labels, service, predict, exported, withdraw } = await opened();
   await predict(always23);

@@ -109,6 +109,7 @@ export function dataDouble(data: DataState, emit: (name: string, payload: unknow
     datasets: {
       lengths: ({ model }) => ({ model, tokens: [60, 90, 120, 180, 300], canFitHead: true, rarerShare: null }),
       list: () => data.registered,
+      toReview: ({ dataset }) => (found(data.registered, ({ card }) => card.dataset === dataset).modelInUse ? 88 : 0),
       privacy: () => data.privacy,
       limitPrivacy: ({ epsilon }) => {
         data.privacy = { ...data.privacy, budget: epsilon };

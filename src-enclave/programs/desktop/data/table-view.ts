@@ -114,6 +114,15 @@ export class TableView {
     new GivenLabels(this.table.data.vault, this.table.card).put(label, person, atMs);
   }
 
+  /** Returns the `toReview` of a page, without showing any row. @throws Failure not-permitted, dataset-damaged. */
+  async countToReview(): Promise<number> {
+    const sampled = (this.#sampled ??= await this.#drawSample());
+    let count = 0;
+    for await (const { row, status, human } of this.table.rows())
+      if (needsReview(status) || (sampled.has(row) && human === null)) count++;
+    return count;
+  }
+
   /** Added rows enter the test set at random, so the latest of them are a sample that no model trains on. */
   async #drawSample(): Promise<ReadonlySet<number>> {
     const { card, data } = this.table;
