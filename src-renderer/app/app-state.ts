@@ -44,7 +44,6 @@ export type AppState = {
   readonly modelsFailure: FailureRecord | null;
   readonly jobs: readonly Job[];
   readonly datasets: readonly Dataset[] | null;
-  readonly datasetsFailure: FailureRecord | null;
   /** The state of the vault, which holds this hospital's encrypted data. Its contents are listed only while it is unlocked. */
   readonly vault: VaultState | null;
   readonly vaultFailure: FailureRecord | null;
@@ -77,7 +76,6 @@ export function createAppStore(nowMs: number): AppStore {
     modelsFailure: null,
     jobs: [],
     datasets: null,
-    datasetsFailure: null,
     vault: null,
     vaultFailure: null,
     registered: null,

@@ -64,13 +64,7 @@ export function startAppSync({ store, api, listen, listenToLink, nextFrame, now 
       store.setState({ modelsFailure: failureOf(error) });
     }
   };
-  const readDatasets = async (): Promise<void> => {
-    try {
-      store.setState({ datasets: await api.data.list(), datasetsFailure: null });
-    } catch (error) {
-      store.setState({ datasetsFailure: failureOf(error) });
-    }
-  };
+  const readDatasets = quiet(async () => store.setState({ datasets: await api.data.list() }));
   const readStudies = async (): Promise<void> => {
     try {
       await reads.read('studies', api.studies.list, (studies) => latest.now(() => ({ studies, studiesFailure: null })));

@@ -1,4 +1,4 @@
-// The router. A `Place` is a route: one of the six main sections, a detail view or a standalone page. It is stored in the URL hash, so
+// The router. A `Place` is a route: one of the four main sections, a detail view or a standalone page. It is stored in the URL hash, so
 // that back, forward and reload work in every shell.
 
 import { create } from 'zustand';
@@ -18,9 +18,7 @@ export type ReviewQueue = (typeof reviewQueues)[number];
 export type HelpTopic = (typeof helpTopics)[number];
 
 export type Place =
-  | { readonly kind: 'welcome' }
   | { readonly kind: 'home' }
-  | { readonly kind: 'data' }
   /** Without a `tab` it shows the details, which contain no text of a row. */
   | { readonly kind: 'dataset'; readonly name: string; readonly tab?: DatasetTab }
   /** Without a `queue` it shows the letters that are still to be labelled. */
@@ -37,7 +35,8 @@ export type Place =
       readonly from: { readonly dataset: string } | { readonly run: string } | { readonly study: string } | null;
     }
   | { readonly kind: 'paper'; readonly subject: PaperSubject }
-  | { readonly kind: 'run'; readonly id: string }
+  /** `isLive` keeps the live view on screen after the run has finished, instead of its result. */
+  | { readonly kind: 'run'; readonly id: string; readonly isLive?: true }
   | { readonly kind: 'comparison'; readonly id: string }
 
   /** `dataset` preselects a dataset. */
@@ -45,7 +44,6 @@ export type Place =
   /** The setup of a test run on the user's own file, which may not have been chosen yet. */
   | { readonly kind: 'trial' }
   | { readonly kind: 'import-trial'; readonly run: string }
-  | { readonly kind: 'models' }
   | { readonly kind: 'add-model' }
   /** If `isStudy` is set, `runId` identifies a study instead of a run. */
   | { readonly kind: 'try'; readonly runId: string | null; readonly isStudy?: true }
@@ -68,19 +66,19 @@ export function parsePlace(hash: string): Place {
     case 'data':
     case 'labels': {
       const tab = first === 'labels' ? 'letters' : oneOf(datasetTabs, third);
-      return second === '' ? { kind: 'data' } : { kind: 'dataset', name: second, ...(tab && { tab }) };
+      return second === '' ? { kind: 'home' } : { kind: 'dataset', name: second, ...(tab && { tab }) };
     }
     case 'labelling':
     case 'review': {
       const queue = oneOf(reviewQueues, third);
-      return second === '' ? { kind: 'data' } : { kind: 'review', dataset: second, ...(queue && { queue }) };
+      return second === '' ? { kind: 'home' } : { kind: 'review', dataset: second, ...(queue && { queue }) };
     }
     case 'withdraw':
       return { kind: 'withdraw', dataset: second === '' ? null : second };
     case 'import':
       return { kind: 'import', id: second === '' ? null : second, page: oneOf(importPages, third) };
-    case 'welcome':
     case 'models':
+      return { kind: 'settings' };
     case 'activity':
     case 'settings':
     case 'add-model':
@@ -89,7 +87,7 @@ export function parsePlace(hash: string): Place {
     case 'new-simulation':
       return second === '' ? { kind: first } : { kind: 'new-simulation', dataset: second };
     case 'import-trial':
-      return second === '' ? { kind: 'data' } : { kind: 'import-trial', run: second };
+      return second === '' ? { kind: 'home' } : { kind: 'import-trial', run: second };
     case 'office':
     case 'studies':
       return second === '' ? { kind: 'studies' } : { kind: 'study', id: second, tab: oneOf(studyTabs, third) };
@@ -109,7 +107,7 @@ export function parsePlace(hash: string): Place {
       return second === '' ? { kind: 'home' } : { kind: first, id: second };
     case 'compare':
     case 'runs':
-      return second === '' ? { kind: 'home' } : { kind: 'run', id: second };
+      return second === '' ? { kind: 'home' } : { kind: 'run', id: second, ...(third === 'live' && { isLive: true }) };
     case 'paper':
       return { kind: first, subject: { of: oneOf(['study', 'office'], second) ?? 'run', id: third ?? '' } };
 
@@ -150,7 +148,7 @@ export function formatPlace(place: Place): string {
       case 'comparison':
         return [place.kind, place.id];
       case 'run':
-        return ['runs', place.id];
+        return ['runs', place.id, ...(place.isLive ? ['live'] : [])];
       case 'paper':
         return ['paper', place.subject.of, place.subject.id];
 
@@ -172,6 +170,11 @@ type PlaceStore = { readonly place: Place };
 export const usePlace = create<PlaceStore>(() => ({ place: parsePlace(window.location.hash) }));
 
 window.addEventListener('hashchange', () => usePlace.setState({ place: parsePlace(window.location.hash) }));
+
+/** Opens the live view of a run that has just been started. */
+export function watchRun({ id }: { readonly id: string }): void {
+  go({ kind: 'run', id, isLive: true });
+}
 
 /** Navigates to a route and adds an entry to the browser's history. */
 export function go(place: Place): void {

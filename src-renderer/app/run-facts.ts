@@ -54,17 +54,3 @@ export function rowsOfRun(
   const sample = trial === null ? datasets?.find(({ id }) => dataset === null || id === dataset) : undefined;
   return rows ?? sample?.rows ?? null;
 }
-
-/**
- * Returns the run to feature on the home page: an active run, or else the newest run if it is unfinished or finished since the app was
- * launched. Returns null if there is none.
- * @param runs The runs, newest first.
- */
-export function homeRun(runs: readonly RunSummary[], startedAtMs: number | null): RunSummary | null {
-  const live = liveRun(runs);
-  if (live !== null) return live;
-  const newest = runs[0];
-  if (newest === undefined) return null;
-  if (newest.state !== 'finished') return newest;
-  return startedAtMs !== null && (newest.finishedAtMs ?? 0) >= startedAtMs ? newest : null;
-}

@@ -1,4 +1,4 @@
-// Remembers which finished studies the user has opened, so that Home stops listing their results. The list is a convenience and is kept in
+// Remembers which finished studies and runs the user has opened, so that Home stops listing their results. The list is a convenience and is kept in
 // the page's local storage. The browser shell loses it when its port changes.
 
 import { create } from 'zustand';

@@ -1,15 +1,13 @@
-// Pure helpers that derive facts from the list of studies, such as which one the home page shows and the overall state of the network
+// Pure helpers that derive facts from the list of studies, such as which one is current and the overall state of the network
 // connection.
 
 import {
   outsideHoursCode,
   padWantedCode,
   type OfficeRecord,
-  type RunSummary,
   type StudyState,
   type StudyView,
 } from '../../src-main/contract/index.ts';
-import { isLive } from './run-facts.ts';
 
 const takingPart: ReadonlySet<StudyState> = new Set(['running', 'paused', 'failed']);
 
@@ -29,11 +27,8 @@ export const isTrainingHere = ({ isRunning, isComparing, progress, validates }: 
   progress.link.failure?.code !== padWantedCode &&
   (isComparing || progress.work !== undefined || trainingPhases.has(progress.phase));
 
-/**
- * Returns the study to feature on the home page: an ongoing one, or else one that finished since the app was launched. Returns null if
- * there is none.
- */
-export function homeStudy(studies: readonly StudyView[], startedAtMs: number | null): StudyView | null {
+/** Returns an ongoing study, or else one that finished since the app was launched. Returns null if there is none. */
+export function currentStudy(studies: readonly StudyView[], startedAtMs: number | null): StudyView | null {
   const order: readonly StudyState[] = ['running', 'failed', 'paused'];
   for (const wanted of order) {
     const found = studies.find(({ state }) => state === wanted);
@@ -41,16 +36,6 @@ export function homeStudy(studies: readonly StudyView[], startedAtMs: number | n
   }
   if (startedAtMs === null) return null;
   return studies.find(({ state, progress }) => state === 'finished' && progress.phaseSinceMs >= startedAtMs) ?? null;
-}
-
-/**
- * Returns true if the home page should show the study rather than the run. An active run wins, then a running or failed study, and
- * otherwise the more recent of the two.
- */
-export function isBeforeRun(study: StudyView, run: Pick<RunSummary, 'state' | 'createdAtMs'>): boolean {
-  if (isLive(run.state)) return false;
-  if (study.state === 'running' || study.state === 'failed') return true;
-  return study.progress.phaseSinceMs > run.createdAtMs;
 }
 
 export type ConnectionSummary =

@@ -1,15 +1,6 @@
-// Pure helpers that derive facts about a dataset, such as how many runs used it, how many rows were left out and what its labels mean.
+// Pure helpers that derive facts about a dataset, such as how many rows it has and what its labels mean.
 
-import type { Dataset, DatasetCard, DatasetEntry, RunSummary } from '../../../src-main/contract/index.ts';
-
-export function runsOn(runs: readonly RunSummary[], { id }: Pick<Dataset, 'id'>): number {
-  return runs.filter(({ dataset }) => dataset === id).length;
-}
-
-/** Returns the number of rows in the file that are in none of the training, validation and test sets. */
-export function rowsLeftOut({ rows, train, validation, test }: Dataset): number {
-  return Math.max(0, rows - train - validation - test);
-}
+import type { DatasetCard, DatasetEntry } from '../../../src-main/contract/index.ts';
 
 type SampleLabel = 'no' | 'yes';
 
@@ -26,15 +17,4 @@ export function rowsIn({ rowsLeft, rowsStored }: Pick<DatasetEntry, 'rowsLeft' |
 
 export function usedColumnsOf({ columns }: Pick<DatasetCard, 'columns'>): DatasetCard['columns'] {
   return columns.filter(({ use }) => use !== 'leave-out');
-}
-
-/** Returns the number of columns used for training. The other imported columns are stored as metadata. */
-export function trainingColumns({ columns }: Pick<DatasetCard, 'columns'>): number {
-  return columns.filter(({ use }) => use === 'text' || use === 'pair' || use === 'answer').length;
-}
-
-export function keptIdentifiers({ identifiers }: Pick<DatasetCard, 'identifiers'>): number {
-  return identifiers.classes
-    .filter(({ decision }) => decision === 'keep')
-    .reduce((sum, { findings }) => sum + findings, 0);
 }

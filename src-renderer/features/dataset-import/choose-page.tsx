@@ -43,7 +43,7 @@ export function ChoosePage(): ReactElement {
       page="source"
       title={t('importing.source.title')}
       help={t('importing.source.help')}
-      next={<Button onPress={() => go({ kind: 'data' })}>{t('common.cancel')}</Button>}
+      next={<Button onPress={() => go({ kind: 'home' })}>{t('common.cancel')}</Button>}
     >
       <SourceRefused failure={choice.failure} />
       <Card label={t('importing.source.file')}>

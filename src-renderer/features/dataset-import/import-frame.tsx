@@ -99,7 +99,7 @@ export function Discard({ id }: { readonly id: string }): ReactElement {
   const [isAsked, setAsked] = useState(false);
   const discard = async (): Promise<void> => {
     setAsked(false);
-    if (await succeeds(api.imports.cancel({ id }))) go({ kind: 'data' });
+    if (await succeeds(api.imports.cancel({ id }))) go({ kind: 'home' });
   };
   return (
     <>

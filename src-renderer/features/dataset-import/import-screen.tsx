@@ -43,7 +43,7 @@ export function ImportScreen({ id, page }: ImportScreenProps): ReactElement {
         <PageHeader
           title={t('importing.source.title')}
           help={t('importing.source.help')}
-          breadcrumb={[{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }]}
+          breadcrumb={[{ label: t('app.places.home'), href: formatPlace({ kind: 'home' }) }]}
         />
         <VaultUnlock />
       </div>
@@ -58,7 +58,7 @@ export function ImportScreen({ id, page }: ImportScreenProps): ReactElement {
         <EmptyState
           icon="data"
           title={t('importing.missing.title')}
-          actions={<Button onPress={() => go({ kind: 'data' })}>{t('common.data')}</Button>}
+          actions={<Button onPress={() => go({ kind: 'home' })}>{t('app.places.home')}</Button>}
         >
           {t('importing.missing.text')}
         </EmptyState>
@@ -146,7 +146,7 @@ function FilledPage({
       isNewVersion: forms.task.isNewVersion === true,
       onPage: to,
       ...(before === null ? {} : { onBack: () => to(before) }),
-      onClose: () => void save().then((saved) => (saved === undefined ? undefined : go({ kind: 'data' }))),
+      onClose: () => void save().then((saved) => (saved === undefined ? undefined : go({ kind: 'home' }))),
     },
   };
   switch (page) {

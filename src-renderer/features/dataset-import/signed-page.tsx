@@ -23,7 +23,7 @@ export function SignedPage({ view }: { readonly view: ImportView }): ReactElemen
     <div className="page">
       <PageHeader
         title={t('common.signed')}
-        breadcrumb={[{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }]}
+        breadcrumb={[{ label: t('app.places.home'), href: formatPlace({ kind: 'home' }) }]}
       />
       {entry && <EarlierValuesNotes entry={entry} />}
       {entry?.modelOutOfUse && <ModelInUse entry={entry} />}

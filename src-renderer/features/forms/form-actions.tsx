@@ -3,8 +3,8 @@
 import { useState, type ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
 import { api } from '../../app/api.ts';
-import { succeeds } from '../../app/attempt.ts';
-import { go } from '../../app/places.ts';
+import { attempt } from '../../app/attempt.ts';
+import { go, watchRun } from '../../app/places.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -40,10 +40,12 @@ export function TestRunButton({ dataset, step, before, onFailed }: TestRunProps)
   const start = async (): Promise<void> => {
     setPending(true);
     await before?.();
-    const started = api.labelling
-      .keep({ dataset })
-      .then(async ({ version }) => await api.trials.onLabels({ dataset: `${dataset}@${version}` }));
-    if (await succeeds(started)) return go({ kind: 'home' });
+    const started = await attempt(
+      api.labelling
+        .keep({ dataset })
+        .then(async ({ version }) => await api.trials.onLabels({ dataset: `${dataset}@${version}` })),
+    );
+    if (started !== undefined) return watchRun(started);
     setPending(false);
     onFailed?.();
   };

@@ -10,8 +10,8 @@ import { TitleBar } from '../../components/title-bar.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
 import { formatPlace, go, usePlace, type Place } from '../../app/places.ts';
-import { homeRun, liveRun } from '../../app/run-facts.ts';
-import { connectionSummaryOf, homeStudy } from '../../app/study-facts.ts';
+import { liveRun } from '../../app/run-facts.ts';
+import { connectionSummaryOf, currentStudy } from '../../app/study-facts.ts';
 import { allStudies, findStudy } from '../../app/study-roles.ts';
 import { useRunMessages } from '../../app/run-messages.ts';
 import { useApp } from '../../app/use-app.ts';
@@ -24,7 +24,7 @@ import { insideOf, outsideOf, processState } from './boundary.ts';
 import { CloseDialog } from './close-dialog.tsx';
 import { RunDialogs } from './run-dialogs.tsx';
 import { SearchDialog } from './search-dialog.tsx';
-import { isWide, Screen } from './screen.tsx';
+import { Screen } from './screen.tsx';
 import { isSimulatedPlace, placeName } from './title.ts';
 import { useIsRail } from './use-is-rail.ts';
 import { useJobToasts } from './use-job-toasts.ts';
@@ -33,10 +33,7 @@ import './frame.css';
 
 const items = [
   { id: 'home', icon: 'home', group: 'work' },
-  { id: 'data', icon: 'data', group: 'work' },
   { id: 'studies', icon: 'study', group: 'work' },
-
-  { id: 'models', icon: 'model', group: 'work' },
   { id: 'trust', icon: 'trust', group: 'oversight' },
   { id: 'activity', icon: 'log', group: 'oversight' },
 ] as const;
@@ -47,34 +44,29 @@ const isItemId = (id: string): id is ItemId => items.some((item) => item.id === 
 
 function itemOf(place: Place): ItemId | null {
   switch (place.kind) {
-    case 'welcome':
     case 'home':
     case 'run':
     case 'comparison':
     case 'new-simulation':
     case 'trial':
-      return 'home';
-    case 'paper':
-      return place.subject.of === 'run' ? 'home' : 'studies';
-    case 'models':
-    case 'add-model':
     case 'try':
-      return 'models';
-    case 'study':
-    case 'new-study':
-    case 'withdraw':
-      return 'studies';
     case 'dataset':
     case 'review':
     case 'import-trial':
     case 'import':
-      return 'data';
-    case 'data':
+      return 'home';
+    case 'paper':
+      return place.subject.of === 'run' ? 'home' : 'studies';
+    case 'study':
+    case 'new-study':
+    case 'withdraw':
+      return 'studies';
     case 'studies':
     case 'trust':
     case 'activity':
       return place.kind;
     case 'settings':
+    case 'add-model':
     case 'help':
       return null;
   }
@@ -82,14 +74,14 @@ function itemOf(place: Place): ItemId | null {
 
 export function AppWindow(): ReactElement {
   const place = usePlace((state) => state.place);
-  const hasNoRuns = useIsNewHere();
+  const isNewHere = useIsNewHere();
   const zoom = useApp(({ settings }) => settings?.settings.zoom ?? 1);
   const shell = useApp(({ info }) => info?.shell ?? 'browser');
   // Electron zooms the page itself, so the window's width in CSS pixels already reflects the zoom.
   const isRail = useIsRail(shell === 'browser' ? zoom : 1) || place.kind === 'import';
   useMenuKeys();
   useJobToasts();
-  const isWelcome = isWide(place, hasNoRuns);
+  const isWelcome = place.kind === 'home' && isNewHere;
   return (
     <>
       <AppFrame
@@ -115,14 +107,12 @@ function useTitle(isWelcome: boolean): { readonly title: string; readonly isSimu
   const words = useRunMessages();
   const place = usePlace((state) => state.place);
   const runs = useApp((state) => state.runs);
-  const startedAtMs = useApp(({ info }) => info?.startedAtMs ?? null);
   const studies = useApp((state) => state.studies);
   const offices = useApp((state) => state.offices);
   const known = runs ?? [];
   const shown = place.kind === 'run' ? known.find(({ id }) => id === place.id) : undefined;
   const name = placeName(place, isWelcome);
-  const home = { run: homeRun(known, startedAtMs), study: homeStudy(studies ?? [], startedAtMs) };
-  const isSimulated = isSimulatedPlace(place, known, studies ?? [], home);
+  const isSimulated = isSimulatedPlace(place, known, studies ?? []);
   const ofStudy = place.kind === 'study' ? findStudy(allStudies(studies, offices), place.id) : undefined;
   if (ofStudy !== undefined) return { title: ofStudy.title, isSimulated: ofStudy.terms?.isSimulated === true };
   const title = name === 'run' ? (shown === undefined ? t('common.run') : words.name(shown)) : t(`app.places.${name}`);
@@ -199,7 +189,7 @@ function Places({ isRail }: { readonly isRail: boolean }): ReactElement {
         name: t('app.computer.name'),
         role: t(`app.computer.${process}`),
         onSettings: () => go({ kind: 'settings' }),
-        isSettingsCurrent: place.kind === 'settings',
+        isSettingsCurrent: place.kind === 'settings' || place.kind === 'add-model',
       }}
     />
   );
@@ -212,6 +202,7 @@ function Boundary(): ReactElement {
   const runs = useApp((state) => state.runs);
   const datasets = useApp((state) => state.datasets);
   const registered = useApp((state) => state.registered);
+  const isLocked = useApp(({ vault }) => vault?.state === 'locked');
   const egress = useApp((state) => state.egress);
   const startedAtMs = useApp(({ info }) => info?.startedAtMs ?? null);
   const isConnected = useApp(({ link }) => link.isConnected);
@@ -238,18 +229,15 @@ function Boundary(): ReactElement {
         return t('app.boundary.gateClosedAt', { time: format.time(gate.atMs) });
     }
   })();
-  const study = homeStudy(studies ?? [], startedAtMs);
+  const study = currentStudy(studies ?? [], startedAtMs);
   const known = runs ?? [];
-  const shown =
-    place.kind === 'run'
-      ? (known.find(({ id }) => id === place.id) ?? null)
-      : place.kind === 'home'
-        ? homeRun(known, startedAtMs)
-        : liveRun(known);
+  const shown = place.kind === 'run' ? (known.find(({ id }) => id === place.id) ?? null) : liveRun(known);
   const inside = insideOf(shown, datasets, known.length > 0, registered ?? []);
   const process = t(`app.boundary.process.${processState(enclave, runs, isConnected, studies ?? [])}`);
   const insideDetail = ((): string => {
-    if (study?.agreement != null && liveRun(known) === null)
+    if (isLocked && shown === null) return t('app.boundary.locked', { process });
+    // A study's rows describe this computer only if it stores no datasets.
+    if (study?.agreement != null && shown === null && inside.kind !== 'own')
       return t(study.validates ? 'app.boundary.validator' : 'app.boundary.study', {
         rows: format.count(study.agreement[study.validates ? 'testRows' : 'trainRows']),
         process: t(`app.boundary.process.${study.isRunning ? 'working' : 'ready'}`),

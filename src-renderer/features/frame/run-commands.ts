@@ -3,15 +3,15 @@
 import i18next from 'i18next';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { go } from '../../app/places.ts';
+import { watchRun } from '../../app/places.ts';
 import { showSavedToast } from '../../app/saved-toast.ts';
 import { languageOf } from '../../i18n/locale.ts';
 
-/** Starts the sample simulation and navigates to the home page to watch it. Returns false if it could not be started. */
+/** Starts the sample simulation and opens its live view. Returns false if it could not be started. */
 export async function startSample(): Promise<boolean> {
   const started = await attempt(api.runs.startSample());
   if (started === undefined) return false;
-  go({ kind: 'home' });
+  watchRun(started);
   return true;
 }
 

@@ -1,7 +1,7 @@
 // Maps each route to its screen. Most screens are loaded lazily, with placeholders if loading takes a moment.
 
 import { lazy, Suspense, type ReactElement, type ReactNode } from 'react';
-import { usePlace, type Place } from '../../app/places.ts';
+import { formatPlace, usePlace, type Place } from '../../app/places.ts';
 import { HomeScreen } from '../home/home-screen.tsx';
 import { useIsNewHere } from '../home/waiting-card.tsx';
 import { WelcomeScreen } from '../welcome/welcome-screen.tsx';
@@ -13,11 +13,9 @@ const RunScreen = lazy(async () => ({ default: (await import('../runs/run-screen
 const ComparisonScreen = lazy(async () => ({
   default: (await import('../comparison/comparison-screen.tsx')).ComparisonScreen,
 }));
-const ModelsScreen = lazy(async () => ({ default: (await import('../models/models-screen.tsx')).ModelsScreen }));
 const AddModelScreen = lazy(async () => ({ default: (await import('../models/add-model-screen.tsx')).AddModelScreen }));
 const TryScreen = lazy(async () => ({ default: (await import('../models/try-screen.tsx')).TryScreen }));
 const TrustScreen = lazy(async () => ({ default: (await import('../trust/trust-screen.tsx')).TrustScreen }));
-const DataScreen = lazy(async () => ({ default: (await import('../data/data-screen.tsx')).DataScreen }));
 const DatasetScreen = lazy(async () => ({ default: (await import('../data/dataset-screen.tsx')).DatasetScreen }));
 const ImportScreen = lazy(async () => ({
   default: (await import('../dataset-import/import-screen.tsx')).ImportScreen,
@@ -49,12 +47,10 @@ const NewSimulationScreen = lazy(async () => ({
 
 function screenOf(place: Place): ReactNode {
   switch (place.kind) {
-    case 'welcome':
-      return <WelcomeScreen />;
     case 'home':
       return <HomePlace />;
     case 'run':
-      return <RunScreen id={place.id} key={place.id} />;
+      return <RunScreen id={place.id} isWatched={place.isLive === true} key={place.id} />;
     case 'comparison':
       return <ComparisonScreen id={place.id} key={place.id} />;
     case 'new-simulation':
@@ -63,16 +59,12 @@ function screenOf(place: Place): ReactNode {
       return <TestRunScreen />;
     case 'import-trial':
       return <ImportTestRunScreen run={place.run} key={place.run} />;
-    case 'models':
-      return <ModelsScreen />;
     case 'add-model':
       return <AddModelScreen />;
     case 'try':
       return <TryScreen id={place.runId} isStudy={place.isStudy === true} />;
     case 'trust':
       return <TrustScreen tab={place.tab} />;
-    case 'data':
-      return <DataScreen />;
     case 'dataset':
       return <DatasetScreen name={place.name} tab={place.tab ?? 'details'} key={place.name} />;
     case 'import':
@@ -102,15 +94,10 @@ function HomePlace(): ReactElement {
   return useIsNewHere() ? <WelcomeScreen /> : <HomeScreen />;
 }
 
-/** Returns true if the page uses the full width, without the sidebar. */
-export function isWide(place: Place, hasNoRuns: boolean): boolean {
-  return place.kind === 'welcome' || (place.kind === 'home' && hasNoRuns);
-}
-
 function keyOf(place: Place): string {
   switch (place.kind) {
     case 'run':
-      return `run ${place.id}`;
+      return formatPlace(place);
     case 'study':
       return `study ${place.id}`;
     case 'dataset':

@@ -21,7 +21,7 @@ const close = (): void => useSearch.setState({ isOpen: false });
 
 type Found = { readonly id: string; readonly name: string; readonly kind: string; readonly place: Place };
 
-const places = ['home', 'data', 'studies', 'models', 'activity', 'settings'] as const;
+const places = ['home', 'studies', 'activity', 'settings'] as const;
 
 function useEverything(): readonly Found[] {
   const { t } = useTexts();

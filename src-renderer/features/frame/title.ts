@@ -6,20 +6,12 @@ import { isTakingPart } from '../../app/study-facts.ts';
 import type { Place } from '../../app/places.ts';
 
 /** Returns the i18n key of the page's name, under `app.places`. */
-export function placeName(place: Place, isWelcome: boolean): Place['kind'] {
+export function placeName(place: Place, isWelcome: boolean): Place['kind'] | 'welcome' {
   return place.kind === 'home' && isWelcome ? 'welcome' : place.kind;
 }
 
-/** @param home The run and the study that the home page features. */
-export function isSimulatedPlace(
-  place: Place,
-  runs: readonly RunSummary[],
-  studies: readonly StudyView[],
-  home: { readonly run: RunSummary | null; readonly study: StudyView | null },
-): boolean {
+export function isSimulatedPlace(place: Place, runs: readonly RunSummary[], studies: readonly StudyView[]): boolean {
   switch (place.kind) {
-    case 'home':
-      return home.run?.kind === 'simulate' || home.study?.terms.isSimulated === true;
     case 'study':
       return studies.find(({ id }) => id === place.id)?.terms.isSimulated === true;
     case 'trust':

@@ -1,4 +1,4 @@
-// Shows a toast when adding a model succeeds or fails while the user is on another page. The Models page shows the outcome itself,
+// Shows a toast when adding a model succeeds or fails while the user is on another page. The Settings page shows the outcome itself,
 // and so does the setup of a test run for the model that it downloads.
 
 import { useEffect, useRef } from 'react';
@@ -16,8 +16,8 @@ export function useJobToasts(): void {
   useEffect(() => {
     const ended = newlyEnded(before.current, jobs);
     before.current = jobs;
-    if (page === 'models') return;
-    const action = { label: t('app.places.models'), onPress: () => go({ kind: 'models' }) };
+    if (page === 'settings') return;
+    const action = { label: t('app.places.settings'), onPress: () => go({ kind: 'settings' }) };
     for (const { state, title, model } of ended) {
       if (page === 'trial' && title === suggestedGenerator?.repo) continue;
       if (state === 'done') toasts.show({ message: t('models.jobs.done', { model: model ?? title }), action });

@@ -55,8 +55,10 @@ export function GenerateStart({ source }: { readonly source: OwnSource }): React
             blockedReason={mayUse ? understood.problem : t('trial.untold')}
             onStart={async (tuning) => {
               const choice = { ...texts, mayUse: true } as const;
-              await api.trials.start({ ...alone, ticket, choice, tuning, confirmsReading: understood.isConfirmed });
+              const confirmsReading = understood.isConfirmed;
+              const started = await api.trials.start({ ...alone, ticket, choice, tuning, confirmsReading });
               chooseForTestRun(null);
+              return started;
             }}
           >
             {isSample ? null : (

@@ -16,7 +16,7 @@ import { NumberField } from '../../components/number-field.tsx';
 import { Select } from '../../components/select.tsx';
 import { api } from '../../app/api.ts';
 import { failureOf } from '../../app/failures.ts';
-import { go } from '../../app/places.ts';
+import { go, watchRun } from '../../app/places.ts';
 import { roughRange } from '../../app/rough-time.ts';
 import { liveRun } from '../../app/run-facts.ts';
 import { useApp } from '../../app/use-app.ts';
@@ -29,7 +29,7 @@ import './generate.css';
 
 type TuningCardProps = Pick<TuningRequest, 'task' | 'rows'> & {
   readonly measure: (model: string) => Promise<TextLengths>;
-  readonly onStart: (tuning: Tuning) => Promise<unknown>;
+  readonly onStart: (tuning: Tuning) => Promise<{ readonly id: string }>;
   readonly blockedReason?: string | undefined;
   readonly startLabel?: string | undefined;
   /** Shown beside the start button. */
@@ -81,8 +81,7 @@ function TuningForm(props: TuningCardProps & { readonly models: readonly string[
   const start = async (): Promise<void> => {
     setStarting(true);
     try {
-      await onStart({ model, epochs, learningRate });
-      go({ kind: 'home' });
+      watchRun(await onStart({ model, epochs, learningRate }));
     } catch (error) {
       setRefusal(failureOf(error));
       setStarting(false);

@@ -1,4 +1,4 @@
-// The Pause, Resume and Stop buttons of an active or paused run, shared by the home page and the run's page.
+// The Pause, Resume and Stop buttons of an active or paused run.
 
 import type { ReactElement } from 'react';
 import type { RunSummary } from '../../../src-main/contract/index.ts';

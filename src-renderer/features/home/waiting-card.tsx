@@ -17,9 +17,8 @@ import './home.css';
 
 function placeOf({ kind, id }: WaitingItem): Place {
   switch (kind) {
-    case 'vault':
-      return { kind: 'data' };
     case 'run':
+    case 'runResult':
       return { kind: 'run', id };
     case 'import':
     case 'signImport':
@@ -39,7 +38,7 @@ async function act(item: WaitingItem): Promise<void> {
   switch (kind) {
     case 'run':
       return await resumeRun(id);
-    case 'vault':
+    case 'runResult':
     case 'import':
     case 'signImport':
     case 'signDataset':
@@ -53,25 +52,23 @@ async function act(item: WaitingItem): Promise<void> {
   }
 }
 
-/** @param shownRun The run that the page features, which has its own button to resume it. */
-export function WaitingForYou({ shownRun }: { readonly shownRun?: string }): ReactElement | null {
+export function WaitingForYou(): ReactElement | null {
   const { t } = useTexts();
   const words = useRunMessages();
   const seen = useSeenResults(({ ids }) => ids);
   const state = useApp(
-    useShallow(({ studies, offices, runs, imports, registered, vault }) => ({
+    useShallow(({ studies, offices, runs, imports, registered, info }) => ({
       studies,
       offices,
       runs,
       imports,
       registered,
-      vault,
+      info,
     })),
   );
-  const items = waitingItems(state, seen, Date.now()).filter(({ kind, id }) => kind !== 'run' || id !== shownRun);
+  const items = waitingItems(state, seen, Date.now());
   if (items.length === 0) return null;
-  const titleOf = (item: WaitingItem): string =>
-    item.kind === 'run' ? words.name(item.run) : item.kind === 'vault' ? t('waiting.vault.title') : item.title;
+  const titleOf = (item: WaitingItem): string => ('run' in item ? words.name(item.run) : item.title);
   return (
     <Card title={t('waiting.title')}>
       <ul className="plain-list waiting-list">
@@ -95,7 +92,7 @@ export function WaitingForYou({ shownRun }: { readonly shownRun?: string }): Rea
   );
 }
 
-/** Returns true if the welcome page replaces the home page, because there is no run or study and nothing is waiting for the user. */
+/** Returns true if the welcome page replaces the home page, because this computer has no run, study, dataset or import. */
 export function useIsNewHere(): boolean {
   return useApp(
     (state) =>
@@ -103,6 +100,8 @@ export function useIsNewHere(): boolean {
       state.runsFailure === null &&
       (state.registered ?? []).length === 0 &&
       (state.studies ?? []).length + (state.offices ?? []).length === 0 &&
-      waitingItems(state, [], Date.now()).length === 0,
+      state.vault?.state !== 'locked' &&
+      state.vaultFailure === null &&
+      (state.imports ?? []).every((view) => view.state === 'signed'),
   );
 }

@@ -13,10 +13,9 @@ export type WaitingItem =
       readonly id: string;
       readonly title: string;
     }
-  | { readonly kind: 'run'; readonly id: string; readonly run: RunSummary }
-  | { readonly kind: 'vault'; readonly id: 'vault' };
+  | { readonly kind: 'run' | 'runResult'; readonly id: string; readonly run: RunSummary };
 
-export type WaitingState = Pick<AppState, 'studies' | 'offices' | 'runs' | 'imports' | 'registered' | 'vault'>;
+export type WaitingState = Pick<AppState, 'studies' | 'offices' | 'runs' | 'imports' | 'registered' | 'info'>;
 
 /** A result that the user has not opened is listed for this long. */
 const resultListedMs = 7 * 86_400_000;
@@ -26,7 +25,7 @@ const canContinue = ({ state, failure }: RunSummary): boolean => canResume(state
 
 /**
  * Returns the items in order of urgency: first those that other hospitals may be waiting for, then new results, then the user's own work.
- * @param seen The IDs of the finished studies that the user has opened.
+ * @param seen The IDs of the finished studies and runs that the user has opened.
  */
 export function waitingItems(state: WaitingState, seen: readonly string[], nowMs: number): readonly WaitingItem[] {
   const studies = allStudies(state.studies, state.offices);
@@ -47,15 +46,20 @@ export function waitingItems(state: WaitingState, seen: readonly string[], nowMs
   const runs = state.runs ?? [];
   // Only one run can be active at a time.
   const resumable = liveRun(runs) === null ? runs.filter(canContinue).slice(0, maxRuns) : [];
-  // A locked vault hides its imports and datasets. One request to unlock it is enough.
-  const isLocked = state.vault?.state === 'locked';
-  const unlock = steps.some(({ kind }) => kind === 'unlock') ? [] : [{ kind: 'vault', id: 'vault' } as const];
   return [
     ...steps,
     ...results,
-    ...(isLocked ? unlock : dataItems(state)),
+    ...runResults(state, seen),
+    ...dataItems(state),
     ...resumable.map((run): WaitingItem => ({ kind: 'run', id: run.id, run })),
   ];
+}
+
+/** Lists the newest run if it has finished since the app was launched, while the user was on another page. */
+function runResults({ runs, info }: WaitingState, seen: readonly string[]): readonly WaitingItem[] {
+  const [run] = runs ?? [];
+  if (run?.state !== 'finished' || info === null || seen.includes(run.id)) return [];
+  return (run.finishedAtMs ?? 0) >= info.startedAtMs ? [{ kind: 'runResult', id: run.id, run }] : [];
 }
 
 function dataItems({ imports, registered }: WaitingState): readonly WaitingItem[] {

@@ -1,4 +1,4 @@
-// The form for adding a base model from a folder, a GGUF file or a hub. It only starts the job; the Models page shows the downloading,
+// The form for adding a base model from a folder, a GGUF file or a hub. It only starts the job; the Settings page shows the downloading,
 // checking and copying.
 
 import { useRef, useState, type ReactElement } from 'react';
@@ -26,7 +26,7 @@ import './models.css';
 
 export function AddModelScreen(): ReactElement {
   const { t } = useTexts();
-  const crumb = useModelsCrumb();
+  const crumb = useSettingsCrumb();
   const shell = useApp(({ info }) => info?.shell ?? null);
   if (shell === null)
     return (
@@ -38,14 +38,14 @@ export function AddModelScreen(): ReactElement {
   return <AddModelForm hasDialog={shell === 'electron'} />;
 }
 
-function useModelsCrumb(): { readonly label: string; readonly href: string } {
+function useSettingsCrumb(): { readonly label: string; readonly href: string } {
   const { t } = useTexts();
-  return { label: t('common.models'), href: formatPlace({ kind: 'models' }) };
+  return { label: t('app.places.settings'), href: formatPlace({ kind: 'settings' }) };
 }
 
 function AddModelForm({ hasDialog }: { readonly hasDialog: boolean }): ReactElement {
   const { t } = useTexts();
-  const crumb = useModelsCrumb();
+  const crumb = useSettingsCrumb();
   const [draft] = useState(() => hubRequests.store.getState().draft);
   const [way, setWay] = useState<ModelSource>(draft === null ? 'folder' : 'hub');
   const [chosen, setChosen] = useState<Readonly<Record<'folder' | 'gguf', Chosen | null>>>({

@@ -1,4 +1,4 @@
-// A hook that starts the job for adding a model and then navigates to the Models page. An immediate error is kept for the form to show.
+// A hook that starts the job for adding a model and then navigates to the Settings page. An immediate error is kept for the form to show.
 // An upload continues if the user leaves the form, and a failure is then shown as a toast.
 
 import { useEffect, useRef, useState } from 'react';
@@ -53,7 +53,7 @@ export function useAdding(): Adding {
     setFailure(null);
     try {
       await work;
-      if (isShown.current) go({ kind: 'models' });
+      if (isShown.current) go({ kind: 'settings' });
     } catch (error) {
       const reason = failureOf(error);
       if (reason.code === 'cancelled') return;

@@ -112,7 +112,7 @@ export function DataFields({ value, onChange }: DataFieldsProps): ReactElement {
         {isLocked ? (
           <p className="t2 sm">
             {t('runs.newSimulation.locked')}{' '}
-            <Link href={formatPlace({ kind: 'data' })}>{t('governance.vault.unlock')}</Link>
+            <Link href={formatPlace({ kind: 'home' })}>{t('governance.vault.unlock')}</Link>
           </p>
         ) : null}
       </div>

@@ -27,7 +27,7 @@ import { Note } from '../../components/note.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { formatPlace, go } from '../../app/places.ts';
+import { formatPlace, watchRun } from '../../app/places.ts';
 import { liveRun } from '../../app/run-facts.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
@@ -106,7 +106,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
     setStarting(true);
     const started = await attempt(api.runs.start(runOf(asked)));
     if (started === undefined) setStarting(false);
-    else go({ kind: 'home' });
+    else watchRun(started);
   };
   const data = { dataset: fields.dataset ?? null, study: fields.study ?? null, sample: fields.sample };
   const rows = useRows(data);

@@ -1,6 +1,7 @@
-// A run's page: the live view until the run has finished, and its results afterwards.
+// A run's page: the live view until the run has finished, and its results afterwards. A user who is watching the run keeps the live view
+// and opens the result from there.
 
-import type { ReactElement } from 'react';
+import { useEffect, type ReactElement } from 'react';
 import type { RunRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
@@ -9,20 +10,22 @@ import { PageHeader, type Crumb } from '../../components/page-header.tsx';
 import { formatPlace, go } from '../../app/places.ts';
 import { isLive } from '../../app/run-facts.ts';
 import { useRunMessages } from '../../app/run-messages.ts';
+import { markResultSeen } from '../../app/seen-results.ts';
 import { useRunRecord } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { LiveRun } from '../home/live-run.tsx';
+import { UseModelButton } from '../models/use-model-button.tsx';
 import { FinishedRun } from './finished-run.tsx';
 import { RunPageActions } from './run-page-actions.tsx';
 import { RunRecordCard } from './run-record-card.tsx';
 import { RunStateTag } from './runs-table.tsx';
 import { Unread } from '../frame/unread.tsx';
 
-export function RunScreen({ id }: { readonly id: string }): ReactElement {
+export function RunScreen({ id, isWatched }: { readonly id: string; readonly isWatched: boolean }): ReactElement {
   const { t } = useTexts();
   const { record, failure, retry } = useRunRecord(id);
   const breadcrumb: readonly Crumb[] = [{ label: t('app.places.home'), href: formatPlace({ kind: 'home' }) }];
-  if (record !== null) return <KnownRun record={record} breadcrumb={breadcrumb} />;
+  if (record !== null) return <KnownRun record={record} breadcrumb={breadcrumb} isWatched={isWatched} />;
   return (
     <div className="page">
       <PageHeader title={t('app.places.run', { run: id })} breadcrumb={breadcrumb} />
@@ -39,24 +42,29 @@ export function RunScreen({ id }: { readonly id: string }): ReactElement {
   );
 }
 
-type KnownRunProps = { readonly record: RunRecord; readonly breadcrumb: readonly Crumb[] };
+type KnownRunProps = { readonly record: RunRecord; readonly breadcrumb: readonly Crumb[]; readonly isWatched: boolean };
 
-function KnownRun({ record, breadcrumb }: KnownRunProps): ReactElement {
+function KnownRun({ record, breadcrumb, isWatched }: KnownRunProps): ReactElement {
   const { t } = useTexts();
   const words = useRunMessages();
   const { summary, plan } = record;
-  if (summary.state === 'finished' && plan !== null)
+  const { id } = summary;
+  const isFinished = summary.state === 'finished';
+  useEffect(() => {
+    if (isFinished) markResultSeen(id);
+  }, [id, isFinished]);
+  if (isFinished && !isWatched && plan !== null)
     return <FinishedRun record={record} plan={plan} breadcrumb={breadcrumb} />;
   return (
     <LiveRun
       record={record}
-      title={words.name(summary)}
+      title={isWatched ? words.title(summary) : words.name(summary)}
       breadcrumb={breadcrumb}
       tag={<RunStateTag run={summary} />}
-      actions={<RunPageActions run={summary} />}
-      hidesStatusAction
+      actions={isFinished ? <UseModelButton tried={{ id, from: 'run' }} /> : <RunPageActions run={summary} />}
+      hidesStatusAction={!isFinished && !isLive(summary.state)}
     >
-      {plan === null || isLive(summary.state) ? null : (
+      {plan === null || isFinished || isLive(summary.state) ? null : (
         <Disclosure title={t('runs.tabs.record')}>
           <RunRecordCard record={record} plan={plan} />
         </Disclosure>

@@ -11,6 +11,7 @@ import { formatPlace } from '../../app/places.ts';
 import { appStore, readAll, useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { AboutFacts } from '../help/about-facts.tsx';
+import { BaseModels } from '../models/base-models.tsx';
 import { AppearanceCard, ChartsCard, ClosingCard, LoginCard, NotificationsCard } from './general-cards.tsx';
 import { HubCard } from './hub-card.tsx';
 import { ProxyCard } from './proxy-card.tsx';
@@ -41,6 +42,7 @@ function Cards(): ReactElement {
   return (
     <>
       <AppearanceCard settings={settings} info={info} />
+      <BaseModels />
       <div className="split even">
         <ChartsCard settings={settings} />
         <ClosingCard settings={settings} info={info} />

@@ -27,7 +27,7 @@ export function StoredDataCard(): ReactElement {
         {vault?.state === 'locked' && (
           <div className="row wrap">
             <span>{t('settings.stored.locked')}</span>
-            <Button onPress={() => go({ kind: 'data' })}>{t('governance.vault.unlock')}</Button>
+            <Button onPress={() => go({ kind: 'home' })}>{t('governance.vault.unlock')}</Button>
           </div>
         )}
         {vault?.state === 'open' && (

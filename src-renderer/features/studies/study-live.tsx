@@ -1,5 +1,4 @@
-// The live view of a study: its status, diagram, results and rounds, with the study office's cards if this computer is the office. The
-// home page and the study's page both show it.
+// The live view of a study: its status, diagram, results and rounds, with the study office's cards if this computer is the office.
 
 import { useDeferredValue, type ReactElement } from 'react';
 import type { StudyRoles } from '../../app/study-roles.ts';
@@ -20,9 +19,7 @@ import { Disclosure } from '../../components/disclosure.tsx';
 import { pendingCount } from '../../../src-main/contract/index.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
-type StudyLiveProps = { readonly roles: StudyRoles; readonly isOnHome?: boolean };
-
-export function StudyLive({ roles, isOnHome = false }: StudyLiveProps): ReactElement {
+export function StudyLive({ roles }: { readonly roles: StudyRoles }): ReactElement {
   const { t } = useTexts();
   const { office } = roles;
   const study = roles.study?.agreement ? roles.study : null;
@@ -47,22 +44,22 @@ export function StudyLive({ roles, isOnHome = false }: StudyLiveProps): ReactEle
     <>
       {isPanelFirst && panel}
       <StudyResults roles={roles} />
-      {office && !isOnHome && <OfficeFiles record={office} />}
+      {office && <OfficeFiles record={office} />}
       {!isPanelFirst && panel}
-      {!isOnHome && <StagesCard roles={roles} />}
+      <StagesCard roles={roles} />
       <RoundsCard
         names={office?.names}
         recorded={rounds}
         reported={view?.completed}
         measure={trainer === null ? 'loss' : measureOfStudy(trainer)}
       />
-      {office && !isOnHome && <OfficeServer record={office} />}
+      {office && <OfficeServer record={office} />}
     </>
   );
   return (
     <div className="page">
-      <StatusCard roles={roles} isOnHome={isOnHome} />
-      {study && !isOnHome && awaitsComparison(study) && <MembersCard study={study} />}
+      <StatusCard roles={roles} />
+      {study && awaitsComparison(study) && <MembersCard study={study} />}
       {study && <HospitalWarnings study={study} />}
       {study && <DataWarnings study={study} />}
       {study?.state !== 'running' || study.progress.states === null ? null : (

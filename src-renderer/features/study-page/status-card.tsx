@@ -16,15 +16,9 @@ import { leadingOffice, nextSteps } from './next-steps.ts';
 import { StudyProblem } from './study-problem.tsx';
 import { takeStep } from './take-step.ts';
 
-type StatusProps = {
-  readonly roles: StudyRoles;
-  /** On Home, the list of what is waiting already has the next step and its button, so the status does not repeat them. */
-  readonly isOnHome: boolean;
-};
-
 const doubtTones = { few: 'idle', guessing: 'learnedNothing' } as const;
 
-export function StatusCard({ roles, isOnHome }: StatusProps): ReactElement {
+export function StatusCard({ roles }: { readonly roles: StudyRoles }): ReactElement {
   const { t, language } = useTexts();
   const { study, terms } = roles;
   const count = headlineCount(roles);
@@ -36,13 +30,10 @@ export function StatusCard({ roles, isOnHome }: StatusProps): ReactElement {
   const isLocked = study?.state === 'failed' && study.failure?.code === 'vault-locked';
   const problem = study?.state === 'failed' && !isLocked ? study : null;
   // The forms to unlock the vault and to confirm the members' code are on this page, so those steps need no button.
-  const steps = nextSteps(roles, Date.now()).filter(
-    ({ kind }) => kind !== 'unlock' && (isOnHome || kind !== 'compare'),
-  );
+  const steps = nextSteps(roles, Date.now()).filter(({ kind }) => kind !== 'unlock' && kind !== 'compare');
   const step = steps.find(({ id }) => office === null || id === office.id);
-  const isListed = isOnHome && step !== undefined && step.kind !== 'send' && step.kind !== 'shortage';
   const action =
-    step === undefined || isOnHome ? (
+    step === undefined ? (
       <Suggestion roles={roles} />
     ) : (
       <Button variant="primary" onPress={() => void takeStep(step)}>
@@ -58,7 +49,7 @@ export function StatusCard({ roles, isOnHome }: StatusProps): ReactElement {
           secondLine={[result.doubt?.text ?? [], kept].flat().join(' ') || undefined}
           action={action}
         />
-      ) : isListed ? null : office === null ? (
+      ) : office === null ? (
         study && problem === null && <StudyStatusLine study={study} action={action} />
       ) : (
         <OfficeStatusLine record={office} action={action} />

@@ -16,7 +16,7 @@ import { Card } from '../../components/card.tsx';
 import { Checkbox } from '../../components/checkbox.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { go } from '../../app/places.ts';
+import { watchRun } from '../../app/places.ts';
 import { liveRun } from '../../app/run-facts.ts';
 import { useCallResult } from '../../app/use-call-result.ts';
 import { useApp } from '../../app/use-app.ts';
@@ -152,7 +152,7 @@ function TestRunForm({
     setStarting(false);
     if (started === undefined) return;
     chooseForTestRun(null);
-    go({ kind: 'home' });
+    watchRun(started);
   };
   return (
     <>

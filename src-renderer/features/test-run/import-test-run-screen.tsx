@@ -33,7 +33,7 @@ export function ImportTestRunScreen({ run }: { readonly run: string }): ReactEle
       <PageHeader
         title={t('trial.import.title')}
         help={t('trial.import.help')}
-        breadcrumb={[{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }]}
+        breadcrumb={[{ label: t('app.places.home'), href: formatPlace({ kind: 'home' }) }]}
       />
       {isOpen ? (
         failure === null ? (

@@ -4,7 +4,7 @@ import { useState, type ReactElement } from 'react';
 import { Button } from '../../components/button.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { VerdictShape } from '../../components/verdict-shape.tsx';
-import { formatPlace, type Place } from '../../app/places.ts';
+import { formatPlace, go, type Place } from '../../app/places.ts';
 import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { startSample } from '../frame/run-commands.ts';
@@ -18,7 +18,7 @@ export function WelcomeScreen(): ReactElement {
   const isReady = useApp(({ enclave }) => enclave?.state === 'ready');
   const start = async (): Promise<void> => {
     setStarting(true);
-    // On success the home page replaces this screen, so the state is reset only on failure.
+    // On success the run's page replaces this screen, so the state is reset only on failure.
     if (!(await startSample())) setStarting(false);
   };
   return (
@@ -51,15 +51,21 @@ export function WelcomeScreen(): ReactElement {
           ) : null}
         </section>
         <section className="card welcome-own">
-          <div className="body">
+          <div className="body stack">
             <OwnFile headingLevel={2} />
+            <div className="row between wrap">
+              <p className="sm t2">{t('home.welcome.importText')}</p>
+              <Button icon="plus" onPress={() => go({ kind: 'import', id: null, page: null })}>
+                {t('data.import')}
+              </Button>
+            </div>
           </div>
         </section>
         <ul className="welcome-options">
           <Option
-            icon="home"
-            title={t('home.welcome.setUp')}
-            text={t('home.welcome.setUpText')}
+            icon="gear"
+            title={t('app.places.settings')}
+            text={t('home.welcome.settingsText')}
             place={{ kind: 'settings' }}
           />
           <Option

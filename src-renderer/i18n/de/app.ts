@@ -17,9 +17,7 @@ export const app: Texts<typeof english> = {
     paper: 'Bericht',
     welcome: 'Willkommen',
     home: 'Start',
-    data: 'Daten',
     studies: 'Studien',
-    models: 'Modelle',
     trust: 'Vertrauen',
     activity: 'Aktivität',
     settings: 'Einstellungen',
@@ -49,6 +47,7 @@ export const app: Texts<typeof english> = {
     unknown: 'nicht verbunden',
   },
   boundary: {
+    locked: 'gespeicherte Daten gesperrt · {{process}}',
     noData: 'noch keine Daten',
     simulation: '{{hospitals}} virtuelle Krankenhäuser · {{rows}} Zeilen · {{process}}',
     simulationEarly: '{{hospitals}} virtuelle Krankenhäuser · {{process}}',

@@ -5,57 +5,20 @@ import type { Texts } from '../texts.ts';
 import { catalogues } from '../../../src-main/contract/index.ts';
 
 export const data: Texts<typeof english> = {
-  help: 'Datensätze werden auf diesem Computer gespeichert und verarbeitet.',
-  none: 'Noch keine Datensätze.',
-  noneText: 'Die mitgelieferten Beispieldaten fehlen. Installieren Sie Cloister neu.',
-  sample: 'Beispiel',
   samples: catalogues.de.sampleTitles,
-  columns: {
-    columns: 'Verwendete Spalten',
-    usedIn: 'Verwendet in',
-  },
-  columnsUsed: '{{used}} von {{all}}',
   answers: { no: 'nein', yes: 'ja' },
-  usedIn_one: '{{runs}} Lauf',
-  usedIn_other: '{{runs}} Läufen',
-  unused: 'noch keinem Lauf',
   detail: {
-    title: 'Inhalt',
-    aboutLetters:
-      'Englische Entlassbriefe aus vier Krankenhäusern mit dem Label Ja oder Nein: Wurde während des Aufenthalts eine tiefe Venenthrombose oder Lungenembolie diagnostiziert? Drei von zehn sind positiv. Briefe und Labels stammen von einem Sprachmodell; kein Patient ist echt.',
-    aboutPairs:
-      'Paare aus Patientenfrage und Referenzfrage mit dem Label Ja oder Nein: Beantwortet eine Antwort auf die Referenzfrage auch die Patientenfrage? Paare und Labels stammen von einem Sprachmodell.',
-    file: 'Datei',
     split: 'Aufteilung',
-    splitValue: '{{train}} Training, {{validation}} Validierung, {{test}} Test',
-    leftOut: 'Ausgeschlossene Zeilen',
-    leftOutValue_one: '{{rows}} Zeile ohne Text oder Label',
-    leftOutValue_other: '{{rows}} Zeilen ohne Text oder Label',
     labels: 'Labels',
-    answerValue: '{{answer}} (in der Datei {{label}})',
     columnsValue: '{{used}} von {{all}}: {{names}}',
-    columnsLeftOut: 'Ausgeschlossene Spalten',
   },
   import: 'Datensatz importieren …',
-  registered: 'Datensätze dieses Krankenhauses',
-  registeredEmptyText: 'Importierte Dateien werden auf diesem Computer verarbeitet und nicht versendet.',
-  sampleTable: 'Beispieldatensätze',
   list: {
     misread: 'Möglicher Importfehler',
     version: 'Version {{version}}',
-    identifiers: 'Identifikatoren',
-    identifiersValue: '{{found}} im Import, {{kept}} behalten',
     approval: 'Erlaubnis',
-    optOuts: 'Widerrufen',
     people_one: '{{people}} Patient',
     people_other: '{{people}} Patienten',
-    nobody: 'keine',
-  },
-  open: {
-    at: 'Import bei Schritt {{number}} von {{steps}} unterbrochen: {{page}}.',
-    ready: 'Der Import ist bereit zur Unterschrift.',
-    working: '{{file}} wird gelesen: {{percent}}.',
-    proceed: 'Fortsetzen',
   },
   states: {
     ready: 'Bereit',
@@ -86,7 +49,7 @@ export const data: Texts<typeof english> = {
     missing: 'Dieser Datensatz wurde auf diesem Computer nicht gefunden.',
     missingText:
       'Der Datensatz liegt möglicherweise auf einem anderen Computer, oder die gespeicherten Daten sind gesperrt.',
-    all: 'Alle Datensätze',
+    all: 'Alle Fragestellungen',
     newVersionTitle: 'Neue Version importieren',
     newVersionHelp:
       'Damit ändern Sie Spalten oder Schwärzung; verwenden Sie sonst „Briefe hinzufügen“. Wählen Sie eine Datei mit allen Zeilen. Unveränderte Zeilen behalten die hier eingegebenen Labels und Formulare.',

@@ -26,9 +26,9 @@ export const help: Texts<typeof english> = {
     first: {
       title: 'Ihr erster Lauf',
       start:
-        'Wählen Sie „Simulation starten“ auf der Startseite oder im Menü „Lauf“. Vier virtuelle Krankenhäuser trainieren wenige Minuten lang mit synthetischen Entlassbriefen.',
+        'Wählen Sie „Simulation starten“ auf der Willkommensseite oder im Menü „Lauf“. Vier virtuelle Krankenhäuser trainieren wenige Minuten lang mit synthetischen Entlassbriefen.',
       watch:
-        'Die Startseite zeigt den Fortschritt des Laufs und ob er im Zeitplan liegt. Sie können inzwischen andere Seiten verwenden oder das Fenster schließen.',
+        'Die Seite des Laufs zeigt seinen Fortschritt und ob er im Zeitplan liegt. Sie können inzwischen andere Seiten verwenden oder das Fenster schließen.',
       result: 'Wenn der Lauf abgeschlossen ist, wählen Sie „Ergebnis ansehen“.',
       vary: 'Mit „Neue Simulation …“ im Menü „Lauf“ wählen Sie die Zahl der Krankenhäuser, die Unterschiede ihrer Daten, die Runden, das Basismodell und den Adapter. Eigene Datensätze werden ohne virtuelle Krankenhäuser trainiert, sofern Sie keine hinzufügen.',
     },
@@ -64,7 +64,7 @@ export const help: Texts<typeof english> = {
     models: {
       title: 'Modelle',
       builtIn:
-        'Cloister enthält ein kleines Modell. Unter „Modelle“ können Sie weitere aus einem Ordner, einer GGUF-Datei oder einem Modell-Hub hinzufügen.',
+        'Cloister enthält ein kleines Modell. In den Einstellungen können Sie weitere aus einem Ordner, einer GGUF-Datei oder einem Modell-Hub hinzufügen.',
       hub: 'Downloads von einem Hub verwenden das Netzwerk und werden unter Vertrauen › Gesendete Daten gezählt. Adresse und Zugangstoken des Hubs legen Sie in den Einstellungen fest.',
       try: '„Dieses Modell verwenden“ berechnet Vorhersagen für den Rest eines Datensatzes, eine neue Datei oder einen erfundenen Text. Ihre Eingabe wird nicht gespeichert.',
     },
@@ -78,7 +78,7 @@ export const help: Texts<typeof english> = {
     data: {
       title: 'Ihre eigenen Daten',
       import:
-        '„Datensatz importieren …“ unter „Daten“ liest eine aus Ihren Krankenhaussystemen exportierte Datei, prüft sie auf Identifikatoren wie Namen und Kennnummern und speichert den Datensatz verschlüsselt auf diesem Computer.',
+        '„Datensatz importieren …“ auf der Startseite liest eine aus Ihren Krankenhaussystemen exportierte Datei, prüft sie auf Identifikatoren wie Namen und Kennnummern und speichert den Datensatz verschlüsselt auf diesem Computer.',
       permission:
         'Bevor eine Studie mit einem Datensatz trainieren darf, trägt eine datenverantwortliche Person das Votum, das Projekt und ein Enddatum ein. Läuft diese Erlaubnis ab, endet das Training. Labelvergabe und Testläufe auf diesem Computer brauchen kein Votum.',
       where:

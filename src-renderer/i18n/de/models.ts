@@ -4,7 +4,6 @@ import type { models as english } from '../en/models.ts';
 import type { Texts } from '../texts.ts';
 
 export const models: Texts<typeof english> = {
-  help: 'Die Basismodelle auf diesem Computer. Trainierte Modelle stehen bei ihrer Fragestellung auf der Startseite.',
   add: 'Modell hinzufügen …',
   base: {
     title: 'Basismodelle',

@@ -5,7 +5,9 @@ import type { Texts } from '../texts.ts';
 
 export const question: Texts<typeof english> = {
   list: 'Fragestellungen',
-  locked: 'Ihre Fragestellungen erscheinen, sobald die gespeicherten Daten entsperrt sind.',
+  none: 'Noch keine Fragestellungen.',
+  noneText:
+    'Importieren Sie dafür einen Datensatz. Die Datei wird auf diesem Computer verarbeitet und nicht versendet.',
   otherRuns: 'Weitere Läufe',
   tabs: {
     letters: 'Briefe',
@@ -16,7 +18,7 @@ export const question: Texts<typeof english> = {
   },
   columns: {
     question: 'Fragestellung',
-    changed: 'Letzte Version',
+    toReview: 'Zu prüfen',
     model: 'Modell',
     data: 'Daten',
     result: 'Lokales Testergebnis',

@@ -224,7 +224,7 @@ export const settings: Texts<typeof english> = {
     modelCount_one: '{{models}} Modell, {{size}}',
     modelCount_other: '{{models}} Modelle, {{size}}',
     notCounted: 'nicht gemessen',
-    removeHint: 'Läufe löschen Sie unter „Läufe“, Modelle unter „Modelle“.',
+    removeHint: 'Einen Lauf löschen Sie auf seiner Seite, ein Modell oben unter „Basismodelle“.',
   },
   about: { title: 'Über Cloister', more: 'Lizenzen und bekannte Grenzen' },
 };

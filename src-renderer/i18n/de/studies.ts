@@ -50,7 +50,6 @@ export const studies: Texts<typeof english> = {
   ...unattested,
   members,
   actions: {
-    see: 'Studie anzeigen',
     trust: 'Attestierung des Servers anzeigen',
     ask: 'Modell fragen',
   },

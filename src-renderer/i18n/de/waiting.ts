@@ -67,15 +67,11 @@ export const waiting: Texts<typeof english> = {
     short: 'Sie: Einladungen versenden',
   },
   result: { text: 'Die Studie ist abgeschlossen.', button: 'Ergebnisse anzeigen' },
+  runResult: { text: 'Der Lauf ist abgeschlossen.', button: 'Ergebnis ansehen' },
   import: { text: 'Dieser Import ist nicht abgeschlossen.', button: 'Import fortsetzen' },
   signImport: { text: 'Dieser Import kann jetzt unterschrieben werden.', button: 'Prüfen und unterschreiben' },
   signDataset: { text: 'Dieser Datensatz braucht eine zweite Unterschrift.', button: 'Datensatz anzeigen' },
   label: { text: 'Dieser Datensatz hat noch keine Labels.', button: 'Labeln beginnen' },
   labelMore: { text: 'Das Labeln ist noch nicht abgeschlossen.', button: 'Weiter labeln' },
   run: { text: 'Dieser Lauf ist nicht abgeschlossen. Der Fortschritt ist gespeichert.', button: 'Lauf fortsetzen' },
-  vault: {
-    title: 'Gespeicherte Daten',
-    text: 'Ihre Datensätze, Importe und Labels sind gesperrt.',
-    button: 'Entsperren …',
-  },
 };

@@ -16,9 +16,7 @@ export const app = defineTexts({
     paper: 'Report',
     welcome: 'Welcome',
     home: 'Home',
-    data: 'Data',
     studies: 'Studies',
-    models: 'Models',
     trust: 'Trust',
     activity: 'Activity',
     settings: 'Settings',
@@ -48,6 +46,7 @@ export const app = defineTexts({
     unknown: 'not connected',
   },
   boundary: {
+    locked: 'stored data locked · {{process}}',
     noData: 'no data yet',
     // Describes the data on this computer while a simulation is running or on screen.
     simulation: '{{hospitals}} virtual hospitals · {{rows}} rows · {{process}}',

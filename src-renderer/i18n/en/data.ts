@@ -1,60 +1,23 @@
-// The English texts of the Data page and of a dataset's page.
+// The English texts of a dataset's page.
 
 import { defineTexts } from '../texts.ts';
 import { catalogues } from '../../../src-main/contract/index.ts';
 
 export const data = defineTexts({
-  help: 'Datasets are stored and processed on this computer.',
-  none: 'No datasets yet.',
-  noneText: 'The sample dataset is missing. Reinstall Cloister to restore it.',
-  sample: 'Sample',
   samples: catalogues.en.sampleTitles,
-  columns: {
-    columns: 'Columns used',
-    usedIn: 'Used in',
-  },
-  columnsUsed: '{{used}} of {{all}}',
   answers: { no: 'no', yes: 'yes' },
-  usedIn_one: '{{runs}} run',
-  usedIn_other: '{{runs}} runs',
-  unused: 'no runs yet',
   detail: {
-    title: 'Contents',
-    aboutLetters:
-      'Discharge letters from four hospitals, labelled yes or no: was a deep vein thrombosis or pulmonary embolism found during the stay? Three in ten are positive. A language model wrote and labelled the letters; no patient is real.',
-    aboutPairs:
-      'Pairs of a patient’s question and a reference question, labelled yes or no: would an answer to the reference question also answer the patient’s? A language model wrote and labelled the pairs.',
-    file: 'File',
     split: 'Split',
-    splitValue: '{{train}} training, {{validation}} validation, {{test}} test',
-    leftOut: 'Excluded rows',
-    leftOutValue_one: '{{rows}} row with no text or label',
-    leftOutValue_other: '{{rows}} rows with no text or label',
     labels: 'Labels',
-    answerValue: '{{answer}} ({{label}} in the file)',
     columnsValue: '{{used}} of {{all}}: {{names}}',
-    columnsLeftOut: 'Excluded columns',
   },
   import: 'Import dataset…',
-  registered: 'This hospital’s datasets',
-  registeredEmptyText: 'Imported files are processed on this computer and are not sent anywhere.',
-  sampleTable: 'Sample datasets',
   list: {
     misread: 'Possible import error',
     version: 'version {{version}}',
-    identifiers: 'Identifiers',
-    identifiersValue: '{{found}} found at import, {{kept}} kept',
     approval: 'Permission',
-    optOuts: 'Withdrawn',
     people_one: '{{people}} patient',
     people_other: '{{people}} patients',
-    nobody: 'none',
-  },
-  open: {
-    at: 'Import paused at step {{number}} of {{steps}}: {{page}}.',
-    ready: 'The import is ready for your signature.',
-    working: 'Reading {{file}}: {{percent}}.',
-    proceed: 'Continue',
   },
   states: {
     ready: 'Ready',
@@ -84,7 +47,7 @@ export const data = defineTexts({
   card: {
     missing: 'This dataset was not found on this computer.',
     missingText: 'The dataset may be on another computer, or the stored data may be locked.',
-    all: 'All datasets',
+    all: 'All questions',
     newVersionTitle: 'Import a new version',
     newVersionHelp:
       'Use this to change the columns or the redaction; otherwise use “Add letters”. Choose a file with all rows. Unchanged rows keep the labels and forms that were entered here.',

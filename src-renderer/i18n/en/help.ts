@@ -26,9 +26,9 @@ export const help = defineTexts({
     first: {
       title: 'Your first run',
       start:
-        'Press “Start simulation” on Home or in the Run menu. Four virtual hospitals train on synthetic discharge letters for a few minutes.',
+        'Press “Start simulation” on the welcome page or in the Run menu. Four virtual hospitals train on synthetic discharge letters for a few minutes.',
       watch:
-        'Home shows the run’s progress and whether it is on schedule. Meanwhile, you can use other pages or close the window.',
+        'The run’s page shows its progress and whether it is on schedule. Meanwhile, you can use other pages or close the window.',
       result: 'When the run has finished, press “View result”.',
       vary: 'Use “New simulation…” in the Run menu to choose the number of hospitals, how much their data differs, the rounds, the base model and the adapter. Your own datasets are trained without virtual hospitals unless you add some.',
     },
@@ -63,7 +63,7 @@ export const help = defineTexts({
     models: {
       title: 'Models',
       builtIn:
-        'Cloister includes a small model. Under Models, you can add others from a folder, a GGUF file or a model hub.',
+        'Cloister includes a small model. In Settings, you can add others from a folder, a GGUF file or a model hub.',
       hub: 'Downloads from a hub use the network and are counted under Trust › Data sent. You can set the hub’s address and access token in Settings.',
       try: '“Use this model” predicts the rest of a dataset, a new file or a text that you make up. What you type is not stored.',
     },
@@ -77,7 +77,7 @@ export const help = defineTexts({
     data: {
       title: 'Your own data',
       import:
-        '“Import dataset…” under Data reads a file exported from your hospital’s systems, checks it for identifiers such as names and ID numbers, and stores the dataset encrypted on this computer.',
+        '“Import dataset…” on Home reads a file exported from your hospital’s systems, checks it for identifiers such as names and ID numbers, and stores the dataset encrypted on this computer.',
       permission:
         'Before a study can train on a dataset, a data steward must record the approval, the project and an end date. Training stops when that permission expires. Labelling and test runs on this computer need no approval.',
       where:

@@ -3,7 +3,6 @@
 import { defineTexts } from '../texts.ts';
 
 export const models = defineTexts({
-  help: 'The base models on this computer. Trained models are listed with their question on Home.',
   add: 'Add model…',
   base: {
     title: 'Base models',

@@ -4,7 +4,8 @@ import { defineTexts } from '../texts.ts';
 
 export const question = defineTexts({
   list: 'Questions',
-  locked: 'Your questions are listed once the stored data is unlocked.',
+  none: 'No questions yet.',
+  noneText: 'Import a dataset to begin one. Its file is processed on this computer and is not sent anywhere.',
   otherRuns: 'Other runs',
   tabs: {
     letters: 'Letters',
@@ -15,7 +16,7 @@ export const question = defineTexts({
   },
   columns: {
     question: 'Question',
-    changed: 'Last version',
+    toReview: 'Needs review',
     model: 'Model',
     data: 'Data',
     result: 'Local test result',

@@ -214,7 +214,7 @@ export const settings = defineTexts({
     modelCount_one: '{{models}} model, {{size}}',
     modelCount_other: '{{models}} models, {{size}}',
     notCounted: 'not measured',
-    removeHint: 'You can delete runs under Runs, and models under Models.',
+    removeHint: 'You can delete a run on its page, and a model under “Base models” above.',
   },
   about: { title: 'About Cloister', more: 'Licences and known limits' },
 });

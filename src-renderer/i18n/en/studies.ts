@@ -43,7 +43,6 @@ export const studies = defineTexts({
   ...unattested,
   members,
   actions: {
-    see: 'View study',
     trust: 'View server attestation',
     ask: 'Ask the model',
   },

@@ -54,11 +54,11 @@ export const waiting = defineTexts({
     short: 'You: send the invitations',
   },
   result: { text: 'The study has finished.', button: 'View results' },
+  runResult: { text: 'The run has finished.', button: 'View result' },
   import: { text: 'This import is not finished.', button: 'Continue import' },
   signImport: { text: 'This import is ready for your signature.', button: 'Review and sign' },
   signDataset: { text: 'This dataset needs a second signature.', button: 'View dataset' },
   label: { text: 'This dataset has no labels yet.', button: 'Start labelling' },
   labelMore: { text: 'Labelling is in progress.', button: 'Continue labelling' },
   run: { text: 'This run is not finished. Its progress is saved.', button: 'Resume run' },
-  vault: { title: 'Stored data', text: 'Your datasets, imports and labels are locked.', button: 'Unlock…' },
 });

@@ -64,7 +64,7 @@ test('a user starts again, is offered a recovery sheet, and replaces the new dat
       await api.vault.unlock({ passphrase });
       const backup = await backUp(app);
       await api.enclave.restart();
-      await visit(app, 'data');
+      await visit(app, 'home');
       await app.page.getByText('Forgot the passphrase?').click();
       for (const name of ['Start again…', 'Set aside and start again']) await press(app, name);
       await expect.poll(async () => (await api.vault.status()).state).toBe('absent');
@@ -79,7 +79,7 @@ test('a user starts again, is offered a recovery sheet, and replaces the new dat
       await expect(app.page.getByRole('button', { name: 'Not now' })).toHaveCount(0);
       expect(await readFile(join(folder, 'recovery-sheet.html'), 'utf8')).toMatch(/(\w{4}-){6}\w{4}/);
 
-      await visit(app, 'data');
+      await visit(app, 'settings');
       await restore(app, backup);
       await expect(app.page.getByText('No recovery sheet unlocks the restored data.')).toBeVisible();
       expect(await api.datasets.list()).toMatchObject([{ card: { dataset: 'letters', version: 2 } }]);

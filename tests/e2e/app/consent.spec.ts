@@ -40,7 +40,7 @@ test('the steward changes and confirms a reading of consent, and a refusal reach
         await page.getByRole('button', { name, exact: true }).first().click();
       const open = async (hash: string) => await page.evaluate((to) => (window.location.hash = to), hash);
       await api.vault.unlock({ passphrase });
-      await open('#/data');
+      await open('#/home');
       await press('Import dataset…');
       await pick(join(home, 'letters.csv'), async () => await press('Choose file…'));
       await press('Choose columns');

@@ -40,7 +40,7 @@ async function setPassphrase(page: Page): Promise<void> {
 }
 
 async function importLetters({ page, pick }: RunningApp): Promise<void> {
-  await page.evaluate(() => (window.location.hash = '#/data'));
+  await page.evaluate(() => (window.location.hash = '#/home'));
   await page.getByRole('button', { name: 'Import dataset…' }).first().click();
   await setPassphrase(page);
   await pick(join(folder, 'discharge_letters.csv'), async () => {
@@ -156,13 +156,15 @@ test(
 
         // A new start of the program locks the stored data.
         await app.relaunch();
-        await app.page.evaluate(() => (window.location.hash = '#/data'));
+        await app.page.evaluate(() => (window.location.hash = '#/home'));
         await app.page.getByLabel('Passphrase').fill('seven quiet rivets');
         await app.page.getByRole('button', { name: 'Unlock' }).click();
         await expect(app.page.getByText('Incorrect passphrase for the stored data.')).toBeVisible();
         await app.page.getByLabel('Passphrase').fill(passphrase);
         await app.page.keyboard.press('Enter');
-        await expect(app.page.getByRole('row').filter({ hasText: /^Discharge letters/ })).toContainText('1 patient');
+        await app.page.getByRole('link', { name: 'Discharge letters', exact: true }).click();
+        await app.page.getByRole('tab', { name: 'Permission and details' }).click();
+        await expect(app.page.getByText('1 patient, excluded from all runs since withdrawal')).toBeVisible();
       },
       { prepare: addTinyModel },
     );
@@ -175,7 +177,7 @@ test('a table that goes on from sheet to sheet is read as one', async () => {
   const file = join(folder, 'by_year.xlsx');
   await writeFile(file, workbook({ 'Year 2023': year(20), 'Year 2024': year(30), Wards: [['ward'], ['A']] }));
   await withApp(async ({ page, pick }) => {
-    await page.evaluate(() => (window.location.hash = '#/data'));
+    await page.evaluate(() => (window.location.hash = '#/home'));
     await page.getByRole('button', { name: 'Import dataset…' }).first().click();
     await setPassphrase(page);
     await pick(file, async () => await page.getByRole('button', { name: 'Choose file…' }).click());
@@ -192,7 +194,7 @@ test('a dataset whose approval has expired is refused, and says so before anythi
   const lastYear = Date.UTC(2025, 1, 3, 9);
   await withApp(
     async ({ page, api }) => {
-      await page.evaluate(() => (window.location.hash = '#/data'));
+      await page.evaluate(() => (window.location.hash = '#/home'));
       await page.getByLabel('Passphrase').fill(stewardPassphrase);
       await page.getByRole('button', { name: 'Unlock' }).click();
       await expect(page.getByText('Ethics approval NREC 26/0417 expired on 30 Jun 2025.')).toBeVisible();
@@ -238,8 +240,6 @@ test('a dataset can be imported with the keyboard alone', async () => {
   await withApp(async ({ page, pick }) => {
     const heading = (name: string | RegExp) => page.getByRole('heading', { level: 1, name });
     await expect(page.getByRole('button', { name: 'Start simulation' })).toBeFocused();
-    await page.keyboard.press('Control+2');
-    await expect(heading('Data')).toBeVisible();
     await tabTo(page, /^\s*Import dataset…/);
     await page.keyboard.press('Enter');
     await page.getByLabel('New passphrase').waitFor();

@@ -107,7 +107,7 @@ test('by keyboard alone', { tag: '@release' }, async () => {
     // The question goes when the call has been answered, which may be a moment later.
     await expect(openDialog(page)).toHaveCount(0);
     await page.keyboard.press(process.platform === 'darwin' ? 'Meta+4' : 'Control+4');
-    await expect(page.getByRole('heading', { level: 1, name: 'Models' })).toBeFocused();
+    await expect(page.getByRole('heading', { level: 1, name: 'Activity' })).toBeFocused();
   });
 });
 

@@ -39,7 +39,7 @@ const open = async ({ page }: RunningApp, place: string): Promise<void> =>
 
 async function openColumns(app: RunningApp): Promise<void> {
   const { page } = app;
-  await open(app, '#/data');
+  await open(app, '#/home');
   await press(app, 'Import dataset…');
   await page.getByLabel('New passphrase').fill(passphrase);
   await page.getByLabel('Confirm passphrase').fill(passphrase);

@@ -55,7 +55,7 @@ async function startRun(app: RunningApp): Promise<string> {
   // A toast would cover the button.
   expect(await app.page.getByRole('button', { name: 'Dismiss' }).count()).toBe(0);
   await press(app, 'Start test run');
-  await expect(app.page).toHaveURL(/home$/);
+  await expect(app.page).toHaveURL(/live$/);
   return (await app.api.runs.list())[0]?.id ?? '';
 }
 

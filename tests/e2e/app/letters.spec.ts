@@ -101,10 +101,14 @@ test(
         await sign(app);
         const learned = await trainOnLetters(app);
 
-        await page.evaluate(() => (window.location.hash = '#/data'));
+        await page.evaluate(() => (window.location.hash = '#/home'));
         const dataset = page.getByRole('row').filter({ hasText: 'Ward letters' });
         await expect(dataset.getByText(String(letters), { exact: true })).toBeVisible();
-        await dataset.click();
+        const openDetailsTab = async (): Promise<void> => {
+          await dataset.getByRole('link', { name: 'Ward letters' }).click();
+          await page.getByRole('tab', { name: 'Permission and details' }).click();
+        };
+        await openDetailsTab();
         await press(app, 'Withdraw patients or dataset…');
         await page.getByRole('textbox', { name: 'Patient ID' }).fill(letterFile(7));
         await press(app, 'Preview effect');
@@ -113,10 +117,9 @@ test(
         await press(app, 'Withdraw and issue certificate');
         await expect(page.getByText('Excluded from now on: 1 row. Certificate WC-0001 is signed')).toBeVisible();
 
-        await page.evaluate(() => (window.location.hash = '#/data'));
+        await page.evaluate(() => (window.location.hash = '#/home'));
         await expect(dataset.getByText(String(letters - 1), { exact: true })).toBeVisible();
-        await expect(dataset).toContainText('1 patient');
-        await dataset.click();
+        await openDetailsTab();
         await expect(page.getByText('1 patient, excluded from all runs since withdrawal')).toBeVisible();
         const without = await trainOnLetters(app);
         const [entry] = await api.datasets.list();

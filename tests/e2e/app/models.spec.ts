@@ -36,7 +36,7 @@ test('SmolLM2 from its GGUF file', { tag: '@release' }, async () => {
     await expect
       .poll(async () => (await app.api.models.list()).map(({ name }) => name), { timeout: 120_000 })
       .toContain('SmolLM2-135M-Instruct.Q4_1');
-    await app.page.evaluate(() => (window.location.hash = '#/models'));
+    await app.page.evaluate(() => (window.location.hash = '#/settings'));
     await expect(app.page.getByText('SmolLM2-135M-Instruct.Q4_1').first()).toBeVisible();
   });
 });
@@ -74,7 +74,7 @@ test('a hub that cannot be reached is said to be, and nothing else breaks', { ta
     await app.api.settings.change({ hubMirror: `http://127.0.0.1:${await closedPort()}` });
     await app.api.models.addFromHub({ repo: 'example/encoder', revision: 'main', file: null, name: null });
     await expect.poll(async () => (await app.api.models.jobs())[0]?.failure?.code).toBe('hub-offline');
-    await app.page.evaluate(() => (window.location.hash = '#/models'));
+    await app.page.evaluate(() => (window.location.hash = '#/settings'));
     await expect(app.page.getByText('CL-HUB-101').first()).toBeVisible();
     await app.page.evaluate(() => (window.location.hash = '#/trust/left'));
     await expect(app.page.getByText('127.0.0.1').first()).toBeVisible();

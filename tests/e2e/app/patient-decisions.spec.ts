@@ -23,8 +23,8 @@ test('a steward manages the patients’ consent on one page', async () => {
         await page.getByRole('option', { name }).click();
       };
       await api.vault.unlock({ passphrase });
-      await page.evaluate(() => (window.location.hash = '#/data'));
-      await page.getByRole('row').filter({ hasText: 'Cough' }).click();
+      await page.evaluate(() => (window.location.hash = '#/home'));
+      await page.getByRole('link', { name: 'Cough', exact: true }).click();
       await page.getByRole('link', { name: 'Consent: not recorded for each patient' }).click();
 
       await choose('Kind of ID in Fever', 'IDs of “Fever”');

@@ -84,7 +84,7 @@ for (const task of ['spans', 'multi-label'] as const)
 test('the wizard proposes a free name for the same file, and refuses the name of the first question', async () => {
   await withPredictions('spans', async (app) => {
     const { page } = app;
-    await page.getByRole('link', { name: 'Data', exact: true }).click();
+    await page.getByRole('link', { name: 'Home', exact: true }).first().click();
     await press(app, 'Import dataset…');
     await app.pick(join(app.home, 'letters.jsonl'), async () => await press(app, 'Choose file…'));
     await expect(page.getByLabel('Short name')).toHaveValue('letters-2');

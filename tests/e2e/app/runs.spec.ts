@@ -58,7 +58,7 @@ test('paused after a round, it keeps its place over a restart of the app', { tag
       const digest = await undisturbedDigest(app);
       const { id } = await app.api.runs.start(choice);
       await untilRound(app, id, 1);
-      await app.page.evaluate(() => (window.location.hash = '#/home'));
+      await app.page.evaluate((run) => (window.location.hash = `#/runs/${run}`), id);
       await app.page.getByRole('button', { name: /Pause after this round/ }).click();
       await untilState(app, id, 'paused');
       await app.relaunch();

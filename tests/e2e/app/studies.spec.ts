@@ -127,9 +127,8 @@ test('a study survives a cut and a restart; its adapter and the evidence are tak
       await expect(app.page.getByText('Paused. This hospital remains in the study.').first()).toBeVisible();
       await app.page.getByRole('button', { name: 'Resume', exact: true }).first().click();
       others = otherHospitals(url, 'cut');
-      await expect(app.page.getByText(/^Finished.* 3 rounds/).first()).toBeVisible({
-        timeout: 120_000,
-      });
+      await app.page.getByRole('button', { name: 'View results' }).click({ timeout: 120_000 });
+      await expect(app.page.getByText(/^Finished.* 3 rounds/).first()).toBeVisible();
       const [view] = await app.api.studies.list();
       expect(view?.progress.rounds.map(({ hospitals }) => hospitals)).toEqual([4, 4, 4]);
       await takeOutAndLeave(app);
@@ -232,7 +231,7 @@ test('a hospital can join, look at the server and leave with the keyboard alone'
       const { page } = app;
       const file = await invitation('ash', `ws://127.0.0.1:${server.port}`);
       await expect(page.getByRole('button', { name: 'Start simulation' })).toBeFocused();
-      await page.keyboard.press('Control+3');
+      await page.keyboard.press('Control+2');
       await expect(page.getByRole('heading', { level: 1, name: 'Studies' })).toBeVisible();
       await tabTo(page, /Open invitation…/);
       await app.pick(file, async () => await page.keyboard.press('Enter'));
@@ -246,12 +245,12 @@ test('a hospital can join, look at the server and leave with the keyboard alone'
       await tabTo(page, /^\s*Agree and join/);
       await page.keyboard.press('Enter');
       await expect(gate(page)).toContainText('SIMULATED', { timeout: 60_000 });
-      await page.keyboard.press('Control+5');
+      await page.keyboard.press('Control+3');
       await expect(page.getByRole('heading', { level: 1, name: 'Trust' })).toBeFocused();
       await tabTo(page, /Check again/);
       await page.keyboard.press('Enter');
       await expect(page.getByText('Asked the server of Small for new attestation evidence.').first()).toBeVisible();
-      await page.keyboard.press('Control+3');
+      await page.keyboard.press('Control+2');
       await expect(page.getByRole('heading', { level: 1, name: 'Studies' })).toBeFocused();
       await tabTo(page, /Small/);
       await page.keyboard.press('Enter');

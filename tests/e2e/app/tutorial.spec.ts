@@ -29,11 +29,6 @@ test('the tutorial leads from a file to a model in use', { tag: '@release' }, as
     const pickSample = async (name: string, file: string) =>
       await pick(join(root, 'assets/samples', file), async () => await press(name));
     await expect(page.getByRole('button', { name: 'Start simulation' })).toBeFocused();
-    for (const name of ['View', 'Data'])
-      await page
-        .getByRole('menuitem', { name: named(name) })
-        .first()
-        .click();
     await press('Import dataset…');
     await page.getByLabel('New passphrase').fill(passphrase);
     await page.getByLabel('Confirm passphrase').fill(passphrase);

@@ -32,13 +32,16 @@ test('a model is still added if the user leaves the form during its upload', asy
     await page.evaluate(() => (window.location.hash = '#/add-model'));
     await pick(join(home, 'tiny'), async () => await page.getByRole('button', { name: /^Choose/ }).click());
     await page.getByRole('button', { name: /^Add/ }).last().click();
-    await page.getByRole('link', { name: 'Models' }).first().click();
-    await expect(page.getByRole('heading', { level: 1, name: 'Models' })).toBeVisible();
+    await page.getByRole('link', { name: 'Settings' }).first().click();
+    await expect(page.getByRole('heading', { level: 1, name: 'Settings' })).toBeVisible();
     await expect(page.getByRole('progressbar')).toBeVisible();
-    await page.getByRole('link', { name: /^Data/ }).first().click();
+    await page
+      .getByRole('link', { name: /^Studies/ })
+      .first()
+      .click();
     await expect.poll(() => held.length).toBe(1);
     await held[0]?.continue();
     await expect.poll(async () => (await api.models.list()).map(({ name }) => name)).toContain('tiny');
-    await expect(page).toHaveURL(/data$/);
+    await expect(page).toHaveURL(/studies$/);
   });
 });

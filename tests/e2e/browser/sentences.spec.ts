@@ -13,7 +13,6 @@ import {
   sentencesOfDataset,
   sentencesOfInside,
   sentencesOfPage,
-  sentencesOfSample,
   sentencesOfStudyPage,
   sentencesOfTraffic,
   sentencesOfWithdrawal,
@@ -83,7 +82,6 @@ function truthsOf({ info, egress, runs, studies, datasets, hospital }: AppState)
     ...runs.flatMap((run) => (run.now === null ? [] : sentencesOfWork(run, hospitalNames, pictureNowMs))),
     ...studies.flatMap((study) => (study.progress.test === null ? sentencesOfServer(study) : sentencesOfStudy(study))),
     ...sentencesOfTraffic(egress, info, hospital.egress),
-    ...datasets.flatMap((sample) => sentencesOfSample(sample, runs)),
     `${datasets.reduce((sum, { rows }) => sum + rows, 0).toLocaleString('en-US')} synthetic sample rows · isolated process idle`,
     ...registered.flatMap((dataset) => sentencesOfDataset(dataset, privacy)),
     ...sentencesOfInside(registered),
@@ -92,7 +90,7 @@ function truthsOf({ info, egress, runs, studies, datasets, hospital }: AppState)
 
 const names = [
   'home-idle',
-  'home-running',
+  'live-running',
   'run-finished',
   'run-worse',
   'runs-list',
@@ -103,8 +101,7 @@ const names = [
   'trust-server-hardware',
   'trust-left',
   'trust-left-studies',
-  'data',
-  'data-registered',
+  'home-registered',
   'dataset',
 ];
 
@@ -117,7 +114,9 @@ for (const name of names)
     if (/^(?:run|study)-/.test(name)) await openDetails(page);
     await page.locator('table, [role="grid"], .key-figures, .trust-head').first().waitFor();
     const english = await read(page);
-    expect(english.length).toBeGreaterThan({ 'trust-server': 2, 'trust-left': 7 }[name] ?? 8);
+    expect(english.length).toBeGreaterThan(
+      { 'home-registered': 4, 'home-idle': 6, 'trust-server': 2, 'trust-left': 7 }[name] ?? 8,
+    );
     expect(english.filter((sentence) => !truths.has(sentence))).toEqual([]);
     // The same numbers in German, whatever stands around them.
     await opened.change({ language: 'de' });

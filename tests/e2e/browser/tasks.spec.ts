@@ -7,7 +7,7 @@ import { scenarioRun } from '../../support/screens/scenario-run.ts';
 import { pictureNowMs, type AppState, type Scenario } from '../../support/screens/app-double.ts';
 import { datasetEntry, withData } from '../../support/screens/data-samples.ts';
 import { auditLines, certificate } from '../../support/screens/governance-samples.ts';
-import { invitedStudy } from '../../support/screens/study-views.ts';
+import { invitedStudy, studyView } from '../../support/screens/study-views.ts';
 import { scenarioNamed, test } from './stage-fixture.ts';
 import { emptyData } from '../../support/screens/data-double.ts';
 
@@ -61,8 +61,27 @@ test('try my file', async ({ page, show }) => {
   await (await chooser).setFiles({ name: 'letters.csv', mimeType: 'text/csv', buffer });
   await on('I am authorised to use this file for a test run on this computer.');
   await on('Start test run');
-  await expect(page.getByRole('heading', { level: 1, name: 'Home' }).or(page.getByText('Simulation.'))).toBeVisible();
+  await expect(page).toHaveURL(/\/live$/);
   expect(clicks()).toBe(3);
+});
+
+test('open the letters that need a review', async ({ page, show }) => {
+  await using _opened = await show(scenarioNamed('home-questions'));
+  await page.getByRole('table', { name: 'Questions' }).getByRole('link', { name: '88' }).click();
+  await expect(page).toHaveURL(/\/review$/);
+});
+
+test('watch a run from Home', async ({ page, show }) => {
+  await using _opened = await show(scenarioNamed('home-running'));
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Home');
+  await page.getByRole('region', { name: 'In progress' }).getByRole('button', { name: 'Open' }).click();
+  await expect(page.getByRole('region', { name: 'Hospitals and server' })).toBeVisible();
+});
+
+test('the status bar counts the stored datasets while a study runs', async ({ page, show }) => {
+  const running = (): AppState => ({ ...state(), studies: [studyView()] });
+  await using _opened = await show({ ...home, state: running });
+  await expect(page.getByRole('contentinfo')).toContainText('1 dataset, ');
 });
 
 test('read who was helped', async ({ page, show }) => {
@@ -148,15 +167,14 @@ test('withdraw a person', async ({ page, show }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await using _opened = await show(home);
   const { on, clicks } = clicking(page);
-  await on(/^Data/);
   await on(datasetEntry().card.title);
-  await on('Withdraw patients or dataset…');
+  await on(/^Consent: /);
   await page.getByRole('textbox', { name: 'Patient ID' }).fill('1042');
   await on('Preview effect');
   await expect(page.getByRole('button', { name: 'Withdraw and issue certificate' })).toBeInViewport();
   await on('Withdraw and issue certificate');
   await expect(page.getByText(/^Withdrawal completed at/)).toBeInViewport();
-  expect(clicks()).toBe(5);
+  expect(clicks()).toBe(4);
 });
 
 test('the summary that a steward signs names the record ID, and does not count it as excluded', async ({

@@ -34,7 +34,7 @@ test('a model of MedGemma’s shape is added', { tag: '@release' }, async () => 
     await page.getByRole('button', { name: /^Add/ }).last().click();
     await expect.poll(async () => (await api.models.jobs()).length).toBe(1);
     // The animated progress bar would take CPU time from the check.
-    await page.evaluate(() => (window.location.hash = '#/settings'));
+    await page.evaluate(() => (window.location.hash = '#/activity'));
     await expect.poll(async () => (await api.models.jobs())[0]?.state, patiently).toMatch(/done|failed/);
     expect(await api.models.jobs()).toMatchObject([{ failure: null, model }]);
     const pid = await enclavePid(app);

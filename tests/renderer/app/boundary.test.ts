@@ -60,16 +60,13 @@ describe('the boundary bar', () => {
 describe('the title of the window', () => {
   it('says SIMULATED wherever a simulated run is shown', () => {
     const runs = [summary({ id: 'a' }), summary({ id: 'b', kind: 'train' })];
-    const nothing = { run: null, study: null };
     const study = studyView({ id: 'small' });
-    expect(isSimulatedPlace({ kind: 'study', id: 'small', tab: null }, runs, [study], nothing)).toBe(true);
-    expect(isSimulatedPlace({ kind: 'home' }, runs, [], { run: null, study })).toBe(true);
-    expect(isSimulatedPlace({ kind: 'run', id: 'a' }, runs, [], nothing)).toBe(true);
-    expect(isSimulatedPlace({ kind: 'run', id: 'b' }, runs, [], nothing)).toBe(false);
-    expect(isSimulatedPlace({ kind: 'try', runId: 'a' }, runs, [], nothing)).toBe(true);
-    expect(isSimulatedPlace({ kind: 'home' }, runs, [], { ...nothing, run: runs[0] ?? null })).toBe(true);
-    expect(isSimulatedPlace({ kind: 'home' }, runs, [], nothing)).toBe(false);
-    expect(isSimulatedPlace({ kind: 'models' }, runs, [], nothing)).toBe(false);
+    expect(isSimulatedPlace({ kind: 'study', id: 'small', tab: null }, runs, [study])).toBe(true);
+    expect(isSimulatedPlace({ kind: 'run', id: 'a' }, runs, [])).toBe(true);
+    expect(isSimulatedPlace({ kind: 'run', id: 'b' }, runs, [])).toBe(false);
+    expect(isSimulatedPlace({ kind: 'try', runId: 'a' }, runs, [])).toBe(true);
+    expect(isSimulatedPlace({ kind: 'home' }, runs, [])).toBe(false);
+    expect(isSimulatedPlace({ kind: 'settings' }, runs, [])).toBe(false);
   });
 
   it('is Welcome where nothing was ever run', () => {

@@ -14,19 +14,17 @@ beforeAll(async () => {
 const id = fc.stringMatching(/^[0-9A-Za-z][0-9A-Za-z-]{0,20}$/);
 const anyPlace: fc.Arbitrary<Place> = fc.oneof(
   fc.constantFrom<Place>(
-    { kind: 'welcome' },
     { kind: 'home' },
-    { kind: 'data' },
     { kind: 'studies' },
 
     { kind: 'new-simulation' },
-    { kind: 'models' },
     { kind: 'add-model' },
     { kind: 'activity' },
     { kind: 'settings' },
     { kind: 'try', runId: null },
   ),
   id.map((runId): Place => ({ kind: 'run', id: runId })),
+  id.map((runId): Place => ({ kind: 'run', id: runId, isLive: true })),
   id.map((name): Place => ({ kind: 'dataset', name })),
   id.map((dataset): Place => ({ kind: 'review', dataset })),
   id.map((name): Place => ({ kind: 'dataset', name, tab: 'review' })),
@@ -69,7 +67,10 @@ describe('places', () => {
     ['#/compare/a/b', '#/runs/a'],
     ['#/labels/x', '#/data/x/letters'],
     ['#/trial/x', '#/new-simulation/x'],
-  ])('lead from %s of release 0.3.0 to %s', (old, now) => {
+    ['#/data', '#/home'],
+    ['#/welcome', '#/home'],
+    ['#/models', '#/settings'],
+  ])('lead from %s of an earlier release to %s', (old, now) => {
     expect(places.formatPlace(places.parsePlace(old))).toBe(now);
   });
 

@@ -10,7 +10,6 @@ import {
   canPause,
   canResume,
   canStop,
-  homeRun,
 } from '../../../src-renderer/app/run-facts.ts';
 import { startMs, summary } from '../records.ts';
 
@@ -41,25 +40,6 @@ describe('what may be done with a run', () => {
     expect(canExportAdapter(summary({ state: 'running', roundsDone: 2 }))).toBe(false);
     const trial = summary({ state: 'finished', roundsDone: 4, trial: { endsAtMs: startMs } });
     expect([hasAdapter(trial), canExportAdapter(trial)]).toEqual([true, false]);
-  });
-});
-
-describe('Home', () => {
-  const finished = summary({ id: 'new', state: 'finished', finishedAtMs: startMs + 90_000 });
-
-  it('is about the run under way, even when a newer one has ended', () => {
-    const running = summary({ id: 'old', state: 'running' });
-    expect(homeRun([finished, running], startMs)?.id).toBe('old');
-  });
-
-  it('is about the newest run when it waits for a person', () => {
-    expect(homeRun([summary({ id: 'a', state: 'interrupted' }), finished], startMs)?.id).toBe('a');
-  });
-
-  it('is about a finished run only until the program is started again', () => {
-    expect(homeRun([finished], startMs)?.id).toBe('new');
-    expect(homeRun([finished], startMs + 100_000)).toBeNull();
-    expect(homeRun([], startMs)).toBeNull();
   });
 });
 

@@ -19,7 +19,7 @@ describe('a pressed key', () => {
   it('means the item of the menu that has it', () => {
     expect(actionOfKey(press('e', control), false, false)).toBe('export-adapter');
     expect(actionOfKey(press('E', { ...control, shiftKey: true }), false, false)).toBe('export-report');
-    expect(actionOfKey(press('4', control), false, false)).toBe('go-models');
+    expect(actionOfKey(press('4', control), false, false)).toBe('go-activity');
     expect(actionOfKey(press('F1'), false, true)).toBe('help');
   });
 

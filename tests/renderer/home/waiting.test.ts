@@ -1,16 +1,15 @@
 import { expect, it } from 'vitest';
 import { waitingItems, type WaitingState } from '../../../src-renderer/features/home/waiting.ts';
-import { pictureNowMs } from '../../support/screens/app-double.ts';
+import { emptyState, pictureNowMs } from '../../support/screens/app-double.ts';
 import { datasetEntry, dayMs, importView } from '../../support/screens/data-samples.ts';
 import { heldCount, officeOf } from '../../support/screens/office-scenarios.ts';
 import { finishedStudy, invitedStudy, studyView } from '../../support/screens/study-views.ts';
 import { summary } from '../records.ts';
 
-const unread: WaitingState = { studies: null, offices: null, runs: null, imports: null, registered: null, vault: null };
+const unread: WaitingState = { studies: null, offices: null, runs: null, imports: null, registered: null, info: null };
 const kinds = (state: Partial<WaitingState>, seen: readonly string[] = [], nowMs = pictureNowMs): readonly string[] =>
   waitingItems({ ...unread, ...state }, seen, nowMs).map(({ kind }) => kind);
 const study = studyView();
-const locked = { state: 'locked', protection: 'passphrase', isKeystoreAvailable: false } as const;
 
 it('lists nothing before the state is read, or while everything runs by itself', () => {
   expect(kinds({})).toEqual([]);
@@ -83,10 +82,17 @@ it('lists a result until it is seen or a week old, and none of a cancelled study
   expect(kinds({ offices: ended({ counts: [{ ...heldCount, training: 'called-off' }] }) })).toEqual([]);
 });
 
-it('asks once to unlock the stored data', () => {
+it('asks to unlock the stored data for a study that has stopped', () => {
   const stopped = studyView({ state: 'failed', failure: { code: 'vault-locked', detail: '' } });
-  expect(kinds({ vault: locked })).toEqual(['vault']);
-  expect(kinds({ vault: locked, studies: [stopped] })).toEqual(['unlock']);
+  expect(kinds({ studies: [stopped] })).toEqual(['unlock']);
+});
+
+it('lists the result of the newest run until it is seen or the app is started again', () => {
+  const { info } = emptyState();
+  const finishedAt = (finishedAtMs: number) => [summary({ id: 'a', state: 'finished', finishedAtMs })];
+  expect(kinds({ info, runs: finishedAt(pictureNowMs) })).toEqual(['runResult']);
+  expect(kinds({ info, runs: finishedAt(pictureNowMs) }, ['a'])).toEqual([]);
+  expect(kinds({ info, runs: finishedAt(info.startedAtMs - 1) })).toEqual([]);
 });
 
 it('offers to resume a run only while no other run is active', () => {

@@ -4,13 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { workSchema } from '../../../src-enclave/common/schemas/study/hospital-events.ts';
 import type { StudyView } from '../../../src-main/contract/index.ts';
-import {
-  chosenStudy,
-  connectionSummaryOf,
-  homeStudy,
-  isBeforeRun,
-  refusalCode,
-} from '../../../src-renderer/app/study-facts.ts';
+import { chosenStudy, connectionSummaryOf, currentStudy, refusalCode } from '../../../src-renderer/app/study-facts.ts';
 import { publicCodes } from '../../../src-main/contract/index.ts';
 import { columnsOfTask, isComplete, suggestColumns } from '../../../src-renderer/features/studies/columns.ts';
 import { studyStatus } from '../../../src-renderer/features/studies/study-status.ts';
@@ -132,17 +126,12 @@ describe('the gate', () => {
     expect(connectionSummaryOf([{ ...studyView(), state: 'left' }])).toEqual({ state: 'closed' });
   });
 
-  it('and Home show the study that goes on, before one that has ended', () => {
+  it('and the status bar show the study that goes on, before one that has ended', () => {
     const running = studyView({ id: 'running' });
-    expect(homeStudy([finishedStudy(), running], 0)?.id).toBe('running');
-    expect(homeStudy([finishedStudy()], nowMs)?.state).toBe('finished');
-    expect(homeStudy([finishedStudy()], nowMs + 10_000)).toBeNull();
-    expect(homeStudy([invitedStudy()], 0)).toBeNull();
-    const before = nowMs - 10_000;
-    expect(isBeforeRun(running, { state: 'running', createdAtMs: before })).toBe(false);
-    expect(isBeforeRun(running, { state: 'finished', createdAtMs: nowMs })).toBe(true);
-    expect(isBeforeRun(finishedStudy(), { state: 'finished', createdAtMs: before })).toBe(true);
-    expect(isBeforeRun(finishedStudy(), { state: 'finished', createdAtMs: nowMs + 10_000 })).toBe(false);
+    expect(currentStudy([finishedStudy(), running], 0)?.id).toBe('running');
+    expect(currentStudy([finishedStudy()], nowMs)?.state).toBe('finished');
+    expect(currentStudy([finishedStudy()], nowMs + 10_000)).toBeNull();
+    expect(currentStudy([invitedStudy()], 0)).toBeNull();
     expect(chosenStudy([running, { ...refusedStudy(), id: 'refused' }], null)?.id).toBe('refused');
     expect(chosenStudy([running, { ...refusedStudy(), id: 'refused' }], 'running')?.id).toBe('running');
   });

@@ -73,6 +73,7 @@ function linked(attestation: 'accepted' | 'refused'): RunRecord {
 }
 
 const runPlace = `#/runs/${ids[0]}`;
+const livePlace = `${runPlace}/live`;
 
 function endedJob(change: Partial<Job>): Job {
   return {
@@ -95,28 +96,30 @@ const unreadable = { code: 'no-permission', detail: 'The audit log cannot be rea
 const withoutActivity = () => ({ ...emptyState(), activity: [] });
 
 export const scenarios: readonly Scenario[] = [
-  { name: 'welcome', place: '#/welcome', state: emptyState },
+  { name: 'welcome', place: '#/home', state: emptyState },
   { name: 'home-idle', place: '#/home', state: () => withRuns(finished(ids[0], 3_600_000)) },
   {
-    name: 'home-preparing',
-    place: '#/home',
+    name: 'live-preparing',
+    place: livePlace,
     state: () => withRuns(live('preparing', (event) => event.kind === 'started')),
   },
+  { name: 'live-running', place: livePlace, state: () => withRuns(linked('accepted')) },
+  { name: 'live-tampered', place: livePlace, state: () => withRuns(linked('refused')) },
+  { name: 'live-finished', place: livePlace, state: () => withRuns(finished()) },
   { name: 'home-running', place: '#/home', state: () => withRuns(linked('accepted')) },
-  { name: 'home-tampered', place: '#/home', state: () => withRuns(linked('refused')) },
   { name: 'trust-demo', place: '#/trust/server', state: () => withRuns(linked('accepted')) },
-  { name: 'home-sending', place: '#/home', state: () => withRuns(sending()) },
-  { name: 'home-pausing', place: '#/home', state: () => withRuns(live('pausing')) },
+  { name: 'live-sending', place: livePlace, state: () => withRuns(sending()) },
+  { name: 'live-pausing', place: livePlace, state: () => withRuns(live('pausing')) },
   {
-    name: 'home-paused',
-    place: '#/home',
+    name: 'live-paused',
+    place: livePlace,
     state: () =>
       withRuns(live('paused', (event) => event.kind === 'evaluation' && event.round === 2 && event.hospital === null)),
   },
-  { name: 'home-stopped', place: '#/home', state: () => withRuns(live('stopped')) },
+  { name: 'live-stopped', place: livePlace, state: () => withRuns(live('stopped')) },
   {
-    name: 'home-failed',
-    place: '#/home',
+    name: 'live-failed',
+    place: livePlace,
     state: () =>
       withRuns(
         scenarioRun({
@@ -128,8 +131,8 @@ export const scenarios: readonly Scenario[] = [
       ),
   },
   {
-    name: 'home-restarting',
-    place: '#/home',
+    name: 'live-restarting',
+    place: livePlace,
     state: () => ({
       ...withRuns(live('interrupted')),
       enclave: {
@@ -162,10 +165,9 @@ export const scenarios: readonly Scenario[] = [
   { name: 'run-interrupted', place: runPlace, state: () => withRuns(live('interrupted')) },
   { name: 'run-unknown', place: '#/runs/2020-01-01-0000-0000', state: emptyState },
   { name: 'new-simulation', place: '#/new-simulation', state: emptyState },
-  { name: 'models', place: '#/models', state: () => withRuns(finished()) },
   {
     name: 'models-jobs',
-    place: '#/models',
+    place: '#/settings',
     state: () => ({
       ...withRuns(finished()),
       jobs: [
@@ -198,7 +200,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'models-error',
-    place: '#/models',
+    place: '#/settings',
     state: () => ({
       ...emptyState(),
       failures: { 'models.list': { code: 'enclave-stopped', detail: 'The isolated process has ended.' } },
@@ -206,7 +208,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'models-ended',
-    place: '#/models',
+    place: '#/settings',
     state: () => ({
       ...emptyState(),
       jobs: [
@@ -224,7 +226,6 @@ export const scenarios: readonly Scenario[] = [
   },
   { name: 'add-model', place: '#/add-model', state: emptyState },
   ...tryScenarios(ids[0], emptyState, () => withRuns(finished())),
-  { name: 'data', place: '#/data', state: () => withRuns(finished()) },
   ...dataScenarios,
   ...labelsScenarios,
   ...labelFormScenarios,

@@ -105,15 +105,15 @@ export const dataScenarios: readonly Scenario[] = [
     place: atPage('fields'),
     state: () => withData({ imports: [importView({ fields: { columns: { letter_text: 'text' }, toLabel } }, {})] }),
   },
-  { name: 'data-registered', place: '#/data', state: () => withData({ registered: [datasetEntry(), expired()] }) },
+  { name: 'home-registered', place: '#/home', state: () => withData({ registered: [datasetEntry(), expired()] }) },
   {
-    name: 'data-locked',
-    place: '#/data',
+    name: 'home-locked',
+    place: '#/home',
     state: () => withData({ vault: { state: 'locked', protection: 'passphrase', isKeystoreAvailable: false } }),
   },
   {
-    name: 'data-importing',
-    place: '#/data',
+    name: 'home-importing',
+    place: '#/home',
     state: () => withData({ imports: [importView({ ...answered, identifiers: decided }, { reading })] }),
   },
   {
@@ -126,7 +126,7 @@ export const dataScenarios: readonly Scenario[] = [
     place: '#/data/discharge-letters-2021-24',
     state: () => withData({ registered: [datasetEntry({ misread })] }),
   },
-  { name: 'data-misread', place: '#/data', state: () => withData({ registered: [datasetEntry({ misread })] }) },
+  { name: 'home-misread', place: '#/home', state: () => withData({ registered: [datasetEntry({ misread })] }) },
   {
     name: 'study-data-warnings',
     place: `#/studies/${studyView().id}`,

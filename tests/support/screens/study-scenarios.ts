@@ -259,11 +259,6 @@ export const studyScenarios: readonly Scenario[] = [
   { name: 'study-invited-noise', place: `#/studies/${id}`, state: () => withStudies(noisyStudy()) },
   { name: 'study-invited-words', place: `#/studies/${id}`, state: () => withStudies(wordCountingStudy()) },
   { name: 'study-sending', place: `#/studies/${id}`, state: () => withStudies(sendingStudy()) },
-  {
-    name: 'models-of-studies',
-    place: '#/models',
-    state: () => withStudies(finishedStudy(), { ...keptStudy(), id: 'kept-ash' }),
-  },
   { name: 'study-kept', place: `#/studies/${id}`, state: () => withStudies(keptStudy()) },
   { name: 'study-ask', place: `#/studies/${id}/ask`, state: () => withStudies(keptStudy()) },
   {

@@ -20,6 +20,6 @@ function after(events: readonly RunEvent[], state: 'running' | 'finished'): AppS
 }
 
 export const trainingScenarios: readonly Scenario[] = [
-  { name: 'home-training', place: '#/home', state: () => after(trainEvents().slice(0, 150), 'running') },
+  { name: 'live-training', place: `#/runs/${id}/live`, state: () => after(trainEvents().slice(0, 150), 'running') },
   { name: 'run-trained-here', place: `#/runs/${id}`, state: () => after(trainEvents(), 'finished') },
 ];

@@ -4,7 +4,6 @@ import { describeDisclosures } from '../../../src-enclave/common/schemas/study/d
 import { renderMessage } from '../../../src-enclave/common/i18n/sentence.ts';
 import type {
   AppInfo,
-  Dataset,
   DatasetEntry,
   Egress,
   PrivacyAccount,
@@ -62,24 +61,6 @@ export function sentencesOfTraffic(
   ];
 }
 
-/** Of the data that comes with the program. */
-export function sentencesOfSample(sample: Dataset, runs: readonly RunRecord[]): readonly string[] {
-  const { train, validation, test, columns, columnsUsed, sizeBytes, licence, origin, sha256 } = sample;
-  const used = `${columnsUsed.length} of ${columns.length}`;
-  return [
-    count(train + validation + test),
-    bytes(sizeBytes),
-    `${count(sizeBytes)} bytes`,
-    used,
-    `${used}: ${new Intl.ListFormat('en').format(columnsUsed)}`,
-    `${train} training, ${validation} validation, ${test} test`,
-    several(runs.length, 'run'),
-    licence ?? '',
-    origin ?? '',
-    hashOf(sha256),
-  ];
-}
-
 /** Of a dataset of this hospital, in the list and on its page. */
 export function sentencesOfDataset(
   { card, withdrawn, rowsLeft, uses, permissions, versions }: DatasetEntry,
@@ -88,21 +69,14 @@ export function sentencesOfDataset(
   const { title, version, columns, source, leftOut, identifiers, statistics, signatures } = card;
   const { sample } = identifiers;
   const kept = columns.filter(({ use }) => use !== 'leave-out').length;
-  const learned = columns.filter(({ use }) => use === 'text' || use === 'answer').length;
-  const keptFindings = identifiers.classes.filter(({ decision }) => decision === 'keep');
   const epsilon = String(Number(account.epsilon.toPrecision(2)));
   return [
     title,
     `version ${version}`,
     `version ${version} · Consent: not recorded for each patient`,
-    `${title} version ${version}`,
     count(sumOf(Object.values(rowsLeft))),
     ...Object.values(rowsLeft).map(count),
-    `${learned} of ${columns.length}`,
-    `${count(identifiers.findings)} found at import, ${count(sumOf(keptFindings.map(({ findings }) => findings)))} kept`,
-    several(withdrawn, 'patient'),
     `${several(withdrawn, 'patient')}, excluded from all runs since withdrawal`,
-    several(uses.length, 'run'),
     ...permissions.map(({ permission }) =>
       permission.kind === 'permitted'
         ? `Verified: May be used until ${dayOf(permission.untilMs - 1)}`

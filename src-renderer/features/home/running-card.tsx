@@ -1,9 +1,10 @@
-// Lists the active runs and studies other than the one that the home page features, each with a button to open it.
+// Lists the studies, runs and imports that are in progress, each with a button to open it.
 
 import type { ReactElement, ReactNode } from 'react';
 import type { StudyView } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
+import { SimulatedTag } from '../../components/tag.tsx';
 import { go, type Place } from '../../app/places.ts';
 import { isLive } from '../../app/run-facts.ts';
 import { useRunMessages } from '../../app/run-messages.ts';
@@ -13,17 +14,24 @@ import { useTexts } from '../../i18n/use-texts.ts';
 import { useStudyStatusMessages } from '../studies/study-status-line.tsx';
 import { stateKey } from '../studies/study-tag.tsx';
 import { nextSteps } from '../study-page/next-steps.ts';
+import './home.css';
 
-type Other = { readonly id: string; readonly name: string; readonly state: ReactNode; readonly place: Place };
+type Work = {
+  readonly id: string;
+  readonly name: string;
+  readonly state: ReactNode;
+  readonly isSimulated: boolean;
+  readonly place: Place;
+};
 
 const StudySentence = ({ study }: { readonly study: StudyView }): string =>
   useStudyStatusMessages(study, Date.now()).firstLine;
 
-/** @param shown The ID of the run or study that the page already features. */
-export function AlsoGoingOn({ shown }: { readonly shown?: string }): ReactElement | null {
-  const { t } = useTexts();
+export function RunningCard(): ReactElement | null {
+  const { t, format } = useTexts();
   const words = useRunMessages();
   const runs = useApp((state) => state.runs) ?? [];
+  const imports = useApp((state) => state.imports) ?? [];
   const studies = useApp((state) => state.studies);
   const offices = useApp((state) => state.offices);
   // A study that needs the user is listed under "Waiting for you" instead.
@@ -32,34 +40,50 @@ export function AlsoGoingOn({ shown }: { readonly shown?: string }): ReactElemen
       (roles.study?.state === 'running' || (roles.office !== null && roles.office.state !== 'over')) &&
       nextSteps(roles, Date.now()).length === 0,
   );
-  const others: readonly Other[] = [
-    ...active.map((roles): Other => ({
+  const all: readonly Work[] = [
+    ...active.map((roles): Work => ({
       id: roles.id,
       name: listedTitle(roles, studies),
       state: roles.study?.state === 'running' ? <StudySentence study={roles.study} /> : t(stateKey(roles)),
+      isSimulated: roles.terms?.isSimulated === true,
       place: { kind: 'study', id: roles.id, tab: null },
     })),
     ...runs
       .filter(({ state }) => isLive(state))
-      .map((run): Other => ({
+      .map((run): Work => ({
         id: run.id,
         name: words.name(run),
-        state: words.state(run.state),
-        place: { kind: 'run', id: run.id },
+        state:
+          run.state === 'running' && run.roundsDone > 0
+            ? t('home.running.rounds', { done: format.count(run.roundsDone), rounds: format.count(run.rounds) })
+            : words.state(run.state),
+        isSimulated: run.kind === 'simulate',
+        place: { kind: 'run', id: run.id, isLive: true },
       })),
-  ].filter(({ id }) => id !== shown);
-  if (others.length === 0) return null;
+    ...imports
+      .filter(({ state }) => state === 'working')
+      .map(({ id, answers, fileName }): Work => ({
+        id,
+        name: answers.task?.title ?? fileName,
+        state: t('home.running.importing'),
+        isSimulated: false,
+        place: { kind: 'import', id, page: null },
+      })),
+  ];
+  if (all.length === 0) return null;
   return (
-    <Card title={t('home.also.title')}>
-      <ul className="plain-list">
-        {others.map(({ id, name, state, place }) => (
+    <Card title={t('home.running.title')}>
+      <ul className="plain-list waiting-list">
+        {all.map(({ id, name, state, isSimulated, place }) => (
           <li className="row between" key={id}>
             <span>
-              <b className="med">{name}</b> <span className="t2">{state}</span>
+              <span className="name-with-tag">
+                <b className="med">{name}</b>
+                {isSimulated && <SimulatedTag />}
+              </span>
+              <span className="t2">{state}</span>
             </span>
-            <Button size="sm" onPress={() => go(place)}>
-              {t('home.idle.open')}
-            </Button>
+            <Button onPress={() => go(place)}>{t('home.running.open')}</Button>
           </li>
         ))}
       </ul>
