@@ -13,9 +13,7 @@ export type MenuAction =
   | 'close-window'
   | 'quit'
   | 'go-home'
-  | 'go-data'
   | 'go-studies'
-  | 'go-models'
   | 'go-trust'
   | 'go-activity'
   | 'chart-or-table'
@@ -103,11 +101,9 @@ export const menus: readonly { readonly group: MenuGroup; readonly entries: read
     group: 'view',
     entries: [
       action('go-home', 'Mod+1'),
-      action('go-data', 'Mod+2'),
-      action('go-studies', 'Mod+3'),
-      action('go-models', 'Mod+4'),
-      action('go-trust', 'Mod+5'),
-      action('go-activity', 'Mod+6'),
+      action('go-studies', 'Mod+2'),
+      action('go-trust', 'Mod+3'),
+      action('go-activity', 'Mod+4'),
       separator,
       action('chart-or-table', 'T'),
       separator,

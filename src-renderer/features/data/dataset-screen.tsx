@@ -39,7 +39,7 @@ export function DatasetScreen({ name, tab }: { readonly name: string; readonly t
   const { t } = useTexts();
   const vault = useApp((state) => state.vault);
   const registered = useApp((state) => state.registered);
-  const breadcrumb = [{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }];
+  const breadcrumb = [{ label: t('app.places.home'), href: formatPlace({ kind: 'home' }) }];
   const entry = registered?.find(({ card }) => card.dataset === name);
   if (entry !== undefined) return <Question entry={entry} tab={tab} />;
   return (
@@ -53,7 +53,7 @@ export function DatasetScreen({ name, tab }: { readonly name: string; readonly t
         <EmptyState
           icon="data"
           title={t('data.card.missing')}
-          actions={<Button onPress={() => go({ kind: 'data' })}>{t('data.card.all')}</Button>}
+          actions={<Button onPress={() => go({ kind: 'home' })}>{t('data.card.all')}</Button>}
         >
           {t('data.card.missingText')}
         </EmptyState>
@@ -117,7 +117,7 @@ function Question({ entry, tab }: { readonly entry: DatasetEntry; readonly tab: 
     <div className="page">
       <PageHeader
         title={card.title}
-        breadcrumb={[{ label: t('common.data'), href: formatPlace({ kind: 'data' }) }]}
+        breadcrumb={[{ label: t('app.places.home'), href: formatPlace({ kind: 'home' }) }]}
         help={
           <>
             <span>{t('data.list.version', { version: format.count(card.version) })}</span>

@@ -19,7 +19,7 @@ export function FormsScreen({ card: { dataset, title } }: { readonly card: Datas
       <PageHeader
         title={t('forms.fill')}
         breadcrumb={[
-          { label: t('common.data'), href: formatPlace({ kind: 'data' }) },
+          { label: t('app.places.home'), href: formatPlace({ kind: 'home' }) },
           { label: title, href: formatPlace(page) },
         ]}
       />

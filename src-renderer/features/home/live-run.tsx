@@ -1,5 +1,4 @@
-// The live view of a run: its status line, the diagram of its hospitals and its curve. The home page shows it, and so does the run's page
-// until the run has finished.
+// The live view of a run: its status line, the diagram of its hospitals and its curve. The run's page shows it.
 
 import { useDeferredValue, type ReactElement, type ReactNode } from 'react';
 import { type RunRecord, decodePlan } from '../../../src-main/contract/index.ts';
@@ -42,13 +41,12 @@ type LiveRunProps = {
   readonly actions?: ReactNode;
   /** Hides the status line's button, because `actions` already offers the same. */
   readonly hidesStatusAction?: boolean;
-  readonly also?: ReactNode;
   /** Extra content at the bottom of the page. */
   readonly children?: ReactNode;
 };
 
 export function LiveRun(props: LiveRunProps): ReactElement {
-  const { record, title, breadcrumb, tag, actions, hidesStatusAction = false, also, children } = props;
+  const { record, title, breadcrumb, tag, actions, hidesStatusAction = false, children } = props;
   const { t, format } = useTexts();
   const { summary, now, plan } = record;
   const { failure } = summary;
@@ -78,7 +76,6 @@ export function LiveRun(props: LiveRunProps): ReactElement {
         breadcrumb={breadcrumb}
         tag={tag}
       />
-      {also}
       <ComparisonNote run={summary} />
       {summary.state === 'failed' && failure !== null ? (
         <FailurePanel

@@ -5,7 +5,7 @@ import { meaningsFlag, soughtDescriptions } from '../../../src-main/contract/ind
 import { Button } from '../../components/button.tsx';
 import { api } from '../../app/api.ts';
 import { attempt } from '../../app/attempt.ts';
-import { go } from '../../app/places.ts';
+import { go, watchRun } from '../../app/places.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
 type OnwardProps = {
@@ -24,8 +24,7 @@ export function OnwardButtons({ dataset, isPrimary, before }: OnwardProps): Reac
     if (to === 'study') return go({ kind: 'new-study', from: { dataset } });
     const entry = (await api.datasets.list()).find(({ card }) => card.dataset === dataset);
     const meanings = entry && meaningsFlag(soughtDescriptions(entry.card, entry.toLabel?.description));
-    await api.trials.onLabels({ dataset: `${dataset}@${version}`, ...(meanings && { meanings }) });
-    go({ kind: 'home' });
+    watchRun(await api.trials.onLabels({ dataset: `${dataset}@${version}`, ...(meanings && { meanings }) }));
   };
   const press = (to: 'study' | 'trial') => (): void => {
     setPending(to);

@@ -33,7 +33,7 @@ export function TryScreen({ id, isStudy }: TryScreenProps): ReactElement {
       <PageHeader
         title={t('results.use.title')}
         help={t('models.trying.help')}
-        breadcrumb={[{ label: t('common.models'), href: formatPlace({ kind: 'models' }) }]}
+        breadcrumb={[{ label: t('app.places.home'), href: formatPlace({ kind: 'home' }) }]}
       />
       {runs === null ? (
         <Unread failure={failure} shapes={['lines']} />

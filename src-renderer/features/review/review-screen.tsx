@@ -64,7 +64,7 @@ function LabellingSession({ card }: { readonly card: DatasetCard }): ReactElemen
           (view?.description ? t('labelling.titleFor', { description: view.description }) : t('labelling.title'))
         }
         breadcrumb={[
-          { label: t('common.data'), href: formatPlace({ kind: 'data' }) },
+          { label: t('app.places.home'), href: formatPlace({ kind: 'home' }) },
           { label: card.title, href: formatPlace({ kind: 'dataset', name: dataset }) },
         ]}
         actions={
