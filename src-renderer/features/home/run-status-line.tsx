@@ -1,7 +1,7 @@
 // A run's status line. It re-renders every second on its own, so the surrounding page does not have to.
 
 import { useEffect, useRef, type ReactElement } from 'react';
-import type { RunRecord } from '../../../src-main/contract/index.ts';
+import { mainMetrics, sayKept, type RunRecord } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
 import { StatusLine, type StatusTone } from '../../components/status-line.tsx';
 import { useAnnounce } from '../../components/use-announce.ts';
@@ -43,12 +43,15 @@ type RunStatusLineProps = {
 
 export function RunStatusLine({ record, hidesAction = false }: RunStatusLineProps): ReactElement {
   const { summary, now, roundRows } = record;
+  const { language } = useTexts();
   const nowMs = useNow();
   const words = useStatusMessages('home.status');
   const enclave = useApp((state) => state.enclave);
   const link = useApp((state) => state.link);
   const rows = useApp(({ datasets }) => rowsOfRun(summary, datasets));
   const status = runStatus({ summary, now, roundRows, enclave, link, nowMs, rows });
+  const metrics = mainMetrics(summary);
+  const kept = summary.state === 'finished' ? sayKept(metrics?.fineTuning, language, metrics?.keptRound) : [];
   useRoundAnnouncement(record);
   return (
     <StatusLine
@@ -56,7 +59,7 @@ export function RunStatusLine({ record, hidesAction = false }: RunStatusLineProp
       firstLine={[status.lead, status.first]
         .flatMap((sentence) => (sentence === null ? [] : words(sentence)))
         .join(' ')}
-      secondLine={status.second.map((sentence) => words(sentence)).join(' ')}
+      secondLine={[...kept, ...status.second.map((sentence) => words(sentence))].join(' ')}
       action={hidesAction ? undefined : <StatusAction verdict={status.verdict} record={record} />}
     />
   );

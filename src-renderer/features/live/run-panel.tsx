@@ -58,6 +58,12 @@ export const RunPanel = memo(function RunPanel({ record, children }: RunPanelPro
   const role = links?.updates && (links.updates === 'secure-sum' ? 'outsideSums' : 'outsideCombines');
   const channel = lanes.some(({ pad }) => pad) ? 'pad' : 'keystream';
   const canTamper = summary.state === 'running' && links?.isServing === true && links.tampering === null;
+  const direct = [
+    t('live.direct'),
+    ...(summary.trial === null ? [] : [t('live.whyDirect.testRun')]),
+    ...(summary.comparison === undefined ? [] : [t('live.whyDirect.comparison')]),
+    t('live.exchanged', { bytes: format.bytes(summary.exchangedBytes) }),
+  ];
   return (
     <LivePanel
       lanes={lanes}
@@ -79,7 +85,7 @@ export const RunPanel = memo(function RunPanel({ record, children }: RunPanelPro
       }
       foot={
         links === undefined
-          ? t('live.direct', { bytes: format.bytes(summary.exchangedBytes) })
+          ? direct.join(' ')
           : links.disclosures === 0
             ? t('live.notYet')
             : `${t(`live.channel.${channel}`)} ${t('live.gate', { disclosures: format.count(links.disclosures) })}`

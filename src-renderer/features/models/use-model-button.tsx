@@ -19,14 +19,14 @@ type UseModelButtonProps = {
   readonly isPrimary?: boolean;
 };
 
-/** If the model's question has another model in use, the next step is to compare the two. */
+/** The model in use can only be tried out. If the model's question has another one in use, the next step is to compare the two. */
 export function UseModelButton({ tried, isPrimary = true }: UseModelButtonProps): ReactElement {
   const { t } = useTexts();
   const entry = useApp(({ registered }) => questionOf(registered, tried));
   const model = useUsableModels(entry).find((one) => isSameModel(one, tried));
-  const offer = model && entry?.modelInUse && !isSameModel(tried, entry.modelInUse) && (
-    <SwitchModel entry={entry} model={model} isPrimary />
-  );
+  if (isSameModel(tried, entry?.modelInUse))
+    return <Button onPress={() => goToModel(tried)}>{t('question.tryInUse')}</Button>;
+  const offer = model && entry?.modelInUse && <SwitchModel entry={entry} model={model} isPrimary />;
   return (
     <>
       <Button variant={isPrimary && !offer ? 'primary' : 'secondary'} onPress={() => goToModel(tried)}>

@@ -21,7 +21,6 @@ import {
   responds,
 } from '../../../src-main/contract/index.ts';
 import { Button } from '../../components/button.tsx';
-import { Checkbox } from '../../components/checkbox.tsx';
 import { Disclosure } from '../../components/disclosure.tsx';
 import { Note } from '../../components/note.tsx';
 import { PageHeader } from '../../components/page-header.tsx';
@@ -64,7 +63,7 @@ const ofForms = { data: 'alike', maxTokens: null } as const;
 /** The linear extractor hides these too. */
 const withoutTuning = { method: initial.method, adapter: 'lora', epsilon: null } as const;
 
-/** @param chosen The dataset to preselect, if the user came from its page. */
+/** @param chosen The dataset to preselect, if the user came from its page to train a model. */
 export function NewSimulationScreen({ chosen }: { readonly chosen: string | null }): ReactElement {
   const { t, language } = useTexts();
   const { control, handleSubmit, watch, getValues, setValue, formState } = useForm<Fields, unknown, SimulationChoice>({
@@ -85,10 +84,9 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
   } = fields;
   const [patientLevel, setPatientLevel] = useState(false);
   const [question, setQuestion] = useState('');
-  const [ownKind, setOwnKind] = useState<RunKind>('train');
+  const [ownKind, setOwnKind] = useState<RunKind>(chosen === null ? 'simulate' : 'train');
   // The sample dataset is always used for a simulation, because its purpose is to demonstrate training across hospitals.
   const isSimulation = (fields.dataset ?? null) === null || ownKind === 'simulate';
-  const usesProtocol = fields.usesProtocol ?? (fields.dataset ?? null) === null;
   const runOf = (typed: SimulationChoice): ChosenRun => {
     const asked = isForm
       ? { ...typed, ...ofForms, ...(isLinear && withoutTuning) }
@@ -99,7 +97,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
           ...(isAsked && { question }),
         };
     return isSimulation
-      ? { ...asked, usesProtocol: usesProtocol && !isForm }
+      ? { ...asked, usesProtocol: true }
       : trainingChoiceSchema.strip().parse({ ...asked, kind: 'train', crossValidates: folds.crossValidates });
   };
   const start = async (asked: SimulationChoice): Promise<void> => {
@@ -209,6 +207,7 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
       {isLinear ? (
         <p className="t2">
           {t('forms.extractor')} {reasonText('linearIsExact', language)}
+          {isSimulation && ` ${t('live.withoutPads')}`}
         </p>
       ) : (
         <MethodCard
@@ -246,15 +245,6 @@ export function NewSimulationScreen({ chosen }: { readonly chosen: string | null
           </div>
           {data.dataset === null ? people : null}
           {isSimulation ? <CompareFields control={control} /> : null}
-          {isSimulation && (
-            <Checkbox
-              isSelected={usesProtocol}
-              onChange={(isOn) => setValue('usesProtocol', isOn)}
-              help={t('live.protocolHelp')}
-            >
-              {t('live.protocol')}
-            </Checkbox>
-          )}
         </Disclosure>
       )}
     </>

@@ -1,12 +1,19 @@
-// Lists a question's models, whether they were trained here or in a study, each with its data and its result.
+// Lists a question's models, whether they were trained here or in a study, each with its method, adapter, data, result and cost.
 
 import type { ReactElement } from 'react';
 
 import { Button } from '../../components/button.tsx';
 import { Card } from '../../components/card.tsx';
-import { type DatasetEntry, mainMetrics } from '../../../src-main/contract/index.ts';
+import {
+  type DatasetEntry,
+  type RunSummary,
+  type StudyTerms,
+  decodeTerms,
+  mainMetrics,
+} from '../../../src-main/contract/index.ts';
 import { Link } from '../../components/link.tsx';
 import { RunStateTag } from '../runs/runs-table.tsx';
+import { ScoredResult } from '../runs/scored-result.tsx';
 import { SimpleTable } from '../../components/simple-table.tsx';
 import { SimulatedTag, Tag } from '../../components/tag.tsx';
 import { StudyTag } from '../studies/study-tag.tsx';
@@ -16,7 +23,6 @@ import { formatPlace, go } from '../../app/places.ts';
 import { isSameModel, useUsableModels } from './question-models.ts';
 import { rolesOfHospital } from '../../app/study-roles.ts';
 import { useApp } from '../../app/use-app.ts';
-import { useResultMessages } from '../../app/result-messages.ts';
 import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 
@@ -24,8 +30,6 @@ import '../models/models.css';
 
 export function ModelsTab({ entry }: { readonly entry: DatasetEntry }): ReactElement {
   const { t, format } = useTexts();
-  const results = useResultMessages();
-  const words = useRunMessages();
   const runs = useApp((state) => state.runs);
   const studies = useApp((state) => state.studies);
   const offices = useApp((state) => state.offices);
@@ -50,17 +54,16 @@ export function ModelsTab({ entry }: { readonly entry: DatasetEntry }): ReactEle
             isWrapping: true,
             cell: ({ model: { id, from, number }, run, study }) => (
               <div>
-                <Link href={formatPlace(from === 'run' ? { kind: 'run', id } : { kind: 'study', id, tab: null })}>
-                  {t('question.model', { number })}
-                </Link>
                 <div className="name-with-tag">
-                  <span className="t2 sm">
-                    {study ? t('question.ofStudy', { title: study.terms.title }) : run && words.name(run)}
-                  </span>
+                  <Link href={formatPlace(from === 'run' ? { kind: 'run', id } : { kind: 'study', id, tab: null })}>
+                    {t('question.model', { number })}
+                  </Link>
                   {(run?.kind === 'simulate' || study?.terms.isSimulated) && <SimulatedTag />}
                   {study && <UnattestedTag terms={study.terms} />}
                   {run?.trial && <Tag>{t('trial.tag')}</Tag>}
                 </div>
+                <div className="sm">{study ? <StudyMethod terms={study.terms} /> : run && <RunMethod run={run} />}</div>
+                <div className="t2 sm">{study ? t('question.ofStudy', { title: study.terms.title }) : run?.name}</div>
               </div>
             ),
           },
@@ -81,8 +84,24 @@ export function ModelsTab({ entry }: { readonly entry: DatasetEntry }): ReactEle
             header: t('question.columns.result'),
             priority: 2,
             align: 'end',
-            cell: ({ run, study }) =>
-              results.brief(run ? mainMetrics(run) : (study?.progress.test ?? null)) ?? t('runs.notMeasured'),
+            cell: ({ run, study }) => (
+              <ScoredResult metrics={run ? mainMetrics(run) : (study?.progress.test ?? null)} />
+            ),
+          },
+          {
+            id: 'cost',
+            header: t('question.columns.cost'),
+            priority: 4,
+            align: 'end',
+            cell: ({ run, study }) => {
+              const bytes = study ? study.bytesOut + (study.bytesIn ?? 0) : (run?.exchangedBytes ?? 0);
+              return (
+                <div className="num">
+                  {run?.seconds != null && <div>{format.duration(run.seconds * 1000)}</div>}
+                  {bytes > 0 && <div>{format.bytes(bytes)}</div>}
+                </div>
+              );
+            },
           },
           {
             id: 'state',
@@ -118,4 +137,17 @@ export function ModelsTab({ entry }: { readonly entry: DatasetEntry }): ReactEle
       />
     </Card>
   );
+}
+
+function RunMethod({ run }: { readonly run: RunSummary }): string {
+  const { t } = useTexts();
+  const words = useRunMessages();
+  return [run.kind === 'train' && t('question.trainedHere'), words.adapter(run, null)].filter(Boolean).join(' · ');
+}
+
+function StudyMethod({ terms }: { readonly terms: StudyTerms }): string {
+  const { mode, recipe } = decodeTerms(terms);
+  const method = mode === 'split' ? 'split' : terms.shielded ? 'shielded' : 'federated';
+  // A study's method and adapter are named like those of a simulation.
+  return useRunMessages().adapter({ ...recipe, kind: 'simulate', method }, null);
 }

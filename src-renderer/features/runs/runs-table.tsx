@@ -1,6 +1,6 @@
 // The table of runs, with each one's state, result and gain over local-only training.
 
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import {
   compareWithLocalOnly,
   findingOf,
@@ -13,11 +13,11 @@ import {
 import { DataTable } from '../../components/data-table.tsx';
 import { Tag, SimulatedTag, type TagTone } from '../../components/tag.tsx';
 import { go } from '../../app/places.ts';
-import { useResultMessages } from '../../app/result-messages.ts';
 import { useRunMessages } from '../../app/run-messages.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { finishedLook } from './finished-look.ts';
 import { GainOverLocalOnly } from './federated-gain.tsx';
+import { ScoredResult } from './scored-result.tsx';
 
 const tones: Readonly<Record<Exclude<RunState, 'finished'>, TagTone>> = {
   preparing: 'accent',
@@ -56,16 +56,6 @@ const gain = (run: RunSummary): number | null =>
 export function RunsTable({ runs }: { readonly runs: readonly RunSummary[] }): ReactElement {
   const { t, format } = useTexts();
   const words = useRunMessages();
-  const results = useResultMessages();
-
-  const notMeasured = <span className="t3">{t('runs.notMeasured')}</span>;
-  const accuracyCell = (run: RunSummary): ReactNode => {
-    const metrics = mainMetrics(run);
-    return (
-      results.brief(metrics) ??
-      (metrics?.perplexity ? t('runs.withPerplexity', { value: format.perplexity(metrics.perplexity) }) : notMeasured)
-    );
-  };
   return (
     <DataTable
       label={t('runs.title')}
@@ -105,7 +95,7 @@ export function RunsTable({ runs }: { readonly runs: readonly RunSummary[] }): R
           header: t('runs.columns.accuracy'),
           align: 'end',
           sortBy: accuracy,
-          cell: (run) => <span className="num">{accuracyCell(run)}</span>,
+          cell: (run) => <ScoredResult metrics={mainMetrics(run)} />,
         },
         {
           id: 'gain',

@@ -30,7 +30,7 @@ export const help: Texts<typeof english> = {
       watch:
         'Die Seite des Laufs zeigt seinen Fortschritt und ob er im Zeitplan liegt. Sie können inzwischen andere Seiten verwenden oder das Fenster schließen.',
       result: 'Wenn der Lauf abgeschlossen ist, wählen Sie „Ergebnis ansehen“.',
-      vary: 'Mit „Neue Simulation …“ im Menü „Lauf“ wählen Sie die Zahl der Krankenhäuser, die Unterschiede ihrer Daten, die Runden, das Basismodell und den Adapter. Eigene Datensätze werden ohne virtuelle Krankenhäuser trainiert, sofern Sie keine hinzufügen.',
+      vary: 'Mit „Neue Simulation …“ im Menü „Lauf“ wählen Sie die Zahl der Krankenhäuser, die Unterschiede ihrer Daten, die Runden, das Basismodell und den Adapter. Sie können eine Studie auch mit einem eigenen Datensatz simulieren.',
     },
     result: {
       title: 'Ergebnisse lesen',

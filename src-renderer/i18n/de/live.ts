@@ -28,8 +28,12 @@ export const live: Texts<typeof english> = {
   received: '{{bytes}} empfangen',
   notYet: 'Die Krankenhäuser verbinden sich, sobald ihre Texte verarbeitet sind.',
   gate: 'Geprüfte Offenlegungen: {{disclosures}}.',
-  direct:
-    'Dieser Lauf verzichtet auf das Netzwerkprotokoll einer Studie, also auf Attestierung und Verschlüsselung. {{bytes}} im Speicher ausgetauscht.',
+  direct: 'Dieser Lauf verzichtet auf das Netzwerkprotokoll einer Studie, also auf Attestierung und Verschlüsselung.',
+  exchanged: '{{bytes}} im Speicher ausgetauscht.',
+  whyDirect: {
+    testRun: 'Um beides zu sehen, importieren Sie die Datei und simulieren Sie mit dem Datensatz eine Studie.',
+    comparison: 'Ein Vergleich misst nur die Zeit und den Datenverkehr der Methoden selbst.',
+  },
   channel: {
     pad: 'Der Datenverkehr ist mit vorab geteilten One-Time-Pads verschlüsselt.',
     keystream: 'Der Datenverkehr ist mit AES-256 verschlüsselt, ohne One-Time-Pads.',
@@ -37,9 +41,8 @@ export const live: Texts<typeof english> = {
   },
   partners: 'An der Studie nehmen auch {{names}} teil.',
   ownOnly: 'Andere Computer teilen ihre Zahlen nicht.',
-  protocol: 'Netzwerkprotokoll einer Studie ausführen',
-  protocolHelp:
-    'Ergänzt simulierte Attestierung und Verschlüsselung. Das braucht mehr Arbeitsspeicher und Speicherplatz für One-Time-Pads.',
+  withoutPads:
+    'Die Simulation nutzt keine One-Time-Pads, weil die vielen Summen des Extraktors sie aufbrauchen würden.',
   tamper: 'Nachweis manipulieren …',
   tamperings: {
     'wrong-software': 'Nicht freigegebene Software melden',

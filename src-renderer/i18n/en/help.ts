@@ -30,7 +30,7 @@ export const help = defineTexts({
       watch:
         'The run’s page shows its progress and whether it is on schedule. Meanwhile, you can use other pages or close the window.',
       result: 'When the run has finished, press “View result”.',
-      vary: 'Use “New simulation…” in the Run menu to choose the number of hospitals, how much their data differs, the rounds, the base model and the adapter. Your own datasets are trained without virtual hospitals unless you add some.',
+      vary: 'Use “New simulation…” in the Run menu to choose the number of hospitals, how much their data differs, the rounds, the base model and the adapter. You can also simulate a study on your own dataset.',
     },
     result: {
       title: 'Reading results',

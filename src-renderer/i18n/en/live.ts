@@ -28,7 +28,12 @@ export const live = defineTexts({
   received: '{{bytes}} received',
   notYet: 'The hospitals connect once their texts are processed.',
   gate: 'Disclosures checked: {{disclosures}}.',
-  direct: 'This run skips the study protocol, with its attestation and encryption. {{bytes}} exchanged in memory.',
+  direct: 'This run skips the study protocol, with its attestation and encryption.',
+  exchanged: '{{bytes}} exchanged in memory.',
+  whyDirect: {
+    testRun: 'To see them, import the file and simulate a study on the dataset.',
+    comparison: 'A comparison measures only the methods’ own time and traffic.',
+  },
   channel: {
     pad: 'Traffic is encrypted with pre-shared one-time pads.',
     keystream: 'Traffic is encrypted with AES-256, without a pad book.',
@@ -36,8 +41,7 @@ export const live = defineTexts({
   },
   partners: 'The study also includes {{names}}.',
   ownOnly: 'Other computers do not share their figures.',
-  protocol: 'Run the study protocol',
-  protocolHelp: 'Adds simulated attestation and encrypted traffic. It needs more memory, and disk space for pad books.',
+  withoutPads: 'The simulation uses no pad books, because the extractor’s many sums would use them up.',
   tamper: 'Tamper with the evidence…',
   tamperings: {
     'wrong-software': 'Report unapproved software',

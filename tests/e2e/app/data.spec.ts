@@ -130,7 +130,6 @@ test(
         await page.evaluate(() => (window.location.hash = '#/new-simulation'));
         await choose(page, /Dataset/, /^Discharge letters/);
         await expect(page.getByText('May be used until 30 Sep 2099')).toBeVisible();
-        await page.getByText('Simulate a study').click();
         await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
         await page.getByRole('textbox', { name: 'Number of hospitals' }).fill('2');
         await choose(page, /Base model/, tinyModel);
@@ -201,7 +200,7 @@ test('a dataset whose approval has expired is refused, and says so before anythi
       await page.evaluate(() => (window.location.hash = '#/new-simulation'));
       await choose(page, /Dataset/, /^Letters/);
       await expect(page.getByText('Ethics approval NREC 26/0417 expired on 30 Jun 2025.').first()).toBeVisible();
-      await expect(page.getByRole('button', { name: 'Start training' })).toHaveAttribute('aria-disabled', 'true');
+      await expect(page.getByRole('button', { name: 'Start simulation' })).toHaveAttribute('aria-disabled', 'true');
       // Nor through the door behind the button.
       const choice = simulationChoiceSchema.parse({ dataset: 'letters', study: pilotStudy.id });
       await expect(api.runs.start(choice)).rejects.toMatchObject({ code: 'not-permitted' });

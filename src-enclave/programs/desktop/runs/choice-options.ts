@@ -14,6 +14,7 @@ import {
   type SimulateOptions,
 } from '../../../common/options/run-options.ts';
 import { isShieldedInRounds, simulatesSecurely } from '../../../common/options/combinations/choices.ts';
+import { isLinearExtractor } from '../../../common/schemas/tasks/fields/options.ts';
 import { hasFields, isGenerative } from '../../../common/schemas/tasks/index.ts';
 import { inComparison } from '../../../workflows/simulation/compared-run.ts';
 
@@ -95,7 +96,8 @@ export function optionsOf(
   // each stays with its own hospital.
   const given = data === 'different' ? named : [...named, 'partition'];
   // The linear extractor cannot be combined with one-time pads. As with `--demo`, they also give way to a full disk.
-  const pads = usesProtocol === true && !isForm && { channel: 'pad' };
+  const isLinear = isForm && isLinearExtractor({ task: datasetTask, model: choice.model });
+  const pads = usesProtocol === true && !isLinear && { channel: 'pad' };
   const choices = simulateSchema.parse({ ...same, ...federation, ...pads, ...place });
   const options = resolveRunOptions(kind, choices, { ...surroundings, given });
   if (comparison) return inComparison(options, comparison.basis);

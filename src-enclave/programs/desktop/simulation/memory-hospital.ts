@@ -5,10 +5,12 @@ import type { AskLender } from '../../../ml/engine/remote/remote-executor.ts';
 import { unlessCancelled } from '../../../ml/engine/unless-cancelled.ts';
 import type { MemoryServer } from '../../../workflows/simulation/memory-server.ts';
 import type { VirtualHospital } from '../../../workflows/simulation/placement.ts';
-import { openGranted, grantedKey } from '../../hospital/data-questions.ts';
+import { grantedKey, type DataQuestions } from '../../hospital/data-questions.ts';
 import type { Connect } from '../../hospital/hospital-connection.ts';
 import { runHospital } from '../../hospital/hospital-enclave.ts';
 import { failureOf } from '../../hospital/relay-pipe.ts';
+
+export type MemoryHospital = VirtualHospital & Pick<DataQuestions, 'openData'>;
 
 function connectTo(server: MemoryServer, onBytes: VirtualHospital['onBytes']): Connect {
   return async (_address, signal) => {
@@ -52,13 +54,12 @@ const lenderOf =
  * @throws Failure, or the signal's reason.
  */
 export async function runInMemory(
-  { job, turns, data, grantKey, compute, onDisclosed, onEvent, onBytes }: VirtualHospital,
+  { job, turns, data, grantKey, compute, onDisclosed, onEvent, onBytes, openData }: MemoryHospital,
   server: MemoryServer,
   onNews: VirtualHospital['onEvent'],
   signal: AbortSignal,
 ): Promise<void> {
   const startedAtMs = Date.now();
-  const keeper = () => expectDefined(data, 'registered dataset');
   let turn = Promise.resolve(() => {});
   try {
     await runHospital(job, {
@@ -66,8 +67,9 @@ export async function runInMemory(
       connect: connectTo(server, onBytes),
       data: {
         folderKey: async () => await grantedKey(grantKey),
-        openData: async () => await openGranted(keeper().grantTo),
-        expectPermitted: async (learning = null) => await keeper().expectPermitted(learning),
+        openData,
+        expectPermitted: async (learning = null) =>
+          await expectDefined(data, 'registered dataset').expectPermitted(learning),
       },
       ...(job.isEngineLent && { lender: lenderOf(compute) }),
       takeTurn: async () => {

@@ -11,14 +11,17 @@ import { falseEvidence } from '../../../workflows/simulation/false-evidence.ts';
 import { openMemoryServer, type MemoryServer } from '../../../workflows/simulation/memory-server.ts';
 import type { Placement, RunningHospital, VirtualHospital } from '../../../workflows/simulation/placement.ts';
 import type { SimulatedStudy } from '../../../workflows/simulation/simulated-study.ts';
+import { openGranted, type GrantedDataset } from '../../hospital/data-questions.ts';
 import { LinkWatch } from './link-watch.ts';
-import { runInMemory } from './memory-hospital.ts';
+import { runInMemory, type MemoryHospital } from './memory-hospital.ts';
 
 export class MemoryPlacement implements Placement {
   readonly #context: RunContext;
   readonly #watch: LinkWatch;
   readonly #changes = new EventEmitter().setMaxListeners(0);
   #server: MemoryServer | null = null;
+  /** The registered dataset is decrypted once for all hospitals, each of which takes its own rows from it. */
+  #dataset: Promise<GrantedDataset> | null = null;
   #tampering: Tampering | null = null;
   #restorations = 0;
   /** How often the server has presented false evidence. */
@@ -74,8 +77,10 @@ export class MemoryPlacement implements Placement {
 
   startHospital(name: string, hospital: VirtualHospital): RunningHospital {
     const stop = new AbortController();
-    const watched: VirtualHospital = {
+    const watched: MemoryHospital = {
       ...hospital,
+      openData: async () =>
+        await (this.#dataset ??= openGranted(expectDefined(hospital.data, 'registered dataset').grantTo)),
       compute: async (request) => {
         await this.#mayCompute();
         return await hospital.compute(request);
@@ -98,6 +103,7 @@ export class MemoryPlacement implements Placement {
   async close(): Promise<void> {
     const server = this.#server;
     this.#server = null;
+    this.#dataset = null;
     this.#tampering = null;
     await server?.close();
     // This is the last chance to read the pad books before they are deleted.
@@ -109,7 +115,7 @@ export class MemoryPlacement implements Placement {
   }
 
   /** Runs a hospital. One that refuses falsified evidence ends, as in a real study, and is started again when the evidence is restored. */
-  async #takePart(name: string, hospital: VirtualHospital, signal: AbortSignal): Promise<void> {
+  async #takePart(name: string, hospital: MemoryHospital, signal: AbortSignal): Promise<void> {
     let restorationsAtRefusal = 0;
     const onNews = (event: HospitalEvent): void => {
       if (event.kind === 'refused') restorationsAtRefusal = this.#restorations;
