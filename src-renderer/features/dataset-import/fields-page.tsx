@@ -164,6 +164,8 @@ function ColumnsTable({ columns, rowsSampled, uses, recordId, choices, onUse }: 
   const { t } = useTexts();
   const holds = useHolds(rowsSampled);
   const useOf = ({ name }: Column): ColumnUse => uses[name] ?? 'leave-out';
+  const nameOfUse = (use: ColumnUse, { name }: Column): string =>
+    t(use === 'leave-out' && ids.includes(name) ? 'importing.fields.idOnly' : `importing.fields.uses.${use}`);
   return (
     <SimpleTable
       label={t('importing.fields.table')}
@@ -189,7 +191,7 @@ function ColumnsTable({ columns, rowsSampled, uses, recordId, choices, onUse }: 
                 size="sm"
                 value={useOf(column)}
                 onChange={(use) => onUse(column.name, use)}
-                options={choices.map((id) => ({ id, label: t(`importing.fields.uses.${id}`) }))}
+                options={choices.map((id) => ({ id, label: nameOfUse(id, column) }))}
               />
             </span>
           ),

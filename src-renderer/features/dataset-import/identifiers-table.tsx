@@ -47,11 +47,7 @@ export function IdentifiersTable({
               id: 'class',
               header: t('importing.identifiers.class'),
               isRowHeader: true,
-              cell: (row) => (
-                <>
-                  <span className="med">{classOf(row)}</span> <span className="t2">{row.letter}</span>
-                </>
-              ),
+              cell: (row) => <span className="med">{classOf(row)}</span>,
             },
             {
               id: 'times',
@@ -119,7 +115,7 @@ export function IdentifiersTable({
             <ul>
               {missing.map((row) => (
                 <li key={row.class}>
-                  <Tag verdict="unproved">{`${classOf(row)} ${row.letter}`}</Tag>
+                  <Tag verdict="unproved">{classOf(row)}</Tag>
                 </li>
               ))}
             </ul>

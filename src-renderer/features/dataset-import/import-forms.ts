@@ -11,7 +11,9 @@ import {
   hasFields,
   hasLabelSets,
   labellingSplit,
+  slugOf,
   typedLabels,
+  withFreeName,
   type ColumnUse,
   type GovernanceRecord,
   type ImportAnswer,
@@ -75,6 +77,13 @@ export function formsOf({ answers, suggestions }: ImportView, hospital: string):
     },
     typed: {},
   };
+}
+
+/** Changes the title. A new dataset also gets its name for the command line from the title, with a number if that name is `taken`. */
+export function withTitle(task: ImportForms['task'], title: string, taken: ReadonlySet<string>): ImportForms['task'] {
+  if (task.isNewVersion) return { ...task, title };
+  const { dataset } = withFreeName({ ...task, dataset: slugOf(title) || 'dataset' }, taken);
+  return { ...task, title, dataset };
 }
 
 function stepsOfPage(page: ImportPage): readonly ImportStepId[] {

@@ -1,12 +1,11 @@
 // The import wizard's page that shows the detected file format, lets the user override how the file is read, and asks for the task.
 
-import { useState, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import {
   encodingOptions,
   encodings,
   hasHiddenRows,
   taskSchema,
-  slugOf,
   specOf,
   type ImportAnswer,
   type SourceFacts,
@@ -22,7 +21,7 @@ import { useApp } from '../../app/use-app.ts';
 import { useTexts } from '../../i18n/use-texts.ts';
 import { FirstRowsCard } from './first-rows.tsx';
 import { ImportFrame } from './import-frame.tsx';
-import { isWhole } from './import-forms.ts';
+import { isWhole, withTitle } from './import-forms.ts';
 import { useNoteMessages } from './problem-messages.ts';
 import { SheetSelect } from './sheet-select.tsx';
 import type { PageProps } from './page-props.ts';
@@ -31,8 +30,10 @@ export function SourcePage({ view, forms, change, save, next, isSaving, frame }:
   const { t, language } = useTexts();
   const { source } = view.facts;
   const { task } = forms;
-  const [isNamed, setNamed] = useState(task.isNewVersion ?? task.dataset !== slugOf(task.title));
-  const existing = useApp(({ registered }) => registered?.find(({ card }) => card.dataset === task.dataset));
+  const registered = useApp((state) => state.registered) ?? [];
+  const taken = new Set(registered.map(({ card }) => card.dataset));
+  // Another import can take the name after it was derived from the title.
+  const existing = registered.find(({ card }) => card.dataset === task.dataset);
   const nameError =
     existing && !task.isNewVersion ? t('importing.source.idTaken', { title: existing.card.title }) : undefined;
   const set = (changed: Partial<typeof task>): void => change({ task: { ...task, ...changed } });
@@ -87,31 +88,9 @@ export function SourcePage({ view, forms, change, save, next, isSaving, frame }:
               value={task.title}
               isRequired
               maxLength={300}
-              onChange={(title) => set({ title, ...(isNamed ? {} : { dataset: slugOf(title) }) })}
+              error={nameError}
+              onChange={(title) => change({ task: withTitle(task, title, taken) })}
             />
-            <div className="field-pair">
-              <TextField
-                label={t('importing.source.noun')}
-                help={t('importing.source.nounHelp')}
-                value={task.noun}
-                maxLength={40}
-                onChange={(noun) => set({ noun })}
-              />
-              {!task.isNewVersion && (
-                <TextField
-                  label={t('importing.source.id')}
-                  help={t('importing.source.idHelp')}
-                  error={nameError}
-                  isMono
-                  value={task.dataset}
-                  maxLength={63}
-                  onChange={(dataset) => {
-                    setNamed(true);
-                    set({ dataset: dataset.toLowerCase().replaceAll(/[^a-z0-9-]/g, '-') });
-                  }}
-                />
-              )}
-            </div>
             <TextField
               label={t('importing.source.licence')}
               value={task.licence}

@@ -13,19 +13,27 @@ type Column = Pick<SourceFacts['columns'][number], 'name' | 'distinct' | 'identi
 
 const wordsOf = (text: string): readonly string[] => text.toLowerCase().match(/\p{L}{3,}/gu) ?? [];
 
-/** Returns the only column that has as few values as the study has labels, and whose name shares a word with the study's title. */
+type Described = {
+  readonly title: string;
+  readonly purpose: string;
+  readonly recipe: Pick<StudyRecipe, 'labels'>;
+};
+
+/**
+ * Returns the only column that has as few values as the study has labels, and whose name shares a word with the study's title. If the title
+ * names no such column, the study's purpose and labels are searched instead.
+ */
 export function likelyLabelColumn(
-  { title, recipe }: { readonly title: string; readonly recipe: Pick<StudyRecipe, 'labels'> },
+  { title, purpose, recipe }: Described,
   columns: readonly Column[],
 ): string | undefined {
-  const named = new Set(wordsOf(title));
-  const [found, other] = columns.filter(
-    ({ name, distinct, identifier }) =>
-      identifier === null &&
-      distinct >= 2 &&
-      distinct <= recipe.labels.length &&
-      wordsOf(name).some((word) => named.has(word)),
+  const fitting = columns.filter(
+    ({ distinct, identifier }) => identifier === null && distinct >= 2 && distinct <= recipe.labels.length,
   );
+  const namedIn = (text: string): readonly Column[] =>
+    fitting.filter(({ name }) => wordsOf(name).some((word) => wordsOf(text).includes(word)));
+  const inTitle = namedIn(title);
+  const [found, other] = inTitle.length > 0 ? inTitle : namedIn([purpose, ...recipe.labels].join(' '));
   return other === undefined ? found?.name : undefined;
 }
 

@@ -84,12 +84,8 @@ export const importing: Texts<typeof english> = {
     taskTitle: 'Was soll das Modell lernen?',
     task: 'Aufgabe',
     name: 'Titel',
-    noun: 'Bezeichnung der Zeilen',
-    nounHelp: 'Mehrzahl, etwa Briefe oder Notizen',
-    id: 'Kurzname',
-    idHelp: 'Befehle verwenden diesen Namen.',
     idTaken:
-      '„{{title}}“ hat bereits diesen Namen. Wählen Sie einen anderen, oder importieren Sie auf der Seite dieses Datensatzes eine neue Version.',
+      '„{{title}}“ hat bereits diesen Namen. Ändern Sie den Titel, oder importieren Sie auf der Seite dieses Datensatzes eine neue Version.',
     licence: catalogues.de.prompts.licence,
     next: 'Spalten wählen',
   },
@@ -116,6 +112,7 @@ export const importing: Texts<typeof english> = {
       group: 'Gruppe für den Fairness-Bericht',
       'leave-out': 'Ausschließen',
     },
+    idOnly: 'Nur Record-ID',
     effects: {
       text: 'für das Training',
       pair: 'für das Training',

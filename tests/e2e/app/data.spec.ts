@@ -47,7 +47,6 @@ async function importLetters({ page, pick }: RunningApp): Promise<void> {
     await page.getByRole('button', { name: 'Choose file…' }).click();
   });
   await page.getByLabel('Title').fill('Discharge letters');
-  await page.getByLabel('Name for rows').fill('letters');
   await page.getByRole('button', { name: 'Choose columns' }).click();
 
   await expect(page.getByRole('heading', { level: 1, name: 'Choose columns' })).toBeFocused();

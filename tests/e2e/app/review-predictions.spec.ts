@@ -81,15 +81,17 @@ for (const task of ['spans', 'multi-label'] as const)
     });
   });
 
-test('the wizard proposes a free name for the same file, and refuses the name of the first question', async () => {
+test('the wizard proposes a free name for the same file, and for the title of the first question', async () => {
   await withPredictions('spans', async (app) => {
     const { page } = app;
     await page.getByRole('link', { name: 'Home', exact: true }).first().click();
     await press(app, 'Import dataset…');
     await app.pick(join(app.home, 'letters.jsonl'), async () => await press(app, 'Choose file…'));
-    await expect(page.getByLabel('Short name')).toHaveValue('letters-2');
-    await page.getByLabel('Short name').fill('letters');
-    await expect(page.getByText('“Findings” already has this name.')).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Choose columns' })).toBeDisabled();
+    await expect(page.getByLabel('Title')).toHaveValue('letters (2)');
+    await page.getByLabel('Title').fill('Letters');
+    await press(app, 'Choose columns');
+    await expect
+      .poll(async () => (await app.api.imports.list()).map(({ answers }) => answers.task?.dataset))
+      .toContain('letters-2');
   });
 });

@@ -10,9 +10,11 @@ import {
   isPageDone,
   isWhole,
   problemsOf,
+  withTitle,
   withUse,
 } from '../../../src-renderer/features/dataset-import/import-forms.ts';
 import { slugOf } from '../../../src-enclave/common/schemas/datasets/record-ids.ts';
+import { importView } from '../../support/screens/data-samples.ts';
 import { dataScenarios } from '../../support/screens/data-scenarios.ts';
 
 function viewOf(name: string) {
@@ -90,4 +92,13 @@ describe('slugOf', () => {
       }),
     );
   });
+});
+
+it('names a new dataset after its title, and never like a stored one', () => {
+  const { task } = formsOf(importView({}, {}), '');
+  const taken = new Set(['falls']);
+  expect(withTitle(task, 'Ward notes', taken)).toMatchObject({ title: 'Ward notes', dataset: 'ward-notes' });
+  expect(withTitle(task, 'Falls', taken)).toMatchObject({ title: 'Falls', dataset: 'falls-2' });
+  expect(withTitle(task, '转倒', taken).dataset).toBe('dataset');
+  expect(withTitle({ ...task, dataset: 'falls', isNewVersion: true }, 'Trips', taken).dataset).toBe('falls');
 });

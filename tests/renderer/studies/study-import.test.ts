@@ -19,14 +19,20 @@ it('offers the study’s labels for a file that has none', () => {
   expect(filled.fields.toLabel?.labels).toEqual(['chest', 'skin, hair']);
 });
 
-it('proposes the label column that the study’s title names, unless that is ambiguous', () => {
-  const terms = { title: 'Pneumonia in letters', recipe: { labels: ['no', 'yes'] } };
+it('proposes the label column that the study’s title or purpose names, unless that is ambiguous', () => {
+  const terms = {
+    title: 'Pneumonia in letters',
+    purpose: 'To find a lung infection.',
+    recipe: { labels: ['no', 'yes'] },
+  };
   const among = (columns: Record<string, number>) =>
     likelyLabelColumn(
       terms,
       Object.entries(columns).map(([name, distinct]) => ({ name, distinct, identifier: null })),
     );
   expect(among({ letters: 120, smoker: 2, has_Pneumonia: 2 })).toBe('has_Pneumonia');
+  expect(among({ smoker: 2, infection: 2 })).toBe('infection');
+  expect(among({ pneumonia: 2, infection: 2 })).toBe('pneumonia');
   expect(among({ smoker: 2 })).toBeUndefined();
   expect(among({ pneumonia: 2, earlier_pneumonia: 2 })).toBeUndefined();
 });
