@@ -11,6 +11,8 @@ export type AnnounceOptions = {
 
 type Announcer = {
   readonly say: (text: string, options?: AnnounceOptions) => void;
+  /** Empties the assertive region if it still holds this text, which a user could otherwise read there after it has ceased to be true. */
+  readonly retract: (text: string) => void;
   readonly listen: (listener: (announcement: Announcement) => void) => () => void;
 };
 
@@ -27,11 +29,13 @@ export function createAnnouncer(clock: AnnouncerClock): Announcer {
   let nextId = 1;
   let lastPoliteAt = Number.NEGATIVE_INFINITY;
   let lastTopic: string | undefined;
+  let lastAssertive = '';
   let cancelPending: (() => void) | undefined;
 
   const emit = (text: string, isAssertive: boolean): void => {
     const announcement = { text, isAssertive, id: nextId };
     nextId += 1;
+    if (isAssertive) lastAssertive = text;
     for (const listener of listeners) listener(announcement);
   };
   const emitPolite = (text: string, topic: string | undefined): void => {
@@ -59,6 +63,9 @@ export function createAnnouncer(clock: AnnouncerClock): Announcer {
       }
       cancelPending?.();
       cancelPending = clock.later(() => emitPolite(text, topic), waitMs);
+    },
+    retract: (text) => {
+      if (text !== '' && text === lastAssertive) emit('', true);
     },
     listen: (listener) => {
       listeners.add(listener);

@@ -10,5 +10,6 @@ export function useAnnounce(message: string | null, options: AnnounceOptions = {
   useEffect(() => {
     if (message === null) return;
     announcer.say(message, { isAssertive, ...(topic === undefined ? {} : { topic }) });
+    return () => announcer.retract(message);
   }, [message, isAssertive, topic]);
 }

@@ -33,6 +33,16 @@ describe('announcer', () => {
     return { clock, announcer, heard };
   };
 
+  test('retracts an error that no longer holds, unless a newer one has replaced it', () => {
+    const { announcer, heard } = start();
+    announcer.say('refused', { isAssertive: true });
+    announcer.say('disk full', { isAssertive: true });
+    announcer.retract('refused');
+    expect(heard.at(-1)).toBe('! disk full');
+    announcer.retract('disk full');
+    expect(heard.at(-1)).toBe('! ');
+  });
+
   test('says at most one polite message in 15 seconds, and then the newest', () => {
     const { clock, announcer, heard } = start();
     announcer.say('one');
