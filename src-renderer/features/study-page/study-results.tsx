@@ -13,8 +13,8 @@ import { CasesCards, ModelsCard } from '../runs/cases-card.tsx';
 import { GenerationCard } from '../runs/generation-card.tsx';
 import { MostConfidentMistakes, WrongCard } from '../runs/mistakes-card.tsx';
 import { JoiningCard } from '../studies/joining-card.tsx';
-import { countsOf, headlineCount } from './main-result.ts';
-import { leadingOffice, finishedAtMs } from './next-steps.ts';
+import { headlineCount, shownCounts } from './main-result.ts';
+import { leadingOffice } from './next-steps.ts';
 import { Button } from '../../components/button.tsx';
 import { go } from '../../app/places.ts';
 
@@ -23,7 +23,7 @@ export function StudyResults({ roles }: { readonly roles: StudyRoles }): ReactEl
   const { office, terms } = roles;
   // The status is updated first. React renders the memoised local result afterwards, in interruptible slices.
   const study = useDeferredValue(roles.study);
-  const counts = countsOf(roles).filter(({ topic }) => topic !== 'feasibility' || finishedAtMs(roles) === null);
+  const counts = shownCounts(roles);
   const inStatus = headlineCount(roles)?.topic;
   // A verdict already names the model that was kept.
   const kept =
