@@ -100,6 +100,9 @@ function describeFeasibility(
   const { labels } = terms.recipe;
   const { privacy } = decodeTerms(terms);
   const shown = (value: number | null = null): string => (value === null ? `< ${minShownCount}` : count(value));
+  // Rounded counts need not add up to their total.
+  const ofLabel = (value: number | null = null): string =>
+    isRounded && value !== null ? `≈ ${count(value)}` : shown(value);
   const scarce = ({ byLabel }: Feasibility['test']): string[] => {
     const all = labels.filter((_, at) => (byLabel[at] ?? 0) < minCasesForVerdict);
     return all.length > maxNamed ? [...all.slice(0, maxNamed), say.more({ count: all.length - maxNamed })] : all;
@@ -122,7 +125,7 @@ function describeFeasibility(
       head: [say.columns.label, say.columns.training, say.columns.test],
       rows: [
         [say.columns.all, shown(training.rows), shown(test.rows)],
-        ...labels.map((name, at) => [name, shown(training.byLabel[at]), shown(test.byLabel[at])]),
+        ...labels.map((name, at) => [name, ofLabel(training.byLabel[at]), ofLabel(test.byLabel[at])]),
       ],
     },
     notes: given([
