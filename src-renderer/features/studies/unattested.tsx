@@ -30,7 +30,7 @@ type NoteProps = { readonly study: Pick<StudyView, 'terms' | 'hidingEpsilon' | '
 export function UnattestedNote({ study: { terms, hidingEpsilon, validates } }: NoteProps): ReactElement | null {
   const { t, language } = useTexts();
   if (!isUnattested(terms)) return null;
-  const canProbe = allowsProbing(terms, hidingEpsilon !== null && !validates);
+  const trainsWithDp = hidingEpsilon !== null && !validates;
   const cautions = unattestedCautions(terms).map((caution) => `${renderMessage(caution, language)}.`);
   return (
     <Note tone="caution" title={t('studies.unattested.title')}>
@@ -41,7 +41,11 @@ export function UnattestedNote({ study: { terms, hidingEpsilon, validates } }: N
         ))}
         {decodeTerms(terms).isSecure ? <li>{t('studies.unattested.sees')}</li> : null}
         <li>{t('studies.unattested.can')}</li>
-        {canProbe ? <li>{t('studies.unattested.probes')}</li> : null}
+        {allowsProbing(terms, trainsWithDp) && (
+          <li>
+            {t('studies.unattested.probes')} {trainsWithDp && t('studies.unattested.probesWithDp')}
+          </li>
+        )}
         <li>{t('studies.unattested.independent')}</li>
       </ul>
     </Note>

@@ -11,7 +11,8 @@ export const unattested: Texts<typeof english> = {
     sees: 'Der Betreiber sieht die Summen aller Krankenhäuser, das Modell sowie wann sich jedes Krankenhaus verbindet und wie lange es rechnet. Dieser Computer sendet Daten nur mit sicherer Aggregation.',
     can: 'Der Betreiber kann die Studie anhalten, ihr Modell und ihre Ergebnisse verfälschen und Kopien davon behalten, auch nach einem Widerruf.',
     probes:
-      'Ein unehrlicher Betreiber kann mit einem manipulierten Modell zusätzliche Summen anfordern, die einzelne Texte verraten. Differential Privacy begrenzt das beim Training, aber nicht bei Testergebnissen.',
+      'Ein unehrlicher Betreiber kann mit einem manipulierten Modell zusätzliche Summen anfordern, die einzelne Texte verraten.',
+    probesWithDp: 'Differential Privacy begrenzt das beim Training, aber nicht bei Testergebnissen.',
     independent: 'Nehmen Sie nur teil, wenn der Betreiber von der Studienleitung unabhängig ist.',
     policy: 'keine, weil der Server nicht attestiert ist',
     view: 'Server ansehen',

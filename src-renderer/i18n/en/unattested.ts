@@ -10,7 +10,8 @@ export const unattested = defineTexts({
     sees: 'The operator sees the totals of all hospitals, the model, and when each hospital connects and how long it computes. This computer sends data only with secure aggregation.',
     can: 'The operator can stop the study, falsify its model and results, and keep copies of them, even after a withdrawal.',
     probes:
-      'A dishonest operator can request extra totals with a manipulated model, so that they reveal individual texts. Differential privacy limits this for training, but not for test results.',
+      'A dishonest operator can request extra totals with a manipulated model, so that they reveal individual texts.',
+    probesWithDp: 'Differential privacy limits this for training, but not for test results.',
     independent: 'Take part only if the operator is independent of the study office.',
     policy: 'none, because the server is not attested',
     view: 'View server',

@@ -84,6 +84,12 @@ test('the status bar counts the stored datasets while a study runs', async ({ pa
   await expect(page.getByRole('contentinfo')).toContainText('1 dataset, ');
 });
 
+test('the terms of a study without differential privacy do not rely on it', async ({ page, show }) => {
+  await using _opened = await show(scenarioNamed('unattested-invited'));
+  await expect(page.getByText('A dishonest operator can request extra totals').first()).toBeVisible();
+  await expect(page.getByText('Differential privacy limits this')).toHaveCount(0);
+});
+
 test('read who was helped', async ({ page, show }) => {
   await using _opened = await show(home);
   const { on, clicks } = clicking(page);

@@ -9,7 +9,8 @@ export const unattested = {
   sees: 'der Betreiber sieht die Summen aller Krankenhäuser, das Modell sowie wann sich jedes Krankenhaus verbindet und wie lange es rechnet. Ihr Computer sendet Daten nur mit sicherer Aggregation und nur für eine Summe aus mindestens {{minimum}} Krankenhäusern',
   can: 'der Betreiber kann die Studie anhalten, ihr Modell und ihre Ergebnisse verfälschen und Kopien davon behalten, auch nach einem Widerruf',
   probes:
-    'ein unehrlicher Betreiber kann außerdem zusätzliche Summen mit selbst gewählten Modellgewichten anfordern, sodass eine Summe einzelne Texte verrät oder zeigt, was sich nach einem Widerruf geändert hat. Differential Privacy begrenzt das beim Training, aber nicht bei Testergebnissen',
+    'ein unehrlicher Betreiber kann außerdem zusätzliche Summen mit selbst gewählten Modellgewichten anfordern, sodass eine Summe einzelne Texte verrät oder zeigt, was sich nach einem Widerruf geändert hat',
+  probesWithDp: 'Differential Privacy begrenzt das beim Training, aber nicht bei Testergebnissen',
   independent:
     'nehmen Sie nur teil, wenn der Betreiber von der Studienleitung unabhängig ist und weder ihren Ordner noch die Einladungen anderer hat',
   exception: 'Diese Studie weicht von den Regeln für einen nicht attestierten Server ab: {{risk}}',

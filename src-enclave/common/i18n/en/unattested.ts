@@ -9,7 +9,8 @@ export const unattested = {
   sees: 'the operator sees the totals of all hospitals, the model, and when each hospital connects and how long it computes. Your computer sends data only with secure aggregation, and only for a sum of at least {{minimum}} hospitals',
   can: 'the operator can stop the study, falsify its model and results, and keep copies of them, even after a withdrawal',
   probes:
-    'a dishonest operator can also request extra sums with model weights of its choice, so that a total reveals individual texts, or what changed after a withdrawal. Differential privacy limits this for training, but not for test results',
+    'a dishonest operator can also request extra sums with model weights of its choice, so that a total reveals individual texts, or what changed after a withdrawal',
+  probesWithDp: 'Differential privacy limits this for training, but not for test results',
   independent:
     'join only if the operator is independent of the study office, and has neither the office’s folder nor the invitations of other parties',
   exception: 'This study departs from the rules for a server that is not attested: {{risk}}',

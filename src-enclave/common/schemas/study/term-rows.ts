@@ -168,7 +168,11 @@ function unattestedRows(terms: StudyTerms, hasNoise: boolean): Rows {
     ],
     ['server', isSecure && sentence('terms.unattested.sees', { minimum })],
     ['server', sentence('terms.unattested.can')],
-    ['server', allowsProbing(terms, hasNoise) && sentence('terms.unattested.probes')],
+    [
+      'server',
+      allowsProbing(terms, hasNoise) &&
+        sentences(sentence('terms.unattested.probes'), hasNoise && sentence('terms.unattested.probesWithDp')),
+    ],
     ['server', sentence('terms.unattested.independent')],
     ...unattestedCautions(terms).map((says) => ['caution', says] as const),
   ];
