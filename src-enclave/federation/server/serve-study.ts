@@ -55,12 +55,12 @@ export type Serving = {
 };
 
 /**
- * Derives the listening address from the URL in the invitations. It uses that port on all interfaces, or only on loopback if the study is
- * simulated and the URL names loopback.
+ * Derives the listening address from the URL in the invitations. It uses that port on all interfaces, or only on loopback if the URL
+ * names loopback.
  */
-export function listeningAddress(server: string, isSimulated: boolean): Address {
+export function listeningAddress(server: string): Address {
   const { hostname, port, protocol } = new URL(server);
-  const isHere = isSimulated && /^(127\.|localhost$|\[::1\]$)/.test(hostname);
+  const isHere = /^(127(\.\d+){3}|localhost|\[::1\])$/.test(hostname);
   const usual = protocol === 'wss:' ? 443 : 80;
   return { host: isHere ? hostname.replaceAll(/[[\]]/g, '') : '0.0.0.0', port: port === '' ? usual : Number(port) };
 }

@@ -25,9 +25,9 @@ import { jsonOrNull } from '../../common/base/json.ts';
 /** The part of an invocation that serving needs. The server's image provides it without the rest of the command line. */
 export type ServeInvocation = Invocation<Pick<CliContext, 'stderr' | 'interrupts' | 'exitNow' | 'cores' | 'storeRoot'>>;
 
-function addressOf(given: GivenFlags, { server, terms }: StudyFiles): HostPort {
+function addressOf(given: GivenFlags, { server }: StudyFiles): HostPort {
   if (optionalText(given, 'listen') !== null || server === null) return requiredAddress(given, 'listen');
-  return listeningAddress(server, terms.isSimulated);
+  return listeningAddress(server);
 }
 
 /**

@@ -43,7 +43,7 @@ guardRows();
 const cores = availableParallelism();
 
 async function canListen(server: string): Promise<boolean> {
-  const { host, port } = listeningAddress(server, true);
+  const { host, port } = listeningAddress(server);
   return await new Promise((resolve) => {
     const probe = createServer().once('error', () => resolve(false));
     probe.listen(port, host, () => probe.close(() => resolve(true)));
@@ -75,7 +75,7 @@ async function make({ form, folder, storeRoot, runsRoot }: Work<'make'>): Promis
 async function serve({ folder, storeRoot }: Work<'serve'>): Promise<Serving> {
   const { server, policy } = readOfficeFolder(folder);
   if (server === null || policy === null) throw new Failure('study-invalid', 'This study has no server yet.');
-  const address = listeningAddress(server, true);
+  const address = listeningAddress(server);
   if (!(await canListen(server)))
     throw new Failure('server-unreachable', `Port ${address.port} is in use. Close the program that is using it.`);
   return await serveStudy({
