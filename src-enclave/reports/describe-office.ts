@@ -1,6 +1,11 @@
 // Formats a study's status for the study office as lines of text: hospitals, rounds, contributions, and refusals with their reasons.
 
-import type { OfficeHospital, OfficeRound, OfficeView } from '../common/schemas/study/office.ts';
+import {
+  shownStateOf,
+  type OfficeHospital,
+  type OfficeRound,
+  type OfficeView,
+} from '../common/schemas/study/office.ts';
 import { reportedLoss } from '../common/schemas/dp/dp-plan.ts';
 import { formatBytes, plural } from './format.ts';
 import { localTime } from './local-time.ts';
@@ -12,25 +17,21 @@ import { latenessPhrase } from '../common/schemas/study/lateness.ts';
 import { renderMessage } from '../common/i18n/sentence.ts';
 import { sayAbandoned } from '../common/i18n/stage-messages.ts';
 
-const states: Readonly<Record<OfficeHospital['state'], string>> = {
+const states: Readonly<Record<ReturnType<typeof shownStateOf>, string>> = {
   invited: 'invited, has not joined yet',
   excused: 'excused, so the study does not wait for it until it reconnects',
   left: 'has left the study',
   away: 'not connected',
   connected: 'connected',
+  done: 'has nothing left to do',
 };
 
-function describeHospital({
-  hospital,
-  state,
-  isAwaited,
-  late,
-  lastHeard,
-  progress,
-  validates,
-}: OfficeHospital): string {
+function describeHospital(
+  { hospital, state, isAwaited, late, lastHeard, progress, validates }: OfficeHospital,
+  view: OfficeView,
+): string {
   return [
-    `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but required for the minimum' : states[state]}`,
+    `  ${hospital}: ${state === 'excused' && isAwaited ? 'excused, but required for the minimum' : states[shownStateOf({ state, isAwaited }, view)]}`,
     ...(validates ? ['validation only'] : []),
     ...(late ? [renderMessage(latenessPhrase(late))] : []),
     ...(isAwaited
@@ -119,7 +120,7 @@ export class StudyNews {
     const seen = view.refusals.findIndex((refusal) => JSON.stringify(refusal) === JSON.stringify(newest));
     return [
       ...view.hospitals
-        .filter(({ hospital, state }) => known.get(hospital) !== state)
+        .filter((one) => known.get(one.hospital) !== one.state && shownStateOf(one, view) !== 'done')
         .map(({ hospital, state }) => `${hospital}: ${states[state]}.`),
       ...warningLines(view).filter((line) => !knownWarnings.has(line)),
       ...view.refusals
@@ -137,7 +138,7 @@ export function describeView(view: OfficeView): readonly string[] {
   return [
     sentence,
     'Hospitals',
-    ...hospitals.map(describeHospital),
+    ...hospitals.map((one) => describeHospital(one, view)),
     ...padLines(view),
     ...(completed.length === 0 ? [] : ['Rounds', ...completed.map(describeRound)]),
     ...(refusals.length === 0

@@ -135,11 +135,12 @@ export * from '../../src-enclave/common/schemas/results/run-finding.ts';
 export * from '../../src-enclave/common/schemas/results/run-record.ts';
 export * from '../../src-enclave/common/schemas/results/run-links.ts';
 export * from '../../src-enclave/common/schemas/study/study-record.ts';
-export type {
-  OfficeHospital,
-  OfficeRefusal,
-  OfficeRound,
-  OfficeView,
+export {
+  shownStateOf,
+  type OfficeHospital,
+  type OfficeRefusal,
+  type OfficeRound,
+  type OfficeView,
 } from '../../src-enclave/common/schemas/study/office.ts';
 export type { OfficeRecord, OfficeAction } from '../../src-enclave/common/schemas/study/office-record.ts';
 export {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { OfficeHospital, OfficeView } from '../../src-enclave/common/schemas/study/office.ts';
-import { StudyNews } from '../../src-enclave/reports/describe-office.ts';
+import { describeView, StudyNews } from '../../src-enclave/reports/describe-office.ts';
 import { localTime } from '../../src-enclave/reports/local-time.ts';
 
 const at = (second: number): string => new Date(second * 1000).toISOString();
@@ -54,4 +54,13 @@ it('tells of a study what has changed, a long wait once, and no single step', ()
   const quiet = { ...later, state: 'paused', sentence: 'still paused' } as const;
   expect(news.since(quiet, 600_000)).toEqual([]);
   expect(news.since(quiet, 700_000)).toEqual(['still paused']);
+});
+
+it('reports a hospital as not connected after the last round only if the study still waits for it', () => {
+  const news = new StudyNews();
+  news.since(view({ hospitals: [hospital('ash', 'connected'), hospital('birch', 'connected')] }), 0);
+  const hospitals = [hospital('ash', 'away', false), hospital('birch', 'away')];
+  const ended = view({ state: 'finished', sentence: 'Testing the model.', hospitals });
+  expect(news.since(ended, 1000)).toEqual(['birch: not connected.', 'Testing the model.']);
+  expect(describeView(ended)).toContain('  ash: has nothing left to do');
 });

@@ -5,6 +5,7 @@ import type { ReactElement, ReactNode } from 'react';
 import {
   renderMessage,
   latenessPhrase,
+  shownStateOf,
   type OfficeHospital,
   type StudyView,
 } from '../../../src-main/contract/index.ts';
@@ -64,8 +65,10 @@ export function HospitalsTab({ roles }: { readonly roles: StudyRoles }): ReactEl
       id: 'state',
       header: t('common.state'),
       isWrapping: true,
-      cell: ({ state, late }) =>
-        renderMessage([state && t(`office.hospitals.states.${state}`), late && latenessPhrase(late)], language),
+      cell: ({ state, isAwaited = false, late }) => {
+        const shown = state && office?.view ? shownStateOf({ state, isAwaited }, office.view) : state;
+        return renderMessage([shown && t(`office.hospitals.states.${shown}`), late && latenessPhrase(late)], language);
+      },
     },
     {
       id: 'heard',

@@ -97,6 +97,7 @@ export const office: Texts<typeof english> = {
       left: 'Ausgetreten',
       away: 'Nicht verbunden',
       connected: 'Verbunden',
+      done: 'Nichts mehr zu tun',
     },
     awaited: 'Ausstehend',
     heard: 'Letzter Kontakt',

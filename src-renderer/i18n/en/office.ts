@@ -94,6 +94,7 @@ export const office = defineTexts({
       left: 'Left the study',
       away: 'Not connected',
       connected: 'Connected',
+      done: 'Nothing left to do',
     },
     awaited: 'Pending',
     heard: 'Last contact',

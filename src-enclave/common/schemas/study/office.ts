@@ -109,6 +109,11 @@ export const officeViewSchema = z.object({
 });
 export type OfficeView = z.infer<typeof officeViewSchema>;
 
+/** Returns the state to show for a hospital. It is `done` if the hospital has disconnected and the study needs nothing more from it. */
+export function shownStateOf({ state, isAwaited }: Pick<OfficeHospital, 'state' | 'isAwaited'>, view: OfficeView) {
+  return state === 'away' && view.state === 'finished' && !isAwaited ? 'done' : state;
+}
+
 export const officeQuestionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('view') }),
   /** With `delta`, it asks instead for one of the SPF deltas that the adapter refers to, by its index among them. */
