@@ -244,7 +244,10 @@ async function openDataset(
       const atStart = isResumed ? await skippedRows(data, name, card) : null;
       if (rowsUsed === null) {
         skipped = atStart ?? skipped;
-        rowsUsed = rowsOf(card) - (await skipExcluded()).size;
+        // Like a local run, a study does not use the rows that are stored without a value.
+        const mayLackValues = kind === 'join' && (card.form ?? card.addition) !== undefined;
+        const filled = mayLackValues ? await datasets.filledForms.of(card, datasets.revision(dataset)) : null;
+        rowsUsed = rowsOf(card) - (await skipExcluded()).size - (filled?.unfilled ?? 0);
       }
       // A federated study can resume with fewer rows after a withdrawal. A local run cannot, because it must give bit-identical results to
       // an uninterrupted run.
