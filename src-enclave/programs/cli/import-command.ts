@@ -163,7 +163,9 @@ export async function runImport(
         card.identifiers.summary,
         ...restored,
         ...(card.toLabel !== undefined
-          ? [`The ${restored.length > 0 ? 'new ' : ''}rows have no labels yet. Label them on the app’s Data page.`]
+          ? [
+              `The ${restored.length > 0 ? 'new ' : ''}rows have no labels yet. Label them on the dataset’s page in the app.`,
+            ]
           : consents.length === 0
             ? [
                 'Only test runs can use this dataset until it has a permission. To add one, run: cloister consent add --from FILE',

@@ -98,7 +98,7 @@ export const errors: Texts<typeof english> = {
   },
   'run-missing': {
     title: 'Dieser Lauf wurde auf diesem Computer nicht gefunden.',
-    todo: 'Der Lauf wurde möglicherweise gelöscht. Die vorhandenen Läufe finden Sie unter „Läufe“.',
+    todo: 'Der Lauf wurde möglicherweise gelöscht. Die vorhandenen Läufe finden Sie auf der Startseite und bei den Fragestellungen.',
   },
   'run-exists': {
     title: 'Ein Lauf mit diesem Namen existiert bereits.',
@@ -154,7 +154,7 @@ export const errors: Texts<typeof english> = {
   },
   'model-missing': {
     title: 'Dieses Modell ist nicht auf diesem Computer.',
-    todo: 'Fügen Sie das Modell unter „Modelle“ hinzu und versuchen Sie es erneut.',
+    todo: 'Fügen Sie das Modell in den Einstellungen hinzu und versuchen Sie es erneut.',
   },
   'model-unsupported': {
     title: 'Diese Modellarchitektur wird nicht unterstützt.',
@@ -222,7 +222,7 @@ export const errors: Texts<typeof english> = {
   },
   'dataset-missing': {
     title: 'Dieser Datensatz ist nicht auf diesem Computer.',
-    todo: 'Importieren Sie den Datensatz. Die vorhandenen Datensätze finden Sie unter „Daten“.',
+    todo: 'Importieren Sie den Datensatz. Die vorhandenen Datensätze finden Sie auf der Startseite.',
   },
   'dataset-exists': {
     title: 'Ein Datensatz mit diesem Namen existiert bereits.',
@@ -267,7 +267,7 @@ export const errors: Texts<typeof english> = {
   },
   'not-permitted': {
     title: 'Dieser Datensatz darf für diese Studie nicht verwendet werden.',
-    todo: 'Die Seite des Datensatzes unter „Daten“ zeigt, welche Genehmigung fehlt oder abgelaufen ist und wie viel Privacy-Budget bleibt. Die Studie kann erst damit trainieren, wenn eine datenverantwortliche Person das behoben hat.',
+    todo: 'Die Seite des Datensatzes zeigt, welche Genehmigung fehlt oder abgelaufen ist und wie viel Privacy-Budget bleibt. Die Studie kann erst damit trainieren, wenn eine datenverantwortliche Person das behoben hat.',
   },
   'versions-too-close': {
     title: 'Ein Modell, das mit fast denselben Patienten trainiert wurde, ist bereits weitergegeben.',

@@ -82,7 +82,7 @@ export const forms: Texts<typeof english> = {
       'Der importierte Wert ist verborgen, weil er nicht im Brief steht. Lassen Sie das Feld leer, um ihn zu behalten.',
     title: 'Formulare prüfen',
     help: 'Vergleichen Sie die Werte des Modells mit den Briefen. Gespeicherte Formulare werden zu Labels.',
-    noDataset: 'Importieren Sie zuerst auf der Seite „Daten“ eine Tabelle für die strukturierte Extraktion.',
+    noDataset: 'Importieren Sie zuerst auf der Startseite eine Tabelle für die strukturierte Extraktion.',
     start: 'Prüfung starten',
     letter: 'Brief',
     save: 'Speichern und weiter',

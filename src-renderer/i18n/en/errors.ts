@@ -98,7 +98,7 @@ export const errors = defineTexts({
   },
   'run-missing': {
     title: 'This run was not found on this computer.',
-    todo: 'The run may have been deleted. Open Runs to see the available runs.',
+    todo: 'The run may have been deleted. Home and the questions’ pages list the available runs.',
   },
   'run-exists': {
     title: 'A run with this name already exists.',
@@ -154,7 +154,7 @@ export const errors = defineTexts({
   },
   'model-missing': {
     title: 'This model is not on this computer.',
-    todo: 'Add the model under Models, then try again.',
+    todo: 'Add the model in Settings, then try again.',
   },
   'model-unsupported': {
     title: 'This model architecture is not supported.',
@@ -222,7 +222,7 @@ export const errors = defineTexts({
   },
   'dataset-missing': {
     title: 'This dataset is not on this computer.',
-    todo: 'Import the dataset, or open Data to see the available datasets.',
+    todo: 'Import the dataset, or open Home to see the available datasets.',
   },
   'dataset-exists': {
     title: 'A dataset with this name already exists.',
@@ -266,7 +266,7 @@ export const errors = defineTexts({
   },
   'not-permitted': {
     title: 'This dataset may not be used for this study.',
-    todo: 'The dataset’s page under Data shows which approval is missing or expired, and the remaining privacy budget. The study cannot train on the dataset until a data steward resolves this.',
+    todo: 'The dataset’s page shows which approval is missing or expired, and the remaining privacy budget. The study cannot train on the dataset until a data steward resolves this.',
   },
   'versions-too-close': {
     title: 'A model that was trained on nearly the same patients has already been shared.',

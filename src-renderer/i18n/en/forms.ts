@@ -76,7 +76,7 @@ export const forms = defineTexts({
     hidden: 'The imported value is hidden, because the letter does not state it. Leave this empty to keep it.',
     title: 'Review forms',
     help: 'Check the model’s values against the letters. Saved forms become labels.',
-    noDataset: 'Import a table for structured extraction on the Data page first.',
+    noDataset: 'Import a table for structured extraction on Home first.',
     start: 'Start review',
     letter: 'Letter',
     save: 'Save and next',

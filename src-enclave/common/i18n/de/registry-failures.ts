@@ -2,7 +2,7 @@
 
 export const registryFailures = {
   consentUnsignedData:
-    'Die Erlaubnis lässt sich nicht speichern, weil keine datenverantwortliche Person Version {{version}} von {{dataset}} unterschrieben hat. Unterschreiben Sie den Datensatz unter „Daten“ und verwenden Sie seine neueste Version.',
+    'Die Erlaubnis lässt sich nicht speichern, weil keine datenverantwortliche Person Version {{version}} von {{dataset}} unterschrieben hat. Unterschreiben Sie den Datensatz auf seiner Seite und verwenden Sie seine neueste Version.',
   changePending:
     'Der Datenträger ist voll. Die Änderung steht im Audit-Protokoll, ist aber noch nicht wirksam. Geben Sie Speicherplatz frei und starten Sie Cloister neu, um sie abzuschließen.',
   withdrawalMissing:
@@ -122,10 +122,10 @@ export const registryFailures = {
   copyDamaged:
     'Die gespeicherte Kopie passt nicht zu ihrer Prüfsumme. Importieren Sie den Datensatz erneut, oder stellen Sie eine Sicherung wieder her.',
   datasetUnsigned:
-    'Dieser Version fehlt die Unterschrift einer datenverantwortlichen Person. Unterschreiben Sie den Datensatz unter „Daten“ und verwenden Sie seine neueste Version.',
+    'Dieser Version fehlt die Unterschrift einer datenverantwortlichen Person. Unterschreiben Sie den Datensatz auf seiner Seite und verwenden Sie seine neueste Version.',
   signOffOverdue:
-    'Die Frist, den Datensatz ohne Unterschrift einer datenverantwortlichen Person zu nutzen, ist{{on}} abgelaufen. Zeilen und Labels bleiben erhalten. Unterschreiben oder löschen Sie den Datensatz unter „Daten“.',
-  datasetUnlabelled: 'Die Zeilen haben noch keine Labels. Vergeben Sie sie unter „Daten“.',
+    'Die Frist, den Datensatz ohne Unterschrift einer datenverantwortlichen Person zu nutzen, ist{{on}} abgelaufen. Zeilen und Labels bleiben erhalten. Unterschreiben oder löschen Sie den Datensatz auf seiner Seite.',
+  datasetUnlabelled: 'Die Zeilen haben noch keine Labels. Vergeben Sie sie auf der Seite des Datensatzes.',
   projectUnknown: 'Das Projekt {{record}} ist nicht registriert.',
   projectNotStarted: 'Das Projekt {{record}} läuft erst ab {{firstDay}}.',
   projectEnded: 'Das Projekt {{record}} wurde{{on}} beendet.',
@@ -164,7 +164,7 @@ export const registryFailures = {
   signedTwice: 'Die Erlaubnis hat bereits zwei Unterschriften',
   recordInvalid: 'Der Eintrag lässt sich nicht speichern: {{problem}}.',
   onlyRegistered:
-    'Ihre IT erlaubt Training und Auswertung auf diesem Computer nur mit registrierten Datensätzen. Importieren Sie die Datei zuerst unter „Daten“.',
+    'Ihre IT erlaubt Training und Auswertung auf diesem Computer nur mit registrierten Datensätzen. Importieren Sie die Datei zuerst auf der Startseite.',
   notForForms: '{{title}} wurde nicht für die strukturierte Extraktion importiert.',
   reviewAgain: '{{title}} hat eine neue Version. Beginnen Sie die Prüfung erneut.',
   letterGone: 'Dieser Brief ist nicht mehr im Datensatz. Überspringen Sie ihn.',

@@ -2,7 +2,8 @@
 
 export const runFailures = {
   auditChanged: 'Das Audit-Protokoll wurde nicht exportiert, weil Eintrag {{entry}} geändert oder entfernt wurde.',
-  vaultLocked: 'Die gespeicherten Daten sind gesperrt. Entsperren Sie sie unter „Daten“ und versuchen Sie es erneut.',
+  vaultLocked:
+    'Die gespeicherten Daten sind gesperrt. Entsperren Sie sie auf der Startseite und versuchen Sie es erneut.',
   checkTooManyLabels: 'Wahrscheinliche Fehler lassen sich für höchstens {{limit}} verschiedene Labels suchen.',
   sampleOpen: 'Für eine andere Stichprobe werden noch Labels vergeben. Schließen Sie diese zuerst ab.',
   sameAnnotator:
@@ -11,7 +12,7 @@ export const runFailures = {
   rowNotInSample: 'Diese Zeile gehört nicht mehr zur Stichprobe, daher wurde ihr Label nicht gespeichert.',
   randomOrder:
     '{{title}} wurde für die Vergabe von Labels in zufälliger Reihenfolge importiert. Um die Zeilen nach einer Beschreibung zu ordnen, importieren Sie die Daten erneut mit Vorschlägen.',
-  notATestRun: 'Dieser Lauf ist kein Testlauf mit einer Datei. Importieren Sie seine Datei unter „Daten“.',
+  notATestRun: 'Dieser Lauf ist kein Testlauf mit einer Datei. Importieren Sie seine Datei auf der Startseite.',
   generativeTestRun:
     'Ein generativer Testlauf hat keine virtuellen Krankenhäuser, keine Differential Privacy und keine Kreuzvalidierung. Importieren Sie für die ersten beiden die Datei und trainieren Sie mit dem Datensatz.',
   generativeTooFew:

@@ -2,7 +2,7 @@
 
 export const registryFailures = {
   consentUnsignedData:
-    'The permission cannot be saved, because no data steward has signed version {{version}} of {{dataset}}. Sign the dataset in the app, under Data, and use its newest version.',
+    'The permission cannot be saved, because no data steward has signed version {{version}} of {{dataset}}. Sign the dataset on its page in the app, and use its newest version.',
   changePending:
     'The disk is full. The change is recorded in the audit log, but is not yet in effect. Free some space and start Cloister again, which completes it.',
   withdrawalMissing:
@@ -113,10 +113,10 @@ export const registryFailures = {
   datasetRemoved: 'its rows were removed. Import a new version.',
   copyDamaged: 'the stored copy does not match its checksum. Import it again, or restore a backup.',
   datasetUnsigned:
-    'a data steward’s signature is missing for this version. Sign the dataset in the app, under Data, and use its newest version.',
+    'a data steward’s signature is missing for this version. Sign the dataset on its page in the app, and use its newest version.',
   signOffOverdue:
-    'the time for using it without a data steward’s signature ended{{on}}. Its rows and labels are kept. Sign or erase the dataset in the app, under Data.',
-  datasetUnlabelled: 'its rows have no labels yet. Label them in the app, under Data.',
+    'the time for using it without a data steward’s signature ended{{on}}. Its rows and labels are kept. Sign or erase the dataset on its page in the app.',
+  datasetUnlabelled: 'its rows have no labels yet. Label them on the dataset’s page in the app.',
   projectUnknown: 'the project {{record}} is not registered. Add it with cloister record add.',
   projectNotStarted: 'the project {{record}} does not start until {{firstDay}}.',
   projectEnded: 'the project {{record}} ended{{on}}.',
@@ -153,7 +153,7 @@ export const registryFailures = {
   signedTwice: 'the permission already has two signatures',
   recordInvalid: 'The record cannot be saved: {{problem}}.',
   onlyRegistered:
-    'Your IT department allows training and evaluation only on registered datasets on this computer. Import the file first, with cloister import or in the app under Data.',
+    'Your IT department allows training and evaluation only on registered datasets on this computer. Import the file first, with cloister import or in the app.',
   notForForms: '{{title}} was not imported for structured extraction.',
   reviewAgain: '{{title}} has a new version. Start the review again.',
   letterGone: 'This letter is no longer in the dataset. Skip it.',

@@ -2,7 +2,7 @@
 
 export const runFailures = {
   auditChanged: 'The audit log was not exported because entry {{entry}} was changed or removed.',
-  vaultLocked: 'The stored data is locked. Unlock it on the Data page, then try again.',
+  vaultLocked: 'The stored data is locked. Unlock it on Home, then try again.',
   checkTooManyLabels: 'Likely mistakes can be found for at most {{limit}} different labels.',
   sampleOpen: 'Another sample is still being labelled. Finish that sample first.',
   sameAnnotator:
@@ -11,7 +11,7 @@ export const runFailures = {
   rowNotInSample: 'This row is no longer in the sample, so its label was not saved.',
   randomOrder:
     '{{title}} was imported to be labelled in random order. To rank it by a description, import it again with proposals.',
-  notATestRun: 'This run is not a test run on a file. Import its file on the Data page.',
+  notATestRun: 'This run is not a test run on a file. Import its file on Home.',
   generativeTestRun:
     'A generative test run has no virtual hospitals, differential privacy or cross-validation. For the first two, import the file and train on the dataset.',
   generativeTooFew:
