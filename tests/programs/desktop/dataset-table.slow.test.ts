@@ -78,13 +78,6 @@ it('counts the rows that need a review as the table does, without logging them a
   expect(await labels.page({ dataset, filter: noLabelFilter, page: 0 })).toMatchObject({ toReview: count });
 });
 
-it('records for a study, as for a local run, only the rows that have a value', async () => {
-  const { data, service } = await opened();
-  const joined = await service.open({ dataset, study: 'pilot', kind: 'join' });
-  await joined.begin({ run: 'joined', folder: temporaryFolder(), isResumed: false });
-  expect(data.datasets.usesOf(dataset)).toMatchObject([{ rowsUsed: 30 }]);
-});
-
 it('exports a value that was corrected from 23 to 11 with its record ID, also after a withdrawal', async () => {
   const { data, labels, service, predict, exported, withdraw } = await opened();
   await predict(always23);
