@@ -63,12 +63,6 @@ export function WelcomeScreen(): ReactElement {
         </section>
         <ul className="welcome-options">
           <Option
-            icon="gear"
-            title={t('app.places.settings')}
-            text={t('home.welcome.settingsText')}
-            place={{ kind: 'settings' }}
-          />
-          <Option
             icon="study"
             title={t('home.welcome.join')}
             text={t('home.welcome.joinText')}
@@ -79,6 +73,12 @@ export function WelcomeScreen(): ReactElement {
             title={t('home.welcome.check')}
             text={t('home.welcome.checkText')}
             place={{ kind: 'trust', tab: 'checkup' }}
+          />
+          <Option
+            icon="gear"
+            title={t('app.places.settings')}
+            text={t('home.welcome.settingsText')}
+            place={{ kind: 'settings' }}
           />
         </ul>
       </div>
