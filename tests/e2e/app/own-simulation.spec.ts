@@ -14,7 +14,7 @@ import {
 } from '../../support/steward.ts';
 import { expect, test, withApp, type RunningApp } from './app-fixture.ts';
 import { choose } from './permission-form.ts';
-import { addTinyModel, tinyModel, untilState } from './tiny-runs.ts';
+import { addTinyModel, tinyModel, untilRound, untilState } from './tiny-runs.ts';
 
 async function prepare(home: string): Promise<void> {
   await addTinyModel(home);
@@ -109,5 +109,21 @@ test(
       const link = { hasApproved: true, attestation: 'accepted', pad };
       expect.soft(links?.hospitals, name).toMatchObject([link, link, link]);
     }
+  }),
+);
+
+test(
+  'a withdrawal stops the simulation before its next round',
+  { tag: '@release' },
+  withDatasets(async (app) => {
+    const choice = { dataset: 'fever', study: pilotStudy.id, model: tinyModel, hospitals: 2, rounds: 50, local: false };
+    const { id } = await app.api.runs.start(simulationChoiceSchema.parse({ ...choice, usesProtocol: true }));
+    await untilRound(app, id, 1);
+    await app.page.evaluate(() => (window.location.hash = '#/withdraw'));
+    await app.page.getByRole('textbox', { name: 'Patient ID' }).fill('p7');
+    for (const name of ['Preview effect', 'Withdraw and issue certificate'])
+      await app.page.getByRole('button', { name }).click();
+    await untilState(app, id, 'failed', 'finished');
+    expect((await app.api.runs.get({ id })).summary.failure).toMatchObject({ withdrawal: 'WC-0001' });
   }),
 );
