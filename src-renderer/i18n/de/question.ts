@@ -5,7 +5,9 @@ import type { Texts } from '../texts.ts';
 
 export const question: Texts<typeof english> = {
   list: 'Fragestellungen',
-  locked: 'Ihre Fragestellungen erscheinen, sobald die gespeicherten Daten entsperrt sind.',
+  none: 'Noch keine Fragestellungen.',
+  noneText:
+    'Importieren Sie dafür einen Datensatz. Die Datei wird auf diesem Computer verarbeitet und nicht versendet.',
   otherRuns: 'Weitere Läufe',
   tabs: {
     letters: 'Briefe',
@@ -16,10 +18,11 @@ export const question: Texts<typeof english> = {
   },
   columns: {
     question: 'Fragestellung',
-    changed: 'Letzte Version',
+    toReview: 'Zu prüfen',
     model: 'Modell',
     data: 'Daten',
     result: 'Lokales Testergebnis',
+    cost: 'Zeit, Verkehr',
   },
   model: 'Modell {{number}}',
   inUse: 'Im Einsatz',
@@ -27,9 +30,11 @@ export const question: Texts<typeof english> = {
   noneInUse: 'Es ist noch kein Modell im Einsatz.',
   deletedInUse: 'Das Modell, von dem diese Vorhersagen stammen, wurde gelöscht.',
   use: 'Modell {{number}} einsetzen',
+  tryInUse: 'Eingesetztes Modell ausprobieren',
   predictedBy: 'Vorhersage von Modell {{number}}',
   noModels: 'Mit diesen Briefen wurde noch kein Modell trainiert.',
   modelsHelp: 'jeweils mit der eigenen Version getestet; der Vergleich nutzt dieselben Zeilen',
+  trainedHere: 'Nur dieses Krankenhaus',
   ofStudy: 'Studie: {{title}}',
   trainedOn: '{{rows}} Zeilen der Version {{version}}, {{date}}',
   trainAgain: 'Erneut trainieren',

@@ -4,7 +4,8 @@ import { defineTexts } from '../texts.ts';
 
 export const question = defineTexts({
   list: 'Questions',
-  locked: 'Your questions are listed once the stored data is unlocked.',
+  none: 'No questions yet.',
+  noneText: 'Import a dataset to begin one. Its file is processed on this computer and is not sent anywhere.',
   otherRuns: 'Other runs',
   tabs: {
     letters: 'Letters',
@@ -15,10 +16,11 @@ export const question = defineTexts({
   },
   columns: {
     question: 'Question',
-    changed: 'Last version',
+    toReview: 'Needs review',
     model: 'Model',
     data: 'Data',
     result: 'Local test result',
+    cost: 'Time, traffic',
   },
   model: 'Model {{number}}',
   inUse: 'In use',
@@ -26,9 +28,11 @@ export const question = defineTexts({
   noneInUse: 'No model is in use yet.',
   deletedInUse: 'The model that made these predictions was deleted.',
   use: 'Use model {{number}}',
+  tryInUse: 'Try the model in use',
   predictedBy: 'Prediction of model {{number}}',
   noModels: 'No model has been trained on these letters yet.',
   modelsHelp: 'each tested on its own version; “Compare” uses the same rows for both',
+  trainedHere: 'This hospital only',
   ofStudy: 'Study: {{title}}',
   trainedOn: '{{rows}} rows of version {{version}}, {{date}}',
   trainAgain: 'Train again',

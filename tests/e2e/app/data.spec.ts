@@ -40,14 +40,13 @@ async function setPassphrase(page: Page): Promise<void> {
 }
 
 async function importLetters({ page, pick }: RunningApp): Promise<void> {
-  await page.evaluate(() => (window.location.hash = '#/data'));
+  await page.evaluate(() => (window.location.hash = '#/home'));
   await page.getByRole('button', { name: 'Import dataset…' }).first().click();
   await setPassphrase(page);
   await pick(join(folder, 'discharge_letters.csv'), async () => {
     await page.getByRole('button', { name: 'Choose file…' }).click();
   });
   await page.getByLabel('Title').fill('Discharge letters');
-  await page.getByLabel('Name for rows').fill('letters');
   await page.getByRole('button', { name: 'Choose columns' }).click();
 
   await expect(page.getByRole('heading', { level: 1, name: 'Choose columns' })).toBeFocused();
@@ -130,7 +129,6 @@ test(
         await page.evaluate(() => (window.location.hash = '#/new-simulation'));
         await choose(page, /Dataset/, /^Discharge letters/);
         await expect(page.getByText('May be used until 30 Sep 2099')).toBeVisible();
-        await page.getByText('Simulate a study').click();
         await page.getByRole('textbox', { name: 'Rounds' }).fill('1');
         await page.getByRole('textbox', { name: 'Number of hospitals' }).fill('2');
         await choose(page, /Base model/, tinyModel);
@@ -156,13 +154,15 @@ test(
 
         // A new start of the program locks the stored data.
         await app.relaunch();
-        await app.page.evaluate(() => (window.location.hash = '#/data'));
+        await app.page.evaluate(() => (window.location.hash = '#/home'));
         await app.page.getByLabel('Passphrase').fill('seven quiet rivets');
         await app.page.getByRole('button', { name: 'Unlock' }).click();
         await expect(app.page.getByText('Incorrect passphrase for the stored data.')).toBeVisible();
         await app.page.getByLabel('Passphrase').fill(passphrase);
         await app.page.keyboard.press('Enter');
-        await expect(app.page.getByRole('row').filter({ hasText: /^Discharge letters/ })).toContainText('1 patient');
+        await app.page.getByRole('link', { name: 'Discharge letters', exact: true }).click();
+        await app.page.getByRole('tab', { name: 'Permission and details' }).click();
+        await expect(app.page.getByText('1 patient, excluded from all runs since withdrawal')).toBeVisible();
       },
       { prepare: addTinyModel },
     );
@@ -175,7 +175,7 @@ test('a table that goes on from sheet to sheet is read as one', async () => {
   const file = join(folder, 'by_year.xlsx');
   await writeFile(file, workbook({ 'Year 2023': year(20), 'Year 2024': year(30), Wards: [['ward'], ['A']] }));
   await withApp(async ({ page, pick }) => {
-    await page.evaluate(() => (window.location.hash = '#/data'));
+    await page.evaluate(() => (window.location.hash = '#/home'));
     await page.getByRole('button', { name: 'Import dataset…' }).first().click();
     await setPassphrase(page);
     await pick(file, async () => await page.getByRole('button', { name: 'Choose file…' }).click());
@@ -192,14 +192,14 @@ test('a dataset whose approval has expired is refused, and says so before anythi
   const lastYear = Date.UTC(2025, 1, 3, 9);
   await withApp(
     async ({ page, api }) => {
-      await page.evaluate(() => (window.location.hash = '#/data'));
+      await page.evaluate(() => (window.location.hash = '#/home'));
       await page.getByLabel('Passphrase').fill(stewardPassphrase);
       await page.getByRole('button', { name: 'Unlock' }).click();
       await expect(page.getByText('Ethics approval NREC 26/0417 expired on 30 Jun 2025.')).toBeVisible();
       await page.evaluate(() => (window.location.hash = '#/new-simulation'));
       await choose(page, /Dataset/, /^Letters/);
       await expect(page.getByText('Ethics approval NREC 26/0417 expired on 30 Jun 2025.').first()).toBeVisible();
-      await expect(page.getByRole('button', { name: 'Start training' })).toHaveAttribute('aria-disabled', 'true');
+      await expect(page.getByRole('button', { name: 'Start simulation' })).toHaveAttribute('aria-disabled', 'true');
       // Nor through the door behind the button.
       const choice = simulationChoiceSchema.parse({ dataset: 'letters', study: pilotStudy.id });
       await expect(api.runs.start(choice)).rejects.toMatchObject({ code: 'not-permitted' });
@@ -238,8 +238,6 @@ test('a dataset can be imported with the keyboard alone', async () => {
   await withApp(async ({ page, pick }) => {
     const heading = (name: string | RegExp) => page.getByRole('heading', { level: 1, name });
     await expect(page.getByRole('button', { name: 'Start simulation' })).toBeFocused();
-    await page.keyboard.press('Control+2');
-    await expect(heading('Data')).toBeVisible();
     await tabTo(page, /^\s*Import dataset…/);
     await page.keyboard.press('Enter');
     await page.getByLabel('New passphrase').waitFor();

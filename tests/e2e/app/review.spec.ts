@@ -119,7 +119,7 @@ test('the table finds who has it, and a second question takes at most 5 clicks',
     await page.getByLabel(/^Search/).fill('P-4417');
     await see(page, 'Rows: 1 of 60');
     await page.getByLabel(/^Search/).clear();
-    await choose(page, /Prediction/, 'yes');
+    await choose(page, /Prediction/, 'Prediction: yes');
     await see(page, /letters of the test set hide their predictions/);
     await expect(page.getByRole('button', { name: /Most probable first/ })).toBeVisible();
     await expect(rowWith(page, 'Needs review')).toContainText(/yes.*worded unlike the training texts.*81%/);

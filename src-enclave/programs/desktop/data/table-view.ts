@@ -8,7 +8,7 @@ import {
   type OpenedRow,
   type TablePage,
 } from '../../../common/schemas/datasets/dataset-table.ts';
-import { labelsPerPage, type LabelFilter } from '../../../common/schemas/datasets/label-review.ts';
+import { labelsPerPage, noLabelFilter, type LabelFilter } from '../../../common/schemas/datasets/label-review.ts';
 import { hasOffsets } from '../../../common/schemas/tasks/index.ts';
 import { writtenSpans } from '../../../common/schemas/tasks/spans/span-cell.ts';
 import { FormDrafts } from '../../../data/registry/form-drafts.ts';
@@ -64,6 +64,11 @@ export class TableView {
   /** @throws As `page`. */
   async queue(filter: LabelFilter): Promise<number[]> {
     return (await this.#select(filter)).positions;
+  }
+
+  /** Returns the `toReview` of a page, without showing any row. @throws Failure not-permitted, dataset-damaged. */
+  async countToReview(): Promise<number> {
+    return (await this.#select(noLabelFilter)).counts.toReview;
   }
 
   /** @throws Failure option-invalid, and those of `page`. */
