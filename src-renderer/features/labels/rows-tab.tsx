@@ -111,7 +111,7 @@ function BlindRows({
     <span>
       {' · '}
       {checked > 0 && t('review.sample.checked', { right, checked })}{' '}
-      {open > 0 && t('review.sample.open', { count: open })}
+      {open > 0 && t('review.sample.open', { rows: open })}
     </span>
   );
 }

@@ -12,7 +12,7 @@ import type {
 } from '../../../src-main/contract/index.ts';
 
 /** A `passage` explains a prediction or matches a search, and the `current` one belongs to the field that has the focus. */
-export type Mark = TextPlace & { readonly kind: 'passage' | 'current' | 'entity'; readonly label?: string };
+export type Mark = TextPlace & { readonly kind: 'passage' | 'current' | 'entity'; readonly label?: string | undefined };
 
 /** In each kind of answer, `start` is the saved or predicted value. It is null if there is neither. */
 export type LabelsAnswer = {

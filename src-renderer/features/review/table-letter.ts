@@ -57,7 +57,9 @@ export function useTableLetter(question: Question, isReadOnly: boolean): (row: O
     const { human, predicted, reasons } = row;
     const answer = isReadOnly ? null : answerOf(question, row);
     const [first] = predicted ?? [];
-    const probability = card.form ? undefined : (first?.probability ?? first?.confidence ?? undefined);
+    // Several labels, and the fields of a form, each show their own probability.
+    const probability =
+      card.form || hasLabelSets(card.task) ? undefined : (first?.probability ?? first?.confidence ?? undefined);
     // The editors of spans, responses and forms show the value that they start from.
     const isLabels = answer === null || answer.kind === 'labels';
     const facts = [
@@ -67,11 +69,7 @@ export function useTableLetter(question: Question, isReadOnly: boolean): (row: O
           value: written(predicted.map(({ value }) => value)),
         },
       probability !== undefined && {
-        term: t(
-          supports(card.task, 'labelling') && !hasLabelSets(card.task)
-            ? 'labels.columns.probability'
-            : 'review.leastProbability',
-        ),
+        term: t(supports(card.task, 'labelling') ? 'labels.columns.probability' : 'review.leastProbability'),
         value: format.percent(probability, 0),
       },
       { term: t(row.id === null ? 'labels.columns.row' : 'labels.columns.id'), value: nameOf(row) },
@@ -81,11 +79,14 @@ export function useTableLetter(question: Question, isReadOnly: boolean): (row: O
     ];
     const isTested = row.part === 'test' && predicted !== null;
     return {
-      ...row,
+      row: row.row,
+      first: row.first,
+      second: row.second,
+      history: row.history,
       answer,
       isPredicted: human === null && predicted !== null,
-      marks: reasons.passages?.map((passage) => ({ ...passage, kind: 'passage' })) ?? [],
-      facts: facts.flatMap((fact) => fact || []),
+      marks: reasons.passages?.map((passage) => ({ ...passage, kind: 'passage' as const })) ?? [],
+      facts: facts.filter((fact) => typeof fact === 'object' && fact !== null),
       remark: isBlind(row) ? t('review.blind') : isTested ? t('labels.testRow') : undefined,
       warnings: sayRowNotes(warningsIn(reasons.notes), language),
     };

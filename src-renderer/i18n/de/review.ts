@@ -6,8 +6,7 @@ import type { Texts } from '../texts.ts';
 export const review: Texts<typeof english> = {
   sample: {
     checked: 'In einer Stichprobe neuer Briefe lag das Modell bei {{right}} von {{checked}} richtig.',
-    open_one: 'Ein Brief der „Stichprobe“ ist noch zu prüfen.',
-    open_other: '{{count}} Briefe der „Stichprobe“ sind noch zu prüfen.',
+    open: 'Offene Stichproben: {{rows}}.',
   },
   history: {
     title: 'Frühere Werte',

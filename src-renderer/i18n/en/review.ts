@@ -5,8 +5,7 @@ import { defineTexts } from '../texts.ts';
 export const review = defineTexts({
   sample: {
     checked: 'In a random check of new letters, the model was right on {{right}} of {{checked}}.',
-    open_one: 'One letter marked “Random check” awaits your review.',
-    open_other: '{{count}} letters marked “Random check” await your review.',
+    open: 'Random checks to do: {{rows}}.',
   },
   history: {
     title: 'Earlier values',

@@ -68,13 +68,19 @@ it('moves the spans that a person marked, also for a patient who has refused', a
   await site.labels.redact(place);
   expect((await site.labels.text({ dataset, row: 10 })).human).toEqual(['finding: gout']);
   expect(await site.rows()).toHaveLength(29);
-  const request = { scope: 'person', action: 'consent', keys: ['021'], dataset: null, date: today() } as const;
-  await site.service.handlers.withdrawals.withdraw({ request, hospital: 'Ash' });
+  await site.service.handlers.withdrawals.withdraw({
+    request: {
+      scope: 'person',
+      action: 'consent',
+      keys: ['021'],
+      dataset: null,
+      date: new Date().toLocaleDateString('sv'),
+    },
+    hospital: 'Ash',
+  });
   expect((await site.labels.text({ dataset, row: 20 })).human).toEqual(['finding: gout']);
   expect(await everything(site)).not.toContain(missed);
 });
-
-const today = (): string => new Date().toLocaleDateString('sv');
 
 it('redacts imported and corrected responses', async () => {
   const rows = withName(letters(0, 30, { ward: `Thank you, ${missed}.` }));
