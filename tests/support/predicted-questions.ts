@@ -37,7 +37,7 @@ export const questions = {
     }),
   },
   spans: {
-    cell: () => [{ start: '<p>'.length, end: '<p>iron'.length, label: 'drug' }],
+    cell: () => [{ ...iron, label: 'drug' }],
     values: ['drug: iron'],
     details: () => ({ spans: [{ ...iron, label: 'drug' }] }),
   },
@@ -68,8 +68,7 @@ export async function prepareQuestions(home: string, tasks: readonly ReviewedTas
     const write = async (name: string, from: number, to: number): Promise<string> => {
       const rows = Array.from({ length: to - from }, (_, at) => ({
         patient_id: `P-${4400 + from + at}`,
-        // The import strips HTML, so the letter's own markup is escaped.
-        text: `<p>iron tablets daily for ${from + at} days. Quillfeather has gout, and is &lt;b&gt;well&lt;/b&gt; &lt;img src=x&gt;.</p>`,
+        text: `iron tablets daily for ${from + at} days. Quillfeather has gout, and is <b>well</b>.`,
         ...(from === 0 && { label: cell(at), smoker: at % 3 ? 'never' : 'current' }),
       }));
       await writeFile(join(home, name), rows.map((row) => JSON.stringify(row)).join('\n'));
